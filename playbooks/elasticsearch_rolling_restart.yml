@@ -11,17 +11,17 @@
   vars_files: [vars/target.yml]
   gather_facts: false
   tasks:
-    - name: Record the time
+    - name: Record the start time of the rolling restart
       ansible.builtin.set_fact:
         __elasticsearch_restart_begins: "{{ elasticsearch_restart_older_than | default(now().timestamp() | int) }}"
       run_once: true
 
-    - name: Show how to resume
+    - name: Show how to resume an interrupted rolling restart
       ansible.builtin.debug:
         msg: "Interrupted? Go on with -e elasticsearch_restart_older_than={{ __elasticsearch_restart_begins }}"
       run_once: true
 
-- name: Restart the nodes that were started before that time
+- name: Restart the nodes that have not restarted since the rolling restart began
   ansible.builtin.import_playbook: elasticsearch.yml
   vars:
     elasticsearch_restart_older_than: "{{ __elasticsearch_restart_begins }}"

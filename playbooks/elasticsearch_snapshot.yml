@@ -12,7 +12,7 @@
   become: true
   gather_facts: false
   tasks:
-    - name: Take a snapshot
+    - name: Take a snapshot of the Elasticsearch indices
       ansible.builtin.include_role:
         name: steadfast.ha.elasticsearch
         tasks_from: snapshot

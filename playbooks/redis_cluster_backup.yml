@@ -13,7 +13,7 @@
   become: true
   gather_facts: false
   tasks:
-    - name: Take snapshots
+    - name: Fetch a snapshot of each Redis master
       ansible.builtin.include_role:
         name: steadfast.ha.redis_cluster
         tasks_from: backup

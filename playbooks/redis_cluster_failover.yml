@@ -14,7 +14,7 @@
   become: true
   gather_facts: false
   tasks:
-    - name: Fail over
+    - name: Fail over the named Redis instances
       ansible.builtin.include_role:
         name: steadfast.ha.redis_cluster
         tasks_from: reconcile

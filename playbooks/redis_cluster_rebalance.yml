@@ -5,7 +5,7 @@
 # Moves slots until every shard has its exact share by weight. Progress: see /run/steadfast-redis/progress.json on the
 # first host.
 #   ansible-playbook steadfast.ha.redis_cluster_rebalance
-- name: Balance slots
+- name: Balance the hash slots between the masters
   hosts: "{{ __target_found }}"
   vars:
     __target: "{{ target | default('redis_cluster') }}"
@@ -13,7 +13,7 @@
   become: true
   gather_facts: false
   tasks:
-    - name: Balance slots
+    - name: Balance the hash slots between the masters
       ansible.builtin.include_role:
         name: steadfast.ha.redis_cluster
         tasks_from: reconcile

@@ -41,7 +41,7 @@
     - name: Wait until the node reports that it has no master
       steadfast.ha.elasticsearch_info:
       register: scenario_state
-      until: "'it has no master' in scenario_state.problems"
+      until: "'the node has no master' in scenario_state.problems"
       retries: 120
       delay: 1
 

@@ -25,11 +25,3 @@ options:
 notes:
   - Runs as root on a node of the cluster. It finds address, port and TLS settings in the files of that node.
 """
-
-    CONFIG = r"""
-options:
-  config:
-    description: What M(steadfast.ha.cluster_render) has returned for this node.
-    type: dict
-    required: true
-"""

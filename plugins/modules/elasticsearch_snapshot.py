@@ -92,7 +92,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch
     choose_snapshot,
     count_documents,
     list_failures,
-    remove_restored,
+    remove_restored_indices,
 )
 
 
@@ -102,14 +102,14 @@ def take_snapshot(module: AnsibleModule, client: Client) -> Arguments:
     name = params["name"] or time.strftime("steadfast-%Y%m%dt%H%M%Sz", time.gmtime()).lower()
     if module.check_mode:
         return {"changed": True, "snapshot": name, "seconds": 0.0}
-    began = time.monotonic()
+    started_at = time.monotonic()
     path = f"/_snapshot/{params['repository']}/{name}"
     wait = {"wait_for_completion": "true"}
     response = client.call("PUT", path, build_snapshot_request(params["indices"]), wait, extra_timeout_s=params["wait"])
     problems = list_failures(response)
     if problems:
         module.fail_json(msg=f"snapshot {name} is incomplete: {'; '.join(problems)}", snapshot=name)
-    return {"changed": True, "snapshot": name, "seconds": round(time.monotonic() - began, 1)}
+    return {"changed": True, "snapshot": name, "seconds": round(time.monotonic() - started_at, 1)}
 
 
 def check_restore(module: AnsibleModule, client: Client) -> Arguments:
@@ -117,21 +117,21 @@ def check_restore(module: AnsibleModule, client: Client) -> Arguments:
     params = module.params
     repository = params["repository"]
     rows = client.call("GET", f"/_snapshot/{repository}/_all", extra_timeout_s=60)["snapshots"]
-    chosen = choose_snapshot(rows, params["name"])
-    if chosen is None:
-        wanted = params["name"] or "any"
+    snapshot = choose_snapshot(rows, params["name"])
+    if snapshot is None:
+        requested_name = params["name"] or "any"
         available = ", ".join(f"{row['snapshot']} ({row['state']})" for row in rows) or "none"
-        module.fail_json(msg=f"no complete snapshot in {repository}; wanted: {wanted}, available: {available}")
+        module.fail_json(msg=f"no complete snapshot in {repository}; wanted: {requested_name}, available: {available}")
         raise AssertionError("fail_json does not return")
-    name = str(chosen["snapshot"])
+    name = str(snapshot["snapshot"])
     result: dict[str, object] = {
         "snapshot": name,
-        "age_seconds": int(time.time() - int(chosen.get("start_time_in_millis") or 0) / 1000),
+        "age_seconds": int(time.time() - int(snapshot.get("start_time_in_millis") or 0) / 1000),
     }
     if module.check_mode:
         return {"changed": False, "seconds": 0.0, "documents": {}, **result}
-    remove_restored(client)
-    began = time.monotonic()
+    remove_restored_indices(client)
+    started_at = time.monotonic()
     path = f"/_snapshot/{repository}/{name}/_restore"
     wait = {"wait_for_completion": "true"}
     try:
@@ -145,10 +145,10 @@ def check_restore(module: AnsibleModule, client: Client) -> Arguments:
         }
         problems = list_failures(response) + check_document_counts(documents)
     finally:
-        remove_restored(client)
-    result.update(documents=documents, seconds=round(time.monotonic() - began, 1))
+        remove_restored_indices(client)
+    result.update(documents=documents, seconds=round(time.monotonic() - started_at, 1))
     if not names:
-        problems.append("there is no index in it")
+        problems.append("the snapshot contains no index. Check the option indices")
     if problems:
         module.fail_json(msg=f"snapshot {name} can't be restored: {'; '.join(problems)}", **result)
     return {"changed": False, **result}
@@ -170,10 +170,10 @@ def main() -> None:
 
     def run_action(node: Node) -> Arguments:
         result = (take_snapshot if module.params["state"] == "taken" else check_restore)(module, node.client)
-        done = (
+        summary = (
             "({age_seconds} s old) was restored in {seconds} s: {documents}" if "documents" in result else "is complete"
         )
-        return {**result, "msg": f"Snapshot {result['snapshot']} {done.format(**result)}"}
+        return {**result, "msg": f"Snapshot {result['snapshot']} {summary.format(**result)}"}
 
     run_on_node(module, run_action)
 

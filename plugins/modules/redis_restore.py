@@ -87,7 +87,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.instance.snapshot import serve_snapshot
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.resp import CommandError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.topology.transfer import (
-    Target,
+    TargetCluster,
     TransferError,
 )
 
@@ -108,7 +108,7 @@ def main() -> None:
     seeds = [f"{node['host']}:{node['port']}" for node in params["nodes"]]
     try:
         with (
-            contextlib.closing(Target(seeds, build_credentials(params), replaces=params["replace"])) as target,
+            contextlib.closing(TargetCluster(seeds, build_credentials(params), replaces=params["replace"])) as target,
             serve_snapshot(params["binary"], params["user"], params["file"]) as source,
         ):
             result = target.copy(source, is_check=module.check_mode)

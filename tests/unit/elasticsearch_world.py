@@ -51,7 +51,7 @@ def make_state(host: str = "es1", hosts: list[str] = HOSTS, **changes: Any) -> D
     return {**node_state, "problems": health.check_node(node_state)}
 
 
-class World:
+class FakeCluster:
     """A healthy cluster whose nodes all have to restart. Tests change ``variables``, ``states`` and ``validations``."""
 
     def __init__(self, hosts: list[str] = HOSTS, directory: Path = Path("/nonexistent"), **variables: Any) -> None:
@@ -71,12 +71,12 @@ class World:
         }
         self.warnings: list[str] = []
 
-    def update_states(self, *hosts: str, **changes: Any) -> World:
+    def update_states(self, *hosts: str, **changes: Any) -> FakeCluster:
         for host in hosts or self.hosts:
             self.states[host] = make_state(host, **{**self.states[host], **changes})
         return self
 
-    def update_validations(self, *hosts: str, **changes: Any) -> World:
+    def update_validations(self, *hosts: str, **changes: Any) -> FakeCluster:
         for host in hosts or self.hosts:
             self.validations[host].update(changes)
         return self

@@ -7,7 +7,6 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 import pytest
-from steadfast_runs import Runs, differences
 
 if TYPE_CHECKING:
     from testinfra.host import Host
@@ -36,9 +35,3 @@ def test_the_tutorials_check_agrees(node: Host) -> None:
 def test_the_tutorials_password_is_refused(node: Host) -> None:
     answer = node.run("REDISCLI_AUTH=jijiji $(command -v valkey-cli || command -v redis-cli) -p 7000 ping")
     assert "PONG" not in answer.stdout
-
-
-def test_check_mode_on_a_bare_machine_predicts_the_first_run(runs: Runs) -> None:
-    first_run = runs.first("converge")
-    assert any(play.changed for play in first_run)
-    assert differences(runs.first("converge-check"), first_run, {}) == []

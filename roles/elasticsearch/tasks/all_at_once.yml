@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # The plan may have seen a node that was still starting, or an election.
-- name: Check that these nodes are still outside of the cluster
+- name: Check that the nodes that restart together have not joined the cluster meanwhile
   when: inventory_hostname in __elasticsearch_plan.details.outside
   steadfast.ha.elasticsearch_info:
     user: "{{ elasticsearch_user }}"
@@ -12,7 +12,7 @@
     expect: outside
     fail_on_problems: true
 
-- name: Change these nodes at the same time
+- name: Apply the new configuration on several nodes at once
   ansible.builtin.include_role:
     name: steadfast.ha.cluster
     tasks_from: together

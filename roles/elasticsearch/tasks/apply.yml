@@ -2,21 +2,21 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Change the node, or give it its previous files back
+- name: Apply the new configuration to the node, and roll back on failure
   # When nodes change together, the others have to start although one fails.
   any_errors_fatal: false
   block:
     - name: Stop the node
-      steadfast.ha.elasticsearch_instance:
+      steadfast.ha.elasticsearch_step:
         config: "{{ __elasticsearch_config }}"
         step: stop
 
-    - name: Install the package
+    - name: Install the Elasticsearch package
       ansible.builtin.include_tasks: "{{ __cluster_system_tasks }}/package.yml"
       when: elasticsearch_install != 'archive'
 
     - name: Write the files of the node, and move its data if needed
-      steadfast.ha.elasticsearch_instance:
+      steadfast.ha.elasticsearch_step:
         config: "{{ __elasticsearch_config }}"
         step: install
         arguments: "{{ __elasticsearch_plan.details.arguments }}"
@@ -42,7 +42,7 @@
       when: *may_start
   rescue:
     - name: Start the node with its previous files
-      steadfast.ha.elasticsearch_instance:
+      steadfast.ha.elasticsearch_step:
         config: "{{ __elasticsearch_config }}"
         step: restore
       register: __elasticsearch_restored
@@ -60,7 +60,7 @@
       any_errors_fatal: false
       failed_when: false
 
-    - name: Fail with the reason
+    - name: Fail with the reason why the node did not start
       ansible.builtin.fail:
         msg: >-
           {{ inventory_hostname }} did not come up: {{ ansible_failed_result.msg | default('a module has crashed') }}.

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # Another node is asked: this one may be the trouble.
-- name: Wait until the cluster can do without the node
+- name: Wait until the node can stop without a loss of shards or quorum
   steadfast.ha.elasticsearch_info:
     user: "{{ elasticsearch_user }}"
     password: "{{ elasticsearch_password }}"
@@ -15,7 +15,7 @@
   delegate_to: "{{ __elasticsearch_plan.details.via[inventory_hostname] }}"
   register: __elasticsearch_before
 
-- name: Limit shard allocation, and flush
+- name: Limit shard allocation to primaries, and flush the indices
   steadfast.ha.elasticsearch_node:
     user: "{{ elasticsearch_user }}"
     password: "{{ elasticsearch_password }}"

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Finish the change of the node
+- name: Set the start at boot, and clean up after the change
   when: inventory_hostname in __elasticsearch_plan.details.changing + __elasticsearch_plan.details.finishing
   block:
     - name: Set whether the node starts at boot
@@ -12,14 +12,12 @@
       when: inventory_hostname not in __elasticsearch_plan.details.changing + __elasticsearch_plan.details.stopped
 
     - name: Remove the staged and the previous files
-      steadfast.ha.elasticsearch_instance:
+      steadfast.ha.elasticsearch_step:
         config: "{{ __elasticsearch_config }}"
         step: finish
 
 - name: Write templates, snapshot repositories, policies, roles and users
-  steadfast.ha.elasticsearch_objects:
-    user: "{{ elasticsearch_user }}"
-    password: "{{ elasticsearch_password }}"
-    service_name: "{{ elasticsearch_service_name }}"
-    objects: "{{ __elasticsearch_config.objects }}"
+  steadfast.ha.elasticsearch_step:
+    config: "{{ __elasticsearch_config }}"
+    step: objects
   when: inventory_hostname == __elasticsearch_plan.details.first and __elasticsearch_config.objects | length > 0

@@ -2,15 +2,15 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Prepare the node while it runs
+- name: Install user, directories, Java, downloads and certificates
   when: inventory_hostname in __elasticsearch_plan.details.installing
   block:
-    - name: Create the group
+    - name: Create the system group of Elasticsearch
       ansible.builtin.group:
         name: "{{ elasticsearch_service_group }}"
         system: true
 
-    - name: Create the user
+    - name: Create the system user of Elasticsearch
       ansible.builtin.user:
         name: "{{ elasticsearch_service_user }}"
         group: "{{ elasticsearch_service_group }}"
@@ -19,7 +19,7 @@
         home: /nonexistent
         shell: /usr/sbin/nologin
 
-    - name: Create the directories
+    - name: Create the directories of Elasticsearch
       steadfast.ha.node_files:
         files:
           - {path: "{{ __elasticsearch_config.download | dirname }}", state: directory}
@@ -39,11 +39,11 @@
         cluster_os_family: "{{ __elasticsearch_state.os_family }}"
       when: elasticsearch_java_packages | length > 0
 
-    - name: Add the vendor's repository
+    - name: Add the package repository of Elastic
       ansible.builtin.include_tasks: "{{ __cluster_system_tasks }}/repository.yml"
       when: elasticsearch_install == 'repository' and not __elasticsearch_validation.validation.is_installed
 
-    - name: Download the program and plugins
+    - name: Download Elasticsearch and its plugins
       ansible.builtin.get_url:
         url: "{{ item.url }}"
         dest: "{{ item.dest }}"
@@ -53,7 +53,7 @@
       loop_control: &file
         label: "{{ item.dest | basename }}"
 
-    - name: Copy the program and plugins
+    - name: Copy Elasticsearch and its plugins from the controller
       ansible.builtin.copy:
         src: "{{ item.file }}"
         dest: "{{ item.dest }}"
@@ -62,7 +62,7 @@
       loop: "{{ __elasticsearch_validation.validation.downloads | selectattr('file', 'defined') | list }}"
       loop_control: *file
 
-    - name: Make the certificate of the node
+    - name: Issue the TLS certificate of the node
       steadfast.ha.elasticsearch_certificate:
         directory: "{{ elasticsearch_ca_dir }}"
         cluster: "{{ elasticsearch_cluster_name }}"

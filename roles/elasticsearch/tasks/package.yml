@@ -6,7 +6,7 @@
   when: __elasticsearch_state.os_family == 'Debian'
   block:
     # Only in the turn of the node: an update of the machine must not upgrade it earlier.
-    - name: Pin the version
+    - name: Pin the Elasticsearch version in apt
       ansible.builtin.copy:
         content: "Package: elasticsearch\nPin: version {{ elasticsearch_version }}\nPin-Priority: 1001\n"
         dest: /etc/apt/preferences.d/steadfast-elasticsearch

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Move all shards off the nodes that leave, and take their votes
+- name: Move all shards off the nodes that leave, and exclude them from master elections
   steadfast.ha.elasticsearch_node:
     user: "{{ elasticsearch_user }}"
     password: "{{ elasticsearch_password }}"
@@ -17,16 +17,16 @@
   when: __elasticsearch_config.is_leaving and __elasticsearch_state.version | length > 0
   block:
     - name: Stop the node
-      steadfast.ha.elasticsearch_instance:
+      steadfast.ha.elasticsearch_step:
         config: "{{ __elasticsearch_config }}"
         step: leave
 
-    - name: Keep it from starting at boot
+    - name: Disable the Elasticsearch service at boot
       ansible.builtin.systemd_service:
         name: "{{ elasticsearch_service_name }}.service"
         enabled: false
 
-- name: Clear the exclusions of the removed nodes
+- name: Clear the allocation and voting exclusions of the removed nodes
   steadfast.ha.elasticsearch_node:
     user: "{{ elasticsearch_user }}"
     password: "{{ elasticsearch_password }}"

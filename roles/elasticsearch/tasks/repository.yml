@@ -5,7 +5,7 @@
 - name: Add the repository on Debian
   when: __elasticsearch_state.os_family == 'Debian'
   block:
-    - name: Download the key of the repository
+    - name: Download the signing key of the repository
       ansible.builtin.get_url:
         url: "{{ elasticsearch_repository_url }}/GPG-KEY-elasticsearch"
         dest: /etc/apt/keyrings/steadfast-elasticsearch.asc

@@ -3,12 +3,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Stage the program, configuration, keystore and plugins
-  steadfast.ha.elasticsearch_instance:
+  steadfast.ha.elasticsearch_step:
     config: "{{ __elasticsearch_config }}"
     step: stage
 
 - name: Start a test node with the new configuration
-  steadfast.ha.elasticsearch_instance:
+  steadfast.ha.elasticsearch_step:
     config: "{{ __elasticsearch_config }}"
     step: test
   when: inventory_hostname in __elasticsearch_plan.details.tested

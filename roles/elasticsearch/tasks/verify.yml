@@ -26,7 +26,7 @@
   register: __elasticsearch_write
   failed_when: false
 
-- name: Stop if a node does not serve
+- name: Stop if the test write has failed on a node
   steadfast.ha.cluster_stop:
     msg: >-
       Clients are not served: {{ __elasticsearch_failed | map(attribute='msg', default='a module has crashed') | unique | join('; ') }}.
@@ -36,7 +36,7 @@
       {{ ansible_play_hosts | map('extract', hostvars, '__elasticsearch_write') | reject('skipped') | rejectattr('is_done', 'defined') | list }}
   when: __elasticsearch_failed | length > 0
 
-- name: Show how long an election can take
+- name: Show how long a master election can take
   ansible.builtin.debug:
     msg: If the master loses its power, the cluster has no master for at most {{ __cluster_state.longest_election_ms }} ms.
   run_once: true

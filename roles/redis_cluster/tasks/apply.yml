@@ -2,9 +2,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Start instances, and set what needs no restart
-  steadfast.ha.redis_instance:
-    state: applied
+- name: Start Redis instances, and apply the settings that need no restart
+  steadfast.ha.redis_cluster_step:
+    step: apply
     config: "{{ __redis_cluster_config }}"
     actions: "{{ __redis_cluster_plan.details.actions[inventory_hostname] }}"
     preparations: "{{ __redis_cluster_plan.details.preparations[inventory_hostname] }}"

@@ -22,7 +22,7 @@
   # The next task prints the reason once.
   failed_when: false
 
-- name: Stop if the change was refused or has failed
+- name: Stop if the change of the topology was refused or has failed
   steadfast.ha.cluster_stop:
     msg: "{{ __redis_cluster_result.msg | default('The module redis_cluster has crashed. Run again with -v') }}"
   vars:

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Stop if the consent was not given for this run
+- name: Stop unless the repairs that lose data were allowed on the command line
   steadfast.ha.cluster_stop:
     msg: >-
       No step that changes an instance was carried out. lose_data and takeover count only on the command line, because in a file

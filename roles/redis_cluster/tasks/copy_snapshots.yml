@@ -17,7 +17,7 @@
         fail_msg: "Nothing was copied. {{ redis_cluster_backup_dir }} needs shards.json, and a file HOST-PORT.rdb for each master in it."
         quiet: true
 
-    - name: Copy one snapshot at a time
+    - name: Restore one snapshot at a time
       ansible.builtin.include_tasks: "{{ __cluster_system_tasks }}/copy_snapshot.yml"
       loop: "{{ __redis_cluster_snapshots }}"
       loop_control:

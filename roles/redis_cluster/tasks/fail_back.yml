@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # An operator may have chosen this master.
-- name: Give the slots back to {{ cluster_turn.name }}
+- name: Fail back to the restarted master {{ cluster_turn.name }}
   module_defaults:
     group/steadfast.ha.redis_cluster: "{{ __redis_cluster_config.connection }}"
   steadfast.ha.redis_cluster:

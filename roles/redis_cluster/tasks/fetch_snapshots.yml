@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Write snapshots of the masters
-  steadfast.ha.redis_instance:
-    state: saved
+  steadfast.ha.redis_cluster_step:
+    step: snapshot
     config: "{{ __redis_cluster_config }}"
     ports: "{{ __redis_cluster_plan.details.snapshots[inventory_hostname] }}"
   register: __redis_cluster_saved
@@ -19,7 +19,7 @@
   run_once: true
   when: redis_cluster_backup_dir is not directory
 
-- name: Fetch the snapshots
+- name: Fetch the RDB snapshots to the controller
   ansible.builtin.fetch:
     src: "{{ __redis_cluster_saved.snapshots[item] }}"
     dest: "{{ redis_cluster_backup_dir }}/{{ inventory_hostname }}-{{ item }}.rdb"
@@ -35,7 +35,7 @@
   become: false
 
 # Last, because a restore takes only the snapshots that this file names. A directory that is used again may have older ones.
-- name: Write the list of shards
+- name: Write the list of shards into the backup directory
   ansible.builtin.copy:
     content: "{{ {'shards': __redis_cluster_plan.details.shards} | to_nice_json }}\n"
     dest: "{{ redis_cluster_backup_dir }}/shards.json"

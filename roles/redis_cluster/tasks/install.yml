@@ -14,7 +14,7 @@
         cluster_packages: "{{ __redis_cluster_config.server.packages }}"
         cluster_os_family: "{{ __redis_cluster_state.os_family }}"
 
-    - name: Disable the unit of the new package
+    - name: Disable the default Redis service of the new package
       ansible.builtin.systemd_service:
         name: "{{ __redis_cluster_config.server.package_unit }}"
         enabled: false

@@ -13,7 +13,7 @@
     argv: [systemd-tmpfiles, --create, "{{ redis_cluster_tmpfiles_path }}"]
   changed_when: false
 
-- name: Disable the unit of the package
+- name: Disable the default Redis service of the package
   ansible.builtin.systemd_service:
     name: "{{ __redis_cluster_config.server.package_unit }}"
     enabled: false

@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # The cluster has forgotten them by now. The module refuses an instance that is still a member.
-- name: Stop the instances that have left, and keep their data
-  steadfast.ha.redis_instance:
-    state: retired
+- name: Stop the instances that have left the cluster, and keep their data
+  steadfast.ha.redis_cluster_step:
+    step: retire
     config: "{{ __redis_cluster_config }}"
     ports: "{{ __redis_cluster_plan.details.retired[inventory_hostname] }}"

@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Take snapshots for a rollback
-  steadfast.ha.redis_instance:
-    state: saved
+  steadfast.ha.redis_cluster_step:
+    step: snapshot
     config: "{{ __redis_cluster_config }}"
     ports: "{{ __redis_cluster_plan.details.snapshots[inventory_hostname] }}"
     rollback_dir: "{{ __redis_cluster_values.by_host[inventory_hostname].rollback_dir }}"

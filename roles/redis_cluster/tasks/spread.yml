@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Give the new instances their share of masters
+- name: Promote new instances, so that masters are spread evenly over the machines
   module_defaults:
     group/steadfast.ha.redis_cluster: "{{ __redis_cluster_config.connection }}"
   steadfast.ha.redis_cluster:

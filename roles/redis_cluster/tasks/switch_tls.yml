@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Switch TLS in all instances at once
-  steadfast.ha.redis_instance:
-    state: switched
+  steadfast.ha.redis_cluster_step:
+    step: switch_tls
     config: "{{ __redis_cluster_config }}"
     tls_switches: "{{ __redis_cluster_plan.details.tls_switches }}"
     ports: ["{{ __redis_cluster_plan.details.tls_port }}"]

@@ -19,7 +19,7 @@ import yaml
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.templates import RenderedFile
 from module_utils.systems.elasticsearch.parser import parse_config, parse_jvm_options, parse_settings
-from steadfast_lab.elasticsearch import VERSION, archive
+from steadfast_lab.elasticsearch import VERSION, ensure_archive
 
 ResultT = TypeVar("ResultT")
 Server = Callable[[str, Sequence[str]], list[Any]]
@@ -60,7 +60,7 @@ MISTAKES = {"a: &x 1\nb: *x\n": "an alias", "a.b: 1\na:\n  b: 2\n": "also set in
 def server(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Server:
     """Return a function that has the server read texts under a file name. A result is None if it refuses the text."""
     root = tmp_path_factory.mktemp("server")
-    with tarfile.open(archive(request.param)["path"]) as tar:
+    with tarfile.open(ensure_archive(request.param)["path"]) as tar:
         for member in tar:
             if re.fullmatch(r"[^/]+/lib/(tools/server-cli/)?[^/]+\.jar", member.name) and (
                 jar := tar.extractfile(member)

@@ -22,7 +22,7 @@ import pytest
 from module_utils.pipeline.errors import ValidationError, raise_errors
 from module_utils.systems.redis_cluster.instance import guard
 from module_utils.systems.redis_cluster.instance.data import (
-    keep_files,
+    back_up_data_files,
     prepare_files,
     read_running_data,
     read_stopped_data,
@@ -30,7 +30,7 @@ from module_utils.systems.redis_cluster.instance.data import (
 from module_utils.systems.redis_cluster.instance.snapshot import LoadError, serve_files
 from module_utils.systems.redis_cluster.parser import Config, parse_config
 from module_utils.systems.redis_cluster.resp import Client, CommandError, Credentials, Unreachable
-from module_utils.systems.redis_cluster.starts import Holder, plan_starts
+from module_utils.systems.redis_cluster.starts import DataHolder, plan_starts
 from module_utils.systems.redis_cluster.topology.desired import DesiredTopology, build_desired_topology
 from module_utils.systems.redis_cluster.topology.discovery import build_topology, read_views
 from module_utils.systems.redis_cluster.topology.execute import Executor
@@ -47,7 +47,7 @@ PASSWORD = "a-long-secret-for-tests-only"
 NODE_TIMEOUT_MS = 1000
 
 
-def free_port() -> int:
+def find_free_port() -> int:
     """The first of four ports that are free on all of loopback, with their bus ports.
 
     Below 32768: from there on the kernel gives ports to clients, and there are many clients here.
@@ -68,7 +68,7 @@ class Servers:
 
     def __init__(self, directory: Path) -> None:
         self.directory = directory
-        self.first = free_port()
+        self.first = find_free_port()
         self.processes: dict[str, subprocess.Popen[bytes]] = {}
         self.credentials = Credentials(password=PASSWORD, timeout=10)
         self.is_durable = False
@@ -81,12 +81,12 @@ class Servers:
 
     def rows(self, letters: str) -> list[dict[str, Any]]:
         """One instance per letter: a is machine 127.0.0.1."""
-        found: list[dict[str, Any]] = []
+        nodes: list[dict[str, Any]] = []
         for letter in letters:
-            count = sum(row["machine"] == letter for row in found)
+            count = sum(row["machine"] == letter for row in nodes)
             host = f"127.0.0.{ord(letter) - 96}"
-            found.append({"name": f"{letter}{count}", "host": host, "port": self.first + count, "machine": letter})
-        return found
+            nodes.append({"name": f"{letter}{count}", "host": host, "port": self.first + count, "machine": letter})
+        return nodes
 
     def declare(self, letters: str, **more: Any) -> DesiredTopology:
         return build_desired_topology(self.rows(letters), **{"allow_data_move": True, **more})
@@ -94,7 +94,7 @@ class Servers:
     def start(self, *addresses: str, password: str = PASSWORD, more: Sequence[str] = ()) -> None:
         for address in addresses:
             host, _colon, port = address.partition(":")
-            place = self.folder(address)
+            place = self.get_data_dir(address)
             place.mkdir(exist_ok=True)
             words = ["redis-server", "--port", port, "--bind", host, "--dir", str(place), "--cluster-enabled", "yes"]
             words += ["--cluster-announce-ip", host, "--cluster-node-timeout", str(NODE_TIMEOUT_MS)]
@@ -115,8 +115,8 @@ class Servers:
         config.write_text(
             f"cluster-announce-ip {address.partition(':')[0]}\nappendonly {'yes' if self.is_durable else 'no'}"
         )
-        self.folder(address).mkdir(exist_ok=True)
-        return guard.main([event, str(self.folder(address)), str(config)]) == 0
+        self.get_data_dir(address).mkdir(exist_ok=True)
+        return guard.main([event, str(self.get_data_dir(address)), str(config)]) == 0
 
     def boot(self, *addresses: str) -> None:
         """Start instances as systemd does. Those that the guard refuses, or that cannot load their files, stay down."""
@@ -148,7 +148,7 @@ class Servers:
         host, _colon, port = address.partition(":")
         return Client(host, int(port), self.credentials)
 
-    def folder(self, address: str) -> Path:
+    def get_data_dir(self, address: str) -> Path:
         return self.directory / address.replace(":", "-")
 
     def ask(self, address: str, *words: Any) -> Any:
@@ -182,20 +182,22 @@ class Servers:
     def topology(self, desired: DesiredTopology) -> Topology:
         return build_topology(read_views(desired.instances, self.credentials))
 
-    def replicated(self, desired: DesiredTopology) -> None:
+    def wait_for_replication(self, desired: DesiredTopology) -> None:
         """Wait until every connected replica has all writes of its master, also on its disk."""
 
         def is_done() -> bool:
             now = self.topology(desired)
             writing = ("aof_rewrite_in_progress", "aof_rewrite_scheduled", "master_sync_in_progress")
-            return not any(one.view.info.get(key) == "1" for one in now.running() for key in writing) and all(
-                one.offset == master.offset
-                for master in now.running()
-                for one in now.replicas_of(master.id)
-                if one.link_up
+            return not any(
+                member.view.info.get(key) == "1" for member in now.list_running() for key in writing
+            ) and all(
+                member.offset == master.offset
+                for master in now.list_running()
+                for member in now.list_replicas(master.id)
+                if member.link_up
             )
 
-        self.until(is_done, 60)
+        self.wait_until(is_done, 60)
 
     def kill(self, address: str) -> None:
         process = self.processes.pop(address)
@@ -231,7 +233,7 @@ class Servers:
         )
 
     def read_config(self, address: str) -> Config:
-        return parse_config(f"dir {self.folder(address)}\nappendonly {'yes' if self.is_durable else 'no'}")
+        return parse_config(f"dir {self.get_data_dir(address)}\nappendonly {'yes' if self.is_durable else 'no'}")
 
     def start_as_role(self, desired: DesiredTopology) -> list[str]:
         """Start the stopped instances in the order of the role's tasks. Return its steps. Raises ValidationError."""
@@ -249,15 +251,15 @@ class Servers:
                     if error.code != "LOADING":
                         raise
                     continue
-            lacks_aof = name in stopped and not list(self.folder(address).glob("*/*.manifest"))
-            holders.append(Holder(name, address, data, lacks_aof=lacks_aof))
+            lacks_aof = name in stopped and not list(self.get_data_dir(address).glob("*/*.manifest"))
+            holders.append(DataHolder(name, address, data, lacks_aof=lacks_aof))
         starts = plan_starts(holders, desired.allowed_repairs)
         raise_errors(starts.errors)
         self.history.append([f"{step.node}: {step.action}" for step in starts.steps])
-        for name in starts.kept:
-            keep_files(self.read_config(addresses[name]), f"{self.keep_dir}/{name}-{time.monotonic_ns()}")
+        for name in starts.backed_up:
+            back_up_data_files(self.read_config(addresses[name]), f"{self.keep_dir}/{name}-{time.monotonic_ns()}")
         for is_held in (False, True):
-            names = [name for name in stopped if (name in starts.held) == is_held]
+            names = [name for name in stopped if (name in starts.deferred) == is_held]
             for name in names:
                 prepare_files(self.read_config(addresses[name]), starts.preparations.get(name, ()))
                 assert self.run_guard("start", addresses[name])
@@ -301,7 +303,7 @@ class Servers:
                 for instance in (instance for instance in desired.instances if instance.name in names):
                     self.ask(instance.address, "SAVE")
                     self.kill(instance.address)
-                    (self.folder(instance.address) / "nodes.conf").unlink()
+                    (self.get_data_dir(instance.address) / "nodes.conf").unlink()
                 if words <= allowed and not names:
                     raise
                 allowed |= words
@@ -324,44 +326,44 @@ class Servers:
 
     def damage_aof(self, address: str, fraction: float = 0.4) -> None:
         """Overwrite a part of the largest data file of a stopped instance with zeros, as a power failure can."""
-        path = max(self.folder(address).glob("*/*.[ar][od][fb]"), key=lambda path: path.stat().st_size)
+        path = max(self.get_data_dir(address).glob("*/*.[ar][od][fb]"), key=lambda path: path.stat().st_size)
         with path.open("r+b") as file:
             file.seek(int(path.stat().st_size * fraction))
             file.write(bytes(512))
 
     def cut_aof(self, address: str) -> None:
         """Follow the advice in the log of a server with a damaged AOF."""
-        (manifest,) = self.folder(address).glob("*/*.manifest")
+        (manifest,) = self.get_data_dir(address).glob("*/*.manifest")
         subprocess.run(
             ["redis-check-aof", "--fix", str(manifest)], input=b"y\n", capture_output=True, timeout=60, check=False
         )
 
     def swap(self, first: str, second: str) -> None:
         """Exchange the data directories of two stopped instances."""
-        self.folder(first).rename(self.folder("swap"))
-        self.folder(second).rename(self.folder(first))
-        self.folder("swap").rename(self.folder(second))
+        self.get_data_dir(first).rename(self.get_data_dir("swap"))
+        self.get_data_dir(second).rename(self.get_data_dir(first))
+        self.get_data_dir("swap").rename(self.get_data_dir(second))
 
-    def until(self, holds: Callable[[], bool], seconds: float = 60) -> None:
+    def wait_until(self, condition: Callable[[], bool], seconds: float = 60) -> None:
         deadline = time.monotonic() + seconds
-        while not holds():
-            assert time.monotonic() < deadline, "it does not come true"
+        while not condition():
+            assert time.monotonic() < deadline, "the condition was not met in time"
             time.sleep(0.2)
 
     def problems(self, desired: DesiredTopology, seconds: float = 0) -> list[str]:
-        """What is wrong; waits until nothing is, for so long."""
+        """Return the problems of the cluster. Wait up to ``seconds`` for them to end."""
         deadline = time.monotonic() + seconds
         while True:
             try:
-                found: list[str] = build_report(desired, self.credentials)[0]["problems"]
+                messages: list[str] = build_report(desired, self.credentials)[0]["problems"]
             except Unreachable as error:
-                found = [str(error)]
-            if not found or time.monotonic() > deadline:
-                return found
+                messages = [str(error)]
+            if not messages or time.monotonic() > deadline:
+                return messages
             time.sleep(0.2)
 
     def check(self, address: str) -> subprocess.CompletedProcess[str]:
-        """What redis-cli itself says."""
+        """Return the result of redis-cli --cluster check."""
         return subprocess.run(
             ["redis-cli", "--cluster", "check", address],
             env={**os.environ, "REDISCLI_AUTH": PASSWORD},
@@ -374,9 +376,9 @@ class Servers:
 
 @pytest.fixture
 def servers(tmp_path: Path) -> Iterator[Servers]:
-    found = Servers(tmp_path)
-    yield found
-    found.stop()
+    instances = Servers(tmp_path)
+    yield instances
+    instances.stop()
 
 
 @pytest.fixture

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Ways in, TLS and named users, and a cluster that cannot vote any more."""
+"""TLS, named users, and a cluster that has too few masters for a vote."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from drill.probe.spec import parse_run
 OPENSSL = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 2 -subj /CN=test".split()
 
 
-def test_clusters_that_speak_tls_alone(servers: Any, tmp_path: Path) -> None:
+def test_a_cluster_with_tls_only(servers: Any, tmp_path: Path) -> None:
     cert, key = str(tmp_path / "cert.pem"), str(tmp_path / "key.pem")
     subprocess.run([*OPENSSL, "-keyout", key, "-out", cert], capture_output=True, check=True)
     servers.credentials = replace(servers.credentials, uses_tls=True, ca_file=cert, cert_file=cert, key_file=key)
@@ -39,20 +39,20 @@ def test_clusters_that_speak_tls_alone(servers: Any, tmp_path: Path) -> None:
     topology = read_settled_topology(desired.instances, servers.credentials, 10)[1]
     assert check_writes(topology, servers.credentials) == []
     # Slots move by TLS, too: this one with a key, from one master to another.
-    source, target = topology.serving_masters()[:2]
+    source, target = topology.list_serving_masters()[:2]
     slot = min(source.slots)
-    with servers.client(source.address) as one, servers.client(target.address) as two:
-        name = next(f"k{n}" for n in range(10**6) if one.call("CLUSTER", "KEYSLOT", f"k{n}") == slot)
-        one.call("SET", name, "kept")
-        two.call("CLUSTER", "SETSLOT", slot, "IMPORTING", source.id)
-        one.call("CLUSTER", "SETSLOT", slot, "MIGRATING", target.id)
+    with servers.client(source.address) as first, servers.client(target.address) as second:
+        name = next(f"k{n}" for n in range(10**6) if first.call("CLUSTER", "KEYSLOT", f"k{n}") == slot)
+        first.call("SET", name, "kept")
+        second.call("CLUSTER", "SETSLOT", slot, "IMPORTING", source.id)
+        first.call("CLUSTER", "SETSLOT", slot, "MIGRATING", target.id)
     servers.operate(desired)
-    with servers.client(target.address) as two:
-        assert two.call("GET", name) == "kept"
+    with servers.client(target.address) as second:
+        assert second.call("GET", name) == "kept"
     without = Credentials(password=servers.credentials.password, timeout=2)
     assert read_view(desired.instances[0].address, "a0", without).error != ""
-    stranger = replace(servers.credentials, ca_file="")
-    assert "certificate verify failed" in read_view(desired.instances[0].address, "a0", stranger).error
+    without_ca = replace(servers.credentials, ca_file="")
+    assert "certificate verify failed" in read_view(desired.instances[0].address, "a0", without_ca).error
 
     secret = tmp_path / "password"
     secret.write_text(servers.credentials.password)
@@ -61,7 +61,7 @@ def test_clusters_that_speak_tls_alone(servers: Any, tmp_path: Path) -> None:
     run = RunDirectory(str(tmp_path / "runs"), "r1")
     run.start(parse_run({"run_id": "r1", "max_seconds": 600, "probes": [probe]}))
     try:
-        servers.until(lambda: len(read_recording_file(run.get_samples_path()).samples[0]) >= 20)
+        servers.wait_until(lambda: len(read_recording_file(run.get_samples_path()).samples[0]) >= 20)
     finally:
         run.stop()
     run.read_back()
@@ -101,23 +101,23 @@ def test_a_named_user_is_let_in_and_moves_slots_as_itself(six: Any) -> None:
 
 
 @pytest.mark.slow
-def test_too_few_masters_to_vote_are_helped_only_when_that_is_allowed(six: Any) -> None:
+def test_a_takeover_without_a_quorum_needs_consent(six: Any) -> None:
     servers, desired = six
     servers.operate(desired)
     topology = read_settled_topology(desired.instances, servers.credentials, 10)[1]
-    dead = [leader.address for leader in topology.serving_masters()][:2]
+    dead = [master.address for master in topology.list_serving_masters()][:2]
     for address in dead:
         servers.kill(address)
         (servers.directory / address.replace(":", "-") / "nodes.conf").unlink()
         servers.start(address)
     with pytest.raises(ValidationError, match="takeover"):
         servers.operate(desired, timeout=4)
-    helped = servers.declare("aabbcc", allowed_repairs=["takeover"])
-    servers.operate(helped, timeout=15)
-    servers.until(lambda: [p for p in servers.problems(desired) if "would stop the cluster" not in p] == [])
+    with_takeover = servers.declare("aabbcc", allowed_repairs=["takeover"])
+    servers.operate(with_takeover, timeout=15)
+    servers.wait_until(lambda: [p for p in servers.problems(desired) if "would stop the cluster" not in p] == [])
 
 
-def test_an_error_of_the_server_is_told_in_its_words(six: Any) -> None:
+def test_an_error_has_the_message_of_the_server(six: Any) -> None:
     servers, desired = six
     with servers.client(desired.instances[0].address) as client, pytest.raises(CommandError, match="unknown command"):
         client.call("NONSENSE")

@@ -133,7 +133,7 @@ class Machine:
             if instance["action"] == "restart":
                 self.run(["systemctl", "stop"])
                 self.run(["systemctl", "start"])
-                apply_action(self.run, config, self.port, "restarted")
+                apply_action(self.run, config, self.port, "restart_now")
             assert (self.call("DBSIZE"), self.call("CLUSTER", "MYID")) == (1, identity), changes
             assert validate_node(self.run, config)["instances"][str(self.port)]["reasons"] == [], changes
         self.variables.update(changes)
@@ -156,7 +156,7 @@ def machine(servers: Any, monkeypatch: pytest.MonkeyPatch) -> Iterator[Machine]:
         try:
             assert result.change() == "start"
             result.call("CLUSTER", "ADDSLOTSRANGE", 0, 16383)
-            servers.until(lambda: result.call("SET", "key", "value") == "OK")
+            servers.wait_until(lambda: result.call("SET", "key", "value") == "OK")
             yield result
         finally:
             if result.process:
@@ -278,15 +278,15 @@ def test_every_directive_is_changed_and_removed_without_a_loss_or_refused(machin
 
 
 def test_a_certificate_is_checked_before_it_is_used_and_loaded_when_it_is_renewed(machine: Machine) -> None:
-    one, other = machine.root / "one.pem", machine.root / "other.pem"
+    first, other = machine.root / "one.pem", machine.root / "other.pem"
     assert "is not accepted" in machine.change(**certificate(other, "serverAuth"))
     # good by itself, but the node that switches has another CA
     with pytest.raises(HostError, match=r"was undone.*certificate verify failed"):
         machine.change(**certificate(other))
     assert machine.change() == "none"
     assert machine.change(tls_enabled=True) == "restart"
-    assert machine.change(**certificate(one)) == "reload"
-    Client("127.0.0.1", machine.port, Credentials(password=PASSWORD, uses_tls=True, ca_file=str(one))).close()
+    assert machine.change(**certificate(first)) == "reload"
+    Client("127.0.0.1", machine.port, Credentials(password=PASSWORD, uses_tls=True, ca_file=str(first))).close()
 
 
 def test_an_instance_starts_from_the_snapshot_for_a_rollback(machine: Machine) -> None:
@@ -319,7 +319,7 @@ def test_a_template_of_the_user_with_an_include(machine: Machine) -> None:
 @pytest.mark.parametrize(("name", "value"), [("cluster-replica-no-failover", "yes"), ("slowlog-max-len", "77")])
 def test_a_restart_keeps_a_directive_that_was_set_by_hand(machine: Machine, name: str, value: str) -> None:
     machine.call("CONFIG", "SET", name, value)
-    apply_action(machine.run, machine.render(), machine.port, "restarted")
+    apply_action(machine.run, machine.render(), machine.port, "restart_now")
     assert machine.call("CONFIG", "GET", name)[1] == value
 
 
@@ -340,7 +340,7 @@ def test_users_that_were_changed_by_hand_stay_so(machine: Machine) -> None:
     assert "users added, deleted, limited, off stays so" in machine.warnings[0]
     assert machine.change(users=declare_users(f"{PASSWORD}!", "off", "deleted", "limited", "new")) == "reload"
     after_reload = read_users()
-    apply_action(machine.run, machine.render(), machine.port, "restarted")
+    apply_action(machine.run, machine.render(), machine.port, "restart_now")
     for users in (after_reload, read_users()):
         assert sorted(users) == ["added", "default", "limited", "new", "off"]
         assert {"off", f"#{hash_password(f'{PASSWORD}!')}"} <= set(users["off"])

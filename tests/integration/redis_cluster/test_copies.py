@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The copies that a run keeps before starts and restarts. Real servers."""
+"""The copies that a run keeps before starts and restarts, and the readable keys of damaged files. Real servers."""
 
 from __future__ import annotations
 
@@ -10,11 +10,16 @@ import shutil
 from typing import Any
 from unittest import mock
 
+import pytest
+from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.redis_cluster.instance.change import save_snapshot
 from module_utils.systems.redis_cluster.instance.snapshot import serve_files
 from module_utils.systems.redis_cluster.topology.slots import compute_slot
 
-from .filled import KEYS, Cluster
+from .filled_cluster import KEYS, Cluster
+from .test_losses import list_keys, stop_all
+
+slow = pytest.mark.slow
 
 
 def test_newer_values_of_a_replica_are_kept_after_a_power_failure(servers: Any) -> None:
@@ -22,10 +27,10 @@ def test_newer_values_of_a_replica_are_kept_after_a_power_failure(servers: Any) 
     cluster = Cluster(servers)
     master, replica = cluster.masters[0], cluster.replicas[0]
     keys = [key for key in KEYS if compute_slot(key) in master.slots]
-    (aof,) = servers.folder(master.address).glob("*/*.incr.aof")
+    (aof,) = servers.get_data_dir(master.address).glob("*/*.incr.aof")
     on_disk = aof.read_bytes()
     cluster.send("SET", keys[0], "newer")
-    servers.replicated(cluster.desired)
+    servers.wait_for_replication(cluster.desired)
     servers.ask(replica.address, "CONFIG", "SET", "cluster-replica-no-failover", "yes")
     servers.kill(master.address)
     aof.write_bytes(on_disk)
@@ -48,3 +53,35 @@ def test_an_instance_without_persistence_restarts_from_its_snapshot(servers: Any
     servers.start(address, more=standalone)
     assert servers.ask(address, "GET", "key") == "value"
     assert servers.read_saved_keys(servers.keep_dir / "7000" / "dump.rdb") == {"key"}
+
+
+@pytest.mark.parametrize(
+    ("pattern", "word"),
+    [
+        ("*.incr.aof", "merge_keys"),
+        pytest.param("*.incr.aof", "lose_data", marks=slow),
+        pytest.param("*.base.rdb", "merge_keys", marks=slow),
+        pytest.param("*.manifest", "merge_keys", marks=slow),
+    ],
+)
+def test_the_takeover_of_a_stale_replica_loses_no_key_without_consent(servers: Any, pattern: str, word: str) -> None:
+    cluster = Cluster(servers)
+    master, replica = cluster.masters[0], cluster.replicas[0]
+    servers.kill(replica.address)
+    new_keys = [f"{{{list_keys(cluster, 0)[0]}}}:{number}" for number in range(20)]
+    for key in new_keys:
+        servers.ask(master.address, "SET", key, "new")
+    cluster.addresses.remove(replica.address)
+    stop_all(cluster)
+    (path,) = servers.get_data_dir(master.address).glob(f"*/{pattern}")
+    with path.open("r+b") as file:
+        file.write(b"x" * 40)
+
+    for allowed in ([], ["takeover"]):
+        with pytest.raises(ValidationError, match=f"20 keys that {replica.name} lacks"):
+            servers.run_role(cluster.desired, *allowed)
+    servers.run_role(cluster.desired, "takeover", word)
+    assert {cluster.send("GET", key) for key in new_keys} == {"new" if word == "merge_keys" else None}
+    assert ("discard 20 keys" in str(servers.history)) == (word == "lose_data")
+    assert [cluster.send("GET", key) for key in list_keys(cluster, 0)] == list_keys(cluster, 0)
+    assert list(servers.keep_dir.glob(f"{master.name}-*/*/*.aof"))

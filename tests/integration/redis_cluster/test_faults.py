@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Faults that operators have reported in public, on real servers. docs/redis-cluster-repair.md describes them."""
+"""Faults that operators have reported, on real servers. docs/systems/redis-cluster-repair.md describes them."""
 
 from __future__ import annotations
 
@@ -16,10 +16,10 @@ from module_utils.systems.redis_cluster.instance import snapshot
 from module_utils.systems.redis_cluster.topology.discovery import FEW_KEYS
 from module_utils.systems.redis_cluster.topology.execute import ExecutionError
 from module_utils.systems.redis_cluster.topology.reconcile import preview_changes
-from module_utils.systems.redis_cluster.topology.report import find_key_in
-from module_utils.systems.redis_cluster.topology.transfer import Target, TransferError
+from module_utils.systems.redis_cluster.topology.report import find_key_in_slots
+from module_utils.systems.redis_cluster.topology.transfer import TargetCluster, TransferError
 
-from .filled import KEYS, LIBRARY, Cluster
+from .filled_cluster import KEYS, LIBRARY, Cluster
 
 slow = pytest.mark.slow
 
@@ -32,9 +32,9 @@ def cluster(servers: Any) -> Cluster:
 @pytest.mark.parametrize("word", ["merge_keys", pytest.param("lose_data", marks=slow)])
 def test_all_instances_have_lost_nodes_conf(servers: Any, cluster: Cluster, word: str) -> None:
     # Each of the two disks of a shard has a key that the other lacks.
-    old, new = (find_key_in(cluster.masters[0].slots, prefix) for prefix in ("old", "new"))
+    old, new = (find_key_in_slots(cluster.masters[0].slots, prefix) for prefix in ("old", "new"))
     cluster.send("SET", old, "1", "EX", 9000)
-    servers.replicated(cluster.desired)
+    servers.wait_for_replication(cluster.desired)
     servers.kill(cluster.replicas[0].address)
     cluster.send("DEL", old)
     cluster.send("SET", new, "1", "EX", 9000)
@@ -44,9 +44,9 @@ def test_all_instances_have_lost_nodes_conf(servers: Any, cluster: Cluster, word
     cluster.run(word)
     cluster.has_everything()
     assert min(cluster.send("TTL", old), cluster.send("TTL", new)) > 0
-    assert {servers.ask(one, "CONFIG", "GET", "cluster-allow-reads-when-down")[1] for one in cluster.addresses} == {
-        "no"
-    }
+    assert {
+        servers.ask(member, "CONFIG", "GET", "cluster-allow-reads-when-down")[1] for member in cluster.addresses
+    } == {"no"}
 
 
 @slow
@@ -60,17 +60,17 @@ def test_a_replica_or_a_shard_has_lost_nodes_conf(cluster: Cluster, count: int, 
 
 
 def test_two_of_three_masters_are_dead(servers: Any, cluster: Cluster) -> None:
-    for one in cluster.masters[:2]:
-        servers.kill(one.address)
+    for member in cluster.masters[:2]:
+        servers.kill(member.address)
     assert set(preview_changes(cluster.desired, servers.credentials, 0)["awaited_masters"]) == {
-        one.name for one in cluster.masters[:2]
+        member.name for member in cluster.masters[:2]
     }
     with pytest.raises(ValidationError, match=r"allowed_repairs: \[takeover\]"):
         cluster.run()
     cluster.run("takeover")
     assert preview_changes(cluster.desired, servers.credentials, 0)["awaited_masters"] == []
     cluster.has_everything()
-    servers.start(*(one.address for one in cluster.masters[:2]))
+    servers.start(*(member.address for member in cluster.masters[:2]))
     cluster.run()
     cluster.has_everything()
 
@@ -84,7 +84,7 @@ def test_a_whole_shard_is_dead(servers: Any, cluster: Cluster, is_merged: bool) 
     with pytest.raises(ValidationError, match="no replica has a copy"):
         cluster.run("takeover")
     cluster.run("lose_data")
-    key = find_key_in(cluster.masters[0].slots, "k")
+    key = find_key_in_slots(cluster.masters[0].slots, "k")
     cluster.send("SET", key, "later")
     # It comes back after all, and must not take its slots back: that would delete the later writes.
     (cluster.lose_nodes_conf if is_merged else servers.start)(*dead)
@@ -98,16 +98,16 @@ def test_a_whole_shard_is_dead(servers: Any, cluster: Cluster, is_merged: bool) 
 def test_one_end_of_a_half_done_move_fails_over(servers: Any, cluster: Cluster, victim: int) -> None:
     source, target = cluster.masters[:2]
     slot = min(source.slots)
-    stays, moved = find_key_in({slot}, "a"), find_key_in({slot}, "b")
+    stays, moved = find_key_in_slots({slot}, "a"), find_key_in_slots({slot}, "b")
     cluster.send("SET", stays, "1")
-    tag = find_key_in(target.slots, "many")
+    tag = find_key_in_slots(target.slots, "many")
     cluster.send("MSET", *(f"{{{tag}}}{number}" for number in range(2 * FEW_KEYS)))
     servers.ask(target.address, "CLUSTER", "SETSLOT", slot, "IMPORTING", source.id)
     servers.ask(source.address, "CLUSTER", "SETSLOT", slot, "MIGRATING", target.id)
     cluster.send("SET", moved, "2")
-    servers.replicated(cluster.desired)
+    servers.wait_for_replication(cluster.desired)
     servers.kill(cluster.masters[victim].address)
-    servers.until(lambda: servers.ask(cluster.replicas[victim].address, "ROLE")[0] == "master")
+    servers.wait_until(lambda: servers.ask(cluster.replicas[victim].address, "ROLE")[0] == "master")
     servers.start(cluster.masters[victim].address)
     assert f"the move of slot {slot} is half done" in cluster.run().unfinished
     assert cluster.send("MGET", stays, moved) == ["1", "2"]
@@ -116,7 +116,7 @@ def test_one_end_of_a_half_done_move_fails_over(servers: Any, cluster: Cluster, 
 @slow
 def test_the_target_of_a_move_has_too_little_memory(servers: Any, cluster: Cluster) -> None:
     source, target = cluster.masters[:2]
-    key = find_key_in({min(source.slots)}, "big")
+    key = find_key_in_slots({min(source.slots)}, "big")
     cluster.send("SET", key, "x" * 27_000_000)
     servers.ask(source.address, "CLUSTER", "SETSLOT", min(source.slots), "MIGRATING", target.id)
     servers.ask(target.address, "CONFIG", "SET", "maxmemory", 1)
@@ -131,8 +131,8 @@ def test_the_target_of_a_move_has_too_little_memory(servers: Any, cluster: Clust
 @pytest.mark.parametrize("closed", "ac")
 def test_a_closed_bus_port_is_named(servers: Any, closed: str) -> None:
     desired = servers.declare("aabbcc")
-    for one in desired.instances:
-        servers.start(one.address, more=["--cluster-announce-bus-port", "9"] * (one.machine == closed))
+    for member in desired.instances:
+        servers.start(member.address, more=["--cluster-announce-bus-port", "9"] * (member.machine == closed))
     with pytest.raises(ExecutionError, match=f"cannot reach {closed}0 on port 9 .*bus.*firewall of {closed}") as caught:
         servers.operate(desired, timeout=8)
     assert "cannot reach b" not in str(caught.value)
@@ -142,7 +142,7 @@ def test_a_closed_bus_port_is_named(servers: Any, closed: str) -> None:
 def test_an_absent_member_that_announced_another_port_stays(servers: Any, cluster: Cluster) -> None:
     replica, master = cluster.replicas[0], cluster.masters[0]
     servers.ask(replica.address, "CONFIG", "SET", "cluster-announce-port", 9)
-    servers.until(lambda: all(":9@" in servers.ask(one, "CLUSTER", "NODES") for one in cluster.addresses))
+    servers.wait_until(lambda: all(":9@" in servers.ask(member, "CLUSTER", "NODES") for member in cluster.addresses))
     assert cluster.run().plan == []
     servers.kill(replica.address)
     assert cluster.run().plan == cluster.run("remove").plan == []
@@ -164,28 +164,28 @@ def test_a_replica_cannot_log_in_or_was_reset(servers: Any, cluster: Cluster) ->
 
 
 @slow
-@pytest.mark.parametrize("of_master", [False, True])
-def test_a_machine_is_a_copy_of_another(servers: Any, cluster: Cluster, of_master: bool) -> None:
-    original = (cluster.masters if of_master else cluster.replicas)[0]
+@pytest.mark.parametrize("is_master", [False, True])
+def test_a_machine_is_a_copy_of_another(servers: Any, cluster: Cluster, is_master: bool) -> None:
+    original = (cluster.masters if is_master else cluster.replicas)[0]
     cluster.desired = servers.declare("aabbccd")
     copy = cluster.desired.instances[6].address
-    shutil.copytree(servers.folder(original.address), servers.folder(copy))
+    shutil.copytree(servers.get_data_dir(original.address), servers.get_data_dir(copy))
     servers.start(copy)
     assert (
         f"d0 has the same id as {original.name}"
         in preview_changes(cluster.desired, servers.credentials, 10)["errors"][0]
     )
     assert "d0 has the same id" in servers.problems(cluster.desired)[0]
-    cluster.run("reset_copy", *["lose_data"] * of_master)
+    cluster.run("reset_copy", *["lose_data"] * is_master)
     assert servers.ask(original.address, "CLUSTER", "MYID") == original.id != servers.ask(copy, "CLUSTER", "MYID")
     cluster.has_everything()
 
 
 def test_a_snapshot_is_restored_with_its_functions(six: Any, tmp_path: Path) -> None:
     servers, desired = six
-    seeds = [one.address for one in desired.instances]
+    seeds = [member.address for member in desired.instances]
     with pytest.raises(TransferError, match="0 of 16384 slots"):
-        Target(seeds, servers.credentials)
+        TargetCluster(seeds, servers.credentials)
     servers.operate(desired)
     binary, file = tmp_path / "redis-server", tmp_path / "taken.rdb"
     binary.symlink_to("/usr/bin/redis-check-rdb")
@@ -195,13 +195,13 @@ def test_a_snapshot_is_restored_with_its_functions(six: Any, tmp_path: Path) -> 
         alone.pipeline([["FUNCTION", "LOAD", LIBRARY], ["SAVE"]])
         shutil.copy(Path(alone.call("CONFIG", "GET", "dir")[1]) / "dump.rdb", file)
     with (
-        contextlib.closing(Target(seeds, servers.credentials)) as target,
+        contextlib.closing(TargetCluster(seeds, servers.credentials)) as target,
         snapshot.serve_snapshot(str(binary), getpass.getuser(), str(file)) as source,
     ):
         for expected in ((302, 0, ["greetings"]), (0, 302, [])):
             for is_check in (True, False):
-                found = target.copy(source, is_check=is_check)
-                assert (found.copied, found.present, found.libraries) == expected
+                result = target.copy(source, is_check=is_check)
+                assert (result.copied, result.present, result.libraries) == expected
         source.call("MOVE", "hash", 3)
         with pytest.raises(TransferError, match="keys in db3"):
             target.copy(source)

@@ -14,7 +14,7 @@ import pytest
 from module_utils.systems.redis_cluster.acl import hash_password
 from module_utils.systems.redis_cluster.instance import sandbox
 from module_utils.systems.redis_cluster.instance.compare import InstanceFiles
-from module_utils.systems.redis_cluster.instance.sandbox import Rejected, run_test_server
+from module_utils.systems.redis_cluster.instance.sandbox import ConfigRejected, run_test_server
 from module_utils.systems.redis_cluster.instance.snapshot import serve_snapshot
 from module_utils.systems.redis_cluster.parser import parse_config
 from module_utils.systems.redis_cluster.topology.transfer import TransferError
@@ -33,24 +33,24 @@ def binary(tmp_path: Path) -> str:
 
 
 def files(more_users: str = "", **settings: Any) -> InstanceFiles:
-    wanted = {
+    desired = {
         # where the real instance would be, and this machine is not
         "port": 7000, "bind": "192.0.2.1", "dir": "/nonexistent/7000", "aclfile": "/nonexistent/7000.acl",
         "unixsocket": "/nonexistent/socket", "cluster-enabled": "yes", "cluster-port": 17000,
         "masterauth": f'"{SECRET}"', **settings,
     }  # fmt: skip
-    text = "".join(f"{name} {value}\n" for name, value in wanted.items())
+    text = "".join(f"{name} {value}\n" for name, value in desired.items())
     acl = f"user default on #{hash_password(SECRET)} #{hash_password('former')} ~* +@all\n{more_users}"
     return InstanceFiles(parse_config(text, "/7000.conf"), text, acl)
 
 
-def test_a_test_start_tells_what_the_server_made_of_it(binary: str) -> None:
-    found = run_test_server(binary, ME, files(maxmemory="64mb", save="900 1"))
-    assert found.values["maxmemory"] == str(64 * 1024**2)
-    assert found.values["save"] == "900 1"
-    assert "cluster-enabled" in found.immutable
-    assert "maxmemory" not in found.immutable
-    (line,) = found.users
+def test_a_test_start_returns_the_settings_of_the_server(binary: str) -> None:
+    settings = run_test_server(binary, ME, files(maxmemory="64mb", save="900 1"))
+    assert settings.values["maxmemory"] == str(64 * 1024**2)
+    assert settings.values["save"] == "900 1"
+    assert "cluster-enabled" in settings.immutable
+    assert "maxmemory" not in settings.immutable
+    (line,) = settings.users
     assert hash_password("former") in line
 
 
@@ -63,18 +63,18 @@ def test_a_test_start_tells_what_the_server_made_of_it(binary: str) -> None:
         {"loadmodule": "/nonexistent/module.so"},
     ],
 )
-def test_what_the_server_refuses_is_found(binary: str, settings: dict[str, Any]) -> None:
-    with pytest.raises(Rejected):
+def test_a_test_start_finds_invalid_settings(binary: str, settings: dict[str, Any]) -> None:
+    with pytest.raises(ConfigRejected):
         run_test_server(binary, ME, files(**settings))
 
 
-def test_a_directive_that_is_misspelt_is_told_with_the_right_one(binary: str) -> None:
-    with pytest.raises(Rejected, match=r"maxmemory-polcy.*did you mean maxmemory-policy\?"):
+def test_a_misspelt_directive_gets_a_suggestion(binary: str) -> None:
+    with pytest.raises(ConfigRejected, match=r"maxmemory-polcy.*did you mean maxmemory-policy\?"):
         run_test_server(binary, ME, files(**{"maxmemory-polcy": "noeviction"}))
     # known, but with a word too much: there is nothing to guess
-    with pytest.raises(Rejected) as found:
+    with pytest.raises(ConfigRejected) as settings:
         run_test_server(binary, ME, files(hz="10 20"))
-    assert "did you mean" not in str(found.value)
+    assert "did you mean" not in str(settings.value)
 
 
 def test_a_test_start_chooses_other_ports_if_they_were_taken(binary: str, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -95,11 +95,11 @@ def test_a_test_start_leaves_nothing_behind(binary: str, tmp_path: Path, monkeyp
 
 
 def test_an_error_of_the_server_has_file_and_line_and_no_value(binary: str) -> None:
-    with pytest.raises(Rejected) as caught:
+    with pytest.raises(ConfigRejected) as caught:
         run_test_server(binary, ME, files(masterauht="hidden"))
     assert (caught.value.error.path, caught.value.error.line) == ("/7000.conf", 9)
     assert "hidden" not in str(caught.value)
-    with pytest.raises(Rejected) as caught:
+    with pytest.raises(ConfigRejected) as caught:
         run_test_server(binary, ME, files("user app on >hidden +nonsense"))
     assert (caught.value.error.path, caught.value.error.line) == ("/nonexistent/7000.acl", 2)
     assert "hidden" not in str(caught.value)
@@ -110,9 +110,9 @@ def test_a_test_start_writes_no_file_of_the_real_instance(binary: str, tmp_path:
     assert [path.name for path in tmp_path.iterdir()] == ["redis-server"]
 
 
-def empty(folder: Path) -> str:
+def empty(directory: Path) -> str:
     """A snapshot of nothing: version 9, no database, end of file without a checksum."""
-    path = folder / "empty.rdb"
+    path = directory / "empty.rdb"
     path.write_bytes(b"REDIS0009\xff" + bytes(8))
     return str(path)
 

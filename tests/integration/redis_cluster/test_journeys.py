@@ -65,11 +65,11 @@ class Journey:
         self.hot = [0]
         self.serial = 10
         self.involved: list[str] = []
-        servers.start(*(one.address for one in self.desired.instances))
+        servers.start(*(member.address for member in self.desired.instances))
         self.run(self.chance.randrange(25, 45))
         self.run()
-        for leader in self.now().serving_masters():
-            servers.ask(leader.address, "FUNCTION", "LOAD", LIBRARY)
+        for master in self.now().list_serving_masters():
+            servers.ask(master.address, "FUNCTION", "LOAD", LIBRARY)
         self.write(self.chance.sample(range(16384), 30), must_succeed=True)
 
     @property
@@ -93,7 +93,7 @@ class Journey:
         """Run the engine while a client writes. Before its command number ``at`` it is killed, or the fault happens."""
         pipeline, count, is_ours = Client.pipeline, 0, False
 
-        def watched(client: Client, commands: Any) -> Any:
+        def count_commands(client: Client, commands: Any) -> Any:
             nonlocal count, is_ours
             if not is_ours and commands and counted & set(commands[0][:2]):
                 count, is_ours = count + 1, True
@@ -113,26 +113,26 @@ class Journey:
         executor.pace = Pace(batch_keys=1)
         expected = (ExecutionError, ValidationError) if fault else (Interrupted,)
         try:
-            with mock.patch.object(Client, "pipeline", watched), contextlib.suppress(*expected):
+            with mock.patch.object(Client, "pipeline", count_commands), contextlib.suppress(*expected):
                 return reconcile(desired, executor, lambda topology: plan_present(desired, topology), is_check=False)
         finally:
             print("  done:", executor.done)
         return None
 
-    def arrive(self) -> Any:
+    def run_and_check(self) -> Any:
         """One run has to repair everything."""
         outcome = self.run()
         self.check()
         return outcome
 
     def check(self) -> None:
-        for address in set(self.servers.processes) - {one.address for one in self.desired.instances}:
+        for address in set(self.servers.processes) - {member.address for member in self.desired.instances}:
             self.servers.kill(address)
         assert {key: self.read("GET", key) for key in self.values} == self.values
-        leaders = self.now().serving_masters()
-        assert sum(one.view.keys for one in leaders) == sum(value is not None for value in self.values.values())
-        assert {self.read("FCALL", "hello", 1, tags()[min(one.slots)]) for one in leaders} == {"hi"}
-        self.servers.until(lambda: self.servers.check(leaders[0].address).returncode == 0)
+        masters = self.now().list_serving_masters()
+        assert sum(member.view.keys for member in masters) == sum(value is not None for value in self.values.values())
+        assert {self.read("FCALL", "hello", 1, tags()[min(member.slots)]) for member in masters} == {"hi"}
+        self.servers.wait_until(lambda: self.servers.check(masters[0].address).returncode == 0)
         assert self.run().plan == []
         deleted = self.chance.choice(sorted(self.values))
         self.read("DEL", deleted)
@@ -170,17 +170,19 @@ class Journey:
     def pair(self) -> tuple[Member, Member] | None:
         """A master and a replica that has all its data; most often a master that the run has just talked to."""
         now = self.now()
-        pairs = [(one, other) for one in now.running() for other in now.replicas_of(one.id) if other.link_up]
+        pairs = [
+            (member, other) for member in now.list_running() for other in now.list_replicas(member.id) if other.link_up
+        ]
         pairs = [pair for pair in pairs if not pair[0].master]
         pairs += [pair for pair in pairs if pair[0].address in self.involved] * 3
-        found = self.chance.choice(pairs) if pairs else None
-        print("   ", [one.name for one in found or ()])
-        return found
+        master_and_replica = self.chance.choice(pairs) if pairs else None
+        print("   ", [member.name for member in master_and_replica or ()])
+        return master_and_replica
 
     def allow_time(self, holds: Callable[[], bool]) -> None:
         """After an earlier fault it may never come true."""
         with contextlib.suppress(AssertionError):
-            self.servers.until(holds, 6)
+            self.servers.wait_until(holds, 6)
 
     def fail_over(self, pair: tuple[Member, Member] | None = None) -> None:
         if pair := pair or self.pair():
@@ -207,15 +209,15 @@ class Journey:
         places = [(f"127.0.{self.serial}.{at + 1}", row["port"]) for at, row in enumerate(rows)]
         if not count and self.chance.random() < 0.3:
             # Only replicas: a replica takes the data of whichever master answers at its master's address.
-            replicas = {one.name for one in self.now().running() if one.master}
+            replicas = {member.name for member in self.now().list_running() if member.master}
             rows = [row for row in rows if row["name"] in replicas]
             places = [(row["host"], row["port"]) for row in rows[1:] + rows[:1]]
         for row in rows:
             self.servers.kill("{host}:{port}".format(**row))
-            self.servers.folder("{host}:{port}".format(**row)).rename(self.servers.folder(row["name"]))
+            self.servers.get_data_dir("{host}:{port}".format(**row)).rename(self.servers.get_data_dir(row["name"]))
         for row, (host, port) in zip(rows, places):
             row.update(host=host, port=port)
-            self.servers.folder(row["name"]).rename(self.servers.folder(f"{host}:{port}"))
+            self.servers.get_data_dir(row["name"]).rename(self.servers.get_data_dir(f"{host}:{port}"))
         self.servers.start(*(f"{host}:{port}" for host, port in places))
 
     def reset_replica(self) -> None:
@@ -226,7 +228,7 @@ class Journey:
         if pair := self.pair():
             victim = self.chance.choice(pair)
             self.servers.kill(victim.address)
-            shutil.rmtree(self.servers.folder(victim.address))
+            shutil.rmtree(self.servers.get_data_dir(victim.address))
             # The new machine gets another address: at the old one, its replica would copy its emptiness.
             self.rows = [self.new_row(row.get("weight", 1)) if row["name"] == victim.name else row for row in self.rows]
 
@@ -234,11 +236,11 @@ class Journey:
         addresses = self.chance.sample(sorted(self.servers.processes), self.chance.choice([1, 2, 4, len(self.rows)]))
         for address in addresses:
             self.servers.kill(address)
-            (self.servers.folder(address) / "nodes.conf").write_text("")
+            (self.servers.get_data_dir(address) / "nodes.conf").write_text("")
         self.servers.start(*addresses)
 
-    def suffer(self, *faults: Callable[[], None]) -> None:
-        def is_calm() -> bool:
+    def inject_faults(self, *faults: Callable[[], None]) -> None:
+        def is_settled() -> bool:
             now = self.now()
             return not (
                 find_bus_problems(now)
@@ -247,8 +249,8 @@ class Journey:
                 or find_unsynced_replicas(now, now.members)
             )
 
-        self.allow_time(is_calm)
-        self.servers.replicated(self.desired)
+        self.allow_time(is_settled)
+        self.servers.wait_for_replication(self.desired)
         fault = self.chance.choice(faults)
         print("  fault:", getattr(fault, "__name__", ""))
         fault()
@@ -261,7 +263,7 @@ class Journey:
         """
         chance, servers, now = self.chance, self.servers, self.now()
         self.write(chance.sample(range(16384), 20), must_succeed=True)
-        servers.replicated(self.desired)
+        servers.wait_for_replication(self.desired)
         rows = chance.sample(self.rows, chance.choice([2, 4, len(self.rows), len(self.rows)]))
         addresses = {row["name"]: "{host}:{port}".format(**row) for row in rows}
         for address in addresses.values():
@@ -270,16 +272,20 @@ class Journey:
             servers.kill(address)
             servers.run_guard("stop", address)
         # One disk of each shard stays whole.
-        victims = [chance.choice(now.shard(master)).name for master in now.serving_masters() if chance.random() < 0.5]
+        victims = [
+            chance.choice(now.list_shard_members(master)).name
+            for master in now.list_serving_masters()
+            if chance.random() < 0.5
+        ]
         victims += [name for name in addresses if gives_up and chance.random() < 0.3]
         faults = {
             name: chance.choice(["damage", "cut", "erase", "nodes.conf"]) for name in victims if name in addresses
         }
         for name, fault in faults.items():
             if fault == "erase":
-                shutil.rmtree(servers.folder(addresses[name]) / "appendonlydir")
+                shutil.rmtree(servers.get_data_dir(addresses[name]) / "appendonlydir")
             elif fault == "nodes.conf":
-                (servers.folder(addresses[name]) / "nodes.conf").write_text("va")
+                (servers.get_data_dir(addresses[name]) / "nodes.conf").write_text("va")
             else:
                 servers.damage_aof(addresses[name], chance.random() * 0.8)
             if fault == "cut":
@@ -292,12 +298,15 @@ class Journey:
             )  # fmt: skip
         late = [row["name"] for row in chance.sample(rows, chance.choice([0, 1, 2]))]
         booting = [row for row in rows if row["name"] not in late and chance.random() < 0.5]
-        folders = [servers.folder("{host}:{port}".format(**row)) for row in self.rows if gives_up]
-        on_disks = {key for folder in folders for key in servers.read_saved_keys(folder)}
+        directories = [servers.get_data_dir("{host}:{port}".format(**row)) for row in self.rows if gives_up]
+        on_disks = {key for directory in directories for key in servers.read_saved_keys(directory)}
         servers.history.clear()
         shutil.rmtree(servers.keep_dir, ignore_errors=True)
         print("outage:", sorted(addresses), faults, "swapped:", [row["name"] for row in swapped], "late:", late)
-        print("  masters:", [[member.name for member in now.shard(master)] for master in now.serving_masters()])
+        print(
+            "  masters:",
+            [[member.name for member in now.list_shard_members(master)] for master in now.list_serving_masters()],
+        )
         print("  booting:", [row["name"] for row in booting])
         servers.boot(*("{host}:{port}".format(**row) for row in booting))
         desired = build_desired_topology(self.rows, threshold=0, allow_data_move=True)
@@ -305,7 +314,7 @@ class Journey:
             try:
                 print("  done:", servers.follow_advice(desired, absent=late, gives_up=gives_up))
                 self.write(chance.sample(range(16384), 10))
-                servers.replicated(desired)
+                servers.wait_for_replication(desired)
             except ValidationError:
                 print("  waits for", late)
         print("  done:", servers.follow_advice(desired, gives_up=gives_up))
@@ -324,28 +333,28 @@ class Journey:
         assert len(lost) <= counted
         assert lost <= copies
         self.values = values
-        for master in self.now().serving_masters():
+        for master in self.now().list_serving_masters():
             self.servers.ask(master.address, "FUNCTION", "LOAD", "REPLACE", LIBRARY)
 
-    def leg(self) -> None:
-        chance, gentle = self.chance, (self.fail_over, self.crash, self.restart)
+    def run_round(self) -> None:
+        chance, harmless_faults = self.chance, (self.fail_over, self.crash, self.restart)
         change = chance.choice([self.resize, self.resize, self.resize, self.reweigh, self.reweigh, self.exchange, None])
         print("leg:", change and change.__name__)
         if change is None:
-            self.suffer(self.lose_nodes_conf)
+            self.inject_faults(self.lose_nodes_conf)
         else:
             change()
             self.fill_moving_slots()
             at = chance.randint(1, 5 if change == self.exchange else chance.choice([8, 40]))
             counted = CHANGING if chance.random() < 0.2 else CHANGING - {"MEET"}
-            self.run(at, (lambda: self.suffer(*gentle)) if chance.random() < 0.25 else None, counted)
+            self.run(at, (lambda: self.inject_faults(*harmless_faults)) if chance.random() < 0.25 else None, counted)
             if chance.random() < 0.5:
-                self.suffer(*gentle)
+                self.inject_faults(*harmless_faults)
                 self.write(self.hot)
-            self.suffer(*gentle, self.renumber, self.renumber, self.reset_replica, self.lose_disk)
+            self.inject_faults(*harmless_faults, self.renumber, self.renumber, self.reset_replica, self.lose_disk)
         if chance.random() < 0.5:
             self.run(chance.randint(1, 15))
-        self.arrive()
+        self.run_and_check()
 
 
 def test_a_short_journey(servers: Any) -> None:
@@ -355,12 +364,12 @@ def test_a_short_journey(servers: Any) -> None:
     journey.fill_moving_slots(must_succeed=True)
     journey.run(2, counted={"MIGRATE"})
     now = journey.now()
-    source = next(one for one in now.running() if one.address == journey.involved[-1])
-    journey.suffer(lambda: journey.fail_over((source, now.replicas_of(source.id)[0])))
+    source = next(member for member in now.list_running() if member.address == journey.involved[-1])
+    journey.inject_faults(lambda: journey.fail_over((source, now.list_replicas(source.id)[0])))
     journey.write(journey.hot)
-    servers.replicated(journey.desired)
+    servers.wait_for_replication(journey.desired)
     journey.renumber(8)
-    assert f"the move of slot {journey.hot[0]} is half done" in journey.arrive().unfinished
+    assert f"the move of slot {journey.hot[0]} is half done" in journey.run_and_check().unfinished
 
 
 @pytest.mark.slow
@@ -368,7 +377,7 @@ def test_a_short_journey(servers: Any) -> None:
 def test_a_random_journey(servers: Any, seed: int) -> None:
     journey = Journey(servers, seed)
     for _leg in range(5):
-        journey.leg()
+        journey.run_round()
 
 
 @pytest.mark.slow

@@ -26,12 +26,12 @@ from module_utils.systems.redis_cluster.topology.builder import Plan
 from module_utils.systems.redis_cluster.topology.execute import ExecutionError
 from module_utils.systems.redis_cluster.topology.planner import plan_failover, plan_present, plan_spread
 from module_utils.systems.redis_cluster.topology.reconcile import preview_changes, reconcile
-from module_utils.systems.redis_cluster.topology.report import build_report, check_writes, find_key_in
+from module_utils.systems.redis_cluster.topology.report import build_report, check_writes, find_key_in_slots
 from module_utils.systems.redis_cluster.topology.slots import compute_slot
-from module_utils.systems.redis_cluster.topology.steps import Keep
+from module_utils.systems.redis_cluster.topology.steps import BackUp
 from module_utils.systems.redis_cluster.topology.takeover import take_over
 
-from .filled import KEYS, Cluster
+from .filled_cluster import KEYS, Cluster
 
 slow = pytest.mark.slow
 
@@ -81,7 +81,7 @@ def test_a_replica_that_has_copied_another_master_is_not_promoted(
     other = next(index for index, master in enumerate(cluster.masters) if master.machine == "a")
     late, replica = swap_machines(cluster), cluster.replicas[shard]
     servers.start(*(instance.address for instance in cluster.desired.instances if instance.name not in late))
-    servers.until(lambda: "master_link_status:up" in servers.ask(replica.address, "INFO", "replication"))
+    servers.wait_until(lambda: "master_link_status:up" in servers.ask(replica.address, "INFO", "replication"))
     assert set(servers.ask(replica.address, "KEYS", "*")) == set(list_keys(cluster, other))
     with pytest.raises(ValidationError, match=f"{replica.name} has copied another master.*Bring b0, b1 back") as caught:
         servers.run_role(cluster.desired, "takeover", absent=late)
@@ -119,7 +119,7 @@ def test_a_master_with_less_data_than_its_replica_is_not_started(
     if fault in ("damaged", "cut"):
         servers.damage_aof(master.address)
     else:
-        shutil.rmtree(servers.folder(master.address) / ("appendonlydir" if fault == "empty" else ""))
+        shutil.rmtree(servers.get_data_dir(master.address) / ("appendonlydir" if fault == "empty" else ""))
     if fault == "cut":
         servers.cut_aof(master.address)
     if is_replica_up:
@@ -142,7 +142,7 @@ def test_a_replica_is_not_connected_to_a_master_that_has_lost_keys(servers: Any,
     servers.cut_aof(master.address)
     moved = [replace(entry, host=entry.host.replace("127.0.0.", "127.0.9.")) for entry in cluster.desired.instances]
     for old, new in zip(cluster.desired.instances, moved):
-        servers.folder(old.address).rename(servers.folder(new.address))
+        servers.get_data_dir(old.address).rename(servers.get_data_dir(new.address))
     cluster.desired = replace(cluster.desired, instances=tuple(moved))
     servers.start(*(instance.address for instance in moved))
     with pytest.raises(ValidationError, match=rf"{replica.name} has \d+ keys that its master {master.name} lacks"):
@@ -161,12 +161,12 @@ def test_a_takeover_gets_a_higher_epoch_than_the_former_master(servers: Any, clu
     replica = cluster.replicas[0]
     servers.ask(cluster.masters[0].address, "CLUSTER", "BUMPEPOCH")
     epoch = servers.topology(cluster.desired).members[replica.master].view.myself.epoch
-    servers.until(lambda: f"cluster_my_epoch:{epoch}\r" in servers.ask(replica.address, "CLUSTER", "INFO"))
+    servers.wait_until(lambda: f"cluster_my_epoch:{epoch}\r" in servers.ask(replica.address, "CLUSTER", "INFO"))
     stop_all(cluster)
     address = cluster.replicas[1].address
     servers.swap(replica.address, address)
     servers.start(address)
-    servers.until(lambda: "noaddr" in servers.ask(address, "CLUSTER", "NODES"))
+    servers.wait_until(lambda: "noaddr" in servers.ask(address, "CLUSTER", "NODES"))
     with servers.client(address) as client:
         take_over(client)
     promoted = servers.topology(cluster.desired).members[replica.id]
@@ -180,7 +180,7 @@ def test_a_replica_that_was_only_stopped_starts_without_consent(servers: Any, cl
     servers.kill(replica.address)
     cluster.send("DEL", key)
     # Its master has run since before its last write. Both times are known to a second.
-    for path in servers.folder(replica.address).glob("*/*"):
+    for path in servers.get_data_dir(replica.address).glob("*/*"):
         path.touch()
     assert servers.run_role(cluster.desired) == []
     assert cluster.send("GET", key) is None
@@ -192,8 +192,8 @@ def test_an_old_copy_on_a_master_is_not_taken_for_a_move(servers: Any, cluster: 
     """After a failover, Redis can leave the old master with its keys and without slots; see the next test."""
     old, new, key = cluster.masters[0], cluster.replicas[0], list_keys(cluster, 0)[0]
     servers.kill(old.address)
-    servers.until(lambda: servers.ask(new.address, "ROLE")[0] == "master")
-    path = servers.folder(old.address) / "nodes.conf"
+    servers.wait_until(lambda: servers.ask(new.address, "ROLE")[0] == "master")
+    path = servers.get_data_dir(old.address) / "nodes.conf"
     ranges = f" {min(old.slots)}-{max(old.slots)}"
     text = re.sub(
         rf"(?m)^({new.id} \S+) slave \S+(.*)$", rf"\1 master -\2{ranges}", path.read_text().replace(ranges, "")
@@ -221,7 +221,7 @@ def test_a_replica_that_takes_itself_for_a_master_is_attached_again(servers: Any
     header = struct.pack(">4sIHHHH24x40s", b"RCmb", 2256 + 2096, 1, 0, 7, 0, master.id.encode()).ljust(2256, b"\0")
     with socket.create_connection((replica.address.partition(":")[0], replica.bus_port)) as bus:
         bus.sendall(header + struct.pack(">Q40s2048x", epoch, replica.id.encode()))
-        servers.until(lambda: "myself,master" in servers.ask(replica.address, "CLUSTER", "NODES"))
+        servers.wait_until(lambda: "myself,master" in servers.ask(replica.address, "CLUSTER", "NODES"))
     assert cluster.run().moved_slots == 0
     cluster.has_everything()
     assert servers.ask(replica.address, "DBSIZE") == len(list_keys(cluster, 0))
@@ -269,21 +269,21 @@ def test_keys_on_their_way_survive_a_run_that_is_killed(servers: Any, cluster: C
 
 def test_a_full_disk_is_named_beside_other_problems_and_in_a_failover(servers: Any, cluster: Cluster) -> None:
     def fail_over(name: str, *, to_master: bool) -> None:
-        servers.operate(cluster.desired, lambda wanted, now: plan_failover(wanted, now, [name], to_master=to_master))
+        servers.operate(cluster.desired, lambda desired, now: plan_failover(desired, now, [name], to_master=to_master))
 
     fail_over(cluster.replicas[1].name, to_master=True)
     master, replica = cluster.masters[0], cluster.replicas[0]
-    servers.until(lambda: len(servers.problems(cluster.desired)) == 1)
-    (aof,) = servers.folder(master.address).glob("*/*.incr.aof")
+    servers.wait_until(lambda: len(servers.problems(cluster.desired)) == 1)
+    (aof,) = servers.get_data_dir(master.address).glob("*/*.incr.aof")
     resource.prlimit(servers.processes[master.address].pid, resource.RLIMIT_FSIZE, (aof.stat().st_size,) * 2)
-    cluster.send("SET", find_key_in(master.slots, "full"), "x")
+    cluster.send("SET", find_key_in_slots(master.slots, "full"), "x")
     arguments: Any = {
         "nodes": servers.rows("aabbcc"), "masters": None, "replicas": 1, "anti_affinity": "required",
         "password": servers.credentials.password, "write_test": True, "check_majority": True, "ports": [],
         "service_name": "none", "unit_dir": "/nonexistent", "runtime_dir": "/nonexistent",
     }  # fmt: skip
     pattern = f"holds 2 of 3 masters.*{master.name} does not take a write: MISCONF"
-    servers.until(lambda: re.search(pattern, str(state.read_state(mock.Mock(), arguments)["problems"])))
+    servers.wait_until(lambda: re.search(pattern, str(state.read_state(mock.Mock(), arguments)["problems"])))
 
     # As a replica it ends at the first write that it cannot save.
     call = Client.call
@@ -291,9 +291,9 @@ def test_a_full_disk_is_named_beside_other_problems_and_in_a_failover(servers: A
     def write_after_failover(client: Client, *words: Any) -> Any:
         reply = call(client, *words)
         if words == ("CLUSTER", "FAILOVER"):
-            servers.until(lambda: servers.ask(replica.address, "ROLE")[0] == "master")
-            key, process = find_key_in(master.slots, "next"), servers.processes[master.address]
-            servers.until(
+            servers.wait_until(lambda: servers.ask(replica.address, "ROLE")[0] == "master")
+            key, process = find_key_in_slots(master.slots, "next"), servers.processes[master.address]
+            servers.wait_until(
                 lambda: servers.route_when_up(replica.address, "SET", key, "x") and process.poll() is not None
             )
         return reply
@@ -307,27 +307,27 @@ def test_a_full_disk_is_named_beside_other_problems_and_in_a_failover(servers: A
 
 def test_an_aof_that_a_full_disk_has_damaged_is_found(servers: Any, cluster: Cluster) -> None:
     master = cluster.masters[0]
-    folder, pid = servers.folder(master.address), servers.processes[master.address].pid
+    directory, pid = servers.get_data_dir(master.address), servers.processes[master.address].pid
     host, _colon, port = master.address.partition(":")
 
     def wait_for(field: str) -> None:
-        servers.until(lambda: field in servers.ask(master.address, "INFO", "persistence"))
+        servers.wait_until(lambda: field in servers.ask(master.address, "INFO", "persistence"))
 
     def is_damaged_after_rewrite() -> bool:
         servers.ask(master.address, "BGREWRITEAOF")
         wait_for("aof_rewrite_in_progress:0")
-        return has_damaged_aof(client, str(folder))
+        return has_damaged_aof(client, str(directory))
 
     with Client(host, int(port), servers.credentials) as client:
-        assert not has_damaged_aof(client, str(folder))
+        assert not has_damaged_aof(client, str(directory))
         assert not is_damaged_after_rewrite()
         resource.prlimit(pid, resource.RLIMIT_FSIZE, (5, resource.RLIM_INFINITY))
-        cluster.send("SET", find_key_in(master.slots, "full"), "x")
+        cluster.send("SET", find_key_in_slots(master.slots, "full"), "x")
         wait_for("aof_last_write_status:err")
         resource.prlimit(pid, resource.RLIMIT_FSIZE, (resource.RLIM_INFINITY,) * 2)
         wait_for("aof_last_write_status:ok")
-        (aof,) = folder.glob("*/*.incr.aof")
-        assert has_damaged_aof(client, str(folder)) == (b"\0" in aof.read_bytes())
+        (aof,) = directory.glob("*/*.incr.aof")
+        assert has_damaged_aof(client, str(directory)) == (b"\0" in aof.read_bytes())
         assert not is_damaged_after_rewrite()
 
 
@@ -336,7 +336,7 @@ def test_a_cut_off_nodes_conf_is_set_aside(servers: Any, cluster: Cluster) -> No
     """The server does not start with it. Reported in https://github.com/redis/redis/issues/13353."""
     stop_all(cluster)
     for member in (cluster.masters[0], cluster.replicas[1]):
-        path = servers.folder(member.address) / "nodes.conf"
+        path = servers.get_data_dir(member.address) / "nodes.conf"
         path.write_text(path.read_text().partition("vars ")[0] + "va")
     servers.follow_advice(cluster.desired)
     cluster.has_everything()
@@ -348,7 +348,7 @@ def test_the_test_write_goes_to_the_announced_address(servers: Any, cluster: Clu
     """Clients are sent to a port without a server. Like https://github.com/redis/redis/issues/11208."""
     master = cluster.masters[0]
     servers.ask(master.address, "CONFIG", "SET", "cluster-announce-port", 9)
-    servers.until(lambda: all(":9@" in servers.ask(address, "CLUSTER", "NODES") for address in cluster.addresses))
+    servers.wait_until(lambda: all(":9@" in servers.ask(address, "CLUSTER", "NODES") for address in cluster.addresses))
     (error,) = check_writes(servers.topology(cluster.desired), servers.credentials)
     assert error.startswith(f"clients cannot reach {master.name} at the address that it announces")
 
@@ -356,12 +356,12 @@ def test_the_test_write_goes_to_the_announced_address(servers: Any, cluster: Clu
 @slow
 def test_a_replica_that_an_operator_holds_back_is_not_promoted(servers: Any, cluster: Cluster) -> None:
     master, replica = cluster.masters[0], cluster.replicas[0]
-    servers.operate(cluster.desired, lambda wanted, now: plan_failover(wanted, now, [master.name], to_master=False))
+    servers.operate(cluster.desired, lambda desired, now: plan_failover(desired, now, [master.name], to_master=False))
     servers.ask(master.address, "CONFIG", "SET", "cluster-replica-no-failover", "yes")
     assert f"no replica would take over from {replica.name}" in str(
         build_report(cluster.desired, servers.credentials)[0]
     )
-    servers.until(lambda: len(servers.problems(cluster.desired)) == 1)
+    servers.wait_until(lambda: len(servers.problems(cluster.desired)) == 1)
     servers.operate(cluster.desired, plan_spread)
     assert servers.ask(master.address, "ROLE")[0] == "slave"
     with pytest.raises(ValidationError, match="cluster-replica-no-failover is on"):
@@ -373,13 +373,13 @@ def test_a_former_master_that_boots_late_leaves_a_copy_of_its_keys(servers: Any,
     """Its replica missed a write and took over. No run is there to compare them, so the server deletes that key."""
     master, replica = cluster.masters[0], cluster.replicas[0]
     servers.kill(replica.address)
-    cluster.send("SET", key := find_key_in(master.slots, "late"), "x")
+    cluster.send("SET", key := find_key_in_slots(master.slots, "late"), "x")
     servers.kill(master.address)
     servers.run_role(cluster.desired, "takeover", "lose_data", absent=[master.name])
     servers.boot(master.address)
-    servers.until(lambda: not list(servers.folder(master.address).glob("appendonlydir/*.1.incr.aof")))
+    servers.wait_until(lambda: not list(servers.get_data_dir(master.address).glob("appendonlydir/*.1.incr.aof")))
     assert cluster.send("GET", key) is None
-    (copy,) = servers.folder(master.address).glob("before-start/*")
+    (copy,) = servers.get_data_dir(master.address).glob("before-start/*")
     assert key in servers.read_saved_keys(copy)
 
 
@@ -387,7 +387,7 @@ def test_a_former_master_that_boots_late_leaves_a_copy_of_its_keys(servers: Any,
 def test_the_takeover_by_a_replica_that_was_stopped_needs_consent_to_the_loss(servers: Any, cluster: Cluster) -> None:
     master, replica = cluster.masters[0], cluster.replicas[0]
     servers.kill(replica.address)
-    cluster.send("SET", find_key_in(master.slots, "late"), "x")
+    cluster.send("SET", find_key_in_slots(master.slots, "late"), "x")
     servers.kill(master.address)
     servers.start(replica.address)
     with pytest.raises(ValidationError, match=f"LOSES ALL WRITES .* Bring {master.machine} back instead"):
@@ -420,7 +420,7 @@ def test_keys_in_the_slots_of_a_dead_shard_are_counted(servers: Any, cluster: Cl
         servers.ask(holder.address, "CLUSTER", "SETSLOT", slot, "IMPORTING", dead.id)
         with servers.client(holder.address) as client:
             client.call("ASKING")
-            client.call("SET", find_key_in({slot}, "stray"), "x")
+            client.call("SET", find_key_in_slots({slot}, "stray"), "x")
         servers.ask(holder.address, "CLUSTER", "SETSLOT", slot, "STABLE")
     for member in (cluster.replicas[1], dead):
         servers.kill(member.address)
@@ -434,7 +434,7 @@ def test_keys_that_cannot_be_copied_are_not_discarded(servers: Any, cluster: Clu
     shard = next(index for index, master in enumerate(cluster.masters) if master.machine == "b")
     late, replica = swap_machines(cluster), cluster.replicas[shard]
     servers.start(*(instance.address for instance in cluster.desired.instances if instance.name not in late))
-    servers.until(lambda: "master_link_status:up" in servers.ask(replica.address, "INFO", "replication"))
-    plan = Plan((Keep(replica.id, 1),), {replica.id: replica.name})
+    servers.wait_until(lambda: "master_link_status:up" in servers.ask(replica.address, "INFO", "replication"))
+    plan = Plan((BackUp(replica.id, 1),), {replica.id: replica.name})
     with pytest.raises(ValidationError, match=f"cannot copy all keys of {replica.name}.*send SAVE"):
         servers.executor(cluster.desired).run(plan, servers.topology(cluster.desired))

@@ -15,7 +15,7 @@ from typing import Optional
 
 import pytest
 from module_utils.systems.redis_cluster.acl import hash_password, parse_acl
-from module_utils.systems.redis_cluster.instance.includes import read_include
+from module_utils.systems.redis_cluster.instance.local import read_include
 from module_utils.systems.redis_cluster.parser import parse_config
 from module_utils.systems.redis_cluster.resp import Client, CommandError, Credentials, Unreachable
 

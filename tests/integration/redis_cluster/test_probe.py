@@ -65,7 +65,7 @@ def start(six: Any, tmp_path: Path) -> Iterator[Run]:
         run.stop()
 
 
-def collected(run: RunDirectory) -> tuple[Recording, list[WriteSummary]]:
+def collect_results(run: RunDirectory) -> tuple[Recording, list[WriteSummary]]:
     run.stop()
     run.read_back()
     recording = read_recording_file(run.get_samples_path())
@@ -82,20 +82,23 @@ def outcomes(recording: Recording, probe: int) -> set[Outcome]:
 def await_writes(servers: Any, run: RunDirectory, count: int = 10) -> None:
     """Wait until each probe has had so many more writes acknowledged."""
 
-    def acknowledged() -> list[int]:
+    def count_acknowledged() -> list[int]:
         samples = read_recording_file(run.get_samples_path()).samples
         return [sum(sample.outcome is Outcome.OK for sample in probe) for probe in samples]
 
-    before = acknowledged()
-    servers.until(lambda: all(now >= then + count for now, then in zip(acknowledged(), before)), 60)
+    before = count_acknowledged()
+    servers.wait_until(lambda: all(now >= then + count for now, then in zip(count_acknowledged(), before)), 60)
 
 
 def test_planned_changes_under_load_lose_nothing(six: Any, start: Run) -> None:
     servers, desired = six
     run = start()
     await_writes(servers, run)
-    leading = read_settled_topology(desired.instances, servers.credentials, 10)[1].serving_masters()[0]
-    servers.operate(desired, lambda wanted, topology: plan_failover(wanted, topology, [leading.name], to_master=False))
+    master = read_settled_topology(desired.instances, servers.credentials, 10)[1].list_serving_masters()[0]
+    servers.operate(
+        desired,
+        lambda desired_topology, topology: plan_failover(desired_topology, topology, [master.name], to_master=False),
+    )
     # A light shard gets 500 slots. Every moved slot costs each member a write of nodes.conf.
     more = build_desired_topology(
         [{**row, "weight": 0.1 if row["name"][1] == "2" else 1} for row in servers.rows("aaabbbcc")],
@@ -106,12 +109,12 @@ def test_planned_changes_under_load_lose_nothing(six: Any, start: Run) -> None:
     less = servers.declare("aabbcc", leaving=[i.address for i in more.instances if i not in desired.instances])
     servers.operate(less)
     await_writes(servers, run)
-    recording, accounts = collected(run)
+    recording, summaries = collect_results(run)
     assert outcomes(recording, 0) == {Outcome.OK}
-    assert accounts[0].acknowledged == len([s for s in recording.samples[0] if s.outcome is Outcome.OK])
-    assert accounts[0].acknowledged > 100
-    assert accounts[0].protected
-    assert [(found.lost, found.foreign, found.duplicates) for found in accounts] == [([], [], [])] * 4
+    assert summaries[0].acknowledged == len([s for s in recording.samples[0] if s.outcome is Outcome.OK])
+    assert summaries[0].acknowledged > 100
+    assert summaries[0].protected
+    assert [(summary.lost, summary.foreign, summary.duplicates) for summary in summaries] == [([], [], [])] * 4
 
 
 @pytest.mark.parametrize(
@@ -122,7 +125,9 @@ def test_a_dead_master_costs_an_outage_and_no_protected_write(six: Any, start: R
     run = start()
     await_writes(servers, run)
     topology = read_settled_topology(desired.instances, servers.credentials, 10)[1]
-    owner = {slot: next(m.address for m in topology.serving_masters() if slot in m.slots) for slot in (0, 8192, 16383)}
+    owner = {
+        slot: next(m.address for m in topology.list_serving_masters() if slot in m.slots) for slot in (0, 8192, 16383)
+    }
     servers.send(owner[8192], number)
     read_settled_topology(
         [i for i in desired.instances if i.address != owner[8192]], replace(servers.credentials, timeout=0.5), 20
@@ -132,41 +137,41 @@ def test_a_dead_master_costs_an_outage_and_no_protected_write(six: Any, start: R
         # It wakes up as a master that was voted out meanwhile.
         servers.send(owner[8192], signal.SIGCONT)
         time.sleep(2)
-    recording, accounts = collected(run)
+    recording, summaries = collect_results(run)
     shards = {slot: analyse_samples(samples, 100_000) for slot, samples in zip(owner, recording.samples[1:])}
-    assert accounts[0].protected
-    assert accounts[0].lost_protected == []
+    assert summaries[0].protected
+    assert summaries[0].lost_protected == []
     assert shards[8192].outages
     assert shards[8192].recovered
     for slot in owner:
-        # 1.5 times the node timeout of a second, and two. The other shards serve nobody either while one is missing:
+        # 1.5 times the node timeout of a second, and two. The other shards do not serve either while one is missing:
         # that is what cluster-require-full-coverage means; but they miss less.
         assert shards[slot].outage_us <= 3_500_000
         assert shards[slot].outage_us <= shards[8192].outage_us
     assert recording.samples[2][-1].outcome is not Outcome.TIMEOUT
 
 
-def test_what_is_gone_is_missed(six: Any, start: Run) -> None:
+def test_deleted_keys_are_reported_as_lost(six: Any, start: Run) -> None:
     servers, desired = six
     run = start()
     await_writes(servers, run)
     run.stop()
-    leaders = read_settled_topology(desired.instances, servers.credentials, 10)[1].serving_masters()
-    for leader in leaders:
-        with servers.client(leader.address) as client:
+    masters = read_settled_topology(desired.instances, servers.credentials, 10)[1].list_serving_masters()
+    for master in masters:
+        with servers.client(master.address) as client:
             for number in (7, 11, 13):
                 client.pipeline([["DEL", f"steadfast:r1:keys:{number}"]])
-    _recording, accounts = collected(run)
-    assert accounts[0].lost == [7, 11, 13]
-    assert set(accounts[0].lost_protected) == {7, 11, 13}
-    assert accounts[1].lost == []
-    assert [key for leader in leaders for key in servers.ask(leader.address, "KEYS", "steadfast:r1:keys:*")] == []
+    _recording, summaries = collect_results(run)
+    assert summaries[0].lost == [7, 11, 13]
+    assert set(summaries[0].lost_protected) == {7, 11, 13}
+    assert summaries[1].lost == []
+    assert [key for master in masters for key in servers.ask(master.address, "KEYS", "steadfast:r1:keys:*")] == []
 
 
 @pytest.mark.slow
 def test_without_enough_replicas_nothing_is_called_protected(six: Any, start: Run) -> None:
     run = start(wait=2, wait_ms=50)
     time.sleep(2)
-    recording, accounts = collected(run)
+    recording, summaries = collect_results(run)
     assert outcomes(recording, 0) == {Outcome.OK}
-    assert accounts[0].protected == 0
+    assert summaries[0].protected == 0

@@ -19,20 +19,20 @@ from module_utils.systems.redis_cluster.topology.report import build_report, che
 Six = Any
 
 
-def leader_on(servers: Any, desired: Any, machine: str) -> str:
+def find_master_on(servers: Any, desired: Any, machine: str) -> str:
     _views, topology = read_settled_topology(desired.instances, servers.credentials, 20)
-    return next(leader.address for leader in topology.serving_masters() if leader.machine == machine)
+    return next(master.address for master in topology.list_serving_masters() if master.machine == machine)
 
 
-def test_six_strangers_become_a_cluster_and_stay_one(six: Six) -> None:
+def test_six_new_instances_become_a_cluster_and_stay_one(six: Six) -> None:
     servers, desired = six
     outcome = servers.operate(desired)
     assert sum("replica of" in sentence for sentence in outcome.done) == 3
     assert outcome.masters_by_machine == {"a": 1, "b": 1, "c": 1}
     assert [shard["slots"] for shard in outcome.shards] == [5462, 5461, 5461]
-    found, topology = build_report(desired, servers.credentials)
-    assert found["problems"] == []
-    assert found["restart_order"][3:] == sorted(shard["master"] for shard in outcome.shards)
+    report, topology = build_report(desired, servers.credentials)
+    assert report["problems"] == []
+    assert report["restart_order"][3:] == sorted(shard["master"] for shard in outcome.shards)
     assert check_writes(topology, servers.credentials) == []
     checked = servers.check(desired.instances[0].address)
     assert checked.returncode == 0, checked.stdout
@@ -44,16 +44,16 @@ def test_six_strangers_become_a_cluster_and_stay_one(six: Six) -> None:
 def test_after_a_failover_nothing_is_moved_back_but_by_spread(six: Six) -> None:
     servers, desired = six
     servers.operate(desired)
-    victim = leader_on(servers, desired, "a")
+    victim = find_master_on(servers, desired, "a")
     servers.kill(victim)
     others = [instance for instance in desired.instances if instance.address != victim]
     read_settled_topology(others, servers.credentials, 20)
     servers.start(victim)
-    servers.until(lambda: [p for p in servers.problems(desired) if "holds 2 of 3" not in p] == [])
+    servers.wait_until(lambda: [p for p in servers.problems(desired) if "holds 2 of 3" not in p] == [])
     assert servers.operate(desired).plan == []
-    found, _topology = build_report(desired, servers.credentials)
-    assert found["majority_machine"] in ("b", "c")
-    assert any("its loss would stop the cluster" in problem for problem in found["problems"])
+    report, _topology = build_report(desired, servers.credentials)
+    assert report["majority_machine"] in ("b", "c")
+    assert any("its loss would stop the cluster" in problem for problem in report["problems"])
     spread = servers.operate(desired, plan_spread)
     assert spread.masters_by_machine == {"a": 1, "b": 1, "c": 1}
     assert servers.problems(desired, 10) == []
@@ -63,10 +63,13 @@ def test_a_machine_hands_over_and_takes_back(six: Six) -> None:
     servers, desired = six
     servers.operate(desired)
     outcome = servers.operate(
-        desired, lambda wanted, topology: plan_failover(wanted, topology, ["a0", "a1"], to_master=False)
+        desired,
+        lambda desired_topology, topology: plan_failover(desired_topology, topology, ["a0", "a1"], to_master=False),
     )
     assert "a" not in outcome.masters_by_machine
-    outcome = servers.operate(desired, lambda wanted, topology: plan_failover(wanted, topology, ["a0"], to_master=True))
+    outcome = servers.operate(
+        desired, lambda desired_topology, topology: plan_failover(desired_topology, topology, ["a0"], to_master=True)
+    )
     assert outcome.masters_by_machine["a"] == 1
 
 
@@ -125,11 +128,11 @@ def test_a_run_that_is_killed_while_it_moves_slots_is_taken_up_again(six: Six) -
         finally:
             os._exit(1)
     _views, topology = read_settled_topology(desired.instances, servers.credentials, 20)
-    old = {leader.id: len(leader.slots) for leader in topology.serving_masters()}
-    servers.until(lambda: _moved(servers, more, old) > 40)
+    old = {master.id: len(master.slots) for master in topology.list_serving_masters()}
+    servers.wait_until(lambda: count_moved_slots(servers, more, old) > 40)
     os.kill(child, signal.SIGKILL)
     os.waitpid(child, 0)
-    assert 40 < _moved(servers, more, old) < 4096
+    assert 40 < count_moved_slots(servers, more, old) < 4096
     servers.operate(more)
     assert servers.problems(more, 10) == []
     assert [servers.route(desired.instances[0].address, "GET", f"key:{number}") for number in range(0, 2000, 9)] == [
@@ -137,8 +140,8 @@ def test_a_run_that_is_killed_while_it_moves_slots_is_taken_up_again(six: Six) -
     ]
 
 
-def _moved(servers: Any, desired: Any, before: dict[str, int]) -> int:
-    """How many slots have left those who had them."""
+def count_moved_slots(servers: Any, desired: Any, before: dict[str, int]) -> int:
+    """Return how many slots have left their former masters."""
     _views, topology = read_settled_topology(desired.instances, servers.credentials, 0)
     return sum(count - len(topology.members[node].slots) for node, count in before.items())
 
@@ -147,7 +150,7 @@ def test_a_slot_in_the_middle_of_its_move_is_moved_on(six: Six) -> None:
     servers, desired = six
     servers.operate(desired)
     _views, topology = read_settled_topology(desired.instances, servers.credentials, 20)
-    source, target = topology.serving_masters()[:2]
+    source, target = topology.list_serving_masters()[:2]
     slot = min(source.slots)
     with servers.client(source.address) as one, servers.client(target.address) as two:
         key = next(f"k{n}" for n in range(10**6) if one.call("CLUSTER", "KEYSLOT", f"k{n}") == slot)
@@ -168,14 +171,14 @@ def test_a_slot_in_the_middle_of_its_move_is_moved_on(six: Six) -> None:
 def test_a_dead_instance_is_replaced_by_an_empty_one(six: Six, tmp_path: Any) -> None:
     servers, desired = six
     servers.operate(desired)
-    victim = next(i.address for i in desired.instances if i.address != leader_on(servers, desired, i.machine))
+    victim = next(i.address for i in desired.instances if i.address != find_master_on(servers, desired, i.machine))
     servers.kill(victim)
     (servers.directory / victim.replace(":", "-") / "nodes.conf").unlink()
     with pytest.raises(ValidationError, match="connection refused"):
         servers.operate(desired)
     servers.start(victim)
-    # Until the others take the old one for dead, nobody is told to forget it.
-    servers.until(
+    # Until the others take the old one for dead, it is not forgotten.
+    servers.wait_until(
         lambda: any(
             member.is_failed
             for member in read_settled_topology(desired.instances, servers.credentials, 5)[1].members.values()
@@ -190,17 +193,17 @@ def test_slots_without_a_master_and_without_keys_are_given_out_again(six: Six) -
     servers, desired = six
     servers.operate(desired)
     _views, topology = read_settled_topology(desired.instances, servers.credentials, 20)
-    leaders = topology.serving_masters()
-    slot = min(leaders[0].slots)
-    for leader in leaders:
-        with servers.client(leader.address) as client:
+    masters = topology.list_serving_masters()
+    slot = min(masters[0].slots)
+    for master in masters:
+        with servers.client(master.address) as client:
             client.call("CLUSTER", "DELSLOTS", slot)
     assert any("no master serves slot" in problem for problem in servers.problems(desired))
     servers.operate(desired)
     assert servers.problems(desired, 10) == []
 
 
-def test_what_is_refused_before_anything_is_touched(six: Six) -> None:
+def test_refusals_come_before_any_change(six: Six) -> None:
     servers, desired = six
     wrong = Credentials(password="wrong", timeout=3)
     with pytest.raises(ValidationError, match="the password is not accepted") as caught:

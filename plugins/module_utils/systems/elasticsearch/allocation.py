@@ -16,7 +16,7 @@ ALLOCATION = "cluster.routing.allocation.enable"
 LIMIT = "PRIMARIES"
 #: names of nodes, with commas, that shards have to leave
 EXCLUDED = "cluster.routing.allocation.exclude._name"
-_VOTES = "/_cluster/voting_config_exclusions"
+_VOTING_EXCLUSIONS = "/_cluster/voting_config_exclusions"
 
 
 def read_settings(client: Client) -> dict[str, str]:
@@ -25,18 +25,21 @@ def read_settings(client: Client) -> dict[str, str]:
     return {key: str(value) for key, value in {**response["persistent"], **response["transient"]}.items()}
 
 
-def _put(client: Client, key: str, value: str) -> bool:
+def _set_cluster_setting(client: Client, key: str, value: str) -> bool:
+    """Set a persistent cluster setting; an empty value removes it. Tell whether it has changed."""
     if read_settings(client).get(key, "") == value:
         return False
     client.call("PUT", "/_cluster/settings", {"persistent": {key: value or None}, "transient": {key: None}}, None, 30)
     return True
 
 
-def _read_excluded(client: Client) -> set[str]:
+def _read_excluded_nodes(client: Client) -> set[str]:
+    """Return the names of the nodes that are excluded from shard allocation."""
     return set(read_settings(client).get(EXCLUDED, "").split(",")) - {""}
 
 
 def _read_excluded_voters(client: Client) -> list[str]:
+    """Return the names of the nodes in the voting configuration exclusions."""
     response = client.call("GET", "/_cluster/state/metadata", query={"filter_path": "metadata.cluster_coordination"})
     coordination = response.get("metadata", {}).get("cluster_coordination", {})
     return [entry["node_name"] for entry in coordination.get("voting_config_exclusions", ())]
@@ -45,12 +48,17 @@ def _read_excluded_voters(client: Client) -> list[str]:
 def limit_allocation(client: Client) -> bool:
     """Keep the cluster from copying the shards of a stopped node. New indices still get their primaries."""
     client.call("POST", "/_flush", query={"ignore_unavailable": "true"}, extra_timeout_s=120)
-    return read_settings(client).get(ALLOCATION, "all").lower() == "all" and _put(client, ALLOCATION, LIMIT)
+    return read_settings(client).get(ALLOCATION, "all").lower() == "all" and _set_cluster_setting(
+        client, ALLOCATION, LIMIT
+    )
 
 
 def allow_allocation(client: Client) -> bool:
-    """End the role's own limit. Shards that have failed too often get another try: the change may be their repair."""
-    is_changed = read_settings(client).get(ALLOCATION) == LIMIT and _put(client, ALLOCATION, "")
+    """Enable shard allocation again if the role has limited it, and retry the shards that have failed.
+
+    The change may have repaired them.
+    """
+    is_changed = read_settings(client).get(ALLOCATION) == LIMIT and _set_cluster_setting(client, ALLOCATION, "")
     client.call(
         "POST", "/_cluster/reroute", query={"retry_failed": "true", "filter_path": "acknowledged"}, extra_timeout_s=30
     )
@@ -59,22 +67,23 @@ def allow_allocation(client: Client) -> bool:
 
 def drain_nodes(client: Client, names: Sequence[str], voters: Sequence[str], wait_s: float) -> bool:
     """Move all shards off these nodes, then take the votes of ``voters``. Raises ValidationError after ``wait_s``."""
-    is_changed = _put(client, EXCLUDED, ",".join(sorted(_read_excluded(client).union(names))))
+    is_changed = _set_cluster_setting(client, EXCLUDED, ",".join(sorted(_read_excluded_nodes(client).union(names))))
     deadline = time.monotonic() + wait_s
     while True:
         rows = client.call("GET", "/_cat/shards", query={"format": "json", "h": "index,node"})
         # a shard that moves has "name -> ..."
-        left = [row["index"] for row in rows if (row["node"] or "").partition(" ")[0] in names]
-        if not left:
+        remaining_indices = [row["index"] for row in rows if (row["node"] or "").partition(" ")[0] in names]
+        if not remaining_indices:
             break
         if time.monotonic() >= deadline:
             raise ValidationError(
-                f"{len(left)} shards are still on {', '.join(names)} after {wait_s:g} s, for example of {left[0]}. "
+                f"{len(remaining_indices)} shards are still on {', '.join(names)} after {wait_s:g} s, for example "
+                f"of {remaining_indices[0]}. "
                 "They go on moving, so run this again. If they do not, see GET /_cluster/allocation/explain"
             )
         time.sleep(0.5)
     if voters:
-        client.call("POST", _VOTES, query={"node_names": ",".join(voters)}, extra_timeout_s=60)
+        client.call("POST", _VOTING_EXCLUSIONS, query={"node_names": ",".join(voters)}, extra_timeout_s=60)
     return is_changed or bool(voters)
 
 
@@ -83,10 +92,12 @@ def clear_exclusions(client: Client, names: Sequence[str], voters: Sequence[str]
     if voters:
         # The API can only clear the whole list, with the names that an operator has put there.
         others = [name for name in _read_excluded_voters(client) if name not in voters]
-        client.call("DELETE", _VOTES, query={"wait_for_removal": "false" if others else "true"}, extra_timeout_s=60)
+        client.call(
+            "DELETE", _VOTING_EXCLUSIONS, query={"wait_for_removal": "false" if others else "true"}, extra_timeout_s=60
+        )
         if others:
-            client.call("POST", _VOTES, query={"node_names": ",".join(others)}, extra_timeout_s=60)
-    return _put(client, EXCLUDED, ",".join(sorted(_read_excluded(client).difference(names))))
+            client.call("POST", _VOTING_EXCLUSIONS, query={"node_names": ",".join(others)}, extra_timeout_s=60)
+    return _set_cluster_setting(client, EXCLUDED, ",".join(sorted(_read_excluded_nodes(client).difference(names))))
 
 
 def check_write(client: Client) -> bool:

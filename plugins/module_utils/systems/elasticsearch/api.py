@@ -47,7 +47,10 @@ class Credentials:
 
 
 def _open_url(url: str, *, validate_certs: bool, **options: object) -> Any:
-    """open_url parses all CAs of the machine for each request, even for HTTP. Hide them if none is needed."""
+    """Call Ansible's open_url, and return the response.
+
+    open_url parses all CAs of the machine for each request, even for HTTP. Hide them if none is needed.
+    """
     before = os.environ.get("SSL_CERT_FILE")
     if not validate_certs:
         os.environ["SSL_CERT_FILE"] = os.devnull
@@ -93,7 +96,7 @@ class Client:
         url = f"{'https' if credentials.is_tls else 'http'}://{host}:{self.port}{path}"
         is_verified = credentials.is_tls and not self.certificate_error
         if is_verified and credentials.ca_file and not os.path.isfile(credentials.ca_file):
-            raise Untrusted(f"{credentials.ca_file} does not exist")
+            raise Untrusted(f"the CA file {credentials.ca_file} does not exist")
         try:
             try:
                 response = _open_url(

@@ -22,7 +22,7 @@ from .local import PACKAGE_HOME, ROLE_MARK, Node, Service, read_version
 from .types import Config
 
 _TEST_HEAP_MIB = 512
-_VENDOR = ("jvm.options", "log4j2.properties")
+_VENDOR_FILES = ("jvm.options", "log4j2.properties")
 
 
 class _Locations(TypedDict):
@@ -31,9 +31,9 @@ class _Locations(TypedDict):
     data_dir: list[str]
 
 
-def list_wanted_files(config: Config) -> dict[str, str]:
+def list_desired_files(config: Config) -> dict[str, str]:
     """Return path -> text of the files that the role writes, with those of an archive that is unpacked."""
-    vendor_files = {name: read_text(f"{config['home']}/config/{name}") for name in _VENDOR}
+    vendor_files = {name: read_text(f"{config['home']}/config/{name}") for name in _VENDOR_FILES}
     vendor_files["jvm.options"] = settings.relocate_jvm_paths(
         vendor_files["jvm.options"], config["data_dir"][0], config["log_dir"]
     )
@@ -43,7 +43,7 @@ def list_wanted_files(config: Config) -> dict[str, str]:
     }
 
 
-def _write(service: Service, path: str, data: bytes) -> None:
+def _write_file(service: Service, path: str, data: bytes) -> None:
     """Replace a file. The node has to own its keystore, which it rewrites after an upgrade."""
     if path.endswith(keystore.FILE):
         write_atomically(path, data, 0o660, service.service_user, service.service_group)
@@ -54,7 +54,10 @@ def _write(service: Service, path: str, data: bytes) -> None:
 
 
 def _set_permissions(service: Service, config_dir: str) -> None:
-    """Sticky: the node can put its keystore there, and cannot replace what root has written."""
+    """Create the configuration directories, and set owner and mode of them and of the keystore.
+
+    They are sticky: the node can put its keystore there, and cannot replace what root has written.
+    """
     for directory in (config_dir, f"{config_dir}/jvm.options.d"):
         os.makedirs(directory, exist_ok=True)
         shutil.chown(directory, "root", service.service_group)
@@ -66,15 +69,16 @@ def _set_permissions(service: Service, config_dir: str) -> None:
             f"{keystore.FILE} is a symbolic link. Put the file itself into the directory of the configuration"
         )
     if store.exists():
-        _write(service, str(store), store.read_bytes())
+        _write_file(service, str(store), store.read_bytes())
 
 
 def _describe_problems(node: Node, wait_s: float = 0) -> str:
+    """Return why the node has not joined a cluster after ``wait_s`` seconds, or ''."""
     return "; ".join(state.read_state(node, health.check_joined, wait_s)["problems"])
 
 
-def stage(node: Node, config: Config) -> None:
-    """Make program, configuration, keystore and plugins ready beside the running node. Raises ValidationError."""
+def stage_files(node: Node, config: Config) -> None:
+    """Prepare program, configuration, keystore and plugins in the staging directory. Raises ValidationError."""
     staging = node.service.staging_dir
     if not _describe_problems(node):
         # Its present files work, so a rollback has to restore these.
@@ -85,20 +89,24 @@ def stage(node: Node, config: Config) -> None:
         ):
             os.unlink(path)
             raise ValidationError(*errors)
-    staged = disk.make_empty_dir(f"{disk.make_empty_dir(staging)}/config")
-    home = install.unpack(node, config, f"{staging}/package")
+    staged_dir = disk.make_empty_dir(f"{disk.make_empty_dir(staging)}/config")
+    home = install.unpack_program(node, config, f"{staging}/package")
     for directory in dict.fromkeys(filter(os.path.isdir, (node.config_dir, config["config_dir"]))):
-        node.run_checked("cp", "-a", f"{directory}/.", staged)
-    _set_permissions(node.service, staged)
-    for name in _VENDOR:
+        node.run_checked("cp", "-a", f"{directory}/.", staged_dir)
+    _set_permissions(node.service, staged_dir)
+    for name in _VENDOR_FILES:
         if text := read_text(f"{staging}/package/etc/elasticsearch/{name}"):
-            _write(node.service, f"{staged}/{name}", text.encode())
-    for path, text in list_wanted_files(config).items():
+            _write_file(node.service, f"{staged_dir}/{name}", text.encode())
+    for path, text in list_desired_files(config).items():
         if path != node.service.unit_file:
-            _write(node.service, staged + path.removeprefix(config["config_dir"]), text.encode())
+            _write_file(node.service, staged_dir + path.removeprefix(config["config_dir"]), text.encode())
     install.stage_plugins(node, config, home, staging)
-    changed = {name: config["keystore"][name] for name in keystore.find_differing(node, config["keystore"])}
-    keystore.write(node, keystore.build_command(staging, staged, config["java_home"], "keystore"), changed)
+    changed_secrets = {
+        name: config["keystore"][name] for name in keystore.find_changed_secrets(node, config["keystore"])
+    }
+    keystore.write_secrets(
+        node, keystore.build_command(staging, staged_dir, config["java_home"], "keystore"), changed_secrets
+    )
 
 
 def run_test_node(node: Node, config: Config) -> None:
@@ -111,7 +119,7 @@ def run_test_node(node: Node, config: Config) -> None:
     node.run_checked("cp", "-a", f"{staging}/config", work)
     shutil.chown(disk.make_empty_dir(f"{work}/logs"), node.service.service_user, node.service.service_group)
     isolated = settings.isolate_settings(config["settings"])
-    _write(node.service, f"{work}/config/elasticsearch.yml", settings.format_settings(isolated).encode())
+    _write_file(node.service, f"{work}/config/elasticsearch.yml", settings.format_settings(isolated).encode())
     binds = [
         f"{work}/config:{config['config_dir']}",
         f"{work}/logs:{config['log_dir']}",
@@ -134,10 +142,10 @@ def run_test_node(node: Node, config: Config) -> None:
         node.run_checked("systemctl", "daemon-reload")
         node.run(["systemctl", "restart", test_unit])
         while not os.path.exists(f"{work}/logs/http.ports"):
-            is_over = not systemd.is_running(replace(test_node).unit)
+            has_stopped = not systemd.is_running(replace(test_node).unit)
             # the journal needs this time, too
             time.sleep(0.5)
-            if is_over:
+            if has_stopped:
                 log = test_node.read_log(started)
                 line = next((line for name, line in config["lines"].items() if f"[{name}]" in log), 0)
                 raise ValidationError(
@@ -150,23 +158,24 @@ def run_test_node(node: Node, config: Config) -> None:
         unit.unlink()
 
 
-def _list_paths(service: Service, config_dir: str) -> list[str]:
-    names = (*_VENDOR, keystore.FILE, "jvm.options.d/steadfast.options", "elasticsearch.yml")
+def _list_managed_paths(service: Service, config_dir: str) -> list[str]:
+    """Return the paths of the configuration files and the unit that a rollback restores."""
+    names = (*_VENDOR_FILES, keystore.FILE, "jvm.options.d/steadfast.options", "elasticsearch.yml")
     return [*(f"{config_dir}/{name}" for name in names), service.unit_file]
 
 
-def stop(node: Node) -> None:
+def back_up_and_stop(node: Node) -> None:
     """Keep the files of the node for a rollback, and stop it."""
     backup = node.service.backup_dir
     if node.settings and read_version(node.home) and not os.path.exists(f"{backup}/node.json"):
         os.chmod(disk.make_empty_dir(backup), 0o700)
-        present = list(filter(os.path.exists, _list_paths(node.service, node.config_dir)))
-        node.run_checked("cp", "-aH", *present, f"{node.home}/plugins", backup)
+        existing_paths = list(filter(os.path.exists, _list_managed_paths(node.service, node.config_dir)))
+        node.run_checked("cp", "-aH", *existing_paths, f"{node.home}/plugins", backup)
         locations = {"home": node.home, "config_dir": node.config_dir, "data_dir": node.data_dirs}
-        _write(
+        _write_file(
             node.service, f"{backup}/node.json", json.dumps({**locations, "version": read_version(node.home)}).encode()
         )
-        for path in present if ROLE_MARK not in node.unit_text else ():
+        for path in existing_paths if ROLE_MARK not in node.unit_text else ():
             node.run_checked("cp", "-aH", path, path + time.strftime(".%Y-%m-%d@%H:%M:%S~"))
     if node.unit["ActiveState"] != "inactive":
         node.stop()
@@ -181,8 +190,8 @@ def install_files(node: Node, config: Config, arguments: str, is_wiped: bool) ->
         if is_wiped
         else ()
     ):
-        disk.wipe(directory)
-    files = {path: text.encode() for path, text in list_wanted_files(config).items()}
+        disk.wipe_data(directory)
+    files = {path: text.encode() for path, text in list_desired_files(config).items()}
     if config["keystore"] and os.path.exists(f"{staging}/config/{keystore.FILE}"):
         files[f"{config_dir}/{keystore.FILE}"] = Path(staging, "config", keystore.FILE).read_bytes()
     # what plugins have brought, and what a previous directory of the configuration had
@@ -191,25 +200,28 @@ def install_files(node: Node, config: Config, arguments: str, is_wiped: bool) ->
     node.run_checked("sh", "-c", copy, f"{staging}/config", config_dir)
     os.makedirs(node.service.runtime_dir, exist_ok=True)
     Path(node.service.arguments_file).write_text(f"ELASTICSEARCH_FORMING={arguments}\n", encoding="utf-8")
-    _switch(node, config, files, staging, data_dirs)
+    _replace_files(node, config, files, staging, data_dirs)
 
 
-def _switch(node: Node, target: _Locations, files: Mapping[str, bytes], kept: str, data_dirs: list[str]) -> None:
+def _replace_files(
+    node: Node, target: _Locations, files: Mapping[str, bytes], source_dir: str, data_dirs: list[str]
+) -> None:
+    """Give a stopped node these files and the plugins of ``source_dir``, and move its data to ``target``."""
     _set_permissions(node.service, target["config_dir"])
     os.makedirs(node.service.unit_dir, exist_ok=True)
     node.run_checked("find", f"{target['home']}/plugins/", "-mindepth", "1", "-delete")
-    node.run_checked("cp", "-a", f"{kept}/plugins/.", f"{target['home']}/plugins")
+    node.run_checked("cp", "-a", f"{source_dir}/plugins/.", f"{target['home']}/plugins")
     moves = disk.plan_moves(data_dirs, target["data_dir"])[0]
     if errors := disk.check_moves(moves, node.run):
         raise ValidationError(*errors)
     with disk.move_data(moves, node.run_checked):
         for path, data in files.items():
-            _write(node.service, path, data)
+            _write_file(node.service, path, data)
         node.run_checked("systemctl", "daemon-reload")
-    install.label(node, target["config_dir"], f"{target['home']}/plugins")
+    install.restore_selinux_labels(node, target["config_dir"], f"{target['home']}/plugins")
 
 
-def restore(node: Node, wait_s: float) -> str:
+def restore_files(node: Node, wait_s: float) -> str:
     """Start the node with its previous files. Returns a sentence for the operator."""
     backup = node.service.backup_dir
     previous = json.loads(read_text(f"{backup}/node.json") or "{}")
@@ -225,11 +237,13 @@ def restore(node: Node, wait_s: float) -> str:
     is_stopped_by_hand = bool(node.describe_manual_stop())
     if not is_stopped_by_hand:
         node.stop()
-    kept = {path: Path(backup, os.path.basename(path)) for path in _list_paths(node.service, previous["config_dir"])}
-    for path in (path for path, copy in kept.items() if not copy.exists()):
+    backup_by_path = {
+        path: Path(backup, os.path.basename(path)) for path in _list_managed_paths(node.service, previous["config_dir"])
+    }
+    for path in (path for path, copy in backup_by_path.items() if not copy.exists()):
         Path(path).unlink(missing_ok=True)
-    files = {path: copy.read_bytes() for path, copy in kept.items() if copy.exists()}
-    _switch(node, previous, files, backup, node.data_dirs)
+    files = {path: copy.read_bytes() for path, copy in backup_by_path.items() if copy.exists()}
+    _replace_files(node, previous, files, backup, node.data_dirs)
     if is_stopped_by_hand:
         return "It has its previous files back, and stays stopped"
     Path(node.service.arguments_file).touch()
@@ -238,8 +252,8 @@ def restore(node: Node, wait_s: float) -> str:
     return "It has its previous files back, " + (f"but: {problems}" if problems else "and is in the cluster again")
 
 
-def finish(node: Node) -> None:
-    """Remove what was needed during the change only."""
+def finish_change(node: Node) -> None:
+    """Remove the staged files, backup and downloads. Record that the node has joined a cluster, if it has."""
     for directory in (node.service.staging_dir, node.service.backup_dir, node.service.download_dir):
         shutil.rmtree(directory, ignore_errors=True)
     Path(node.service.arguments_file).unlink(missing_ok=True)

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the modules share: their arguments for the login, and how they end."""
+"""The login options and the error handling that the Elasticsearch modules share."""
 
 from __future__ import annotations
 
@@ -21,8 +21,6 @@ LOGIN = {
     "password": {"type": "str", "no_log": True},
     "service_name": {"type": "str", "default": Service.service_name},
 }
-#: meta/runtime.yml routes the modules that take this to the action hide_arguments.
-CONFIG = {"config": {"type": "dict", "required": True}}
 
 
 def run_on_node(module: AnsibleModule, work: Callable[[Node], Arguments]) -> None:

@@ -15,7 +15,7 @@ from .types import ElasticsearchCluster, Identity, State
 def find_wiped_host(cluster: ElasticsearchCluster, consent: str) -> str:
     """Return the host whose data is to be removed, or ''. Raises ValidationError.
 
-    The words name the node id, so they fit only once. A node that is in the cluster of the others keeps its data.
+    The consent names the node id, so it fits only once. A node that is in the cluster of the others keeps its data.
     """
     match = WIPE.fullmatch(consent)
     if not match:
@@ -31,20 +31,24 @@ def find_wiped_host(cluster: ElasticsearchCluster, consent: str) -> str:
     if not identity or (is_seen and own["cluster_uuid"] == max(others, key=others.count, default=None)):
         return ""
     if node_id is None:
-        raise ValidationError(f"elasticsearch_wipe_data: add the id: 'lose the data of {host}, {identity['node_id']}'")
+        raise ValidationError(
+            "elasticsearch_wipe_data lacks the node id. To confirm, add the id: "
+            f"'lose the data of {host}, {identity['node_id']}'"
+        )
     if node_id == identity["node_id"] and not others and len(cluster.members) > 1:
         raise ValidationError(
-            f"elasticsearch_wipe_data: no other node has a master, so {host} may be needed. Start them first"
+            f"elasticsearch_wipe_data: no other node has a master, so the data of {host} may be needed. "
+            "Start the other nodes first"
         )
     return host if node_id == identity["node_id"] else ""
 
 
 def is_new_cluster(cluster: ElasticsearchCluster, wipe: str, voters: Mapping[str, str]) -> bool:
-    """Tell whether a cluster has to be formed. ``voters``: host -> node name. Raises ValidationError."""
+    """Return whether a cluster has to be formed. ``voters``: host -> node name. Raises ValidationError."""
     states = {host: state for host, state in cluster.states.items() if host != wipe}
     data = {host: cluster.validations[host]["identity"] for host in states if cluster.validations[host]["identity"]}
     exists = any(state["master"] for state in states.values()) or any(item["accepted"] for item in data.values())
-    errors = _check_one_cluster(states, data) + ([] if exists else _check_no_traces(states))
+    errors = _check_one_cluster(states, data) + ([] if exists else _check_no_earlier_cluster(states))
     missing = [host for host in voters if host not in cluster.states]
     if missing and not exists:
         errors.append(f"{', '.join(missing)}: absent. A new cluster needs all its master-eligible nodes")
@@ -53,7 +57,8 @@ def is_new_cluster(cluster: ElasticsearchCluster, wipe: str, voters: Mapping[str
     return not exists
 
 
-def _check_no_traces(states: Mapping[str, State]) -> list[str]:
+def _check_no_earlier_cluster(states: Mapping[str, State]) -> list[str]:
+    """Return an error for each node that has been in a cluster before. Then no new cluster may be formed."""
     errors = []
     for host, state in states.items():
         elsewhere = [directory for directory, identity in state["data"].items() if identity["accepted"]]

@@ -21,24 +21,24 @@ _SUBJECT_NAME = re.compile(r"(?:DNS|IP Address):([^,\s]+)")
 _RENEW_S, _CA_DAYS = 30 * 86400, 3650
 _NEW_KEY = "genpkey -algorithm ec -pkeyopt ec_paramgen_curve:prime256v1 -out".split()
 #: The CA signs nodes only. A node is both client and server of the others.
-_CA = (
+_CA_EXTENSIONS = (
     "basicConstraints = critical, CA:TRUE, pathlen:0\nkeyUsage = critical, keyCertSign, cRLSign\n"
     "subjectKeyIdentifier = hash\n"
 )
-_NODE = (
+_NODE_EXTENSIONS = (
     "basicConstraints = critical, CA:FALSE\nkeyUsage = critical, digitalSignature, keyAgreement\n"
     "extendedKeyUsage = serverAuth, clientAuth\nauthorityKeyIdentifier = keyid\n"
 )
 
 
-def _openssl(*arguments: str, is_required: bool = False) -> str:
+def _run_openssl(*arguments: str, is_required: bool = False) -> str:
     """Return the output of openssl, or an empty string if it fails."""
     if not shutil.which("openssl"):
         raise ValidationError("elasticsearch_ca_dir needs openssl on the controller. Install it")
-    done = subprocess.run(["openssl", *arguments], capture_output=True, text=True, check=False)
-    if done.returncode and is_required:
-        raise ValidationError(f"openssl {arguments[0]}: {done.stderr.strip()}")
-    return "" if done.returncode else done.stdout
+    process = subprocess.run(["openssl", *arguments], capture_output=True, text=True, check=False)
+    if process.returncode and is_required:
+        raise ValidationError(f"openssl {arguments[0]}: {process.stderr.strip()}")
+    return "" if process.returncode else process.stdout
 
 
 def format_subject_names(names: Iterable[str]) -> str:
@@ -58,52 +58,62 @@ def format_subject_names(names: Iterable[str]) -> str:
 
 def list_renewal_reasons(directory: str, name: str, names: Iterable[str]) -> list[str]:
     """Return why the certificate of a node has to be made; empty when it is right. Raises ValidationError."""
-    wanted, crt = format_subject_names(names), f"{directory}/{name}.crt"
+    desired_names, crt = format_subject_names(names), f"{directory}/{name}.crt"
     if name == "ca":
         raise ValidationError("ca.crt is the certificate of the CA. Give this host another name in the inventory")
-    lost = [path for path in (f"{directory}/ca.crt", f"{directory}/ca.key") if not os.path.exists(path)]
-    if len(lost) == 1:
-        raise ValidationError(f"{lost[0]} is not there. Bring it back: the nodes trust no other CA")
-    if lost or not os.path.exists(crt):
+    missing_ca_files = [path for path in (f"{directory}/ca.crt", f"{directory}/ca.key") if not os.path.exists(path)]
+    if len(missing_ca_files) == 1:
+        raise ValidationError(
+            f"{missing_ca_files[0]} is missing. Restore it from a backup: the nodes trust no other CA"
+        )
+    if missing_ca_files or not os.path.exists(crt):
         return ["there is none"]
-    output = _openssl("x509", "-in", crt, "-noout", "-pubkey", "-ext", "subjectAltName")
-    present = format_subject_names(_SUBJECT_NAME.findall(output))
+    output = _run_openssl("x509", "-in", crt, "-noout", "-pubkey", "-ext", "subjectAltName")
+    current_names = format_subject_names(_SUBJECT_NAME.findall(output))
     checks = {
-        f"it is for {present}": present == wanted,
-        "another CA has signed it": _openssl("verify", "-no_check_time", "-CAfile", f"{directory}/ca.crt", crt),
-        "its key is another one": (_openssl("pkey", "-in", f"{directory}/{name}.key", "-pubout") or "no key") in output,
-        "it ends soon": _openssl("x509", "-in", crt, "-noout", "-checkend", str(_RENEW_S)),
+        f"it is for {current_names}": current_names == desired_names,
+        "another CA has signed it": _run_openssl("verify", "-no_check_time", "-CAfile", f"{directory}/ca.crt", crt),
+        "its key is another one": (_run_openssl("pkey", "-in", f"{directory}/{name}.key", "-pubout") or "no key")
+        in output,
+        "it ends soon": _run_openssl("x509", "-in", crt, "-noout", "-checkend", str(_RENEW_S)),
     }
     return [reason for reason, is_right in checks.items() if not is_right]
 
 
 def list_lost_names(directory: str, name: str, names: Iterable[str]) -> list[str]:
-    """Return what the certificate of a node is for, and one for ``names`` would not be. Raises ValidationError."""
-    output = _openssl("x509", "-in", f"{directory}/{name}.crt", "-noout", "-ext", "subjectAltName")
-    wanted = format_subject_names(names).split(", ")
-    return [entry for entry in _SUBJECT_NAME.findall(output) if format_subject_names([entry]) not in wanted]
+    """Return the host names and addresses in a node's certificate that ``names`` lacks. Raises ValidationError."""
+    output = _run_openssl("x509", "-in", f"{directory}/{name}.crt", "-noout", "-ext", "subjectAltName")
+    desired_names = format_subject_names(names).split(", ")
+    return [entry for entry in _SUBJECT_NAME.findall(output) if format_subject_names([entry]) not in desired_names]
 
 
 def issue_certificate(directory: str, cluster: str, name: str, names: Iterable[str], days: int) -> None:
     """Make the certificate of a node, and the CA if there is none. Raises ValidationError."""
     os.makedirs(directory, mode=0o700, exist_ok=True)
     if not os.path.exists(f"{directory}/ca.crt"):
-        _sign(directory, "ca", f"{cluster[:54]} authority", _CA, _CA_DAYS)
-    _sign(directory, name, name[:64], f"{_NODE}subjectAltName = {format_subject_names(names)}\n", days)
+        _write_certificate(directory, "ca", f"{cluster[:54]} authority", _CA_EXTENSIONS, _CA_DAYS)
+    _write_certificate(
+        directory, name, name[:64], f"{_NODE_EXTENSIONS}subjectAltName = {format_subject_names(names)}\n", days
+    )
 
 
-def _sign(directory: str, name: str, subject: str, extensions: str, days: int) -> None:
-    """A key stays, so that a running node never loads a new key with the old certificate."""
+def _write_certificate(directory: str, name: str, subject: str, extensions: str, days: int) -> None:
+    """Write NAME.crt, signed by the CA, and NAME.key if it is missing.
+
+    An existing private key stays, so that a running node never loads a new key with the old certificate.
+    """
     with tempfile.TemporaryDirectory(dir=directory, prefix=".") as work:
         key = f"{directory}/{name}.key"
-        if not _openssl("pkey", "-in", key, "-pubout"):
+        if not _run_openssl("pkey", "-in", key, "-pubout"):
             key = f"{work}/key"
-            _openssl(*_NEW_KEY, key, is_required=True)
+            _run_openssl(*_NEW_KEY, key, is_required=True)
         Path(work, "extensions").write_text(extensions, encoding="utf-8")
-        _openssl("req", "-new", "-key", key, "-subj", f"/CN={subject}", "-out", f"{work}/request", is_required=True)
+        _run_openssl("req", "-new", "-key", key, "-subj", f"/CN={subject}", "-out", f"{work}/request", is_required=True)
         options = ["-signkey", key] if name == "ca" else ["-CA", f"{directory}/ca.crt", "-CAkey", f"{directory}/ca.key"]
         options += ["-set_serial", f"0x{secrets.token_hex(16)}", "-days", str(days), "-extfile", f"{work}/extensions"]
-        _openssl("x509", "-req", "-sha256", "-in", f"{work}/request", *options, "-out", f"{work}/crt", is_required=True)
+        _run_openssl(
+            "x509", "-req", "-sha256", "-in", f"{work}/request", *options, "-out", f"{work}/crt", is_required=True
+        )
         os.chmod(key, 0o600)
         os.replace(key, f"{directory}/{name}.key")
         os.replace(f"{work}/crt", f"{directory}/{name}.crt")

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a new elasticsearch.yml means for the clients of a node."""
+"""Describes what the clients of a node notice of a new elasticsearch.yml."""
 
 from __future__ import annotations
 
@@ -8,10 +8,10 @@ from collections.abc import Sequence
 
 from ...pipeline.plan import shorten_reasons
 from .schema import to_list
-from .settings import FOR_CLIENTS, HTTP_TLS, SECURITY, get_first, get_http_port, get_roles
+from .settings import FOR_CLIENTS, HTTP_TLS, SECURITY, get_first_setting, get_http_port, get_roles
 from .types import ElasticsearchCluster, Settings
 
-#: The first of these that is set says where HTTP listens.
+#: The first of these that is set decides where HTTP listens.
 _HTTP_BIND = ("http.bind_host", "http.host", "network.bind_host", "network.host")
 _ALL_ADDRESSES = {"0.0.0.0", "0", "::"}
 #: Settings that decide which requests a node accepts, and how it answers them.
@@ -53,7 +53,7 @@ def list_node_effects(cluster: ElasticsearchCluster, host: str) -> list[str]:
 
 
 def describe_object_effects(differences: Sequence[str]) -> str:
-    """Return what clients notice of the phrases of ``objects.apply_objects``."""
+    """Return what clients notice of changed users, templates and repositories, given as "KIND NAME (CHANGE)"."""
     # A new template applies to clients at once. Any other new object waits until it is used.
     harmful = [phrase for phrase in differences if not phrase.endswith("(create)") or " template " in phrase]
     effects = [text for kinds, text in _OBJECT_EFFECTS.items() if any(phrase.startswith(kinds) for phrase in harmful)]
@@ -65,7 +65,7 @@ def list_client_changes(old: Settings, new: Settings) -> list[str]:
     changes = []
     if get_http_port(old) != get_http_port(new):
         changes.append(f"port {get_http_port(old)} ends, use {get_http_port(new)}")
-    before, after = (to_list(get_first(settings, _HTTP_BIND)) for settings in (old, new))
+    before, after = (to_list(get_first_setting(settings, _HTTP_BIND)) for settings in (old, new))
     if _ALL_ADDRESSES.isdisjoint(after) and (ending := [address for address in before if address not in after]):
         changes.append(f"it no longer listens on {', '.join(ending)}")
     if (old.get(HTTP_TLS) == "true") != (new.get(HTTP_TLS) == "true"):

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The data directories of a node: whose data they have, and how it gets into other directories.
+"""Reads the node id in data directories, and moves or removes their data.
 
 From version 7.7 on, each Lucene commit in ``_state`` names its node and the last cluster state that the node accepted,
 as strings with their length before them. So a former member, and a copied machine, are known before anything starts.
@@ -21,7 +21,7 @@ from ...pipeline.errors import ValidationError
 from .types import Identity
 
 #: what Elasticsearch keeps in a data directory. Nothing else is moved or removed
-_OWN = ("nodes", "_state", "indices", "snapshot_cache", "node.lock")
+_DATA_ENTRIES = ("nodes", "_state", "indices", "snapshot_cache", "node.lock")
 #: a copy that is not complete yet, or an original that is no longer needed
 _PART = ".steadfast-part"
 UNKNOWN = "unknown"
@@ -45,21 +45,24 @@ def read_commit(data: bytes) -> Identity:
     }
 
 
-def _list_entries(directory: str) -> list[str]:
-    return [f"{directory}/{name}" for name in _OWN if os.path.lexists(f"{directory}/{name}")]
+def _list_data_entries(directory: str) -> list[str]:
+    """Return the files and directories in a data directory that belong to Elasticsearch."""
+    return [f"{directory}/{name}" for name in _DATA_ENTRIES if os.path.lexists(f"{directory}/{name}")]
 
 
-def _find_below(directory: str, pattern: str) -> list[str]:
-    """Before version 8 everything is in nodes/0."""
+def _glob_data_dir(directory: str, pattern: str) -> list[str]:
+    """Return the paths in a data directory that match a pattern. Before version 8 everything is in nodes/0."""
     return glob.glob(f"{directory}/{pattern}") + glob.glob(f"{directory}/nodes/0/{pattern}")
 
 
 def read_identities(directories: Iterable[str]) -> dict[str, Identity]:
-    """Return directory -> its newest commit, for those that have data."""
+    """Return data directory -> node id and version from its newest Lucene commit, for those that have data."""
     by_directory = {}
-    for directory in (item for item in directories if _find_below(item, "_state/*") or _find_below(item, "indices/*")):
+    for directory in (
+        item for item in directories if _glob_data_dir(item, "_state/*") or _glob_data_dir(item, "indices/*")
+    ):
         commits = [read_commit(b"")]
-        for path in _find_below(directory, "_state/segments_*"):
+        for path in _glob_data_dir(directory, "_state/segments_*"):
             # a running node may just have replaced it
             with contextlib.suppress(FileNotFoundError):
                 commits.append(read_commit(Path(path).read_bytes()))
@@ -73,49 +76,59 @@ def _is_same_dir(directory: str, others: Iterable[str]) -> bool:
     )
 
 
-def plan_moves(present: Sequence[str], wanted: Sequence[str]) -> tuple[dict[str, str], list[str]]:
+def plan_moves(current_dirs: Sequence[str], desired_dirs: Sequence[str]) -> tuple[dict[str, str], list[str]]:
     """Return old directory -> new directory, and the directories whose data is left behind. Raises ValidationError.
 
     Data is left behind only if the new directories have data of their own.
     """
-    old_data = read_identities(present)
-    gone = [directory for directory in old_data if not _is_same_dir(directory, wanted)]
-    new = [directory for directory in wanted if not _is_same_dir(directory, present)]
-    new_data = read_identities(new)
-    for (directory, theirs), (used, ours) in ((item, other) for item in new_data.items() for other in old_data.items()):
-        is_ours = theirs["node_id"] == ours["node_id"]
+    old_data = read_identities(current_dirs)
+    dropped_dirs = [directory for directory in old_data if not _is_same_dir(directory, desired_dirs)]
+    added_dirs = [directory for directory in desired_dirs if not _is_same_dir(directory, current_dirs)]
+    new_data = read_identities(added_dirs)
+    for (directory, new_identity), (old_dir, old_identity) in (
+        (item, other) for item in new_data.items() for other in old_data.items()
+    ):
+        is_same_node = new_identity["node_id"] == old_identity["node_id"]
         # nothing tells whether a copy is complete and current
-        if is_ours == (used in gone):
-            what = f"a copy of {used}, maybe an older one" if is_ours else "the data of another node"
+        if is_same_node == (old_dir in dropped_dirs):
+            foreign_data = f"a copy of {old_dir}, maybe an older one" if is_same_node else "the data of another node"
             raise ValidationError(
-                f"elasticsearch_data_dir: {directory} has {what}. Empty it: the role moves the data itself"
+                f"elasticsearch_data_dir: {directory} has {foreign_data}. Empty it: the role moves the data itself"
             )
     if new_data:
-        return {}, gone
-    targets = new or wanted
-    return {directory: targets[place % len(targets)] for place, directory in enumerate(gone)}, []
+        return {}, dropped_dirs
+    targets = added_dirs or desired_dirs
+    return {directory: targets[index % len(targets)] for index, directory in enumerate(dropped_dirs)}, []
 
 
-def check_moves(planned: Mapping[str, str], run: Callable[..., tuple[int, str, str]]) -> list[str]:
+def check_moves(moves: Mapping[str, str], run: Callable[..., tuple[int, str, str]]) -> list[str]:
     """Return why the data cannot be moved like this."""
     errors = [
         f"elasticsearch_data_dir: {target} is inside {entry}, which has to move. Choose another directory"
-        for source, target in planned.items()
-        for entry in _list_entries(source)
+        for source, target in moves.items()
+        for entry in _list_data_entries(source)
         if Path(target).is_relative_to(entry)
     ]
-    for target in sorted(set(planned.values())):
-        sources = [directory for directory in planned if planned[directory] == target]
+    for target in sorted(set(moves.values())):
+        sources = [directory for directory in moves if moves[directory] == target]
         parent = next(path for path in (Path(target), *Path(target).parents) if path.exists())
         to_copy = [
-            entry for item in sources if os.stat(item).st_dev != parent.stat().st_dev for entry in _list_entries(item)
+            entry
+            for item in sources
+            if os.stat(item).st_dev != parent.stat().st_dev
+            for entry in _list_data_entries(item)
         ]
-        needed = int(run(["du", "-scm", *to_copy])[1].split()[-2]) if to_copy else 0
+        needed_mib = int(run(["du", "-scm", *to_copy])[1].split()[-2]) if to_copy else 0
         free = shutil.disk_usage(parent).free // 2**20
-        if needed > free:
-            errors.append(f"elasticsearch_data_dir: {target} has {free} MiB free, but the data needs {needed} MiB")
-        held = [path[len(item) :] for item in (target, *sources) for path in _find_below(item, "indices/*/[0-9]*")]
-        if duplicates := sorted(path for path, count in Counter(held).items() if count > 1):
+        if needed_mib > free:
+            errors.append(
+                f"elasticsearch_data_dir: {target} has {free} MiB free, but the data needs {needed_mib} MiB. "
+                "Free some space"
+            )
+        shard_paths = [
+            path[len(item) :] for item in (target, *sources) for path in _glob_data_dir(item, "indices/*/[0-9]*")
+        ]
+        if duplicates := sorted(path for path, count in Counter(shard_paths).items() if count > 1):
             errors.append(
                 f"elasticsearch_data_dir: two of {', '.join(sources)} and {target} have the same shard: "
                 f"{', '.join(duplicates)}. If a move was interrupted, remove these from {target}"
@@ -124,40 +137,43 @@ def check_moves(planned: Mapping[str, str], run: Callable[..., tuple[int, str, s
 
 
 @contextlib.contextmanager
-def move_data(planned: Mapping[str, str], run_checked: Callable[..., str]) -> Iterator[None]:
+def move_data(moves: Mapping[str, str], run_checked: Callable[..., str]) -> Iterator[None]:
     """Move the data of a stopped node. The body writes the configuration; until then the old data is untouched."""
-    parts = {source: f"{target}/{_PART}/{place}" for place, (source, target) in enumerate(planned.items())}
+    parts = {source: f"{target}/{_PART}/{index}" for index, (source, target) in enumerate(moves.items())}
     try:
         for source, part in parts.items():
             try:
-                run_checked("cp", "-a", "--link", *_list_entries(source), make_empty_dir(part))
+                run_checked("cp", "-a", "--link", *_list_data_entries(source), make_empty_dir(part))
             except ValidationError:
                 # another file system
-                run_checked("cp", "-a", *_list_entries(source), make_empty_dir(part))
+                run_checked("cp", "-a", *_list_data_entries(source), make_empty_dir(part))
             run_checked("sync", "--file-system", part)
         for source, part in parts.items():
-            _merge(part, planned[source])
+            _merge_directories(part, moves[source])
     finally:
-        for target in planned.values():
+        for target in moves.values():
             shutil.rmtree(f"{target}/{_PART}", ignore_errors=True)
     yield
-    for source in planned:
-        wipe(source)
+    for source in moves:
+        wipe_data(source)
 
 
-def _merge(source: str, target: str) -> None:
-    """A shard is in one data directory only, but each directory has the same ``_state``."""
+def _merge_directories(source: str, target: str) -> None:
+    """Move all entries of the directory ``source`` that ``target`` lacks into ``target``.
+
+    A shard is in one data directory only, but each directory has the same ``_state``.
+    """
     for name in os.listdir(source):
         if not os.path.lexists(f"{target}/{name}"):
             os.rename(f"{source}/{name}", f"{target}/{name}")
         elif os.path.isdir(f"{source}/{name}") and name not in ("_state", "snapshot_cache"):
-            _merge(f"{source}/{name}", f"{target}/{name}")
+            _merge_directories(f"{source}/{name}", f"{target}/{name}")
 
 
-def wipe(directory: str) -> None:
+def wipe_data(directory: str) -> None:
     """Remove the data. It is renamed first, so that an interruption does not leave half of it in place."""
     part = make_empty_dir(f"{directory}/{_PART}")
-    for entry in _list_entries(directory):
+    for entry in _list_data_entries(directory):
         shutil.move(entry, part)
     shutil.rmtree(part)
 

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a drill has to know about an Elasticsearch cluster. The holder is the elected master."""
+"""Describes an Elasticsearch cluster for a drill. The holder is the elected master."""
 
 from __future__ import annotations
 
@@ -19,15 +19,20 @@ _TIMEOUT_MS = 2000
 
 
 def describe_drill(query: DrillQuery[State]) -> Profile:
-    """Return the profile of the cluster. Raises ValidationError."""
+    """Return the drill profile: the node to break, the probe, and the longest outages. Raises ValidationError."""
     holder = next((node for node, state in query.states.items() if state["name"] == state["master"]), None)
     if holder is None:
-        raise ValidationError("The elected master is not among these nodes")
+        raise ValidationError(
+            "The elected master is not among these nodes. Run the drill on all hosts of the Elasticsearch cluster"
+        )
     state = query.states[holder]
     limit = state["cluster_settings"].get(ALLOCATION, "all")
     if limit.lower() != "all":
-        raise ValidationError(f"A node would not get its shards back. Remove the cluster setting {ALLOCATION}: {limit}")
-    eligible = [node for node, own in query.states.items() if own["name"] in state["eligible"]]
+        raise ValidationError(
+            "Shard allocation is limited, so a node would not get its shards back after the drill. "
+            f"Remove the cluster setting {ALLOCATION}: {limit}"
+        )
+    eligible = [node for node, node_state in query.states.items() if node_state["name"] in state["eligible"]]
     checks_ms = state["fault_detection_ms"]
     checks = format_timer("elasticsearch_fault_retries * (_fault_interval_ms + _fault_timeout_ms)", checks_ms)
     silence = Bound(checks_ms + _PROMOTION_MS, checks)
@@ -45,7 +50,10 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     password = query.get_variable(holder, "elasticsearch_password")
     if password and state["settings"].get(SECURITY) != "false":
         files["password_file"] = ClientFile(text=password)
-    first, *others = (Address(_find_address(own), get_http_port(own["settings"])) for own in query.states.values())
+    first, *others = (
+        Address(_find_address(node_state), get_http_port(node_state["settings"]))
+        for node_state in query.states.values()
+    )
     probe: ProbeOptions = {
         "name": "documents",
         "kind": "elasticsearch",
@@ -63,7 +71,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         summary=f"{holder} is the elected master.",
         holder=holder,
         standbys=[node for node in eligible if node != holder],
-        units={node: f"{own['service_name']}.service" for node, own in query.states.items()},
+        units={node: f"{node_state['service_name']}.service" for node, node_state in query.states.items()},
         log_reader="log4j",
         probes=[probe],
         limits={"documents": {"lost_writes": 0}},

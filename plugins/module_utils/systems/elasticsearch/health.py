@@ -30,16 +30,16 @@ def list_served(state: NodeView) -> list[str]:
 
 
 def list_client_ports(state: State) -> list[Endpoint]:
-    """Return where the node waits for clients."""
+    """Return the addresses and the HTTP port on which the node listens."""
     return state["endpoints"]
 
 
 def describe_unassigned(unassigned: Iterable[UnassignedShard]) -> list[str]:
     """Return one sentence for each reason why shards lack a copy, for the first five."""
     shards_by_reason: dict[str, list[str]] = {}
-    for item in unassigned:
-        what = "a replica is unassigned" if item["holders"] else "the primary is unassigned (red)"
-        shards_by_reason.setdefault(f"{what}: {item['why']}", []).append(item["shard"])
+    for shard in unassigned:
+        what = "a replica is unassigned" if shard["holders"] else "the primary is unassigned (red)"
+        shards_by_reason.setdefault(f"{what}: {shard['why']}", []).append(shard["shard"])
     return [f"shard {shorten_reasons(names)}: {text}" for text, names in shards_by_reason.items()][:5]
 
 
@@ -49,37 +49,40 @@ def check_joined(state: NodeView) -> list[str]:
         return ["the service does not run"]
     if state["error"]:
         return [state["error"] + (". Check elasticsearch_password" if ": 401 " in state["error"] else "")]
-    return [] if state["master"] else ["it has no master"]
+    return [] if state["master"] else ["the node has no master"]
 
 
 def check_outside(state: NodeView) -> list[str]:
-    """Return why a node cannot be stopped without a gate, although it was in no cluster when the plan was made."""
+    """Return an error if a node has joined the cluster since the plan was made. It is then not safe to stop."""
     return ["The node has joined the cluster since the plan was made. Run this again"] if state["master"] else []
 
 
 def check_no_worse(state: NodeView, known: Collection[str]) -> list[str]:
-    """Return what is worse than before a restart. ``known``: the shards that lacked a copy then."""
+    """Return the shards that have not recovered after a restart. ``known``: those that lacked a copy before it."""
     return check_joined(state) or describe_unassigned(
-        item
-        for item in state["unassigned"]
-        if item["kind"] == MOVING or (item["kind"] == STUCK and item["shard"] not in known)
+        shard
+        for shard in state["unassigned"]
+        if shard["kind"] == MOVING or (shard["kind"] == STUCK and shard["shard"] not in known)
     )
 
 
 def check_stop(state: NodeView, name: str, size: int) -> list[str]:
-    """Return what the stop of node ``name`` would take away that it would not in a complete cluster of ``size``."""
+    """Return why the node ``name`` must not stop now, such as the last copy of a shard or a needed vote.
+
+    A loss that the complete cluster of ``size`` nodes would also have does not count.
+    """
     if check_joined(state) or name not in state["members"]:
         return check_joined(state)
-    is_short = len(state["members"]) < size
-    last = [
-        item
-        for item in state["unassigned"]
-        if item["holders"] == [name] and (is_short or item["kind"] not in (NO_PLACE, BLOCKED))
+    lacks_members = len(state["members"]) < size
+    last_copies = [
+        shard
+        for shard in state["unassigned"]
+        if shard["holders"] == [name] and (lacks_members or shard["kind"] not in (NO_PLACE, BLOCKED))
     ]
-    problems = [f"{name} has the last copy of {sentence}" for sentence in describe_unassigned(last)]
+    problems = [f"{name} has the last copy of {shard_problem}" for shard_problem in describe_unassigned(last_copies)]
     # version 6 has no list of votes
     is_vote_missing = set(state["voting"]) - set(state["members"]) if state["voting"] else True
-    if is_short and is_vote_missing and is_needed(state, name):
+    if lacks_members and is_vote_missing and is_needed_for_quorum(state, name):
         problems.append(
             f"without {name} too few master-eligible nodes are left to elect a master. Start the others first"
         )
@@ -89,8 +92,8 @@ def check_stop(state: NodeView, name: str, size: int) -> list[str]:
     return problems
 
 
-def is_needed(state: View, name: str) -> bool:
-    """Tell whether the cluster has no master without this node."""
+def is_needed_for_quorum(state: View, name: str) -> bool:
+    """Return whether the cluster has no master without this node."""
     votes = set(state["voting"] or state["eligible"])
     return name in votes and 2 * len(votes.intersection(state["members"]) - {name}) <= len(votes)
 
@@ -100,26 +103,32 @@ def check_node(state: NodeView, has_absent: bool = False) -> list[str]:
     if state["is_waiting_for_nodes"]:
         return [WAITS_FOR_NODES]
     if check_joined(state) or has_absent:
-        return check_joined(state) or describe_unassigned(item for item in state["unassigned"] if not item["holders"])
+        return check_joined(state) or describe_unassigned(
+            shard for shard in state["unassigned"] if not shard["holders"]
+        )
     problems = check_no_worse(state, ())
     # No gate has this rule, because the change may be the one that corrects the setting.
     problems += [
-        f"{sentence}. Only one copy exists. Correct that setting, add a node that fits it, or set number_of_replicas: 0"
-        for sentence in describe_unassigned(item for item in state["unassigned"] if item["kind"] == BLOCKED)
+        f"{shard_problem}. Only one copy exists. Correct that setting, add a node that fits it, or set "
+        "number_of_replicas: 0"
+        for shard_problem in describe_unassigned(shard for shard in state["unassigned"] if shard["kind"] == BLOCKED)
     ]
     problems += (
         [f"clients cannot trust its certificate: {state['certificate_error']}"] if state["certificate_error"] else []
     )
-    lost = sorted(set(state["voting"]) - set(state["members"]))
+    missing_voters = sorted(set(state["voting"]) - set(state["members"]))
     # of an even number the cluster leaves out one vote
     candidates = len(set(state["eligible"]) - set(state["excluded_voters"]))
-    wanted = candidates - 1 + candidates % 2
-    if lost:
+    expected_voters = candidates - 1 + candidates % 2
+    if missing_voters:
         problems.append(
-            f"the voting node with id {', '.join(lost)} is not in the cluster. Start it, or add another one"
+            f"the voting node with id {', '.join(missing_voters)} is not in the cluster. Start it, or add another one"
         )
-    elif 0 < len(state["voting"]) < wanted:
-        problems.append(f"only {', '.join(state['voting'])} may vote. See the log of the master")
+    elif 0 < len(state["voting"]) < expected_voters:
+        problems.append(
+            f"only {', '.join(state['voting'])} may vote, although more nodes are master-eligible. "
+            "See the log of the master"
+        )
     return problems
 
 
@@ -147,9 +156,11 @@ def check_health(states: Mapping[str, State]) -> Health:
         "are in different clusters": {host: state["cluster_uuid"] for host, state in joined.items()},
         "follow different masters": {host: state["master"] for host, state in joined.items()},
     }
-    for text, values in comparisons.items():
+    for disagreement, values in comparisons.items():
         if len(set(values.values())) > 1:
-            problems.append(f"the nodes {text}: " + ", ".join(f"{host}: {value}" for host, value in values.items()))
+            problems.append(
+                f"the nodes {disagreement}: " + ", ".join(f"{host}: {value}" for host, value in values.items())
+            )
     notes = [f"{host}: {warning}" for host, warning in stopped.items()]
     if stopped and (problems or not joined):
         problems = (
@@ -199,7 +210,7 @@ def list_lost_redundancy(view: View) -> list[str]:
         f"the only copy of {shorten_reasons(indices)} is on {name}. Give each index a replica, and a place for it"
         for name, indices in view["only_copies"].items()
     ]
-    if needed := [name for name in view["members"] if is_needed(view, name)]:
+    if needed := [name for name in view["members"] if is_needed_for_quorum(view, name)]:
         warnings.append(f"no master can be elected if {' or '.join(needed)} fails. Run three master-eligible nodes")
     if view["excluded_voters"]:
         warnings.append(f"{', '.join(view['excluded_voters'])} may not vote. See _cluster/voting_config_exclusions")
@@ -222,5 +233,5 @@ def describe_cluster(states: Mapping[str, State]) -> str:
         f"Cluster {view['cluster_name']} is {status}. Master: {view['master']}. "
         f"Nodes: {', '.join(view['members'])}. Votes: {', '.join(view['voting'] or view['eligible'])}. "
         f"Version: {', '.join(versions)}."
-        + "".join(f"\n- {sentence}." for sentence in describe_unassigned(view["unassigned"]))
+        + "".join(f"\n- {shard_problem}." for shard_problem in describe_unassigned(view["unassigned"]))
     )

@@ -14,8 +14,8 @@ from ...pipeline.errors import ValidationError
 
 MIB = 1024**2
 #: below it pointers are compressed on every JVM
-LARGEST = 31 * 1024 * MIB
-SMALLEST = 128 * MIB
+MAX_HEAP_BYTES = 31 * 1024 * MIB
+MIN_HEAP_BYTES = 128 * MIB
 #: of an automatic heap, so that a machine that reports a few pages less does not restart its node
 GRANULE = 64 * MIB
 #: options of Java that set the heap, with or without a range of versions before them
@@ -36,30 +36,37 @@ def split_heap(heap: str, options: Sequence[str]) -> tuple[str, list[str]]:
     Raises ValidationError if the sizes differ.
     """
     for match in filter(None, map(OPTION.match, options)):
-        where = f"elasticsearch_jvm_options: remove {match.group()}"
+        heap_option = match.group()
         if match.group(1):
-            raise ValidationError(f"{where}, and set elasticsearch_memory_percent")
+            raise ValidationError(
+                f"elasticsearch_jvm_options: remove {heap_option}, and set elasticsearch_memory_percent"
+            )
         heap = heap or match.group(2)
         if _parse_size(heap) != _parse_size(match.group(2)):
-            raise ValidationError(f"{where}: the heap is also set to {heap}. Set it in elasticsearch_heap only")
+            raise ValidationError(
+                f"elasticsearch_jvm_options: remove {heap_option}: the heap is also set to {heap}. "
+                "Set it in elasticsearch_heap only"
+            )
     return heap, [option for option in options if not OPTION.match(option)]
 
 
-def compute_heap_bytes(wanted: str, percent: float, memory_bytes: int, source: str) -> int:
+def compute_heap_bytes(heap_size: str, percent: float, memory_bytes: int, source: str) -> int:
     """Return the wanted heap, or else ``percent`` of the memory. Raises ValidationError if it does not fit.
 
     ``source`` is the file that has the memory limit, for the message.
     """
-    allowed = int(memory_bytes * percent / 100)
-    if not wanted:
-        return max(SMALLEST, min(allowed, LARGEST) // GRANULE * GRANULE)
-    size = _parse_size(wanted)
-    if size > allowed:
+    allowed_bytes = int(memory_bytes * percent / 100)
+    if not heap_size:
+        return max(MIN_HEAP_BYTES, min(allowed_bytes, MAX_HEAP_BYTES) // GRANULE * GRANULE)
+    size = _parse_size(heap_size)
+    if size > allowed_bytes:
         raise ValidationError(
             f"elasticsearch_heap is {size // MIB} MiB, but {percent:g} % of the "
-            f"{memory_bytes // MIB} MiB here (by {source}) are {allowed // MIB} MiB; the kernel's cache of files "
-            "needs the rest"
+            f"{memory_bytes // MIB} MiB here (by {source}) are {allowed_bytes // MIB} MiB; the kernel's cache of files "
+            "needs the rest. Lower the heap, or raise elasticsearch_memory_percent"
         )
-    if size < SMALLEST:
-        raise ValidationError(f"elasticsearch_heap is {size // MIB} MiB, a node needs {SMALLEST // MIB} MiB at least")
+    if size < MIN_HEAP_BYTES:
+        raise ValidationError(
+            f"elasticsearch_heap is {size // MIB} MiB, a node needs {MIN_HEAP_BYTES // MIB} MiB at least"
+        )
     return size

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The program and its plugins. Both are made ready beside those that run."""
+"""Unpacks the program and stages its plugins, without a change to the running node."""
 
 from __future__ import annotations
 
@@ -24,17 +24,23 @@ _RECEIPT = "steadfast-receipt"
 def check_checksum(path: str, checksum: str, source: str) -> list[str]:
     """Return an error unless a file has this checksum, such as ``sha256:…``. ``source`` is its name in the message."""
     if not os.path.isfile(path):
-        return [f"{source} is not there"]
-    algorithm, _colon, wanted = checksum.partition(":")
+        return [f"the file {source} does not exist. Correct its path"]
+    algorithm, _colon, expected_digest = checksum.partition(":")
     digest = hashlib.new(algorithm)
     with open(path, "rb") as file:
         while block := file.read(2**20):
             digest.update(block)
-    return [] if digest.hexdigest() == wanted else [f"{source} has the checksum {digest.hexdigest()}, not {wanted}"]
+    return (
+        []
+        if digest.hexdigest() == expected_digest
+        else [
+            f"{source} has the checksum {digest.hexdigest()}, not {expected_digest}. Correct the file or the checksum"
+        ]
+    )
 
 
-def unpack(node: Node, config: Config, scratch: str) -> str:
-    """Return the directory of the wanted program. A package is only unpacked, into ``scratch``.
+def unpack_program(node: Node, config: Config, scratch: str) -> str:
+    """Unpack the desired Elasticsearch version, and return its directory. A package goes into ``scratch``.
 
     Raises ValidationError.
     """
@@ -56,16 +62,17 @@ def unpack(node: Node, config: Config, scratch: str) -> str:
         )
     if read_version(unpacked) != version:
         raise ValidationError(
-            f"elasticsearch_source has version {read_version(unpacked) or 'none'}, but {version} is asked for"
+            f"elasticsearch_source has version {read_version(unpacked) or 'none'}, but {version} is asked for. "
+            "Correct it, or elasticsearch_version"
         )
     if home == PACKAGE_HOME:
         return unpacked
     os.replace(unpacked, home)
-    label(node, home)
+    restore_selinux_labels(node, home)
     return home
 
 
-def label(node: Node, *paths: str) -> None:
+def restore_selinux_labels(node: Node, *paths: str) -> None:
     """Give files the labels that SELinux has for their place."""
     if os.path.exists("/sys/fs/selinux/enforce") and shutil.which("restorecon"):
         node.run_checked("restorecon", "-R", *paths)
@@ -76,20 +83,22 @@ def list_plugin_changes(home: str, config: Config) -> tuple[list[str], list[str]
 
     Raises ValidationError.
     """
-    present = {os.path.basename(path): read_text(f"{path}/{_RECEIPT}") for path in glob.glob(f"{home}/plugins/*")}
-    others = [name for name in sorted(present) if name not in config["plugins"]]
-    by_hand = [name for name in others if not present[name]]
+    receipts = {os.path.basename(path): read_text(f"{path}/{_RECEIPT}") for path in glob.glob(f"{home}/plugins/*")}
+    others = [name for name in sorted(receipts) if name not in config["plugins"]]
+    by_hand = [name for name in others if not receipts[name]]
     if by_hand and read_version(home) != config["version"]:
         raise ValidationError(
             f"the plugin {', '.join(by_hand)} was installed by hand, and has to be upgraded with the server. "
             "Add it to elasticsearch_plugins, or remove it"
         )
-    missing = [name for name, value in config["plugins"].items() if present.get(name) != f"{config['version']} {value}"]
-    return missing, [name for name in others if present[name]]
+    missing = [
+        name for name, value in config["plugins"].items() if receipts.get(name) != f"{config['version']} {value}"
+    ]
+    return missing, [name for name in others if receipts[name]]
 
 
 def stage_plugins(node: Node, config: Config, program: str, stage: str) -> None:
-    """Make ``stage``/plugins what the node is to have. The vendor's tool takes ``stage`` for its home."""
+    """Fill ``stage``/plugins with the desired plugins. elasticsearch-plugin takes ``stage`` for its home."""
     missing, unwanted = list_plugin_changes(node.home, config)
     make_empty_dir(f"{stage}/plugins")
     for path in glob.glob(f"{node.home}/plugins/*"):
@@ -108,8 +117,8 @@ def stage_plugins(node: Node, config: Config, program: str, stage: str) -> None:
             *build_command(stage, f"{stage}/config", config["java_home"], "plugin"), "install", "--batch", source
         )
         if not os.path.isdir(f"{stage}/plugins/{name}"):
-            known = ", ".join(os.listdir(f"{stage}/plugins")) or "none"
+            plugin_names = ", ".join(os.listdir(f"{stage}/plugins")) or "none"
             raise ValidationError(
-                f"elasticsearch_plugins: {name} has another name, or is part of the server. Found: {known}"
+                f"elasticsearch_plugins: {name} has another name, or is part of the server. Found: {plugin_names}"
             )
         Path(stage, "plugins", name, _RECEIPT).write_text(f"{config['version']} {config['plugins'][name]}", "utf-8")

@@ -19,14 +19,14 @@ from ...pipeline.errors import ValidationError
 from .api import Client, Credentials, Unreachable, Untrusted
 from .parser import parse_settings
 from .schema import to_list
-from .settings import HTTP_CA, HTTP_HOSTS, HTTP_TLS, get_first, get_http_port
+from .settings import HTTP_CA, HTTP_HOSTS, HTTP_TLS, get_first_setting, get_http_port
 from .types import ServiceOptions, Settings
 
 #: where the vendor's packages have the program and the data
 PACKAGE_HOME, PACKAGE_DATA = "/usr/share/elasticsearch", "/var/lib/elasticsearch"
 #: in the header of each file that the role writes
 ROLE_MARK = "role steadfast.ha"
-#: what a node says about itself, also without a master
+#: the API that describes the local node; it also answers without a master
 LOCAL_NODE = "/_nodes/_local/os"
 _PROPERTIES = (
     "LoadState ActiveState MainPID UID User Group NRestarts UnitFileState FragmentPath Environment "
@@ -65,33 +65,36 @@ class Service:
 
     @property
     def arguments_file(self) -> str:
-        """Has the arguments of the server for the starts of one run."""
+        """The path of the file with extra server arguments. It exists only while the role bootstraps the node."""
         return f"{self.runtime_dir}/{self.service_name}-forming.env"
 
     @property
     def joined_file(self) -> str:
-        """Exists once the node has been in a cluster. Its only effect is that no other cluster is formed."""
+        """The path of the marker that the node has been in a cluster. It prevents that a second cluster is formed."""
         return f"{self.work_dir}/joined"
 
     @property
     def staging_dir(self) -> str:
-        """Has the new files until the change is finished."""
+        """The directory that has the new files until the change is finished."""
         return f"{self.work_dir}/next"
 
     @property
     def backup_dir(self) -> str:
-        """Has the previous files until the change is finished."""
+        """The directory that has the previous files until the change is finished."""
         return f"{self.work_dir}/former"
 
     @property
     def download_dir(self) -> str:
-        """Has the archive or package, and the plugins, until the change is finished."""
+        """The directory that has the archive or package, and the plugins, until the change is finished."""
         return f"{self.work_dir}/downloads"
 
 
 @dataclass
 class Node:
-    """What is read is kept: ``dataclasses.replace(node)`` reads again. ``run``: as ``AnsibleModule.run_command``."""
+    """The Elasticsearch node of this machine.
+
+    Properties are cached: ``dataclasses.replace(node)`` reads again. ``run`` is ``AnsibleModule.run_command``.
+    """
 
     run: Callable[..., tuple[int, str, str]]
     user: str = ""
@@ -146,7 +149,7 @@ class Node:
 
     @cached_property
     def settings(self) -> Settings:
-        """What elasticsearch.yml says."""
+        """The settings in the node's elasticsearch.yml."""
         return parse_settings(read_text(f"{self.config_dir}/elasticsearch.yml"))
 
     @property
@@ -170,21 +173,21 @@ class Node:
         """The TCP sockets of all programs on this machine that wait for clients."""
         return read_tcp_listeners(self.run)
 
-    def is_own(self, sock: Listener) -> bool:
-        """Tell whether the user of the running node has opened a socket. No other one may get the password."""
+    def is_own_socket(self, sock: Listener) -> bool:
+        """Return whether the user of the running node has opened a socket. No other one may get the password."""
         return str(sock["uid"]) == self.unit.get("UID")
 
     @property
     def http_sockets(self) -> list[Listener]:
         """The sockets on which the node waits for clients."""
-        return [sock for sock in self.sockets if sock["port"] == self.port and self.is_own(sock)]
+        return [sock for sock in self.sockets if sock["port"] == self.port and self.is_own_socket(sock)]
 
     @cached_property
     def client(self) -> Client:
         """The client of this node. Raises Unreachable, ApiError."""
         if not self.http_sockets:
             raise Unreachable(f"Elasticsearch does not listen on port {self.port}")
-        host = to_list(get_first(self.settings, HTTP_HOSTS, "_local_"))[0]
+        host = to_list(get_first_setting(self.settings, HTTP_HOSTS, "_local_"))[0]
         host = "localhost" if host.startswith("_") or host in ("0.0.0.0", "::") else host
         is_tls = self.settings.get(HTTP_TLS) == "true"
         client = Client(host, self.port, Credentials(is_tls, self.ca_file, self.user, self.password))

@@ -16,13 +16,13 @@ ANY_ADDRESS = ("0.0.0.0", "0", "::")
 _SITE = [ipaddress.ip_network(item) for item in ("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "fec0::/10")]
 
 
-def is_eligible(member: Member) -> bool:
-    """Tell whether a node is master-eligible."""
+def is_master_eligible(member: Member) -> bool:
+    """Return whether a node is master-eligible."""
     return "master" in member["roles"]
 
 
-def has_data(member: Member) -> bool:
-    """Tell whether a node may hold shards."""
+def is_data_node(member: Member) -> bool:
+    """Return whether a node may hold shards."""
     return any(role == "data" or role.startswith("data_") for role in member["roles"])
 
 
@@ -31,20 +31,20 @@ def format_transport(address: str, port: int) -> str:
     return f"[{address}]:{port}" if ":" in address else f"{address}:{port}"
 
 
-def resolve_address(host: str, key: str, word: str, state: State) -> str:
+def resolve_address(host: str, variable: str, host_value: str, state: State) -> str:
     """Return the address that a special value such as ``_site_``, ``_eth0:ipv6_`` or ``0.0.0.0`` means on a node.
 
     Of several it takes the one in use, then IPv4, then that of the default route. Raises ValidationError without one.
     """
-    special = re.fullmatch(r"_(.+?)(?::ipv([46]))?_", word)
-    if word and not special and word not in ANY_ADDRESS:
-        return word.strip("[]")
+    special = re.fullmatch(r"_(.+?)(?::ipv([46]))?_", host_value)
+    if host_value and not special and host_value not in ANY_ADDRESS:
+        return host_value.strip("[]")
     name, family = special.groups() if special else ("", None)
-    in_use = state["settings"].get("network.publish_host" if key == "address" else "transport.publish_host")
+    in_use = state["settings"].get("network.publish_host" if variable == "address" else "transport.publish_host")
     in_use = in_use or state["settings"].get("network.publish_host")
     candidates = []
     for device, entries in state["interfaces"].items():
-        for place, entry in enumerate(entries):
+        for index, entry in enumerate(entries):
             address = ipaddress.ip_address(entry["address"])
             kinds = (
                 ["local"] if address.is_loopback else ["", "site" if any(address in net for net in _SITE) else "global"]
@@ -52,15 +52,17 @@ def resolve_address(host: str, key: str, word: str, state: State) -> str:
             # an address with a label of its own is a VIP
             is_own = not address.is_link_local and entry["label"] in ("", device)
             if is_own and name in (device, *kinds) and family in (None, str(address.version)):
-                rank = (str(address) != in_use, address.version, device != state["default_interface"], device, place)
+                rank = (str(address) != in_use, address.version, device != state["default_interface"], device, index)
                 candidates.append((rank, str(address)))
     if not candidates:
-        known = ", ".join(state["interfaces"])
-        raise ValidationError(f"elasticsearch_{key}: {host} has no address for {word!r}. Its interfaces: {known}")
+        interface_names = ", ".join(state["interfaces"])
+        raise ValidationError(
+            f"elasticsearch_{variable}: {host} has no address for {host_value!r}. Its interfaces: {interface_names}"
+        )
     return min(candidates)[1]
 
 
-def list_bind_addresses(bind: Sequence[str], word: str, address: str) -> list[str]:
+def list_bind_addresses(bind: Sequence[str], host_value: str, address: str) -> list[str]:
     """Return what the node listens on. The server refuses "all addresses" beside others."""
-    every = [item for item in bind if item in ANY_ADDRESS]
-    return every[:1] or list(dict.fromkeys(address if item == word else item for item in bind))
+    wildcards = [item for item in bind if item in ANY_ADDRESS]
+    return wildcards[:1] or list(dict.fromkeys(address if item == host_value else item for item in bind))

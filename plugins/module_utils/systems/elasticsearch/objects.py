@@ -47,9 +47,9 @@ VARIABLES = {
     "users": "user",
 }
 #: the defaults of a data stream
-STREAM = {"data_stream.hidden": ["false"], "data_stream.allow_custom_routing": ["false"]}
+DATA_STREAM_DEFAULTS = {"data_stream.hidden": ["false"], "data_stream.allow_custom_routing": ["false"]}
 #: keys that only the server sets
-IGNORED = frozenset({"uuid", "created_date", "created_date_millis", "modified_date", "modified_date_millis"})
+SERVER_KEYS = frozenset({"uuid", "created_date", "created_date_millis", "modified_date", "modified_date_millis"})
 
 
 def get_path(kind: str, name: str) -> str:
@@ -57,36 +57,38 @@ def get_path(kind: str, name: str) -> str:
     return f"{KINDS[kind].path}/{name}"
 
 
-def normalize(kind: str, body: Mapping[str, Any]) -> object:
-    """Return a wanted body in the form in which it is compared."""
+def normalize_body(kind: str, body: Mapping[str, Any]) -> object:
+    """Return the body of a template, policy or role in the form in which it is compared."""
     return KINDS[kind].form(body)
 
 
-def find_object(kind: str, name: str, answer: Mapping[str, Any]) -> object:
+def find_object(kind: str, name: str, response: Mapping[str, Any]) -> object:
     """Return the normalized object from the response to a GET, or None if it does not exist."""
     rules = KINDS[kind]
     if rules.list_key:
-        entry = next((row for row in answer.get(rules.list_key) or [] if row.get("name") == name), None)
+        entry = next((row for row in response.get(rules.list_key) or [] if row.get("name") == name), None)
     else:
-        entry = answer.get(name)
+        entry = response.get(name)
     if entry is None:
         return None
     return rules.form((entry.get(rules.inner) or {}) if rules.inner else entry)
 
 
 def _to_text(value: object) -> str:
+    """Return a JSON value as text for a comparison. Booleans are in lower case, as the server returns them."""
     if isinstance(value, Mapping):
-        return str(sorted(_to_flat(value).items()))
+        return str(sorted(_flatten_body(value).items()))
     return str(value).lower() if isinstance(value, bool) else str(value)
 
 
 def _flatten(value: object, prefix: str, flat: dict[str, list[str]]) -> None:
+    """Add a nested JSON value to ``flat``, as dotted name -> list of texts."""
     if isinstance(value, Mapping):
         if not value and prefix:
-            # Present and without more to say, such as a data stream.
+            # An empty mapping has a meaning, such as a data stream.
             flat[prefix] = []
-        for key, below in value.items():
-            _flatten(below, f"{prefix}.{key}" if prefix else str(key), flat)
+        for key, child in value.items():
+            _flatten(child, f"{prefix}.{key}" if prefix else str(key), flat)
     elif isinstance(value, (list, tuple)):
         if value:
             flat[prefix] = [_to_text(row) for row in value]
@@ -95,32 +97,36 @@ def _flatten(value: object, prefix: str, flat: dict[str, list[str]]) -> None:
 
 
 def _add_index_prefix(key: str) -> str:
-    place = "template.settings."
-    if key.startswith(place) and not key.startswith(f"{place}index."):
-        return f"{place}index.{key[len(place) :]}"
+    """Return the name of a template setting with the prefix ``index.``, which the server adds, too."""
+    prefix = "template.settings."
+    if key.startswith(prefix) and not key.startswith(f"{prefix}index."):
+        return f"{prefix}index.{key[len(prefix) :]}"
     return key
 
 
-def _to_flat(body: object) -> dict[str, list[str]]:
+def _flatten_body(body: object) -> dict[str, list[str]]:
     """Return dotted key -> values. Two bodies that mean the same give equal results."""
     flat: dict[str, list[str]] = {}
     _flatten(body, "", flat)
-    normalized = {_add_index_prefix(key): words for key, words in flat.items() if key not in IGNORED}
+    normalized = {_add_index_prefix(key): words for key, words in flat.items() if key not in SERVER_KEYS}
     if any(key.split(".", maxsplit=1)[0] == "data_stream" for key in normalized):
         normalized.pop("data_stream", None)
-        normalized = {**STREAM, **normalized}
+        normalized = {**DATA_STREAM_DEFAULTS, **normalized}
     return normalized
 
 
-def diff_object(wanted: object, present: object) -> dict[str, tuple[str, str]]:
+def diff_object(desired_body: object, current_body: object) -> dict[str, tuple[str, str]]:
     """Return dotted key -> present and wanted value, for each key that differs. A missing value is ''."""
-    before, after = _to_flat(present or {}), _to_flat(wanted)
+    before, after = _flatten_body(current_body or {}), _flatten_body(desired_body)
     keys = [key for key in sorted(before.keys() | after.keys()) if before.get(key) != after.get(key)]
     return {key: (", ".join(before.get(key, [])), ", ".join(after.get(key, []))) for key in keys}
 
 
 def list_objects(variables: Variables) -> list[ApiObject]:
-    """Return the wanted objects, each after those that it may refer to. Those to remove come last, in reverse order."""
+    """Return the declared templates, repositories, policies, roles and users in the order in which to write them.
+
+    Each comes after those that it may refer to. Those to remove come last, in reverse order.
+    """
     rows: list[ApiObject] = [
         {"kind": kind, "name": str(name), "body": dict(body or {})}
         for variable, kind in VARIABLES.items()
@@ -130,17 +136,20 @@ def list_objects(variables: Variables) -> list[ApiObject]:
 
 
 def apply_objects(client: Client, rows: Sequence[ApiObject], is_check: bool) -> list[str]:
-    """Write the objects that differ. Return a phrase without values for each of them."""
+    """Write the templates, repositories, policies, roles and users that differ.
+
+    Return a description of each change, without values.
+    """
     differences = []
     for kind, name, body in ((row["kind"], row["name"], row["body"]) for row in rows):
         if kind == "user":
             keys = apply_user(client, name, cast(User, body), is_check)
         else:
-            present = find_object(kind, name, client.get(get_path(kind, name)))
-            if present is None:
+            current_body = find_object(kind, name, client.get(get_path(kind, name)))
+            if current_body is None:
                 keys = ["create"] if body else []
             else:
-                keys = list(diff_object(normalize(kind, body), present)) if body else ["remove"]
+                keys = list(diff_object(normalize_body(kind, body), current_body)) if body else ["remove"]
             if keys and not is_check:
                 client.call("PUT" if body else "DELETE", get_path(kind, name), body or None, extra_timeout_s=60)
         differences += [f"{kind.replace('_', ' ')} {name} ({', '.join(keys)})"] if keys else []

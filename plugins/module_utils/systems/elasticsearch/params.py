@@ -21,7 +21,7 @@ from .types import Params, ServiceOptions
 _NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]*")
 _CHECKSUM = re.compile(r"(md5|sha1|sha224|sha256|sha384|sha512):[0-9a-f]+")
 #: whole numbers, with the smallest that the server takes
-_LEAST = {"fault_interval_ms": 100, "fault_timeout_ms": 1, "fault_retries": 1, "publish_timeout_ms": 1}
+_MINIMUMS = {"fault_interval_ms": 100, "fault_timeout_ms": 1, "fault_retries": 1, "publish_timeout_ms": 1}
 _PORTS = ("http_port", "transport_port")
 _LISTS = "absent_members leaving node_roles data_dir repository_paths certificate_names java_packages".split()
 _TEXTS = "cluster_name node_name zone address transport_address heap wipe_data password".split()
@@ -42,7 +42,7 @@ _IN_UNIT = {
 
 def parse_params(host_input: HostInput) -> Params:
     """Return the checked variables of one host. Raises ValidationError."""
-    variables = _normalize(host_input.variables)
+    variables = _normalize_variables(host_input.variables)
     errors = check_members("elasticsearch", host_input) + _check_values(variables) + _check_paths(variables)
     errors += _check_service(select_keys(ServiceOptions, variables), variables["install"])
     errors += [error for key in _LISTS for error in check_unique(f"elasticsearch_{key}", variables[key])]
@@ -66,31 +66,35 @@ def check_directory(path: str, unit_extra: str) -> list[str]:
 
 
 def _list_open_ports(variables: Variables) -> Optional[list[str]]:
+    """Return the ports that the role node opens, or None if it does not manage the firewall."""
     if not variables.get("node_manage_firewall"):
         return None
     return [port for opening in variables["firewall_openings"] for port in to_list(opening.get("port"))]
 
 
-def _text(value: object) -> str:
+def _to_text(value: object) -> str:
     return "" if value is None else str(value)
 
 
-def _normalize(given: Variables) -> Variables:
+def _normalize_variables(raw_variables: Variables) -> Variables:
     """Return the variables with one form for each that the argument spec leaves open."""
-    variables: dict[str, Any] = {"version": "", **given}
-    variables.update({key: _text(given[key]) for key in _TEXTS})
-    variables.update({key: to_list(given[key]) for key in (*_LISTS, "bind")})
-    variables.update({key: posixpath.normpath(given[key]) for key in _DIRECTORIES})
+    variables: dict[str, Any] = {"version": "", **raw_variables}
+    variables.update({key: _to_text(raw_variables[key]) for key in _TEXTS})
+    variables.update({key: to_list(raw_variables[key]) for key in (*_LISTS, "bind")})
+    variables.update({key: posixpath.normpath(raw_variables[key]) for key in _DIRECTORIES})
     for key in ("data_dir", "repository_paths"):
-        variables[key] = [posixpath.normpath(path) for path in to_list(given[key])]
-    options = given["jvm_options"]
+        variables[key] = [posixpath.normpath(path) for path in to_list(raw_variables[key])]
+    options = raw_variables["jvm_options"]
     variables["jvm_options"] = options.split() if isinstance(options, str) else to_list(options)
-    variables["plugins"] = [entry if isinstance(entry, dict) else {"name": str(entry)} for entry in given["plugins"]]
-    variables["keystore"] = {name: _text(secret) for name, secret in given["keystore"].items()}
+    variables["plugins"] = [
+        entry if isinstance(entry, dict) else {"name": str(entry)} for entry in raw_variables["plugins"]
+    ]
+    variables["keystore"] = {name: _to_text(secret) for name, secret in raw_variables["keystore"].items()}
     return variables
 
 
 def _check_values(variables: Variables) -> list[str]:
+    """Return the errors in names, numbers, ports, leaving members and extra unit lines."""
     names = [
         (key, variables[key]) for key in ("cluster_name", "node_name", "service_name", "service_user", "service_group")
     ]
@@ -101,10 +105,17 @@ def _check_values(variables: Variables) -> list[str]:
         for key, name in names
         if not _NAME.fullmatch(name)
     ]
-    errors += [f"elasticsearch_{key} must be at least {low}" for key, low in _LEAST.items() if variables[key] < low]
+    errors += [
+        f"elasticsearch_{key} must be at least {minimum}"
+        for key, minimum in _MINIMUMS.items()
+        if variables[key] < minimum
+    ]
     errors += [f"elasticsearch_{key} must be between 1 and 65535" for key in _PORTS if not 0 < variables[key] < 65536]
     if variables["http_port"] == variables["transport_port"]:
-        errors.append(f"elasticsearch_http_port and elasticsearch_transport_port are both {variables['http_port']}")
+        errors.append(
+            f"elasticsearch_http_port and elasticsearch_transport_port are both {variables['http_port']}. "
+            "Change one of them"
+        )
     if variables["wipe_data"] and not WIPE.fullmatch(variables["wipe_data"]):
         errors.append("elasticsearch_wipe_data must have the form 'lose the data of NODE, ID'")
     unknown_hosts = [host for host in variables["leaving"] if host not in variables["members"]]
@@ -159,6 +170,7 @@ def _check_service(service: ServiceOptions, install: str) -> list[str]:
 
 
 def _check_sources(variables: Variables) -> list[str]:
+    """Return the errors in the url, file and checksum of the program and of each plugin."""
     errors = check_unique("elasticsearch_plugins", [plugin.get("name") for plugin in variables["plugins"]])
     sources = {f"plugins {item.get('name')}": item for item in variables["plugins"] if set(item) != {"name"}}
     sources.update({} if variables["install"] == "repository" else {"source": variables["source"]})
@@ -168,7 +180,7 @@ def _check_sources(variables: Variables) -> list[str]:
         errors += [f"elasticsearch_{where}: unknown key {suggest(key, keys)}" for key in unknown_keys]
         if ("url" in source) == ("file" in source) or not (source.get("url") or source.get("file")):
             errors.append(f"elasticsearch_{where} needs either url or file")
-        if not _CHECKSUM.fullmatch(_text(source.get("checksum"))):
+        if not _CHECKSUM.fullmatch(_to_text(source.get("checksum"))):
             errors.append(f"elasticsearch_{where} needs a checksum such as sha512:… with hexadecimal digits")
     return errors
 

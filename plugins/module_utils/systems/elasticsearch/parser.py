@@ -55,7 +55,10 @@ def parse_settings(text: str) -> Settings:
 
 
 def _collect_settings(entries: Iterable[Entry]) -> Settings:
-    """The last value wins, and an empty one is dropped. ``name.0``, ``name.1`` … are an old form of a list."""
+    """Return setting name -> value from the entries of elasticsearch.yml.
+
+    The last value wins, and an empty one is dropped. ``name.0``, ``name.1`` … are an old form of a list.
+    """
     settings: Settings = {name: value for name, _line, value in entries if value is not None and value != ""}
     for name in [name.removesuffix(".0") for name in settings if name.endswith(".0")]:
         items: list[str] = []

@@ -13,8 +13,8 @@ from . import bootstrap, health, settings
 from .allocation import ALLOCATION, EXCLUDED, LIMIT
 from .clients import describe_object_effects, list_node_effects
 from .config import CONFIG
-from .members import has_data, is_eligible
-from .rules import RESTART_ALL, is_open, is_secured, list_members, locate
+from .members import is_data_node, is_master_eligible
+from .rules import RESTART_ALL, is_port_open, is_secured, list_members, locate_setting
 from .schema import parse_version, to_list
 from .shards import MOVING
 from .state import NO_VIEW
@@ -26,7 +26,7 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
     params, states, validations = cluster.shared_params, cluster.states, cluster.validations
     members = {member["host"]: member for member in list_members(cluster)}
     staying = [host for host in states if host not in params["leaving"]]
-    eligible = [host for host, member in members.items() if is_eligible(member)]
+    eligible = [host for host, member in members.items() if is_master_eligible(member)]
     voters = {host: members[host]["name"] for host in eligible if host not in params["leaving"]}
     wiped = bootstrap.find_wiped_host(cluster, max(own["wipe_data"] for own in cluster.params.values()))
     is_new = bootstrap.is_new_cluster(cluster, wiped, voters)
@@ -43,16 +43,16 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
     running = [host for host in changing if states[host]["running"] and host != wiped]
     # A node outside of the cluster serves no client, and may need the other such nodes to elect a master.
     inside = [host for host in running if names[host] in view["members"]]
-    rolled = [] if params["allow_unsafe_change"] else inside
-    together = [host for host in changing if host not in rolled]
+    rolling_hosts = [] if params["allow_unsafe_change"] else inside
+    together = [host for host in changing if host not in rolling_hosts]
     starting = [host for host in together if host not in stopped]
     size = sum(host not in params["leaving"] or names[host] in view["members"] for host in members)
     settled: NodeView = {**view, "unassigned": [shard for shard in view["unassigned"] if shard["kind"] != MOVING]}
-    blocked = {host: health.check_stop(settled, names[host], size) for host in rolled}
-    rolled.sort(key=lambda host: (bool(blocked[host]), host in eligible, names[host] == view["master"]))
-    known = [*view["members"], *to_list(view["cluster_settings"].get(EXCLUDED))]
+    stop_errors = {host: health.check_stop(settled, names[host], size) for host in rolling_hosts}
+    rolling_hosts.sort(key=lambda host: (bool(stop_errors[host]), host in eligible, names[host] == view["master"]))
+    known_names = [*view["members"], *to_list(view["cluster_settings"].get(EXCLUDED))]
     leaving = [
-        host for host in params["leaving"] if names[host] in known or (host in states and states[host]["running"])
+        host for host in params["leaving"] if names[host] in known_names or (host in states and states[host]["running"])
     ]
 
     errors = _check_first_password(cluster, is_new) + _check_losses(cluster, view, names)
@@ -60,7 +60,7 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
         drained = to_list(view["cluster_settings"].get(EXCLUDED))
         unusable = [host for host in staying if host in stopped or names[host] in drained]
         errors += _check_enough_data_nodes(view, [members[host] for host in staying if host not in unusable], unusable)
-    if (rolled or leaving) and "firewall" not in cluster.pending_prerequisites:
+    if (rolling_hosts or leaving) and "firewall" not in cluster.pending_prerequisites:
         errors += health.check_connections(states)
     if leaving and not params["allow_data_move"]:
         errors.append(
@@ -68,18 +68,21 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
             "To allow that, run once with -e elasticsearch_allow_data_move=true"
         )
     if not params["allow_unsafe_change"]:
-        unsafe = [*(blocked[rolled[0]] if rolled and not starting else []), *_check_unsafe(cluster, view, changing)]
+        unsafe = [
+            *(stop_errors[rolling_hosts[0]] if rolling_hosts and not starting else []),
+            *_check_unsafe_changes(cluster, view, changing),
+        ]
         errors += [*unsafe, *stop_warnings, RESTART_ALL] if unsafe else []
     raise_errors(errors)
 
     steps = []
-    for host in [*together, *rolled]:
+    for host in [*together, *rolling_hosts]:
         reasons = ["REMOVE ITS DATA"] * (host == wiped) + ["form a new cluster"] * is_new + validations[host]["reasons"]
         action, clients = "restart" if states[host]["running"] else "start", "nothing"
         if host in stopped:
             action = "write files, leave stopped"
-        elif host in rolled:
-            clients = _describe_effect(view, names[host])
+        elif host in rolling_hosts:
+            clients = _describe_restart_effect(view, names[host])
         elif host in inside:
             action, clients = "restart, all at once", "no service until the nodes are back"
         if host in inside:
@@ -101,7 +104,7 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
         "stage": changing,
         "all_at_once": together,
         "allow_allocation": starting or is_limited,
-        "rolling": rolled,
+        "rolling": rolling_hosts,
         "finish": changing or finishing or objects,
         "remove_nodes": leaving,
     }
@@ -119,7 +122,7 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
         tasks=[name for name, is_needed in tasks.items() if is_needed],
         turns=[
             Turn(host, {host: {"gate": {"name": names[host], "size": size}}}, ["drain", "apply", "wait_recovered"])
-            for host in rolled
+            for host in rolling_hosts
         ],
         details={
             "installing": installing,
@@ -139,16 +142,19 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
         },
         expected={host: {"absent": [*params["absent_members"], *stopped]} for host in states if stopped},
         warnings=stop_warnings
-        + _list_overridden(cluster, view)
+        + _list_overridden_settings(cluster, view)
         + _list_warnings(cluster, staying)
-        + _list_untested(cluster, [host for host in starting if host not in running]),
+        + _list_untested_templates(cluster, [host for host in starting if host not in running]),
     )
 
 
-def _format_arguments(cluster: ElasticsearchCluster, founders: Sequence[str]) -> str:
-    """Return settings for the starts of this run only. A node has to find the others at their old addresses, too."""
-    if founders:
-        return f"-Ecluster.initial_master_nodes={','.join(founders)}"
+def _format_arguments(cluster: ElasticsearchCluster, initial_masters: Sequence[str]) -> str:
+    """Return the -E options for the starts of this run: the initial masters, or the old and the new seed hosts.
+
+    A node has to find the others at their old addresses, too.
+    """
+    if initial_masters:
+        return f"-Ecluster.initial_master_nodes={','.join(initial_masters)}"
     name = "discovery.seed_hosts"
     old = {seed for state in cluster.states.values() for seed in to_list(state["settings"].get(name))}
     new = {seed for config in cluster.configs.values() for seed in to_list(config["settings"].get(name))}
@@ -156,22 +162,23 @@ def _format_arguments(cluster: ElasticsearchCluster, founders: Sequence[str]) ->
 
 
 def _describe_preparation(cluster: ElasticsearchCluster, host: str) -> Step:
-    """A running node loads a new certificate at once."""
-    lost = cluster.values[host]["lost_names"]
-    clients = f"its certificate is no longer valid for {', '.join(lost)}" if lost else "nothing"
+    """Return the row of the plan for the install tasks of a host. A running node loads a new certificate at once."""
+    lost_names = cluster.values[host]["lost_names"]
+    clients = f"its certificate is no longer valid for {', '.join(lost_names)}" if lost_names else "nothing"
     return Step(host, "prepare", shorten_reasons(cluster.validations[host]["install"]), clients)
 
 
-def _describe_effect(view: NodeView, name: str) -> str:
-    if health.is_needed(view, name):
+def _describe_restart_effect(view: NodeView, name: str) -> str:
+    """Return what clients notice while this node restarts."""
+    if health.is_needed_for_quorum(view, name):
         return "no service until it is back"
     if name in view["only_copies"]:
         return f"unavailable, if still without replica: {shorten_reasons(view['only_copies'][name])}"
     return "writes wait for an election" if name == view["master"] else "nothing"
 
 
-def _check_unsafe(cluster: ElasticsearchCluster, view: NodeView, changing: Sequence[str]) -> list[str]:
-    """Changes that may take something away, and that no gate can judge."""
+def _check_unsafe_changes(cluster: ElasticsearchCluster, view: NodeView, changing: Sequence[str]) -> list[str]:
+    """Return an error for each change that may interrupt clients, and that the checks between restarts cannot see."""
     is_restarting = any(cluster.states[host]["master"] for host in changing)
     errors = [health.WAITS_FOR_NODES] if view["is_waiting_for_nodes"] and is_restarting else []
     # without a master, nodes cannot read their users: then those that are down have to start first
@@ -179,7 +186,7 @@ def _check_unsafe(cluster: ElasticsearchCluster, view: NodeView, changing: Seque
     for host, state in cluster.states.items():
         validation = cluster.validations[host]
         if not view["master"] and state["error"] and state["is_listening"] and (is_all_up or host in changing):
-            errors.append(f"{host} runs, but cannot be asked: {health.check_joined(state)[0]}")
+            errors.append(f"{host} runs, but its HTTP API cannot be read: {health.check_joined(state)[0]}")
         if validation["left_behind"] and state["name"] in view["only_copies"]:
             errors.append(
                 f"elasticsearch_data_dir: the new directory of {host} has data already, so the only copy of "
@@ -188,7 +195,7 @@ def _check_unsafe(cluster: ElasticsearchCluster, view: NodeView, changing: Seque
                 "Empty the new directory, or give these indices a replica"
             )
         port, open_ports = settings.get_http_port(state["settings"]), cluster.params[host]["open_ports"]
-        if state["master"] and host in changing and open_ports is not None and not is_open(port, open_ports):
+        if state["master"] and host in changing and open_ports is not None and not is_port_open(port, open_ports):
             errors.append(
                 f"the firewall would close port {port} while {host} still serves there. For this run, name the old and "
                 "the new port in elasticsearch_firewall_openings"
@@ -199,23 +206,26 @@ def _check_unsafe(cluster: ElasticsearchCluster, view: NodeView, changing: Seque
 
 
 def _check_losses(cluster: ElasticsearchCluster, view: NodeView, names: Mapping[str, str]) -> list[str]:
-    """Changes that cost the majority or data, also if all nodes restart at once."""
+    """Return an error for each change that loses the quorum or data, also if all nodes restart at once."""
     errors = []
     members = list_members(cluster)
-    votes = [item for item in members if is_eligible(item) and names[item["host"]] in view["voting"]]
+    votes = [item for item in members if is_master_eligible(item) and names[item["host"]] in view["voting"]]
     for member in (item for item in members if item["host"] in cluster.states):
         host, name = member["host"], names[member["host"]]
         params, state, validation = cluster.params[host], cluster.states[host], cluster.validations[host]
         advice = f"With its old roles, remove {host} by elasticsearch_leaving. Then add it with the new ones"
-        is_demoted = name in view["eligible"] and name in view["voting"] and not is_eligible(member)
+        is_demoted = name in view["eligible"] and name in view["voting"] and not is_master_eligible(member)
         if is_demoted and 2 * len(votes) <= len(view["voting"]):
             errors.append(f"elasticsearch_node_roles: too few votes would be left to elect a master. {advice}")
         if (
-            not has_data(member)
+            not is_data_node(member)
             and "node.roles changes" in validation["reasons"]
             and state["version"] != params["version"]
         ):
-            errors.append(f"{host} may not start with its new roles, and an upgrade cannot be undone. Make two runs")
+            errors.append(
+                f"{host} may not start with its new roles, and an upgrade cannot be undone. Make two runs: "
+                "one for the roles, one for the version"
+            )
         if validation["left_behind"] and (params["allow_unsafe_change"] or not view["master"]):
             errors.append(
                 f"elasticsearch_data_dir: {host} has data in {', '.join(validation['left_behind'])}, "
@@ -237,8 +247,11 @@ def _list_warnings(cluster: ElasticsearchCluster, staying: Sequence[str]) -> lis
     ]
 
 
-def _list_untested(cluster: ElasticsearchCluster, starting: Sequence[str]) -> list[str]:
-    """Only beside a node that runs does a test node start. The role knows few of the server's settings."""
+def _list_untested_templates(cluster: ElasticsearchCluster, starting: Sequence[str]) -> list[str]:
+    """Return a warning for each user's template that is not tested before the start.
+
+    A test node starts only beside a node that runs, and the role knows few of the server's settings.
+    """
     files = {host: cluster.configs[host]["yml"] for host in starting if cluster.validations[host]["is_different"]}
     message = "not checked: the node does not run, so its start is the first test of these settings"
     return group_by_message(
@@ -251,7 +264,10 @@ def _list_untested(cluster: ElasticsearchCluster, starting: Sequence[str]) -> li
 
 
 def _check_first_password(cluster: ElasticsearchCluster, is_new: bool) -> list[str]:
-    """A cluster that gets its users now knows only the password in its keystore."""
+    """Return an error if security is switched on and bootstrap.password is not the password of the role.
+
+    A cluster that gets its users now knows only the password in its keystore.
+    """
     had_users = any(state["settings"].get(settings.TLS) == "true" for state in cluster.states.values())
     return [
         f"{host}: the first password of the user elastic comes from the keystore. Set bootstrap.password in "
@@ -263,18 +279,19 @@ def _check_first_password(cluster: ElasticsearchCluster, is_new: bool) -> list[s
 
 
 def _check_enough_data_nodes(view: NodeView, staying: Sequence[Member], unusable: Sequence[str]) -> list[str]:
-    count = sum(has_data(member) for member in staying)
+    """Return an error if too few data nodes would stay for all copies of the shards."""
+    count = sum(is_data_node(member) for member in staying)
     indices = [f"{index} has {copies}" for index, copies in view["copies"].items() if copies > count]
     text = f"elasticsearch_leaving: {count} data nodes would stay, too few for all copies: {shorten_reasons(indices)}"
     advice = f"Start or undrain {', '.join(unusable)} first" if unusable else "Lower number_of_replicas first"
     return [f"{text}. {advice}"] if indices else []
 
 
-def _list_overridden(cluster: ElasticsearchCluster, view: NodeView) -> list[str]:
-    """Cluster settings win over the files of the nodes."""
+def _list_overridden_settings(cluster: ElasticsearchCluster, view: NodeView) -> list[str]:
+    """Return a warning for each cluster setting that overrides elasticsearch.yml, or keeps shards off a node."""
     dynamic = view["cluster_settings"]
     warnings = {
-        f"{locate(config, name)}: {name} has no effect, because _cluster/settings has {dynamic[name]} for it"
+        f"{locate_setting(config, name)}: {name} has no effect, because _cluster/settings has {dynamic[name]} for it"
         for config in cluster.configs.values()
         for name, value in config["settings"].items()
         if name in dynamic and dynamic[name].lower() != str(value).lower()

@@ -13,7 +13,7 @@ from ...pipeline.templates import RenderedFile, format_location
 from ...pipeline.types import Findings
 from . import heap
 from .local import Service
-from .members import format_transport, has_data, is_eligible, resolve_address
+from .members import format_transport, is_data_node, is_master_eligible, resolve_address
 from .params import check_directory
 from .schema import Version, check_roles, check_upgrade_path, parse_version, to_list
 from .settings import (
@@ -23,7 +23,7 @@ from .settings import (
     TLS,
     TRANSPORT_HOSTS,
     TRANSPORT_PORTS,
-    get_first,
+    get_first_setting,
     get_http_port,
     get_roles,
     get_transport_port,
@@ -43,7 +43,7 @@ _QUORUM = "discovery.zen.minimum_master_nodes"
 def check_required_settings(
     file: RenderedFile, settings: Settings, lines: Mapping[str, int], unit_extra: str
 ) -> list[str]:
-    """Return the errors without whose correction the unit cannot be rendered, and the node cannot be validated."""
+    """Return the errors in the settings that the role relies on: names, paths and ports."""
     errors = [f"{format_location(file)}: {name} is not set. Add it" for name in _REQUIRED if not settings.get(name)]
     for name, value in settings.items():
         messages = []
@@ -62,7 +62,7 @@ def list_members(cluster: ElasticsearchCluster) -> list[Member]:
     members = {member["host"]: member for member in next(iter(cluster.values.values()))["absent_members"]}
     for host, config in cluster.configs.items():
         settings = config["settings"]
-        word = to_list(get_first(settings, TRANSPORT_HOSTS, "_local_"))[0]
+        word = to_list(get_first_setting(settings, TRANSPORT_HOSTS, "_local_"))[0]
         address = resolve_address(host, "transport_address", word, cluster.states[host])
         members[host] = {
             "host": host,
@@ -91,7 +91,7 @@ def check_configs(cluster: ElasticsearchCluster) -> Findings:
             *recovery.errors,
             *check_running_node(config, params, cluster.states[host]),
         ]
-        warnings[host] = [*discovery.warnings, *recovery.warnings, *list_not_checked(config)]
+        warnings[host] = [*discovery.warnings, *recovery.warnings, *list_unchecked_settings(config)]
     version = parse_version(shared["version"])
     separates_hosts = all(config["settings"].get(_SAME_HOST) == "true" for config in cluster.configs.values())
     return Findings(
@@ -100,7 +100,7 @@ def check_configs(cluster: ElasticsearchCluster) -> Findings:
     )
 
 
-def locate(config: Config, *names: str) -> str:
+def locate_setting(config: Config, *names: str) -> str:
     """Return the file, and the line of the first of these settings that it has."""
     return format_location(config["yml"], next((config["lines"][name] for name in names if name in config["lines"]), 0))
 
@@ -109,30 +109,38 @@ def check_node(config: Config) -> list[str]:
     """Return the errors that one elasticsearch.yml has on its own."""
     settings, version = config["settings"], parse_version(config["version"])
     errors = [
-        f"{locate(config, name)}: {name} belongs to an index, not to a node. Put it into an index template"
+        f"{locate_setting(config, name)}: {name} belongs to an index, not to a node. Put it into an index template"
         for name in settings
         if name.startswith("index.")
     ]
     if "cluster.initial_master_nodes" in settings:
         errors.append(
-            f"{locate(config, 'cluster.initial_master_nodes')}: remove cluster.initial_master_nodes. With it, a node "
+            f"{locate_setting(config, 'cluster.initial_master_nodes')}: remove cluster.initial_master_nodes. "
+            "With it, a node "
             "with an empty disk can form a second cluster. The role passes it to the first start only"
         )
     if settings.get("discovery.type") == "single-node":
-        errors.append(f"{locate(config, 'discovery.type')}: remove discovery.type. Such a node never joins the others")
+        errors.append(
+            f"{locate_setting(config, 'discovery.type')}: remove discovery.type. Such a node never joins the others"
+        )
     if "node.roles" in settings:
-        errors += [f"{locate(config, 'node.roles')}: {error}" for error in check_roles(get_roles(settings), version)]
+        errors += [
+            f"{locate_setting(config, 'node.roles')}: {error}" for error in check_roles(get_roles(settings), version)
+        ]
     if get_http_port(settings) == get_transport_port(settings):
-        errors.append(f"{locate(config, 'http.port')}: HTTP and transport use the same port. Change one of them")
+        errors.append(
+            f"{locate_setting(config, 'http.port')}: HTTP and transport use the same port. Change one of them"
+        )
     if is_secured(config) and settings.get(TLS) != "true":
         errors.append(
-            f"{locate(config, SECURITY)}: security is on (the default from version 8), and needs TLS between nodes. "
+            f"{locate_setting(config, SECURITY)}: security is on (the default from version 8), and needs TLS "
+            "between nodes. "
             f"Set {TLS}: true, or {SECURITY}: false"
         )
     if is_secured(config) and not config["password"]:
-        errors.append(f"{locate(config, SECURITY)}: security is on, so the role needs elasticsearch_password")
+        errors.append(f"{locate_setting(config, SECURITY)}: security is on, so the role needs elasticsearch_password")
     return errors + [
-        f"{locate(config, name)}: {name} has to be in {config['config_dir']}: the server reads it nowhere else"
+        f"{locate_setting(config, name)}: {name} has to be in {config['config_dir']}: the server reads it nowhere else"
         for name, value in settings.items()
         if re.fullmatch(r"xpack\.security\.\w+\.ssl\.(key|certificate|certificate_authorities)", name)
         for path in to_list(value)
@@ -141,7 +149,10 @@ def check_node(config: Config) -> list[str]:
 
 
 def check_unit(config: Config) -> list[str]:
-    """The role finds the node by its unit, and passes the arguments of the first start through it."""
+    """Return an error for each line that the role needs and the unit lacks, and for one that sets the heap.
+
+    The role finds the node by its unit, and passes the arguments of the first start through it.
+    """
     unit = config["unit"]
     lines = {number: line for number, line in enumerate(unit["text"].splitlines(), 1) if not re.match(r"\s*[#;]", line)}
     words = re.split(r"[\s\"']+|(?<=Environment)=", " ".join(lines.values()))
@@ -167,62 +178,66 @@ def check_unit(config: Config) -> list[str]:
 
 
 def check_firewall(config: Config, open_ports: Optional[Sequence[str]]) -> list[str]:
-    """If the role node manages the firewall, it has to open both ports."""
+    """Return an error if the role node manages the firewall, and does not open the HTTP or the transport port."""
     if open_ports is None:
         return []
     return [
-        f"{locate(config, f'{kind}.port')}: the firewall does not open port {port}. "
+        f"{locate_setting(config, f'{kind}.port')}: the firewall does not open port {port}. "
         f"Set elasticsearch_{kind}_port to {port}"
         for kind, port in zip(("http", "transport"), config["ports"])
-        if not is_open(port, open_ports)
+        if not is_port_open(port, open_ports)
     ]
 
 
-def is_open(port: int, open_ports: Sequence[str]) -> bool:
-    """Tell whether a port is among ports and ranges such as ``9200-9299``."""
+def is_port_open(port: int, open_ports: Sequence[str]) -> bool:
+    """Return whether a port is among ports and ranges such as ``9200-9299``."""
     ranges = [[int(number) for number in entry.split("-") if number.isdigit()] for entry in open_ports]
     return any(numbers and numbers[0] <= port <= numbers[-1] for numbers in ranges)
 
 
 def check_shared_settings(config: Config, first_host: str, first: Config) -> list[str]:
-    """Nodes that differ in these settings cannot join each other."""
+    """Return an error if cluster name, security or TLS differ from the first host. Such nodes cannot join."""
     pairs = {
         "cluster.name": (config["settings"]["cluster.name"], first["settings"]["cluster.name"]),
         SECURITY: (is_secured(config), is_secured(first)),
         TLS: (config["settings"].get(TLS) == "true", first["settings"].get(TLS) == "true"),
     }
     return [
-        f"{locate(config, name)}: {name} is {own}, but {other} on {first_host}. Use one value for the whole group"
+        f"{locate_setting(config, name)}: {name} is {own}, but {other} on {first_host}. "
+        "Use one value for the whole group"
         for name, (own, other) in pairs.items()
         if own != other
     ]
 
 
 def check_unique_member(config: Config, host: str, members: Sequence[Member]) -> list[str]:
-    """No two nodes may have the same name, or the same transport address."""
+    """Return an error if another node has the same name, or the same transport address."""
     own, errors = next(member for member in members if member["host"] == host), []
     for other in (member for member in members if member is not own):
         hosts = " and ".join(sorted((host, other["host"])))
         if other["name"] == own["name"]:
-            errors.append(f"{locate(config, 'node.name')}: {hosts} both have {own['name']} as node.name. Rename one")
+            errors.append(
+                f"{locate_setting(config, 'node.name')}: {hosts} both have {own['name']} as node.name. Rename one"
+            )
         if other["transport"] == own["transport"]:
             errors.append(
-                f"{locate(config, *TRANSPORT_HOSTS)}: {hosts} both have {own['transport']} as their transport "
+                f"{locate_setting(config, *TRANSPORT_HOSTS)}: {hosts} both have {own['transport']} as their transport "
                 "address. Give each node an address that the others can reach"
             )
     return errors
 
 
 def check_discovery(config: Config, members: Sequence[Member]) -> Findings:
-    """A node has to find the master, whichever master-eligible node that is."""
-    settings, place = config["settings"], locate(config, *SEED_HOSTS)
-    eligible = [member for member in members if is_eligible(member)]
+    """Check that the seed hosts list all master-eligible nodes, and in version 6 that the quorum is right."""
+    settings, place = config["settings"], locate_setting(config, *SEED_HOSTS)
+    eligible = [member for member in members if is_master_eligible(member)]
     errors, quorum = [], len(eligible) // 2 + 1
     if parse_version(config["version"]) < (7, 0, 0) and settings.get(_QUORUM) != str(quorum):
-        errors.append(f"{locate(config, _QUORUM)}: set {_QUORUM} to {quorum}, or the cluster can split")
+        errors.append(f"{locate_setting(config, _QUORUM)}: set {_QUORUM} to {quorum}, or the cluster can split")
     port = get_transport_port(settings)
     seeds = [
-        seed if re.search(r":[0-9]+$", seed) else f"{seed}:{port}" for seed in to_list(get_first(settings, SEED_HOSTS))
+        seed if re.search(r":[0-9]+$", seed) else f"{seed}:{port}"
+        for seed in to_list(get_first_setting(settings, SEED_HOSTS))
     ]
     peers = [member["transport"] for member in eligible if member["name"] != settings["node.name"]]
     missing = ", ".join(peer for peer in peers if peer not in seeds)
@@ -237,27 +252,30 @@ def check_discovery(config: Config, members: Sequence[Member]) -> Findings:
 
 
 def check_recovery(config: Config, members: Sequence[Member]) -> Findings:
-    """After all nodes were down, the cluster opens its indices only when it has so many. Source: "Local gateway"."""
+    """Check that gateway.recover_after_* does not ask for more nodes than the cluster has.
+
+    After all nodes were down, the cluster opens its indices only when it has so many. Source: "Local gateway".
+    """
     counts = {
-        "gateway.recover_after_nodes": sum(has_data(member) or is_eligible(member) for member in members),
-        "gateway.recover_after_data_nodes": sum(map(has_data, members)),
-        "gateway.recover_after_master_nodes": sum(map(is_eligible, members)),
+        "gateway.recover_after_nodes": sum(is_data_node(member) or is_master_eligible(member) for member in members),
+        "gateway.recover_after_data_nodes": sum(map(is_data_node, members)),
+        "gateway.recover_after_master_nodes": sum(map(is_master_eligible, members)),
     }
     errors, warnings = [], []
     for name, count in counts.items():
         value = str(config["settings"].get(name, ""))
         needed = int(value) if value.isdigit() else 0
-        start = f"{locate(config, name)}: {name} is {needed}, and the cluster has {count} such nodes. After a power cut"
+        recovery_setting = f"{locate_setting(config, name)}: {name} is {needed}, and the cluster has {count} such nodes"
         if needed > count:
-            errors.append(f"{start}, it would never serve again. Lower it")
+            errors.append(f"{recovery_setting}. After a power cut, it would never serve again. Lower this setting")
         elif needed == count > 1:
-            warnings.append(f"{start}, it serves only when all are back")
+            warnings.append(f"{recovery_setting}. After a power cut, it serves only when all are back")
     return Findings(errors, warnings)
 
 
 def check_majority(members: Sequence[Member], leaving: Sequence[str], version: Version) -> list[str]:
-    """Enough master-eligible nodes have to stay."""
-    stays = [member["host"] not in leaving for member in members if is_eligible(member)]
+    """Return an error if too few master-eligible nodes would stay."""
+    stays = [member["host"] not in leaving for member in members if is_master_eligible(member)]
     if not any(stays):
         return ["node.roles (elasticsearch_node_roles): the cluster needs a node with the role 'master' that stays"]
     if version < (7, 0, 0) and 2 * sum(stays) <= len(stays):
@@ -266,12 +284,12 @@ def check_majority(members: Sequence[Member], leaving: Sequence[str], version: V
 
 
 def check_running_node(config: Config, params: Params, state: State) -> list[str]:
-    """Compare the new files with the node that runs."""
+    """Return the errors of a change to an existing node: upgrade path, foreign files, settings that split it off."""
     settings, present = config["settings"], state["settings"]
     errors = check_upgrade_path(config["version"], state["version"]) if state["master"] else []
     if state["is_foreign"] and not params["replace_config"]:
         errors.append(
-            "it has data, and a configuration that this role did not write. To replace the configuration, set "
+            "the node has data, and a configuration that this role did not write. To replace the configuration, set "
             "elasticsearch_replace_config=true; a dated copy is kept"
         )
     port = str(get_transport_port(settings))
@@ -281,42 +299,42 @@ def check_running_node(config: Config, params: Params, state: State) -> list[str
         "transport.port": (present.get("transport.port", port), port),
     }
     return errors + [
-        f"{locate(config, name)}: {name} changes from {old} to {new}. A changed node could not join the others. "
-        + RESTART_ALL
+        f"{locate_setting(config, name)}: {name} changes from {old} to {new}. "
+        "A changed node could not join the others. " + RESTART_ALL
         for name, (old, new) in pairs.items()
         if old != new and len(state["members"]) > 1 and not params["allow_unsafe_change"]
     ]
 
 
-def list_not_checked(config: Config) -> list[str]:
+def list_unchecked_settings(config: Config) -> list[str]:
     """Return a warning for each setting whose value the server takes from its environment."""
     names = [name for name, value in config["settings"].items() if "${" in f"{name}{value}"]
-    return [f"{locate(config, name)}: {name} is not checked, because it contains ${{...}}" for name in names]
+    return [f"{locate_setting(config, name)}: {name} is not checked, because it contains ${{...}}" for name in names]
 
 
 def list_layout_warnings(members: Sequence[Member], separates_hosts: bool) -> list[str]:
     """Return warnings about the number of master-eligible nodes, shared machines, and zones."""
-    count, warnings = sum(map(is_eligible, members)), []
+    count, warnings = sum(map(is_master_eligible, members)), []
     if count == 2:
         warnings.append(
             "With 2 master-eligible nodes, the loss of one stops the cluster. Add a third; it may be voting_only"
         )
     elif count > 2 and count % 2 == 0:
         warnings.append(f"{count} master-eligible nodes tolerate no more failures than {count - 1}. Use an odd number")
-    addresses = [member["transport"].rpartition(":")[0] for member in members if has_data(member)]
+    addresses = [member["transport"].rpartition(":")[0] for member in members if is_data_node(member)]
     advice = f"Set {_SAME_HOST}: true" if len(set(addresses)) > 1 else "Add a data node on another machine"
     warnings += [
         f"Several data nodes have the address {address}, so one machine can have all copies of a shard. {advice}"
         for address in find_duplicates(addresses)
         if not separates_hosts
     ]
-    zones = {member["zone"] for member in members if has_data(member)}
+    zones = {member["zone"] for member in members if is_data_node(member)}
     if len(zones) > 1 and "" in zones:
         warnings.append("Some data nodes have no zone. Set elasticsearch_zone on all of them")
     return warnings
 
 
 def is_secured(config: Config) -> bool:
-    """Tell whether the node has users. From version 8 on, that is the default."""
+    """Return whether the node has users. From version 8 on, that is the default."""
     default = "true" if parse_version(config["version"]) >= (8, 0, 0) else "false"
     return config["settings"].get(SECURITY, default) == "true"

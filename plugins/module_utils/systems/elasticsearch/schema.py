@@ -87,12 +87,15 @@ def parse_version(text: str) -> Version:
 
 def check_upgrade_path(version: str, data_version: str) -> list[str]:
     """Return an error if data that ``data_version`` has written cannot go to ``version``."""
-    wanted, present = parse_version(version), parse_version(data_version or version)
-    text = f"elasticsearch_version is {version}, but the data is of {data_version}"
-    if wanted < present:
-        return [f"{text}: a node cannot go back. Go on with {data_version}, or restore a snapshot into a new cluster"]
-    if wanted[0] > present[0] and present[:2] < _UPGRADE_FROM[wanted[0]]:
-        return [f"{text}. Upgrade to {'.'.join(map(str, _UPGRADE_FROM[wanted[0]]))} first"]
+    new_version, old_version = parse_version(version), parse_version(data_version or version)
+    version_mismatch = f"elasticsearch_version is {version}, but the data is of {data_version}"
+    if new_version < old_version:
+        return [
+            f"{version_mismatch}: a node cannot go back. "
+            f"Go on with {data_version}, or restore a snapshot into a new cluster"
+        ]
+    if new_version[0] > old_version[0] and old_version[:2] < _UPGRADE_FROM[new_version[0]]:
+        return [f"{version_mismatch}. Upgrade to {'.'.join(map(str, _UPGRADE_FROM[new_version[0]]))} first"]
     return []
 
 
@@ -120,11 +123,15 @@ def check_extra_settings(config: Variables) -> list[str]:
         elif key in REMOVED:
             errors.append(f"elasticsearch_config: {key}: {REMOVED[key]}")
         elif key.startswith("index."):
-            errors.append(f"elasticsearch_config: {key} belongs to an index, not to a node")
+            errors.append(
+                f"elasticsearch_config: {key} belongs to an index, not to a node. Put it into an index template"
+            )
         elif (root := key.partition(".")[0]) not in ROOTS:
             # plugins have first words of their own: the test start judges those
-            meant = unpunctuated.get(_strip_punctuation(key)) or find_nearest(root, ROOTS, cutoff=0.8)
-            errors += [f"elasticsearch_config: unknown setting {key}; did you mean {meant!r}?"] if meant else []
+            suggestion = unpunctuated.get(_strip_punctuation(key)) or find_nearest(root, ROOTS, cutoff=0.8)
+            errors += (
+                [f"elasticsearch_config: unknown setting {key}; did you mean {suggestion!r}?"] if suggestion else []
+            )
     return errors
 
 
@@ -133,8 +140,10 @@ def check_roles(roles: Iterable[str], version: Version) -> list[str]:
     names = [str(role) for role in roles]
     errors = [f"unknown role {suggest(role, sorted(NODE_ROLES))}" for role in names if role not in NODE_ROLES]
     if "voting_only" in names and "master" not in names:
-        errors.append("voting_only needs 'master' beside it")
+        errors.append("the node role voting_only needs 'master' beside it. Add 'master'")
     if version < (7, 9, 0):
         newer = sorted(set(names) & NODE_ROLES - {"master", "data", "ingest", "voting_only", "ml"})
-        errors += [f"version {'.'.join(map(str, version))} has no role {role!r}" for role in newer]
+        errors += [
+            f"version {'.'.join(map(str, version))} has no role {role!r}. Remove it, or upgrade" for role in newer
+        ]
     return errors

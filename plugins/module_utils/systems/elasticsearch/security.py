@@ -17,11 +17,11 @@ from ...pipeline.errors import suggest
 from .api import ApiError, Client
 
 #: built-in users; only their password can be set
-BUILT_IN = frozenset(
+BUILT_IN_USERS = frozenset(
     "elastic kibana kibana_system logstash_system beats_system apm_system remote_monitoring_user".split()
 )
 #: characters of a password, as the server wants it
-SHORTEST = 6
+MIN_PASSWORD_LENGTH = 6
 USER_KEYS = frozenset({"password", "roles", "full_name", "email", "metadata", "enabled"})
 
 
@@ -41,7 +41,8 @@ def _to_sorted_list(value: Any) -> list[str]:
     return sorted(str(row) for row in ([value] if isinstance(value, str) else value or []))
 
 
-def _privileges(entry: Mapping[str, Any]) -> dict[str, Any]:
+def _normalize_index_privileges(entry: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the index privileges of a security role with sorted lists and the server's defaults."""
     lists = {key: _to_sorted_list(entry.get(key)) for key in ("names", "privileges")}
     return {"allow_restricted_indices": False, **entry, **lists}
 
@@ -54,7 +55,7 @@ def normalize_role(body: Mapping[str, Any]) -> dict[str, Any]:
     # "index" is the older word for it
     entries = body.get("indices") or body.get("index") or []
     role.pop("index", None)
-    role["indices"] = sorted((_privileges(entry) for entry in entries), key=str)
+    role["indices"] = sorted((_normalize_index_privileges(entry) for entry in entries), key=str)
     role.setdefault("applications", [])
     role.setdefault("metadata", {})
     return role
@@ -74,26 +75,32 @@ def normalize_user(body: User) -> User:
 def apply_user(client: Client, name: str, body: User, is_check: bool) -> list[str]:
     """Bring a user to what is declared, and return the keys that differed. An empty body removes the user."""
     path = f"/_security/user/{quote(name, safe='')}"
-    present = client.get(path).get(name)
+    current_user = client.get(path).get(name)
     if not body:
-        if present and not is_check:
+        if current_user and not is_check:
             client.call("DELETE", path)
-        return ["remove"] if present else []
-    wanted = {} if name in BUILT_IN else dict(normalize_user(body))
-    keys = [key for key in wanted if wanted[key] != dict(normalize_user(present))[key]] if present else ["create"]
+        return ["remove"] if current_user else []
+    desired_user = {} if name in BUILT_IN_USERS else dict(normalize_user(body))
+    keys = (
+        [key for key in desired_user if desired_user[key] != dict(normalize_user(current_user))[key]]
+        if current_user
+        else ["create"]
+    )
     # a disabled user cannot log in to test the password
-    if present and present.get("enabled", True) and not _can_log_in(client, name, body["password"]):
+    if current_user and current_user.get("enabled", True) and not _can_log_in(client, name, body["password"]):
         keys.append("password")
     if keys and not is_check:
-        client.call("PUT", path if wanted else f"{path}/_password", {**wanted, "password": body["password"]})
+        client.call(
+            "PUT", path if desired_user else f"{path}/_password", {**desired_user, "password": body["password"]}
+        )
     return keys
 
 
 def _can_log_in(client: Client, name: str, password: str) -> bool:
-    own = copy.copy(client)
-    own.credentials = replace(client.credentials, user=name, password=password)
+    user_client = copy.copy(client)
+    user_client.credentials = replace(client.credentials, user=name, password=password)
     try:
-        own.call("GET", "/_security/_authenticate")
+        user_client.call("GET", "/_security/_authenticate")
     except ApiError as error:
         if error.status == 401:
             return False
@@ -105,27 +112,30 @@ def check_users(users: Mapping[str, User], own: str) -> list[str]:
     """Return the errors in elasticsearch_users. None shows a password. ``own`` is the user that the role logs in as."""
     errors = []
     for name, entry in users.items():
-        where = f"elasticsearch_users: {name}"
+        user_label = f"elasticsearch_users: {name}"
         if name == own:
-            errors.append(f"{where} is elasticsearch_user. Its password is elasticsearch_password")
+            errors.append(
+                f"{user_label} is elasticsearch_user. Its password is elasticsearch_password. "
+                "Remove it from elasticsearch_users"
+            )
         elif not _is_mapping(entry):
-            errors.append(f"{where} has to be a mapping with password and roles, or {{}} to remove the user")
-        elif not entry and name in BUILT_IN:
-            errors.append(f"{where} is built in and cannot be removed")
+            errors.append(f"{user_label} has to be a mapping with password and roles, or {{}} to remove the user")
+        elif not entry and name in BUILT_IN_USERS:
+            errors.append(f"{user_label} is built in and cannot be removed")
         elif entry:
-            errors += _check_user(where, str(name), entry)
+            errors += _check_user(user_label, str(name), entry)
     return errors
 
 
-def _check_user(where: str, name: str, entry: User) -> list[str]:
-    errors = [f"{where}: unknown key {suggest(key, sorted(USER_KEYS))}" for key in entry if key not in USER_KEYS]
+def _check_user(user_label: str, name: str, entry: User) -> list[str]:
+    errors = [f"{user_label}: unknown key {suggest(key, sorted(USER_KEYS))}" for key in entry if key not in USER_KEYS]
     password: object = entry.get("password")
-    if not isinstance(password, str) or len(password) < SHORTEST:
-        errors.append(f"{where} needs a password of {SHORTEST} characters at least, in quotes")
-    if name in BUILT_IN and set(entry) - {"password"}:
-        errors.append(f"{where} is built in: only the password can be set")
-    elif name not in BUILT_IN and not _is_list(entry.get("roles")):
-        errors.append(f"{where} needs roles, a list of names")
+    if not isinstance(password, str) or len(password) < MIN_PASSWORD_LENGTH:
+        errors.append(f"{user_label} needs a password of {MIN_PASSWORD_LENGTH} characters at least, in quotes")
+    if name in BUILT_IN_USERS and set(entry) - {"password"}:
+        errors.append(f"{user_label} is built in: only the password can be set")
+    elif name not in BUILT_IN_USERS and not _is_list(entry.get("roles")):
+        errors.append(f"{user_label} needs roles, a list of names")
     return errors
 
 

@@ -32,7 +32,7 @@ READ_ON_NODE = (*SHARED, *HTTP_HOSTS, *TRANSPORT_PORTS, HTTP_TLS, HTTP_CA, "http
 _MILLISECONDS = {"ms": 1, "s": 1000, "m": 60000}
 
 
-def get_first(settings: Settings, names: Sequence[str], default: str = "") -> str | list[str]:
+def get_first_setting(settings: Settings, names: Sequence[str], default: str = "") -> str | list[str]:
     """Return the value of the first of these settings that is not empty."""
     return next((settings[name] for name in names if settings.get(name)), default)
 
@@ -45,7 +45,7 @@ def get_http_port(settings: Settings) -> int:
 
 def get_transport_port(settings: Settings) -> int:
     """Return the port for other nodes; of a range, the first."""
-    match = re.match(r"[0-9]+", str(get_first(settings, TRANSPORT_PORTS)))
+    match = re.match(r"[0-9]+", str(get_first_setting(settings, TRANSPORT_PORTS)))
     return int(match.group()) if match else 9300
 
 
@@ -60,7 +60,9 @@ def compute_fault_detection_ms(settings: Settings) -> int:
     """Return how long the other nodes need to notice that the master is silent."""
     check = "cluster.fault_detection.leader_check"
     retries = str(settings.get(f"{check}.retry_count", ""))
-    check_ms = _get_ms(settings, f"{check}.interval", 1000) + _get_ms(settings, f"{check}.timeout", 10000)
+    check_ms = _get_duration_ms(settings, f"{check}.interval", 1000) + _get_duration_ms(
+        settings, f"{check}.timeout", 10000
+    )
     return (int(retries) if retries.isdigit() else 3) * check_ms
 
 
@@ -68,18 +70,21 @@ def compute_longest_election_ms(settings: Settings) -> int:
     """Return how long the cluster can be without a master after that node has lost its power."""
     # Checks have to fail, an election takes 5 s, and the new master waits for the dead one; 2 s of that overlap.
     return (
-        compute_fault_detection_ms(settings) + 5000 + max(0, _get_ms(settings, "cluster.publish.timeout", 30000) - 2000)
+        compute_fault_detection_ms(settings)
+        + 5000
+        + max(0, _get_duration_ms(settings, "cluster.publish.timeout", 30000) - 2000)
     )
 
 
 def compute_full_disk_ms(settings: Settings) -> int:
     """Return how long a full disk can block writes: until its node leaves, and the master looks at the disks again."""
-    return _get_ms(settings, "monitor.fs.health.refresh_interval", 120000) + _get_ms(
+    return _get_duration_ms(settings, "monitor.fs.health.refresh_interval", 120000) + _get_duration_ms(
         settings, "cluster.info.update.interval", 30000
     )
 
 
-def _get_ms(settings: Settings, name: str, default: int) -> int:
+def _get_duration_ms(settings: Settings, name: str, default: int) -> int:
+    """Return a time setting such as ``30s`` in milliseconds, or the default."""
     match = re.fullmatch(r"([0-9]+)(ms|s|m)", str(settings.get(name, "")))
     return int(match.group(1)) * _MILLISECONDS[match.group(2)] if match else default
 

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Why a shard lacks a copy. Yellow has many reasons, and only some of them are a fault."""
+"""Finds out why a shard is unassigned. A yellow cluster has many causes, and only some of them are a fault."""
 
 from __future__ import annotations
 
@@ -36,9 +36,9 @@ class Explanation(TypedDict, total=False):
     node_allocation_decisions: list[dict[str, list[_Decider]]]
 
 
-def classify_unassigned(explained: Explanation, is_limited: bool = False) -> tuple[str, str]:
+def classify_unassigned(explanation: Explanation, is_limited: bool = False) -> tuple[str, str]:
     """Return kind and reason from an answer of _cluster/allocation/explain. ``is_limited``: by the role itself."""
-    decision = explained.get("can_allocate")
+    decision = explanation.get("can_allocate")
     if decision == "no_valid_shard_copy":
         return STUCK, (
             "no node of the cluster has its newest data. Bring back the node that had it: start it, or make room on "
@@ -46,23 +46,26 @@ def classify_unassigned(explained: Explanation, is_limited: bool = False) -> tup
         )
     denials = [
         {item["decider"]: item["explanation"] for item in node.get("deciders", []) if item["decision"] == "NO"}
-        for node in explained.get("node_allocation_decisions", [])
+        for node in explanation.get("node_allocation_decisions", [])
     ]
-    possible = [deciders for deciders in denials if not _LAYOUT & set(deciders)]
+    candidate_nodes = [deciders for deciders in denials if not _LAYOUT & set(deciders)]
     # "awaiting_info" and "allocation_delayed" say nothing about the end
     if decision != "no":
         return MOVING, "the cluster is assigning it"
-    if not possible:
+    if not candidate_nodes:
         return _classify_layout([deciders for deciders in denials if "same_shard" not in deciders])
-    if is_limited and any(set(deciders) == {"enable"} for deciders in possible):
+    if is_limited and any(set(deciders) == {"enable"} for deciders in candidate_nodes):
         return MOVING, "allocation is still limited for a restart. Run the playbook again"
-    if any(_VERSIONS & set(deciders) for deciders in possible):
+    if any(_VERSIONS & set(deciders) for deciders in candidate_nodes):
         return VERSION, "its primary is on an upgraded node, and the other nodes are not upgraded yet"
-    return STUCK, "; ".join(possible[0].values())[:500] or str(explained.get("allocate_explanation"))
+    return STUCK, "; ".join(candidate_nodes[0].values())[:500] or str(explanation.get("allocate_explanation"))
 
 
 def _classify_layout(denials: Sequence[Mapping[str, str]]) -> tuple[str, str]:
-    """``denials``: decider -> explanation, for each data node that has no copy."""
+    """Return kind and reason for a replica that allocation rules, or the number of nodes, leave unassigned.
+
+    ``denials``: decider -> explanation, for each data node that has no copy.
+    """
     reasons = [[text for name, text in deciders.items() if name in _LAYOUT] for deciders in denials]
     if not reasons:
         return NO_PLACE, "it has more replicas than there are other data nodes"
@@ -75,33 +78,35 @@ def summarize_shards(
 ) -> ShardSummary:
     """Return ``status``, ``unassigned``, ``only_copies`` and ``copies`` of elasticsearch_info from a cluster state."""
     unassigned: list[UnassignedShard] = []
-    only: dict[str, set[str]] = {}
-    most: dict[str, int] = {}
+    only_copies: dict[str, set[str]] = {}
+    copy_counts: dict[str, int] = {}
     for index, table in sorted(cluster_state.get("routing_table", {}).get("indices", {}).items()):
-        expands = cluster_state["metadata"].get("indices", {}).get(index, {}).get("settings", {}).get("index", {})
+        index_settings = (
+            cluster_state["metadata"].get("indices", {}).get(index, {}).get("settings", {}).get("index", {})
+        )
         for number, copies in sorted(table["shards"].items()):
             active = [copy["node"] for copy in copies if copy["state"] in ("STARTED", "RELOCATING")]
             holders = sorted(cluster_state["nodes"][node_id]["name"] for node_id in active)
-            if expands.get("auto_expand_replicas", "false") == "false":
-                most[index] = max(most.get(index, 0), len(holders))
+            if index_settings.get("auto_expand_replicas", "false") == "false":
+                copy_counts[index] = max(copy_counts.get(index, 0), len(holders))
             if len(holders) == 1:
-                only.setdefault(holders[0], set()).add(index)
+                only_copies.setdefault(holders[0], set()).add(index)
             if len(holders) == len(copies):
                 continue
             if any(copy["state"] == "INITIALIZING" for copy in copies):
-                explained: Explanation = {}
+                explanation: Explanation = {}
             elif len(holders) == len(cluster_state["nodes"]):
-                explained = {"can_allocate": "no"}
+                explanation = {"can_allocate": "no"}
             else:
-                explained = explain({"index": index, "shard": int(number), "primary": not holders})
-            kind, why = classify_unassigned(explained, settings.get(ALLOCATION) == LIMIT)
+                explanation = explain({"index": index, "shard": int(number), "primary": not holders})
+            kind, reason = classify_unassigned(explanation, settings.get(ALLOCATION) == LIMIT)
             kind = kind if holders or kind == MOVING else STUCK
             if kind == BLOCKED and len(holders) > 1:
                 kind = NO_PLACE
-            unassigned.append({"shard": f"{index}[{number}]", "holders": holders, "kind": kind, "why": why})
+            unassigned.append({"shard": f"{index}[{number}]", "holders": holders, "kind": kind, "why": reason})
     return {
         "status": "green" if not unassigned else "yellow" if all(item["holders"] for item in unassigned) else "red",
         "unassigned": unassigned,
-        "only_copies": {name: sorted(indices) for name, indices in only.items()},
-        "copies": most,
+        "only_copies": {name: sorted(indices) for name, indices in only_copies.items()},
+        "copies": copy_counts,
     }

@@ -31,8 +31,10 @@ def build_snapshot_request(indices: Sequence[str]) -> Arguments:
 
 def choose_snapshot(snapshots: Sequence[Snapshot], name: str) -> Optional[Snapshot]:
     """Return the complete snapshot of that name, or the newest complete one."""
-    whole = [row for row in snapshots if row.get("state") == "SUCCESS" and name in ("", row.get("snapshot"))]
-    return max(whole, key=lambda row: int(row.get("start_time_in_millis") or 0), default=None)
+    complete_snapshots = [
+        row for row in snapshots if row.get("state") == "SUCCESS" and name in ("", row.get("snapshot"))
+    ]
+    return max(complete_snapshots, key=lambda row: int(row.get("start_time_in_millis") or 0), default=None)
 
 
 def build_restore_request(indices: Sequence[str], prefix: str) -> Arguments:
@@ -47,9 +49,9 @@ def build_restore_request(indices: Sequence[str], prefix: str) -> Arguments:
     }
 
 
-def list_failures(answer: Mapping[str, Snapshot]) -> list[str]:
+def list_failures(response: Mapping[str, Snapshot]) -> list[str]:
     """Return the failed shards from the response to a snapshot or a restore."""
-    snapshot = answer.get("snapshot") or Snapshot()
+    snapshot = response.get("snapshot") or Snapshot()
     problems = [
         f"{row.get('index')}[{row.get('shard_id')}]: {row.get('reason')}" for row in snapshot.get("failures") or []
     ]
@@ -57,14 +59,14 @@ def list_failures(answer: Mapping[str, Snapshot]) -> list[str]:
     if failed and not problems:
         problems.append(f"{failed} of {(snapshot.get('shards') or {}).get('total')} shards failed")
     if snapshot.get("state") not in (None, "SUCCESS") and not problems:
-        problems.append(f"it is {snapshot['state']}")
+        problems.append(f"the snapshot has the state {snapshot['state']}")
     return problems
 
 
 def check_document_counts(documents: Mapping[str, Mapping[str, Optional[int]]]) -> list[str]:
     """Return an error for each index that was restored empty, although the live one has documents."""
     return [
-        f"{index} came back without a document, the living one has {counts['living']}"
+        f"{index} was restored without a document, but the live index has {counts['living']}"
         for index, counts in sorted(documents.items())
         if not counts["restored"] and counts["living"]
     ]
@@ -81,7 +83,7 @@ def count_documents(client: Client, index: str) -> Optional[int]:
         raise
 
 
-def remove_restored(client: Client) -> None:
+def remove_restored_indices(client: Client) -> None:
     """Remove what a restore drill has restored, this one or one that was interrupted. Raises Unreachable, ApiError."""
     try:
         streams = client.call("GET", f"/_data_stream/{PREFIX}*", query={"expand_wildcards": "all"}) or {}

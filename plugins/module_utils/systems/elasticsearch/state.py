@@ -91,7 +91,7 @@ def read_state(node: Node, check: Callable[[NodeView], list[str]], wait_s: float
     if problems and wait_s and not view["master"]:
         arguments = service.arguments_file
         since = os.path.getmtime(arguments) if os.path.exists(arguments) else time.time() - wait_s - 60
-        problems.append(f"its log says: {node.read_log(since)}")
+        problems.append(f"the log of the node has these errors: {node.read_log(since)}")
     data, memory = disk.read_identities([*node.data_dirs, PACKAGE_DATA]), read_memory_limit(read_text)
     # Earlier versions of the role left only their unit.
     joined_unit = node.unit.get("FragmentPath", "") if "/revision" in node.unit_text else ""
@@ -122,13 +122,17 @@ def read_state(node: Node, check: Callable[[NodeView], list[str]], wait_s: float
 
 
 def find_unreachable_members(view: View) -> dict[str, str]:
-    """Return member -> error. A firewall can keep old connections alive, and refuse those that an election needs."""
+    """Return member -> error, for the transport ports that refuse a new connection.
+
+    A firewall can keep old connections alive, and refuse those that an election needs.
+    """
     peers = {name: urlsplit(f"//{address}") for name, address in view["transports"].items() if name != view["name"]}
     errors = check_ports([{"address": peer.hostname or "", "port": peer.port or 0} for peer in peers.values()])
     return {name: f"{peer.netloc}: {error}" for (name, peer), error in zip(peers.items(), errors) if error}
 
 
 def _check_boot(node: Node) -> list[str]:
+    """Return why the node would not start after a reboot: a disabled unit, or a damaged elasticsearch.yml."""
     warnings, path = [], f"{node.config_dir}/elasticsearch.yml"
     if node.unit.get("UnitFileState") == "disabled":
         warnings.append(f"{node.service.unit_name} does not start at boot. See elasticsearch_enabled")
@@ -140,7 +144,10 @@ def _check_boot(node: Node) -> list[str]:
 
 
 def read_view(client: Client) -> View:
-    """Return what a node sees. It is asked for its own copy of the state, so one without a master answers at once."""
+    """Return master, members, shards and blocks of the cluster, as one node sees them.
+
+    The node is asked for its own copy of the state, so one without a master answers at once.
+    """
     local = client.call("GET", LOCAL_NODE, query={"filter_path": "cluster_name,nodes.*.name"})
     cluster_state = client.call("GET", "/_cluster/state", query={"local": "true", "filter_path": _FILTER})
     view: View = {
@@ -169,9 +176,15 @@ def read_view(client: Client) -> View:
         "read_only_settings": [
             name for number, name in _READ_ONLY_BLOCKS.items() if number in blocks.get("global", ())
         ],
-        "flooded_indices": sorted(name for name, own in blocks.get("indices", {}).items() if _FLOOD_BLOCK in own),
-        "closed_indices": sorted(name for name, own in blocks.get("indices", {}).items() if _CLOSED_BLOCK in own),
-        "unreadable_indices": sorted(name for name, own in blocks.get("indices", {}).items() if _READ_BLOCK in own),
+        "flooded_indices": sorted(
+            name for name, block_ids in blocks.get("indices", {}).items() if _FLOOD_BLOCK in block_ids
+        ),
+        "closed_indices": sorted(
+            name for name, block_ids in blocks.get("indices", {}).items() if _CLOSED_BLOCK in block_ids
+        ),
+        "unreadable_indices": sorted(
+            name for name, block_ids in blocks.get("indices", {}).items() if _READ_BLOCK in block_ids
+        ),
         "is_waiting_for_nodes": _NOT_RECOVERED_BLOCK in blocks.get("global", ()),
         "transports": {
             entry["name"]: entry["transport_address"]

@@ -123,7 +123,7 @@ class ShardSummary(TypedDict):
 
 
 class View(ShardSummary):
-    """What a node sees of its cluster."""
+    """The cluster as one node sees it."""
 
     #: why the node did not answer
     error: str
@@ -152,7 +152,7 @@ class View(ShardSummary):
 
 
 class NodeView(View):
-    """What the health rules need."""
+    """A view, and whether its node runs. The health rules take this."""
 
     running: bool
 
@@ -165,7 +165,7 @@ class Memory(TypedDict):
 
 
 class State(View, CommonState):
-    """What the module elasticsearch_info returns."""
+    """The result of the module elasticsearch_info."""
 
     service_name: str
     is_listening: bool
@@ -262,7 +262,7 @@ class CertificateFile(TypedDict):
 
 
 class Values(TypedDict):
-    """What depends on other hosts, on the node, or on files of the controller."""
+    """The values that depend on other hosts, on the node, or on files of the controller."""
 
     config: ConfigValues
     jvm: JvmValues
@@ -318,7 +318,7 @@ class Config(ServiceOptions):
 
 
 class Validation(CommonValidation):
-    """What the module elasticsearch_validate returns."""
+    """The result of the step validate on one node."""
 
     action: Action
     reasons: list[str]

@@ -18,7 +18,7 @@ from ...host.packages import read_versions
 from ...pipeline.errors import ValidationError
 from . import disk, install, keystore, objects
 from .api import ApiError, Unreachable
-from .apply import list_wanted_files
+from .apply import list_desired_files
 from .heap import OPTION
 from .local import ROLE_MARK, Node, read_version
 from .schema import check_upgrade_path
@@ -28,13 +28,13 @@ _SECRET_SETTINGS = [r"[\w.-]*(?:password|secret|passphrase)[\w.-]*"]
 
 
 def validate_config(node: Node, config: Config) -> Validation:
-    """Return what the change takes on this node, and why it cannot work."""
-    errors = _check_machine(node, config) + _check_other_units(node, config) + _check_user(node)
+    """Compare the node with its rendered files. Return errors, diffs, and whether it needs a start or a restart."""
+    errors = _check_port_and_heap_conflicts(node, config) + _check_other_units(node, config) + _check_user(node)
     try:
-        moves, left = disk.plan_moves(node.data_dirs, config["data_dir"])
-        missing, unwanted = install.list_plugin_changes(node.home, config)
+        moves, abandoned_dirs = disk.plan_moves(node.data_dirs, config["data_dir"])
+        missing_plugins, removed_plugins = install.list_plugin_changes(node.home, config)
     except ValidationError as error:
-        moves, left, missing, unwanted = {}, [], [], []
+        moves, abandoned_dirs, missing_plugins, removed_plugins = {}, [], [], []
         errors += error.messages
     identity = next(iter(disk.read_identities([*moves, *config["data_dir"]]).values()), Identity())
     errors += disk.check_moves(moves, node.run) + check_upgrade_path(config["version"], identity.get("version", ""))
@@ -44,31 +44,35 @@ def validate_config(node: Node, config: Config) -> Validation:
     # A node that has its data there already can still be changed, and moved to a disk.
     in_use = disk.read_identities(in_memory)
     errors += [message for path, message in in_memory.items() if path not in in_use]
-    files = list_wanted_files(config)
+    files = list_desired_files(config)
     diffs = {path: diff_texts(path, read_text(path), text, _SECRET_SETTINGS) for path, text in files.items()}
-    stale = [file["dest"] for file in config["certificates"] if file["sum"] != hash_file(file["dest"])]
-    has_other_ca = any(path.endswith("/ca.crt") and os.path.exists(path) for path in stale)
+    stale_certificates = [file["dest"] for file in config["certificates"] if file["sum"] != hash_file(file["dest"])]
+    has_other_ca = any(path.endswith("/ca.crt") and os.path.exists(path) for path in stale_certificates)
 
     reasons = [f"install {config['version']}"] if read_version(node.home) != config["version"] else []
     reasons += [f"move the data from {old} to {new}" for old, new in moves.items()]
-    reasons += [f"use the data in the new directory, and leave {old} as it is" for old in left]
-    reasons += [f"install plugin {name}" for name in missing] + [f"remove plugin {name}" for name in unwanted]
-    reasons += [f"keystore: {name}" for name in keystore.find_differing(node, config["keystore"])]
+    reasons += [f"use the data in the new directory, and leave {old} as it is" for old in abandoned_dirs]
+    reasons += [f"install plugin {name}" for name in missing_plugins] + [
+        f"remove plugin {name}" for name in removed_plugins
+    ]
+    reasons += [f"keystore: {name}" for name in keystore.find_changed_secrets(node, config["keystore"])]
     reasons += ["another CA"] if has_other_ca else []
     changed_settings = _list_changed_settings(node, config["settings"])
     reasons += [f"{name} changes" for name in changed_settings]
     reasons = reasons or [f"{os.path.basename(path)} changes" for path, diff in diffs.items() if diff]
     is_different = bool(reasons)
-    reasons = reasons or _list_process_reasons(node, config)
+    reasons = reasons or _list_restart_reasons(node, config)
 
     is_installed = read_version(config["home"]) == config["version"]
-    needed = [f"{node.service.download_dir}/{name}.zip" for name in missing] + (
+    needed_files = [f"{node.service.download_dir}/{name}.zip" for name in missing_plugins] + (
         [] if is_installed else [config["download"]]
     )
     steps = [] if is_installed else [f"fetch {config['version']}"]
-    steps += [f"fetch plugin {name}" for name in missing if config["plugins"][name]]
-    steps += [f"new certificate: {reason}" for reason in config["renewal"]] or [f"copy {path}" for path in stale]
-    steps += _list_missing(node, config, will_start=bool(reasons))
+    steps += [f"fetch plugin {name}" for name in missing_plugins if config["plugins"][name]]
+    steps += [f"new certificate: {reason}" for reason in config["renewal"]] or [
+        f"copy {path}" for path in stale_certificates
+    ]
+    steps += _list_missing_prerequisites(node, config, will_start=bool(reasons))
     finish = [] if reasons else _list_finish_steps(node, config)
     reasons += _list_boot_changes(node, config) if reasons and systemd.is_running(node.unit) else []
     if config["is_leaving"] or (config["is_stopped_by_hand"] and node.is_masked):
@@ -89,21 +93,22 @@ def validate_config(node: Node, config: Config) -> Validation:
         "install": steps,
         "finish": finish,
         "identity": identity,
-        "left_behind": left,
+        "left_behind": abandoned_dirs,
         "has_other_ca": has_other_ca,
         "changed_settings": changed_settings,
-        "removed_plugins": unwanted,
-        "downloads": [{**source, "dest": path} for path, source in config["sources"].items() if path in needed],
+        "removed_plugins": removed_plugins,
+        "downloads": [{**source, "dest": path} for path, source in config["sources"].items() if path in needed_files],
         "objects": changed_objects,
     }
 
 
-def _list_changed_settings(node: Node, wanted: Settings) -> list[str]:
-    names = sorted({*wanted, *node.settings}) if node.settings else []
-    return [name for name in names if wanted.get(name) != node.settings.get(name)]
+def _list_changed_settings(node: Node, new_settings: Settings) -> list[str]:
+    names = sorted({*new_settings, *node.settings}) if node.settings else []
+    return [name for name in names if new_settings.get(name) != node.settings.get(name)]
 
 
-def _list_process_reasons(node: Node, config: Config) -> list[str]:
+def _list_restart_reasons(node: Node, config: Config) -> list[str]:
+    """Return why a node needs a start or a restart although its files are up to date."""
     if not systemd.is_running(node.unit):
         return [] if config["is_stopped_by_hand"] else ["it does not run"]
     if systemd.parse_timestamp(node.unit, "ExecMainStartTimestamp") < config["restart_older_than"]:
@@ -116,8 +121,11 @@ def _list_process_reasons(node: Node, config: Config) -> list[str]:
     )
 
 
-def _list_missing(node: Node, config: Config, will_start: bool) -> list[str]:
-    """Owners and Java are only checked before a start: a shared file system may always show another owner."""
+def _list_missing_prerequisites(node: Node, config: Config, will_start: bool) -> list[str]:
+    """Return the directories to create or to give to the user, and the Java packages to install.
+
+    Owners and Java are only checked before a start: a shared file system may always show another owner.
+    """
     steps, user = [], node.service.service_user
     for directory in config["directories"]:
         if not os.path.isdir(directory):
@@ -136,11 +144,13 @@ def _read_owner(path: str) -> str:
 
 
 def _list_boot_changes(node: Node, config: Config) -> list[str]:
+    """Return a reason for the plan if the unit has to be enabled or disabled."""
     is_different = (node.unit.get("UnitFileState") == "enabled") != config["enabled"]
     return ["the start at boot changes"] if is_different and not config["is_stopped_by_hand"] else []
 
 
 def _list_finish_steps(node: Node, config: Config) -> list[str]:
+    """Return the changes that need no restart: the start at boot, and the cleanup after an interrupted run."""
     steps = _list_boot_changes(node, config)
     is_unfinished = os.path.exists(node.service.arguments_file) or os.path.exists(node.service.staging_dir)
     if is_unfinished or not os.path.exists(node.service.joined_file):
@@ -148,8 +158,11 @@ def _list_finish_steps(node: Node, config: Config) -> list[str]:
     return steps
 
 
-def _check_machine(node: Node, config: Config) -> list[str]:
-    busy = sorted({sock["port"] for sock in node.sockets if sock["port"] in config["ports"] and not node.is_own(sock)})
+def _check_port_and_heap_conflicts(node: Node, config: Config) -> list[str]:
+    """Return an error for each port that another program uses, and for each other file that sets the heap."""
+    busy = sorted(
+        {sock["port"] for sock in node.sockets if sock["port"] in config["ports"] and not node.is_own_socket(sock)}
+    )
     return [f"port {port} is used by another program. See 'ss -ltnp'" for port in busy] + [
         f"{path} sets the heap, too. Remove '{line}' there, and set elasticsearch_heap"
         for path in sorted(glob.glob(f"{config['config_dir']}/jvm.options.d/*.options"))
@@ -166,7 +179,10 @@ def _check_certificates(node: Node, config: Config) -> list[str]:
 
 
 def _check_other_units(node: Node, config: Config) -> list[str]:
-    """After a change of the unit's name or directory, the old unit would start a second server on the same files."""
+    """Return an error for each other systemd unit that runs this node.
+
+    After a change of the unit's name or directory, the old unit would start a second server on the same files.
+    """
     service, admin_dir = node.service, systemd.ADMIN_DIR
     patterns = (f"{service.unit_dir}/*.service", f"{admin_dir}/*.service", f"{admin_dir}/*.wants/*.service")
     paths = {path for pattern in patterns for path in glob.glob(pattern)} | {node.unit.get("FragmentPath", "")}
@@ -191,7 +207,10 @@ def _check_other_units(node: Node, config: Config) -> list[str]:
 
 
 def _check_user(node: Node) -> list[str]:
-    """The role does not change the owner of existing data. A running node would lose access to its files."""
+    """Return an error if the service user changes while the node runs, or while the old user owns its data.
+
+    The role does not change the owner of existing data. A running node would lose access to its files.
+    """
     service, user = node.service, node.unit.get("User")
     old, new = f"{user}:{node.unit.get('Group') or user}", f"{service.service_user}:{service.service_group}"
     if not user or old == new:
@@ -206,8 +225,9 @@ def _check_user(node: Node) -> list[str]:
     ]
 
 
-def _list_changed_objects(node: Node, wanted: Sequence[ApiObject]) -> list[str]:
+def _list_changed_objects(node: Node, desired_objects: Sequence[ApiObject]) -> list[str]:
+    """Return the templates, repositories, policies, roles and users that differ from those in the cluster."""
     try:
-        return objects.apply_objects(node.client, wanted, is_check=True) if wanted else []
+        return objects.apply_objects(node.client, desired_objects, is_check=True) if desired_objects else []
     except (Unreachable, ApiError):
         return ["templates, repositories, roles and users that differ"]

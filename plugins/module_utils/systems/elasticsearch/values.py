@@ -11,7 +11,14 @@ from ...pipeline.errors import ValidationError, group_by_message, raise_errors
 from . import certificate
 from .heap import MIB, compute_heap_bytes
 from .install import check_checksum
-from .members import ANY_ADDRESS, format_transport, has_data, is_eligible, list_bind_addresses, resolve_address
+from .members import (
+    ANY_ADDRESS,
+    format_transport,
+    is_data_node,
+    is_master_eligible,
+    list_bind_addresses,
+    resolve_address,
+)
 from .objects import VARIABLES
 from .schema import to_list
 from .types import ElasticsearchCluster, Member, Params, State, Values
@@ -23,23 +30,24 @@ SHARED_VARIABLES = ("ca_dir", "leaving", "allow_unsafe_change", "allow_data_move
 def compute_values(cluster: ElasticsearchCluster) -> dict[str, Values]:
     """Return the values of each host. Raises ValidationError."""
     members = [
-        _describe_present(cluster.params[host], cluster.states[host])
+        _describe_present_member(cluster.params[host], cluster.states[host])
         if host in cluster.params
-        else _describe_absent(cluster, host)
+        else _describe_absent_member(cluster, host)
         for host in cluster.members
     ]
     absent = [member for member in members if member["host"] not in cluster.params]
     values, errors = {}, {}
     for host, params in cluster.params.items():
         try:
-            values[host] = _compute_host(params, cluster.states[host], members, absent)
+            values[host] = _compute_host_values(params, cluster.states[host], members, absent)
         except ValidationError as error:
             errors[host] = error.messages
     raise_errors(_check_shared_variables(cluster) + group_by_message(errors) + _check_local_files(cluster))
     return values
 
 
-def _describe_present(params: Params, state: State) -> Member:
+def _describe_present_member(params: Params, state: State) -> Member:
+    """Return name, roles, transport address and zone of a member that is in this run."""
     address = resolve_address(params["host"], "transport_address", params["transport_address"], state)
     return {
         "host": params["host"],
@@ -50,7 +58,8 @@ def _describe_present(params: Params, state: State) -> Member:
     }
 
 
-def _describe_absent(cluster: ElasticsearchCluster, host: str) -> Member:
+def _describe_absent_member(cluster: ElasticsearchCluster, host: str) -> Member:
+    """Return name, roles, transport address and zone of a member that is down, from the inventory."""
     variables, shared = cluster.inventory.get(host, {}), cluster.shared_params
     address = str(variables.get("transport_address") or variables.get("address") or "_")
     if address.startswith("_") or address in ANY_ADDRESS:
@@ -66,7 +75,8 @@ def _describe_absent(cluster: ElasticsearchCluster, host: str) -> Member:
     }
 
 
-def _compute_host(params: Params, state: State, members: list[Member], absent: list[Member]) -> Values:
+def _compute_host_values(params: Params, state: State, members: list[Member], absent: list[Member]) -> Values:
+    """Return the addresses, seed hosts, heap and certificates of one host. Raises ValidationError."""
     host, ca_dir, memory = params["host"], params["ca_dir"], state["memory"]
     if not params["version"]:
         raise ValidationError("elasticsearch_version is not set. Set it to an exact version, such as 8.15.3")
@@ -78,7 +88,7 @@ def _compute_host(params: Params, state: State, members: list[Member], absent: l
     names += params["certificate_names"]
     renewal = certificate.list_renewal_reasons(ca_dir, host, names) if ca_dir else []
     files = {"ca.crt": "ca.crt", "node.key": f"{host}.key", "node.crt": f"{host}.crt"} if ca_dir else {}
-    machines = [member["transport"].rpartition(":")[0] for member in members if has_data(member)]
+    machines = [member["transport"].rpartition(":")[0] for member in members if is_data_node(member)]
     return {
         "config": {
             "address": address,
@@ -86,7 +96,7 @@ def _compute_host(params: Params, state: State, members: list[Member], absent: l
             "bind": bind,
             "transport_bind": list_bind_addresses([transport_address, *bind], "", ""),
             # Sorted, so that the order of the inventory changes no file.
-            "seed_hosts": sorted(member["transport"] for member in members if is_eligible(member)),
+            "seed_hosts": sorted(member["transport"] for member in members if is_master_eligible(member)),
             "zones": sorted({member["zone"] for member in members} - {""}),
             # On a single machine, the setting would leave every shard without a replica.
             "separates_hosts": 1 < len(set(machines)) < len(machines),
@@ -126,7 +136,10 @@ def _check_shared_variables(cluster: ElasticsearchCluster) -> list[str]:
 
 
 def _check_local_files(cluster: ElasticsearchCluster) -> list[str]:
-    """Ansible searches for a relative path later. The node checks every file again."""
+    """Return an error for each source file on the controller that is missing or has a wrong checksum.
+
+    Ansible searches for a relative path later. The node checks every file again.
+    """
     sources = [params["source"] for params in cluster.params.values() if params["install"] != "repository"]
     sources += [plugin for params in cluster.params.values() for plugin in params["plugins"]]
     files = {(source["file"], source["checksum"]) for source in sources if os.path.isabs(source.get("file", ""))}

@@ -54,15 +54,18 @@ class YamlError(ValueError):
 
 def read_entries(text: str) -> list[Entry]:
     """Return the settings in the order of the text, with duplicates. Raises YamlError."""
-    return _Reader(re.sub(r"\r\n?", "\n", text.removeprefix("\ufeff"))).read_document()
+    return _YamlReader(re.sub(r"\r\n?", "\n", text.removeprefix("\ufeff"))).read_document()
 
 
-def _fold_break(blanks: str) -> str:
-    """One line break in a scalar is a blank. Each empty line is a line break."""
+def _fold_line_breaks(blanks: str) -> str:
+    """Return the text that line breaks in a YAML scalar stand for.
+
+    One line break in a scalar is a blank. Each empty line is a line break.
+    """
     return "\n" * (blanks.count("\n") - 1) or " "
 
 
-class _Reader:
+class _YamlReader:
     def __init__(self, text: str) -> None:
         self.text = text
         self.position = 0
@@ -80,7 +83,8 @@ class _Reader:
     def peek(self, pattern: str) -> Optional[re.Match[str]]:
         return re.compile(pattern).match(self.text, self.position)
 
-    def take(self, pattern: str) -> str:
+    def consume(self, pattern: str) -> str:
+        """Return the text that matches at the current position and move behind it; '' without a match."""
         match = self.peek(pattern)
         self.position = match.end() if match else self.position
         return match.group() if match else ""
@@ -91,18 +95,18 @@ class _Reader:
 
     def skip_to_next_line(self) -> None:
         """Skip blanks and comments. Nothing else may follow on the line."""
-        self.take(_GAP)
+        self.consume(_GAP)
         self.require(self.column < 0 or not self.text[self.position - self.column : self.position].strip())
 
     def read_document(self) -> list[Entry]:
-        self.take(rf"{_GAP}(?:%.*\n{_GAP})*(?:---{_END}{_GAP})?")
+        self.consume(rf"{_GAP}(?:%.*\n{_GAP})*(?:---{_END}{_GAP})?")
         if self.column >= 0:
             self.require(self.peek(rf"\{{|{_KEY}"), "expected lines of the form 'setting: value'")
             if self.peek(r"\{"):
                 self.read_flow_mapping("")
             else:
                 self.read_block_mapping("")
-            self.take(rf"{_GAP}(?:(?={_DOCUMENT_MARK})\.\.\.{_GAP})?")
+            self.consume(rf"{_GAP}(?:(?={_DOCUMENT_MARK})\.\.\.{_GAP})?")
             self.require(self.position == len(self.text))
         return self.entries
 
@@ -111,27 +115,28 @@ class _Reader:
         while self.column == indent:
             self.require(self.peek(_KEY))
             line = self.line
-            if self.take(rf"\?{_END}"):
+            if self.consume(rf"\?{_END}"):
                 key = self.read_scalar(indent, has_booleans=False)
                 self.skip_to_next_line()
             else:
-                self.take(_PROPERTIES)
-                key = self.read_quoted() if self.peek(_QUOTED) else self.take(_BLOCK_WORDS)
-            self.require(self.take(r"[ \t]*:"))
+                self.consume(_PROPERTIES)
+                key = self.read_quoted() if self.peek(_QUOTED) else self.consume(_BLOCK_WORDS)
+            self.require(self.consume(r"[ \t]*:"))
             self.read_block_value(f"{prefix}{key}", line, indent)
             self.check_repeated_key(keys, f"{prefix}{key}", line)
             self.skip_to_next_line()
         self.require(self.column < indent)
 
     def check_repeated_key(self, keys: set[str], name: str, line: int) -> None:
-        """The server refuses a second block of the same name. Settings that are there twice are left to the caller."""
+        """Raise YamlError for a second YAML block of the same name. Repeated settings are left to the caller."""
         if name in keys and sum(entry.name == name for entry in self.entries) < 2:
-            raise YamlError(f"{name} is there twice. Put its settings below one of them", line)
+            raise YamlError(f"the block {name} is there twice. Put its settings below one of them", line)
         keys.add(name)
 
     def read_block_value(self, name: str, line: int, indent: int) -> None:
+        """Read what follows the colon of a YAML key: a list, a nested mapping, a scalar, or nothing."""
         colon_line = self.line
-        self.take(rf"{_GAP}(?:(?!{_KEY}){_PROPERTIES}{_GAP})?")
+        self.consume(rf"{_GAP}(?:(?!{_KEY}){_PROPERTIES}{_GAP})?")
         is_below = self.line > colon_line
         if is_below and self.column >= indent and self.peek(f"-{_END}"):
             self.entries.append(Entry(name, line, self.read_block_list(name)))
@@ -144,14 +149,15 @@ class _Reader:
 
     def read_block_list(self, name: str) -> list[str]:
         indent, items = self.column, []
-        while self.column == indent and self.take(f"-{_END}{_GAP}"):
-            is_single = self.column > indent and not self.peek(rf"[\[{{]|-{_END}|{_KEY}")
-            self.require(is_single, f"a list of {name} can only contain single values")
+        while self.column == indent and self.consume(f"-{_END}{_GAP}"):
+            is_scalar = self.column > indent and not self.peek(rf"[\[{{]|-{_END}|{_KEY}")
+            self.require(is_scalar, f"a list of {name} can only contain single values")
             items.append(self.read_item(name, indent))
             self.skip_to_next_line()
         return items
 
     def read_item(self, name: str, indent: Optional[int]) -> str:
+        """Read one item of a YAML list. It has to be a scalar."""
         item = self.read_scalar(indent, has_booleans=False)
         self.require(item is not None, f"a list of {name} can only contain single values")
         return str(item)
@@ -166,32 +172,33 @@ class _Reader:
 
     def read_flow_mapping(self, prefix: str) -> None:
         keys = set[str]()
-        self.take(rf"\{{{_GAP}")
-        while not self.take(r"\}"):
+        self.consume(rf"\{{{_GAP}")
+        while not self.consume(r"\}"):
             line = self.line
-            self.take(rf"\?{_END}")
+            self.consume(rf"\?{_END}")
             name = f"{prefix}{self.read_scalar(None, has_booleans=False)}"
-            self.take(rf"{_GAP}(?::{_GAP}(?:{_PROPERTIES}{_GAP})?)?")
+            self.consume(rf"{_GAP}(?::{_GAP}(?:{_PROPERTIES}{_GAP})?)?")
             if self.peek("[,}]"):
                 self.entries.append(Entry(name, line, None))
             else:
                 self.read_value(name, line, None)
             self.check_repeated_key(keys, name, line)
-            self.take(_GAP)
-            self.require(self.take(f",{_GAP}") or self.peek(r"\}"))
+            self.consume(_GAP)
+            self.require(self.consume(f",{_GAP}") or self.peek(r"\}"))
 
     def read_flow_list(self, name: str) -> list[str]:
         items = []
-        self.take(rf"\[{_GAP}")
-        while not self.take(r"\]"):
+        self.consume(rf"\[{_GAP}")
+        while not self.consume(r"\]"):
             self.require(not self.peek(r"[\[{]"), f"a list of {name} can only contain single values")
             items.append(self.read_item(name, None))
-            self.take(_GAP)
-            self.require(self.take(f",{_GAP}") or self.peek(r"\]"))
+            self.consume(_GAP)
+            self.require(self.consume(f",{_GAP}") or self.peek(r"\]"))
         return items
 
     def read_scalar(self, indent: Optional[int], has_booleans: bool = True) -> Optional[str]:
-        self.take(rf"{_GAP}(?:{_PROPERTIES}{_GAP})?")
+        """Read a quoted, block or plain YAML scalar. Return None for null."""
+        self.consume(rf"{_GAP}(?:{_PROPERTIES}{_GAP})?")
         is_string = self.text[: self.position].rstrip().endswith("!!str")
         self.require(
             not self.peek(r"\*"), "the server reads an alias as its name, not as its value. Write the value itself"
@@ -201,11 +208,11 @@ class _Reader:
         if indent is not None and self.peek("[|>]"):
             return self.read_block_scalar(indent)
         words = _FLOW_WORDS if indent is None else _BLOCK_WORDS
-        value = self.take(_FIRST + words)
+        value = self.consume(_FIRST + words)
         self.require(value and not (indent is None and value.startswith((":", "?"))))
         deeper = 0 if indent is None else indent + 1
-        while blanks := self.take(rf"[ \t]*(?:\n *)*\n {{{deeper},}}(?!#|{_DOCUMENT_MARK})(?={words})"):
-            value += _fold_break(blanks) + self.take(words)
+        while blanks := self.consume(rf"[ \t]*(?:\n *)*\n {{{deeper},}}(?!#|{_DOCUMENT_MARK})(?={words})"):
+            value += _fold_line_breaks(blanks) + self.consume(words)
         if is_string:
             return value
         if value in _NULLS:
@@ -213,31 +220,36 @@ class _Reader:
         return _BOOLEANS.get(value, value) if has_booleans else value
 
     def read_quoted(self) -> str:
+        """Read a string in single or double quotes, and resolve its escapes."""
+
         def replace(match: re.Match[str]) -> str:
             code = match.group(1)
             if code is None:
-                return _fold_break(match.group())
+                return _fold_line_breaks(match.group())
             if code.startswith("\n"):
                 return ""
             self.require(len(code) > 1 or code in _ESCAPES)
             return _ESCAPES.get(code) or chr(int(code[1:], 16))
 
-        text = self.take(_QUOTED)
+        text = self.consume(_QUOTED)
         if text.startswith("'"):
-            return re.sub(r"[ \t]*\n[ \t\n]*", lambda match: _fold_break(match.group()), text[1:-1]).replace("''", "'")
+            return re.sub(r"[ \t]*\n[ \t\n]*", lambda match: _fold_line_breaks(match.group()), text[1:-1]).replace(
+                "''", "'"
+            )
         # JSON writes a character above U+FFFF as two escapes.
         return (
             re.sub(_ESCAPE_OR_BREAK, replace, text[1:-1]).encode("utf-16", "surrogatepass").decode("utf-16", "replace")
         )
 
     def read_block_scalar(self, indent: int) -> str:
-        header = self.take(r"[|>](?:[1-9][+-]?|[+-][1-9]?)?")
-        self.require(self.take(r"(?:[ \t]+(?:#.*)?)?\n") or self.column < 0)
+        """Read a multi-line string that starts with ``|`` or ``>``."""
+        header = self.consume(r"[|>](?:[1-9][+-]?|[+-][1-9]?)?")
+        self.require(self.consume(r"(?:[ \t]+(?:#.*)?)?\n") or self.column < 0)
         digit, first = header.strip("|>+-"), self.peek(r"(?: *\n)*( *)")
         depth = indent + int(digit) if digit else max(indent + 1, len(first.group(1)) if first else 0)
-        text = re.sub(rf"(?m)^ {{0,{depth}}}", "", self.take(rf"(?: {{{depth}}}.*\n?| *\n)*"))
+        text = re.sub(rf"(?m)^ {{0,{depth}}}", "", self.consume(rf"(?: {{{depth}}}.*\n?| *\n)*"))
         body = text.rstrip("\n")
         ending = text[len(body) :] if "+" in header else "" if "-" in header or not body else text[len(body) :][:1]
         if header.startswith(">"):
-            body = re.sub(r"(?m)^(\S.*)(\n+)(?=\S)", lambda match: match[1] + _fold_break(match[2]), body)
+            body = re.sub(r"(?m)^(\S.*)(\n+)(?=\S)", lambda match: match[1] + _fold_line_breaks(match[2]), body)
         return body + ending

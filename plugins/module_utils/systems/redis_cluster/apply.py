@@ -10,7 +10,7 @@ from dataclasses import replace
 from ...host.process import Run
 from .arguments import build_credentials
 from .instance.change import InstanceChange
-from .instance.local import LocalInstance, load_wanted_files
+from .instance.local import LocalInstance, load_rendered_files
 from .instance.sandbox import run_test_server
 from .instance.tls import switch_tls
 from .types import InstanceConfig, NodeConfig, Preparation, TlsSwitch
@@ -19,28 +19,28 @@ from .types import InstanceConfig, NodeConfig, Preparation, TlsSwitch
 def apply_action(
     run: Run, node: NodeConfig, port: int, action: str, preparations: Collection[Preparation] = ()
 ) -> None:
-    """Change one instance. Raises HostError, Rejected, CommandError, OSError.
+    """Start, reset, reload, restart or promote one instance. Raises HostError, ConfigRejected, CommandError, OSError.
 
-    ``restart`` only sets what the running instance accepts. ``restarted`` follows in its turn, and restarts it.
+    ``restart`` only sets what the running instance accepts. ``restart_now`` follows in its turn, and restarts it.
     """
     instance = _find_instance(node, port)
     change = InstanceChange(run, node, instance)
     if action == "start":
         change.start(preparations)
-    elif action == "promoted":
+    elif action == "take_over":
         change.take_over()
     elif action == "reset":
         change.reset()
     elif port in node["left_stopped"]:
         change.write_files()
     else:
-        tested = run_test_server(node["server"]["binary"], node["server"]["user"], load_wanted_files(instance))
-        (change.restart if action == "restarted" else change.reload)(tested)
+        tested = run_test_server(node["server"]["binary"], node["server"]["user"], load_rendered_files(instance))
+        (change.restart if action == "restart_now" else change.reload)(tested)
 
 
-def keep_data(run: Run, node: NodeConfig, port: int, directory: str) -> None:
+def copy_data(run: Run, node: NodeConfig, port: int, directory: str) -> None:
     """Copy the data of an instance, running or stopped. Raises HostError, CommandError, OSError."""
-    InstanceChange(run, node, _find_instance(node, port)).keep_data(directory)
+    InstanceChange(run, node, _find_instance(node, port)).copy_data(directory)
 
 
 def _find_instance(node: NodeConfig, port: int) -> InstanceConfig:
@@ -49,6 +49,6 @@ def _find_instance(node: NodeConfig, port: int) -> InstanceConfig:
 
 def switch_cluster_tls(node: NodeConfig, local: LocalInstance, switches: Mapping[str, TlsSwitch]) -> None:
     """Switch TLS in the instances of all nodes, with the login of a local one. Raises HostError, CommandError."""
-    current = local.read_peer_credentials()
-    wanted = replace(build_credentials(node["connection"], current.password), renamed=current.renamed)
-    switch_tls(switches, wanted if wanted.uses_tls else current)
+    current_login = local.read_peer_credentials()
+    new_login = replace(build_credentials(node["connection"], current_login.password), renamed=current_login.renamed)
+    switch_tls(switches, new_login if new_login.uses_tls else current_login)

@@ -64,6 +64,7 @@ def list_secrets(host: RedisHost) -> list[str]:
 
 
 def _render_instance(host: RedisHost, render: Render, port: int) -> InstanceConfig:
+    """Render redis.conf, the ACL file and the systemd unit of one instance."""
     params, layout = host.params, host.params["layout"]
     computed = InstanceValues(port=port, password=host.values["password"], maxmemory=_compute_maxmemory(host))
     # Each instance has its own unit file, so that it can change in its own turn.
@@ -79,6 +80,7 @@ def _render_instance(host: RedisHost, render: Render, port: int) -> InstanceConf
 
 
 def _compute_maxmemory(host: RedisHost) -> int:
+    """Return the default maxmemory in bytes: an instance's share of the node's memory, limited by MemoryMax."""
     total, percent = host.state["memory"]["bytes"], host.params["memory_percent"]
     share = memory.compute_share(total, percent, len(host.params["instances"]))
     limit = memory.parse_unit_limit(host.params["memory_max"], total)
@@ -105,6 +107,7 @@ def _list_required_directives(params: Params, port: int, password: str) -> dict[
 
 
 def _describe_server(params: Params, os_family: OsFamily) -> Server:
+    """Return the program, user, version and packages of the server on this OS family."""
     flavour, is_debian = params["flavour"], os_family == "Debian"
     default_packages = [f"{flavour}-server", f"{flavour}-tools"] if is_debian else [flavour]
     packages = [] if params["source"] else params["packages"] or default_packages

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a drill has to know about a Redis Cluster. The holder is the node with the master of slot 0."""
+"""Describes a Redis Cluster for a drill. The holder is the node with the master of slot 0."""
 
 from __future__ import annotations
 
@@ -17,18 +17,22 @@ _ELECTION_MS = 2000
 #: A write that takes longer counts as lost. A client has to learn of a new master within this time.
 _TIMEOUT_MS = 1000
 _HANDOVER = Bound(500)
-_MOST_SHARDS = 8
+_MAX_PROBED_SHARDS = 8
 
 
 def describe_drill(query: DrillQuery[State]) -> Profile:
-    """Return the profile of the cluster. Raises ValidationError."""
+    """Return the drill profile: the node to break, the probes, and the longest outages. Raises ValidationError."""
     instances = {
-        entry["id"]: (node, entry) for node, state in query.states.items() for entry in state["instances"].values()
+        instance["id"]: (node, instance)
+        for node, state in query.states.items()
+        for instance in state["instances"].values()
     }
-    holders = [(node, entry) for node, entry in instances.values() if entry["has_slot_0"]]
+    holders = [(node, instance) for node, instance in instances.values() if instance["has_slot_0"]]
     cluster = query.states[holders[0][0]]["cluster"] if holders else None
     if cluster is None:
-        raise ValidationError("These instances are not a cluster")
+        raise ValidationError(
+            "The drill found no Redis master that serves slot 0. Run the playbook redis_cluster first"
+        )
     holder, master = holders[0]
     shard = next(shard for shard in cluster["shards"] if cluster["nodes"][shard["master"]]["id"] == master["id"])
     ids = [cluster["nodes"][name]["id"] for name in shard["replicas"]]
@@ -45,7 +49,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         summary=f"{holder} has the master of slot 0.",
         holder=holder,
         standbys=[node for node in replicas if node != holder],
-        units={node: entry["unit"] for node, entry in [*instances.values(), *replicas.items(), (holder, master)]},
+        units={node: instance["unit"] for node, instance in [*instances.values(), *replicas.items(), (holder, master)]},
         log_reader="any",
         probes=probes,
         limits={probe["name"]: {"lost_protected_writes": 0} for probe in probes},
@@ -58,13 +62,13 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         files={name: ClientFile(holder, path) for name, path in master["client_files"].items()},
         bystanders=[node for node in query.states if node not in (holder, *replicas)],
         warning="When a master is lost, so are its last writes that WAIT has not confirmed.",
-        restore=_build_restore(cluster, query.states),
+        restore=_build_failback_call(cluster, query.states),
     )
 
 
 def _list_probes(cluster: ClusterReport, master: InstanceState) -> list[ProbeOptions]:
-    """One probe for each shard: the others may go on while one is down."""
-    first, *others = (Address(entry["host"], entry["port"]) for entry in cluster["nodes"].values())
+    """Return one write probe for each shard, because the other shards may go on serving while one is down."""
+    first, *others = (Address(instance["host"], instance["port"]) for instance in cluster["nodes"].values())
     slots = sorted(
         int(shard["ranges"].replace("-", " ").replace(",", " ").split()[0])
         for shard in cluster["shards"]
@@ -82,11 +86,16 @@ def _list_probes(cluster: ClusterReport, master: InstanceState) -> list[ProbeOpt
         "tls": "ca_file" in master["client_files"] or "cert_file" in master["client_files"],
     }
     common.update({name: name for name in master["client_files"]})  # type: ignore[typeddict-item]
-    return [{**common, "name": f"shard-{number}", "slot": slot} for number, slot in enumerate(slots[:_MOST_SHARDS], 1)]
+    return [
+        {**common, "name": f"shard-{number}", "slot": slot} for number, slot in enumerate(slots[:_MAX_PROBED_SHARDS], 1)
+    ]
 
 
-def _build_restore(cluster: ClusterReport, states: Mapping[str, State]) -> ModuleCall:
-    """Redis does not fail back. With two of three masters on one node, the next fault would stop the whole cluster."""
+def _build_failback_call(cluster: ClusterReport, states: Mapping[str, State]) -> ModuleCall:
+    """Return the module call that makes the present masters the masters again after a drill.
+
+    Redis does not fail back. With two of three masters on one node, the next fault would stop the whole cluster.
+    """
     node = next(node for node, state in states.items() if state["instances"])
     files = next(iter(states[node]["instances"].values()))["client_files"]
     tls = {name: path for name, path in files.items() if name != "password_file"}
@@ -99,8 +108,8 @@ def _build_restore(cluster: ClusterReport, states: Mapping[str, State]) -> Modul
             "targets": masters,
             "target_role": "master",
             "nodes": [
-                {"name": name, "host": entry["host"], "port": entry["port"]}
-                for name, entry in sorted(cluster["nodes"].items())
+                {"name": name, "host": instance["host"], "port": instance["port"]}
+                for name, instance in sorted(cluster["nodes"].items())
             ],
             "masters": len(masters),
             "anti_affinity": "preferred",

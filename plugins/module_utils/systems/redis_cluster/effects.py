@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What clients notice of a change, for the plan. Pure."""
+"""Describes for the plan what clients notice of a change. Pure."""
 
 from __future__ import annotations
 

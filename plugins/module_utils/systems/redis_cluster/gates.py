@@ -14,13 +14,13 @@ from .health import describe_stopped_by_hand, list_cluster_problems
 from .instance.data import describe_member
 from .instance.formats import can_read_format, get_server_format
 from .params import get_client_port
-from .starts import Holder, Starts, plan_starts
+from .starts import DataHolder, StartPlan, plan_starts
 from .types import InstanceState, InstanceValidation, Params, Preview, RedisCluster
 
 
 @dataclass(frozen=True)
 class PlannedInstance:
-    """One instance: what it is now, and what it needs."""
+    """One instance, with its present state and the change that it needs."""
 
     host: str
     port: int
@@ -31,22 +31,22 @@ class PlannedInstance:
 
     @property
     def name(self) -> str:
-        """HOST:PORT."""
+        """The name of the instance, as HOST:PORT."""
         return f"{self.host}:{self.port}"
 
     @property
     def action(self) -> Action:
-        """What it needs."""
+        """The action that the instance needs: none, start, reload or restart."""
         return self.validation["action"]
 
     @property
     def reason(self) -> str:
-        """Why it needs that."""
+        """The reasons for the action, shortened for the plan."""
         return shorten_reasons(self.validation["reasons"])
 
     @property
     def starts_with_data(self) -> bool:
-        """Whether it is started, and has run before."""
+        """Whether the run starts the instance with the data or the node id of an earlier start."""
         return self.action == "start" and bool(self.validation["id"] or self.validation["data_format"])
 
 
@@ -60,25 +60,25 @@ def list_instances(cluster: RedisCluster) -> list[PlannedInstance]:
 
 
 def has_failover(params: Params) -> bool:
-    """Tell whether a replica can take over from a master."""
+    """Return whether a replica can take over from a master."""
     return params["mode"] == "cluster" and params["replicas"] > 0
 
 
 def has_members_down(cluster: RedisCluster) -> bool:
-    """Tell whether the run goes on without an absent member, or an instance that was stopped by hand."""
+    """Return whether the run goes on without an absent member, or an instance that was stopped by hand."""
     return any(node["is_down"] for node in cluster.values[cluster.shared_params["host"]]["connection"]["nodes"])
 
 
 def needs_snapshot(cluster: RedisCluster, instance: PlannedInstance) -> bool:
-    """Tell whether a master restarts while neither its disk nor a replica would keep its keys."""
+    """Return whether a master restarts while neither its disk nor a replica would keep its keys."""
     state = instance.state
     if instance.action not in ("start", "restart") or not (state["is_master"] and instance.validation["is_volatile"]):
         return False
     return instance.action == "start" or not (has_failover(cluster.shared_params) and state["replicas"])
 
 
-def find_copies(cluster: RedisCluster, instances: Sequence[PlannedInstance]) -> dict[str, str]:
-    """Return each instance that would start with the id of another one -> that one.
+def find_clones(cluster: RedisCluster, instances: Sequence[PlannedInstance]) -> dict[str, str]:
+    """Return each instance that would start with the node id of another one -> the name of that original.
 
     A copy that already runs is left to the repair of the topology.
     """
@@ -97,18 +97,18 @@ def find_copies(cluster: RedisCluster, instances: Sequence[PlannedInstance]) -> 
     }
 
 
-def check_starts(cluster: RedisCluster, instances: Sequence[PlannedInstance]) -> Starts:
-    """Compare the keys of the instances that the run connects with each other."""
-    copies, holders = find_copies(cluster, instances), []
+def check_starts(cluster: RedisCluster, instances: Sequence[PlannedInstance]) -> StartPlan:
+    """Compare the keys of all instances, and return what has to be done so that no start loses keys."""
+    clones, holders = find_clones(cluster, instances), []
     for instance in instances:
         if data := instance.validation["data"]:
             params, is_stopped = cluster.params[instance.host], data["is_stopped"]
             holders.append(
-                Holder(
+                DataHolder(
                     instance.name,
                     f"{params['address']}:{get_client_port(params, instance.port)}",
                     # A copy starts empty, with a new identity.
-                    describe_member(()) if instance.name in copies else data,
+                    describe_member(()) if instance.name in clones else data,
                     is_changed=not is_stopped and instance.action != "none",
                     lacks_aof=is_stopped and not instance.validation["has_aof"],
                 )
@@ -117,33 +117,33 @@ def check_starts(cluster: RedisCluster, instances: Sequence[PlannedInstance]) ->
 
 
 def check_change(
-    cluster: RedisCluster, instances: Sequence[PlannedInstance], preview: Preview, starts: Starts
+    cluster: RedisCluster, instances: Sequence[PlannedInstance], preview: Preview, starts: StartPlan
 ) -> list[str]:
     """Return every reason against the change."""
-    params, copies = cluster.shared_params, find_copies(cluster, instances)
+    params, clones = cluster.shared_params, find_clones(cluster, instances)
     by_instance = {}
     for instance in instances:
-        unsafe = [] if params["allow_unsafe_change"] else list(_find_unsafe(cluster, instance))
-        by_instance[instance.name] = list(_find_impossible(params, instance, copies.get(instance.name, ""))) or [
+        unsafe = [] if params["allow_unsafe_change"] else list(_find_unsafe_changes(cluster, instance))
+        by_instance[instance.name] = list(_find_blocking_errors(params, instance, clones.get(instance.name, ""))) or [
             f"{message}. To accept this, run once with -e redis_cluster_allow_unsafe_change=true" for message in unsafe
         ]
     errors = [*group_by_message(by_instance), *_check_tls_ports(cluster), *starts.errors]
-    is_loss_planned = "lose_data" in params["allowed_repairs"] and bool(starts.kept - starts.overwritten)
+    is_loss_planned = "lose_data" in params["allowed_repairs"] and bool(starts.backed_up - starts.overwritten)
     # The preview also sees replicas on hosts outside of this run. Their keys cannot be counted or copied.
     errors += [
         f"{instance.name} would start empty or with an old snapshot, and its replica would copy that and lose its "
         f"keys. First run redis_cluster_fix on the other members, with {instance.host} in redis_cluster_absent_members "
         "and redis_cluster_allowed_repairs: [takeover]"
         for instance in instances
-        if not starts.errors and instance.name not in starts.held
+        if not starts.errors and instance.name not in starts.deferred
         if instance.name in preview["awaited_masters"] and not is_loss_planned
-        if instance.action == "start" and (instance.name in copies or not instance.validation["has_aof"])
+        if instance.action == "start" and (instance.name in clones or not instance.validation["has_aof"])
     ]
     states = cluster.states.values()
     is_running = any(state["running"] for state in states)
     stopped = [f"{host}:{port}" for host, values in cluster.values.items() for port in values["left_stopped"]]
     if any(instance.validation["tls_switch"] for instance in instances):
-        errors += _check_all_switch(cluster, instances)
+        errors += _check_tls_switch_is_complete(cluster, instances)
     elif stopped and preview["errors"] and all(instance.action != "start" for instance in instances):
         errors += [describe_stopped_by_hand(name) for name in stopped]
         errors += preview["errors"] if is_running else ["No instance runs, so clients are not served"]
@@ -153,14 +153,18 @@ def check_change(
     return errors
 
 
-def _find_impossible(params: Params, instance: PlannedInstance, original: str) -> Iterator[str]:
+def _find_blocking_errors(params: Params, instance: PlannedInstance, original: str) -> Iterator[str]:
+    """Yield the errors of an instance that redis_cluster_allow_unsafe_change cannot override.
+
+    ``original`` is the instance whose nodes.conf it has a copy of, or ''.
+    """
     current = instance.state["server"]
     data_format = instance.validation["data_format"] or get_server_format(current)
     if instance.action in ("start", "restart") and not can_read_format(instance.server, data_format):
         yield (
             f"{instance.server} can neither load nor replicate the data of {current or 'this instance'} (RDB "
             f"format {data_format}). Set redis_cluster_flavour and the version back. To undo an upgrade, see "
-            "'Roll back' in docs/roles/redis_cluster.md"
+            "'Roll back' in docs/systems/redis_cluster.md"
         )
     if original and "reset_copy" not in params["allowed_repairs"]:
         yield (
@@ -171,7 +175,8 @@ def _find_impossible(params: Params, instance: PlannedInstance, original: str) -
         yield f"the variables ask for a restart ({instance.reason}). Run the playbook redis_cluster instead"
 
 
-def _find_unsafe(cluster: RedisCluster, instance: PlannedInstance) -> Iterator[str]:
+def _find_unsafe_changes(cluster: RedisCluster, instance: PlannedInstance) -> Iterator[str]:
+    """Yield the changes of an instance that lose keys or interrupt clients, and so need consent."""
     params, state, switch = cluster.shared_params, instance.state, instance.validation["tls_switch"]
     yield from instance.validation["unsafe"]
     if switch and switch["locked_out"]:
@@ -191,7 +196,10 @@ def _find_unsafe(cluster: RedisCluster, instance: PlannedInstance) -> Iterator[s
 
 
 def _check_tls_ports(cluster: RedisCluster) -> list[str]:
-    """The role node opens the ports of the variables before the instances change, and closes all others."""
+    """Return an error for each TLS port that is in use and that the firewall would close.
+
+    The role node opens the ports of the variables before the instances change, and closes all others.
+    """
     return [
         f"{host}: TLS runs on port {instance['tls_port']}, which the firewall would close before the switch. Keep "
         "redis_cluster_tls_port_offset as it was. To move TLS to another port, keep this one open "
@@ -203,7 +211,8 @@ def _check_tls_ports(cluster: RedisCluster) -> list[str]:
     ]
 
 
-def _check_all_switch(cluster: RedisCluster, instances: Sequence[PlannedInstance]) -> list[str]:
+def _check_tls_switch_is_complete(cluster: RedisCluster, instances: Sequence[PlannedInstance]) -> list[str]:
+    """Return an error if running members are outside of this run, and so would miss the change of TLS."""
     reports = [state["cluster"] for state in cluster.states.values() if state["cluster"]]
     members = max((sum(node["reachable"] for node in report["nodes"].values()) for report in reports), default=0)
     if members <= sum(instance.state["running"] for instance in instances):

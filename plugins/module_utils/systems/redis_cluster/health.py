@@ -11,7 +11,7 @@ from .types import State
 
 
 def check_health(states: Mapping[str, State]) -> Health:
-    """Return the verdict. A problem of the cluster that several nodes see is listed once."""
+    """Return the problems, warnings and summary of the cluster. A problem that several nodes see is listed once."""
     shared = {problem for state in states.values() if state["cluster"] for problem in state["cluster"]["problems"]}
     node_problems = [
         f"{node}: {problem}" for node, state in states.items() for problem in state["problems"] if problem not in shared
@@ -26,7 +26,7 @@ def check_health(states: Mapping[str, State]) -> Health:
         problems = [*stopped, *problems]
     else:
         warnings += stopped
-    return Health(problems, _summarise(states), list(dict.fromkeys(warnings)))
+    return Health(problems, _summarize_cluster(states), list(dict.fromkeys(warnings)))
 
 
 def list_cluster_problems(states: Mapping[str, State]) -> list[str]:
@@ -40,7 +40,7 @@ def list_cluster_problems(states: Mapping[str, State]) -> list[str]:
 
 
 def describe_stopped_by_hand(name: str, *, is_member: bool = True) -> str:
-    """Return the warning for an instance. A member of a cluster should be compared with its shard before a start."""
+    """Return the warning for an instance that an operator has stopped, with the playbook that starts it safely."""
     playbook = "redis_cluster_fix" if is_member else "redis_cluster"
     return (
         f"{name} was stopped by hand and stays stopped. To start it, run the playbook {playbook} with "
@@ -49,7 +49,10 @@ def describe_stopped_by_hand(name: str, *, is_member: bool = True) -> str:
 
 
 def _find_stopped_members(states: Mapping[str, State]) -> dict[str, str]:
-    """Return name -> id. A standalone instance has no replica, so its node reports it as a problem."""
+    """Return name -> node id of the cluster members that an operator has stopped.
+
+    A standalone instance has no replica, so its node reports it as a problem.
+    """
     return {
         f"{node}:{port}": instance["id"]
         for node, state in states.items()
@@ -59,11 +62,12 @@ def _find_stopped_members(states: Mapping[str, State]) -> dict[str, str]:
 
 
 def list_served(state: State) -> list[str]:
-    """Return what makes a node the holder in a drill: the port of the master of slot 0."""
+    """Return the port of the master of slot 0, if this node has it. A drill breaks that node."""
     return [port for port, instance in state["instances"].items() if instance["has_slot_0"]]
 
 
-def _summarise(states: Mapping[str, State]) -> str:
+def _summarize_cluster(states: Mapping[str, State]) -> str:
+    """Return one sentence with the slots, the masters and the number of replicas."""
     slots = {
         f"{node}:{port}": instance["slots"]
         for node, state in states.items()

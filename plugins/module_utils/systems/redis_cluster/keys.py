@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which keys an instance has, in a form that can travel to the controller. Pure.
+"""Encodes the Redis keys of an instance as checksums, so that the controller can compare them. Pure.
 
 The names of keys stay on the node. The text is "SLOT:COUNT:CHECKSUMS ...", with the CRC-32 of each name in eight
 hexadecimal digits. A slot with many keys has one checksum of all of them instead, after "=".
@@ -30,18 +30,18 @@ class SlotKeys:
     checksums: str
 
     @property
-    def is_listed(self) -> bool:
+    def has_key_checksums(self) -> bool:
         """Whether each key has a checksum of its own."""
         return not self.checksums.startswith("=")
 
     def split_checksums(self) -> set[str]:
         """Return the checksums of the keys; none if they are not listed."""
-        starts = range(0, len(self.checksums) * self.is_listed, _DIGITS)
+        starts = range(0, len(self.checksums) * self.has_key_checksums, _DIGITS)
         return {self.checksums[start : start + _DIGITS] for start in starts}
 
 
 def format_keys(names: Iterable[str]) -> str:
-    """Return the text for the keys of an instance. A name may occur twice, as in the replies to SCAN."""
+    """Return "SLOT:COUNT:CHECKSUMS ..." for these Redis keys. A name may occur twice, as in the replies to SCAN."""
     by_slot: dict[int, array[int]] = defaultdict(lambda: array("L"))
     for name in names:
         by_slot[compute_slot(name)].append(zlib.crc32(name.encode("utf-8", "surrogateescape")))
@@ -56,15 +56,15 @@ def format_keys(names: Iterable[str]) -> str:
 
 
 def parse_keys(text: str) -> dict[int, SlotKeys]:
-    """Return slot -> its keys."""
+    """Parse "SLOT:COUNT:CHECKSUMS ...", and return hash slot -> number and checksums of its Redis keys."""
     entries = (entry.split(":") for entry in text.split())
     return {int(slot): SlotKeys(int(count), checksums) for slot, count, checksums in entries}
 
 
-def count_unique(keys: SlotKeys, others: Sequence[SlotKeys]) -> int:
+def count_unique_keys(keys: SlotKeys, others: Sequence[SlotKeys]) -> int:
     """Return how many of ``keys`` none of ``others`` has. Keys that cannot be compared one by one count as unique."""
     if keys in others:
         return 0
-    if not keys.is_listed:
+    if not keys.has_key_checksums:
         return keys.count
     return len(keys.split_checksums().difference(*(other.split_checksums() for other in others)))

@@ -9,8 +9,8 @@ import re
 _UNITS = {"": 1, "b": 1, "k": 1000, "kb": 1024, "m": 1000**2, "mb": 1024**2, "g": 1000**3, "gb": 1024**3}
 _SIZE = re.compile(r"([0-9]+)([a-z]*)")
 #: systemd counts in powers of 1024; see systemd.resource-control(5)
-_UNIT_SIZE = re.compile(r"([0-9]+(?:\.[0-9]+)?)([KMGTB%]?)")
-_UNIT_UNITS = {"": 1, "B": 1, "K": 1024, "M": 1024**2, "G": 1024**3, "T": 1024**4}
+_SYSTEMD_SIZE = re.compile(r"([0-9]+(?:\.[0-9]+)?)([KMGTB%]?)")
+_SYSTEMD_UNITS = {"": 1, "B": 1, "K": 1024, "M": 1024**2, "G": 1024**3, "T": 1024**4}
 #: An automatic maxmemory is a multiple of this, so that it stays the same if the node reports a few pages less.
 GRANULE = 16 * 1024**2
 
@@ -29,28 +29,29 @@ def parse_unit_limit(text: str, total: int) -> int:
     ``total`` is the memory of the node, for a percentage."""
     if text in ("", "infinity"):
         return 0
-    match = _UNIT_SIZE.fullmatch(text)
+    match = _SYSTEMD_SIZE.fullmatch(text)
     if not match:
         raise ValueError(f"invalid size {text!r}. Write it as for systemd, like 512M, 4G or 25%")
     number = float(match.group(1))
-    return int(total * number / 100) if match.group(2) == "%" else int(number * _UNIT_UNITS[match.group(2)])
+    return int(total * number / 100) if match.group(2) == "%" else int(number * _SYSTEMD_UNITS[match.group(2)])
 
 
 def compute_share(total: int, percent: float, instances: int) -> int:
     """Return the bytes for each instance, if all of them together get ``percent`` of ``total``."""
-    each = int(total * percent / 100 / max(1, instances))
-    return max(GRANULE, each // GRANULE * GRANULE)
+    share = int(total * percent / 100 / max(1, instances))
+    return max(GRANULE, share // GRANULE * GRANULE)
 
 
-def check_total(total: int, source: str, percent: float, wanted: int) -> list[str]:
-    """Return an error if ``wanted`` bytes, for all instances together, do not fit. ``source`` names where ``total`` is
-    from.
+def check_total_memory(total: int, source: str, percent: float, needed_bytes: int) -> list[str]:
+    """Return an error if the maxmemory of all instances together is above ``percent`` of the ``total`` bytes.
+
+    ``source`` is the file that has this total.
     """
-    allowed = int(total * percent / 100)
-    if wanted <= allowed:
+    allowed_bytes = int(total * percent / 100)
+    if needed_bytes <= allowed_bytes:
         return []
     return [
-        f"the instances may grow to {wanted // 1024**2} MB together, but {percent:g} % of the "
-        f"{total // 1024**2} MB here (by {source}) are {allowed // 1024**2} MB; "
+        f"the instances may grow to {needed_bytes // 1024**2} MB together, but {percent:g} % of the "
+        f"{total // 1024**2} MB here (by {source}) are {allowed_bytes // 1024**2} MB; "
         "snapshots need the rest. Lower redis_cluster_maxmemory, or raise redis_cluster_memory_percent"
     ]

@@ -105,7 +105,14 @@ def parse_params(host_input: HostInput) -> Params:
     errors = check_members("redis_cluster", host_input)
     errors += [error for name in _SINGLE_LINE for error in check_single_line(f"redis_cluster_{name}", variables[name])]
     checked = select_keys(_Variables, variables)
-    for check in (_check_network, _check_directives, _check_sizes, _check_passwords, _check_users, _check_dependencies):
+    for check in (
+        _check_network,
+        _check_directives,
+        _check_sizes,
+        _check_passwords,
+        _check_users,
+        _check_related_variables,
+    ):
         errors += check(checked)
     raise_errors(errors)
 
@@ -119,8 +126,9 @@ def parse_params(host_input: HostInput) -> Params:
         "user_passwords": [str(password) for user in variables["users"] for password in user.get("passwords", ())],
         "stored_password": host_input.read_node_file(f"{variables['config_dir']}/password").decode().rstrip("\n"),
         "warnings": [
-            f"{where} is a number, and its digits are used. Put it in quotes: YAML changes a number that starts with 0"
-            for where, password in _list_passwords(checked)
+            f"{password_name} is a number, and its digits are used. Put it in quotes: "
+            "YAML changes a number that starts with 0"
+            for password_name, password in _list_passwords(checked)
             if isinstance(password, int)
         ],
     }
@@ -132,24 +140,30 @@ def get_client_port(params: Params, port: int) -> int:
     return port + params["tls_port_offset"] if params["tls_enabled"] else port
 
 
-def check_password_strength(where: str, password: str) -> list[str]:
+def check_password_strength(password_name: str, password: str) -> list[str]:
     """Return an error if a password is easy to guess. The message does not show the password."""
     if len(password) < MIN_PASSWORD_LENGTH:
-        return [f"{where} has {len(password)} characters, it needs {MIN_PASSWORD_LENGTH}"]
+        return [
+            f"{password_name} has {len(password)} characters, it needs {MIN_PASSWORD_LENGTH}. Choose a longer password"
+        ]
     if len(set(password)) < MIN_DISTINCT_CHARACTERS:
-        return [f"{where} has only {len(set(password))} different characters, it needs {MIN_DISTINCT_CHARACTERS}"]
+        return [
+            f"{password_name} has only {len(set(password))} different characters, it needs "
+            f"{MIN_DISTINCT_CHARACTERS}. Choose a random password"
+        ]
     if re.search(r"[\x00-\x1f\x7f]", password):
-        return [f"{where} has a line break or a control character. Remove it"]
+        return [f"{password_name} has a line break or a control character. Remove it"]
     return []
 
 
 def _check_network(variables: _Variables) -> Iterator[str]:
+    """Yield the errors in ports and addresses."""
     offsets = [*{0, variables["tls_port_offset"] if variables["tls_enabled"] else 0}]
     offsets += [BUS_OFFSET] if variables["mode"] == "cluster" else []
     ports = [instance["port"] + offset for instance in variables["instances"] for offset in offsets]
     where = f"redis_cluster_instances, with TLS ports and bus ports (port + {BUS_OFFSET})"
     yield from check_unique(where, ports)
-    yield from (f"{where}: {port} is not a port" for port in ports if not 0 < port <= MAX_PORT)
+    yield from (f"{where}: {port} is not a port. Use 1 to {MAX_PORT}" for port in ports if not 0 < port <= MAX_PORT)
     if not ports:
         yield "redis_cluster_instances is empty. List at least one port"
     try:
@@ -166,6 +180,7 @@ def _check_network(variables: _Variables) -> Iterator[str]:
 
 
 def _check_directives(variables: _Variables) -> Iterator[str]:
+    """Yield an error for each extra directive that the role sets itself, or whose name is invalid."""
     for directives in (variables["config"], *(instance.get("config", {}) for instance in variables["instances"])):
         for variable, names in MANAGED_DIRECTIVES.items():
             advice = f"Use redis_cluster_{variable}" if variable else "Remove it"
@@ -185,7 +200,7 @@ def _check_sizes(variables: _Variables) -> Iterator[str]:
         try:
             memory.parse_size(instance.get("maxmemory") or variables["maxmemory"] or "0")
         except ValueError as error:
-            yield f"maxmemory of port {instance['port']}: {error}"
+            yield f"invalid maxmemory of port {instance['port']}: {error}"
 
 
 def _list_passwords(variables: _Variables) -> Iterator[tuple[str, object]]:
@@ -197,11 +212,11 @@ def _list_passwords(variables: _Variables) -> Iterator[tuple[str, object]]:
 
 
 def _check_passwords(variables: _Variables) -> Iterator[str]:
-    for where, password in _list_passwords(variables):
+    for password_name, password in _list_passwords(variables):
         if isinstance(password, (str, int)):
-            yield from check_password_strength(where, str(password))
+            yield from check_password_strength(password_name, str(password))
         else:
-            yield f"{where} is not text. Put it in quotes"
+            yield f"{password_name} is not text. Put it in quotes"
 
 
 def _check_users(variables: _Variables) -> Iterator[str]:
@@ -219,11 +234,12 @@ def _check_users(variables: _Variables) -> Iterator[str]:
             yield f"{where} has no password. Set passwords or password_hashes"
 
 
-def _check_dependencies(variables: _Variables) -> Iterator[str]:
+def _check_related_variables(variables: _Variables) -> Iterator[str]:
+    """Yield the errors in the variables for TLS, source build, unit and operation, such as one that needs another."""
     if variables["tls_enabled"]:
         files = {"cert": variables["tls_cert_file"], "key": variables["tls_key_file"], "ca": variables["tls_ca_file"]}
         missing = [kind for kind, path in files.items() if not path]
-        yield from (f"redis_cluster_tls_{kind}_file is empty, but TLS needs it" for kind in missing)
+        yield from (f"redis_cluster_tls_{kind}_file is empty, but TLS needs it. Set it" for kind in missing)
         if variables["keep_clear_port"] and not variables["tls_port_offset"]:
             yield "redis_cluster_keep_clear_port: TLS needs a port of its own then. Set redis_cluster_tls_port_offset"
     if variables["source"] and not all(variables["source"].get(key) for key in ("url", "checksum", "version")):
@@ -231,8 +247,8 @@ def _check_dependencies(variables: _Variables) -> Iterator[str]:
     if not variables["runtime_dir"].startswith("/run/"):
         yield "redis_cluster_runtime_dir must be below /run, because systemd creates it there"
     if not re.fullmatch(r"[A-Za-z0-9_.-]+", variables["service_name"]):
-        yield "redis_cluster_service_name: use letters, digits and _ . -"
+        yield "redis_cluster_service_name: invalid unit name: use letters, digits and _ . -"
     if variables["state"] == "failover" and not variables["targets"]:
-        yield "Name the instance: -e instance=HOST:PORT"
+        yield "The failover has no target. Name the instance: -e instance=HOST:PORT"
     if variables["state"] and variables["mode"] != "cluster":
         yield "redis_cluster_mode is standalone, but this playbook is for a cluster"

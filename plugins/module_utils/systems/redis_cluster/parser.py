@@ -147,7 +147,7 @@ class Config:
 
 
 def parse_config(text: str, path: str = "", read_include: Optional[IncludeReader] = None) -> Config:
-    """Parse a file. Nothing is raised.
+    """Parse a redis.conf. Invalid lines are returned as errors; nothing is raised.
 
     With ``read_include``, the directives of included files follow their ``include`` line, which stays in the result.
     """
@@ -162,7 +162,7 @@ def split_words(line: str) -> list[str]:
     while (blanks := _BLANKS.match(data, position)) and blanks.end() < len(data):
         match = _WORD.match(data, blanks.end())
         if match is None:
-            raise ValueError("unbalanced quotes")
+            raise ValueError("the line has unbalanced quotes")
         double = _ESCAPE.sub(_resolve_escape, match["double"] or b"")
         single = (match["single"] or b"").replace(b"\\'", b"'")
         words.append((match["plain"] + double + single).decode("utf-8", "surrogateescape"))
@@ -180,12 +180,14 @@ def quote_word(word: str) -> str:
 
 
 def _resolve_escape(match: re.Match[bytes]) -> bytes:
+    """Return the byte that a backslash escape in a quoted word stands for."""
     return bytes([int(match[1], 16)]) if match[1] else _ESCAPED.get(match[2], match[2])
 
 
 def _parse_lines(
     text: str, path: str, read_include: Optional[IncludeReader], errors: list[FileError], depth: int
 ) -> Iterator[Directive]:
+    """Yield the directives of a redis.conf and of its included files. Invalid lines are added to ``errors``."""
     # Not splitlines(): the server ends a line only at a line feed.
     for number, line in enumerate(text.split("\n"), 1):
         if line.strip(" \t\r").startswith("#"):
@@ -203,12 +205,13 @@ def _parse_lines(
         directive = Directive(name, tuple(arguments), path, number)
         yield directive
         if name == "include" and read_include:
-            yield from _parse_included(directive, read_include, errors, depth)
+            yield from _parse_included_files(directive, read_include, errors, depth)
 
 
-def _parse_included(
+def _parse_included_files(
     include: Directive, read_include: IncludeReader, errors: list[FileError], depth: int
 ) -> Iterator[Directive]:
+    """Yield the directives of the files that an ``include`` line names. Failures are added to ``errors``."""
     if depth >= _MAX_INCLUDE_DEPTH:
         errors.append(include.make_error("the files include each other. Remove this include"))
         return

@@ -20,7 +20,7 @@ from .gates import (
     PlannedInstance,
     check_change,
     check_starts,
-    find_copies,
+    find_clones,
     has_failover,
     has_members_down,
     list_instances,
@@ -28,8 +28,8 @@ from .gates import (
 )
 from .health import check_health, describe_stopped_by_hand
 from .instance.formats import get_server_format
-from .risks import find_standing_consent
-from .starts import Starts
+from .risks import find_unneeded_consent
+from .starts import StartPlan
 from .topology.losses import COMMAND_LINE_REPAIRS
 from .topology.slots import SLOTS
 from .types import NodeArgument, Preparation, Preview, RedisCluster, TlsSwitch, Values
@@ -44,18 +44,18 @@ class BackupShard(TypedDict):
 
 
 class Details(TypedDict, total=False):
-    """What the role's task files read."""
+    """The values of the plan that the role's task files read."""
 
     coordinator: str
     #: host -> port -> start, reset, reload or restart
     actions: dict[str, dict[str, str]]
     #: the same, for the instances that wait until the replicas in ``promoted`` (host -> ports) have taken over
-    held_actions: dict[str, dict[str, str]]
+    deferred_actions: dict[str, dict[str, str]]
     promoted: dict[str, list[int]]
     #: host -> port -> what is done with its files before its start
     preparations: dict[str, dict[str, list[Preparation]]]
     #: host -> the ports whose data is copied before the starts
-    kept: dict[str, list[int]]
+    backed_up: dict[str, list[int]]
     #: host -> the ports to take a snapshot of
     snapshots: dict[str, list[int]]
     #: host -> the ports to stop for good
@@ -76,7 +76,7 @@ class Details(TypedDict, total=False):
 
 
 @dataclass
-class _Sequence:
+class _TaskList:
     """Task files with their rows of the plan, in order."""
 
     steps: list[Step] = field(default_factory=list)
@@ -102,7 +102,7 @@ def plan_change(cluster: RedisCluster) -> Plan:
     instances, preview = list_instances(cluster), cluster.validations[coordinator]["preview"]
     starts = check_starts(cluster, instances)
     raise_errors(check_change(cluster, instances, preview, starts))
-    install, change = _plan_install(cluster), _Sequence()
+    install, change = _plan_install(cluster), _TaskList()
     details = Details(coordinator=coordinator)
     report = _plan_snapshots(cluster, instances, change, details)
     writers = [host for host, validation in cluster.validations.items() if validation["writes_password"]]
@@ -113,7 +113,7 @@ def plan_change(cluster: RedisCluster) -> Plan:
     # Replicas first: an old server cannot follow a new one.
     restarts = [instance for instance in instances if instance.action == "restart"]
     restarts.sort(key=lambda instance: instance.state["is_master"])
-    details["retired"] = _find_retired(cluster)
+    details["retired"] = _find_retired_ports(cluster)
     retired = [f"{host}:{port}" for host, ports in details["retired"].items() for port in ports]
     details["tolerates_failed_repair"] = params["allow_unsafe_change"] and bool(restarts)
     is_healthy = not preview["cluster_problems"] and not check_health(cluster.states).problems
@@ -153,12 +153,16 @@ def plan_change(cluster: RedisCluster) -> Plan:
 
 
 def _build_health_arguments(values: Values) -> Arguments:
+    """Return the arguments of redis_cluster_info for the health checks of a run."""
     # A run does not move masters after a failover. So only verify fails for a machine with the majority of them.
     return {**values["connection"], "check_majority": False}
 
 
 def _plan_backup(cluster: RedisCluster, expected: Mapping[str, Arguments]) -> Plan:
-    """A cluster that is not healthy needs its backup most. So it is enough that all slots are served."""
+    """Return the plan that fetches a snapshot of each master. Raises ValidationError unless all slots are served.
+
+    The cluster does not have to be healthy: then it needs its backup most.
+    """
     shards, snapshots = [], {}
     for host, state in cluster.states.items():
         masters = {port: instance for port, instance in state["instances"].items() if instance["slots"]}
@@ -181,7 +185,8 @@ def _plan_backup(cluster: RedisCluster, expected: Mapping[str, Arguments]) -> Pl
     )
 
 
-def _plan_install(cluster: RedisCluster) -> _Sequence:
+def _plan_install(cluster: RedisCluster) -> _TaskList:
+    """Return the tasks that install the server and write the support files."""
     installs, preparations = [], []
     for host, validation in cluster.validations.items():
         if not validation["is_installed"]:
@@ -191,7 +196,7 @@ def _plan_install(cluster: RedisCluster) -> _Sequence:
         if validation["disables_package_unit"]:
             unit = cluster.configs[host]["server"]["package_unit"]
             preparations.append(Step(host, f"disable {unit}", "it would start at boot"))
-    sequence = _Sequence()
+    sequence = _TaskList()
     sequence.add("install", installs)
     if installs:
         sequence.tasks.append("replan")
@@ -200,12 +205,14 @@ def _plan_install(cluster: RedisCluster) -> _Sequence:
 
 
 def _plan_snapshots(
-    cluster: RedisCluster, instances: Sequence[PlannedInstance], change: _Sequence, details: Details
+    cluster: RedisCluster, instances: Sequence[PlannedInstance], change: _TaskList, details: Details
 ) -> str:
     """Add snapshots before a change that is hard to undo. Return the reason for the operator, or ''."""
     running = [instance for instance in instances if instance.state["server"]]
     upgraded = [
-        instance for instance in running if _get_data_kind(instance.state["server"]) != _get_data_kind(instance.server)
+        instance
+        for instance in running
+        if _get_flavour_and_format(instance.state["server"]) != _get_flavour_and_format(instance.server)
     ]
     params = cluster.shared_params
     directory = cluster.values[params["host"]]["rollback_dir"]
@@ -233,11 +240,13 @@ def _plan_snapshots(
     return f"Snapshots are taken first, because {reason}. After them, the run prints how to roll back."
 
 
-def _get_data_kind(server: str) -> tuple[str, int]:
+def _get_flavour_and_format(server: str) -> tuple[str, int]:
+    """Return the flavour and the RDB format of a server such as 'redis 7.0.15'."""
     return server.split(maxsplit=1)[0], get_server_format(server)
 
 
-def _plan_tls_switch(instances: Sequence[PlannedInstance], change: _Sequence, details: Details) -> None:
+def _plan_tls_switch(instances: Sequence[PlannedInstance], change: _TaskList, details: Details) -> None:
+    """Add the step that switches TLS in all instances at once, if any instance needs it."""
     switches = {instance.name: switch for instance in instances if (switch := instance.validation["tls_switch"])}
     if not switches:
         return
@@ -249,32 +258,34 @@ def _plan_tls_switch(instances: Sequence[PlannedInstance], change: _Sequence, de
 
 
 def _plan_starts_and_reloads(
-    cluster: RedisCluster, instances: Sequence[PlannedInstance], starts: Starts, change: _Sequence, details: Details
+    cluster: RedisCluster, instances: Sequence[PlannedInstance], starts: StartPlan, change: _TaskList, details: Details
 ) -> None:
+    """Add the data copies, starts, reloads and takeovers that come before the rolling restart."""
+
     def list_ports(names: Collection[str]) -> dict[str, list[int]]:
         return {
             host: [entry.port for entry in instances if entry.host == host and entry.name in names]
             for host in cluster.params
         }
 
-    copies = find_copies(cluster, instances)
+    clones = find_clones(cluster, instances)
     changed = [instance for instance in instances if instance.action != "none"]
     details["actions"] = {host: {} for host in cluster.params}
-    details["held_actions"] = {host: {} for host in cluster.params}
+    details["deferred_actions"] = {host: {} for host in cluster.params}
     details["preparations"] = {host: {} for host in cluster.params}
     volatile = [instance for instance in changed if instance.action == "start" and needs_snapshot(cluster, instance)]
-    details["kept"] = list_ports(starts.kept | {instance.name for instance in volatile})
+    details["backed_up"] = list_ports(starts.backed_up | {instance.name for instance in volatile})
     details["promoted"] = list_ports(starts.promoted)
     for instance in changed:
-        actions = details["held_actions"] if instance.name in starts.held else details["actions"]
-        actions[instance.host][str(instance.port)] = "reset" if instance.name in copies else instance.action
+        actions = details["deferred_actions"] if instance.name in starts.deferred else details["actions"]
+        actions[instance.host][str(instance.port)] = "reset" if instance.name in clones else instance.action
         details["preparations"][instance.host][str(instance.port)] = starts.preparations.get(instance.name, [])
     directory = cluster.values[cluster.shared_params["host"]]["rollback_dir"]
-    copy_steps = [Step(name, "copy its data", f"to {directory}-discarded") for name in sorted(starts.kept)]
+    copy_steps = [Step(name, "copy its data", f"to {directory}-discarded") for name in sorted(starts.backed_up)]
     copy_steps += [_describe_snapshot(instance, f"{directory}-discarded") for instance in volatile]
-    change.add("keep_data", copy_steps)
+    change.add("copy_data", copy_steps)
     change.steps += starts.steps
-    change.steps += [Step(name, "set its data aside", f"it is a copy of {other}") for name, other in copies.items()]
+    change.steps += [Step(name, "set its data aside", f"it is a copy of {other}") for name, other in clones.items()]
     change.steps += [
         Step(instance.name, instance.action, instance.reason, _describe_effects(instance))
         for instance in changed
@@ -286,12 +297,14 @@ def _plan_starts_and_reloads(
 
 
 def _describe_preview(preview: Preview) -> list[Step]:
+    """Return a row of the plan for each expected change of the topology."""
     return [
         Step("cluster", "change", description, describe_step_effect(description)) for description in preview["steps"]
     ]
 
 
 def _describe_effects(instance: PlannedInstance, *effects: str) -> str:
+    """Return what clients notice of the change of one instance."""
     if instance.action == "start" and not instance.state["stopped"]:
         effects = ("its connections end",)
     return "; ".join([*effects, *describe_effects(instance.validation["reasons"])]) or "nothing"
@@ -303,6 +316,7 @@ def _describe_snapshot(instance: PlannedInstance, directory: str) -> Step:
 
 
 def _describe_turn(cluster: RedisCluster, instance: PlannedInstance) -> list[Step]:
+    """Return the rows of the plan for the restart of one instance, with its snapshot if it needs one."""
     directory = f"{cluster.values[instance.host]['rollback_dir']}-restart"
     snapshots = [_describe_snapshot(instance, directory)] if needs_snapshot(cluster, instance) else []
     return [*snapshots, _describe_restart(cluster, instance)]
@@ -322,20 +336,21 @@ def _describe_restart(cluster: RedisCluster, instance: PlannedInstance) -> Step:
 
 
 def _plan_turn(cluster: RedisCluster, instance: PlannedInstance) -> Turn:
+    """Return the tasks for one instance in the rolling restart: fail over, restart, wait, fail back."""
     params, values = cluster.shared_params, cluster.values[instance.host]
     # For the time of the restart, an instance with "role: replica" may take over, too.
     nodes: list[NodeArgument] = [{**node, "role": "any"} for node in values["connection"]["nodes"]]
     expected = {**_build_health_arguments(values), "ports": [instance.port], "write_test": False}
     # Also a replica fails over: it may have become a master since the plan.
     tasks = ["fail_over"] if has_failover(params) else []
-    tasks += ["keep_before_restart"] if needs_snapshot(cluster, instance) else []
+    tasks += ["snapshot_before_restart"] if needs_snapshot(cluster, instance) else []
     tasks += ["restart", "wait_unchecked" if params["allow_unsafe_change"] else "wait_healthy"]
     tasks += ["fail_back"] if has_failover(params) else []
     arguments = {"name": instance.name, "port": instance.port, "nodes": nodes, "expected": expected}
     return Turn(instance.name, {instance.host: arguments}, tasks)
 
 
-def _find_retired(cluster: RedisCluster) -> dict[str, list[int]]:
+def _find_retired_ports(cluster: RedisCluster) -> dict[str, list[int]]:
     """Return the instances to stop once the cluster has forgotten them. Those of other clusters are left alone."""
     member_ids = {
         peer
@@ -359,7 +374,10 @@ def _find_retired(cluster: RedisCluster) -> dict[str, list[int]]:
 
 
 def _plan_spread(cluster: RedisCluster, instances: Sequence[PlannedInstance], new: Sequence[str]) -> list[Step]:
-    """A replaced machine gets its share of masters. No other replica is promoted: an operator may have chosen so."""
+    """Return the step that promotes new instances, so that a replaced machine gets its share of masters.
+
+    No other replica is promoted: an operator may have chosen the present masters.
+    """
     if not (has_failover(cluster.shared_params) and new and any(instance.state["slots"] for instance in instances)):
         return []
     return [Step("cluster", "promote new instances", "if a machine has more than its share then", "they reconnect")]
@@ -376,7 +394,7 @@ def _list_warnings(cluster: RedisCluster, preview: Preview, *, is_healthy: bool)
         for port in values["left_stopped"]
     ]
     if is_healthy and not preview["steps"] and not any(entry["is_pending"] for entry in cluster.validations.values()):
-        warnings += find_standing_consent(shared)
+        warnings += find_unneeded_consent(shared)
     leaving = [f"{host}:{port}" for host, params in cluster.params.items() for port in params["leaving_ports"]]
     warnings += [
         f"redis_cluster_leaving: {name} is not in this run" for name in shared["leaving"] if name not in leaving

@@ -48,7 +48,7 @@ class NodeLine:
         return bool(self.flags & {"fail", "fail?"})
 
     @property
-    def marked(self) -> frozenset[int]:
+    def open_slots(self) -> frozenset[int]:
         """Slots that are marked as migrating or importing."""
         return frozenset(slot for slot, _node in self.migrating + self.importing)
 

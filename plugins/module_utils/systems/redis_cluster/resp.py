@@ -15,7 +15,7 @@ from types import TracebackType
 from typing import Any, Optional, Union
 
 Word = Union[str, bytes, int, float]
-LARGEST_LINE = 64 * 1024
+MAX_LINE_BYTES = 64 * 1024
 
 
 class Unreachable(OSError):
@@ -123,10 +123,10 @@ class Client:
 
     def call(self, *words: Word) -> Any:
         """Send a command and return its reply: str, int, None or a list of these. Raises CommandError, Unreachable."""
-        answer = self.pipeline([words])[0]
-        if isinstance(answer, CommandError):
-            raise answer
-        return answer
+        reply = self.pipeline([words])[0]
+        if isinstance(reply, CommandError):
+            raise reply
+        return reply
 
     def pipeline(self, commands: Sequence[Sequence[Word]]) -> list[Any]:
         """Send several commands at once. An error is returned as a CommandError in the list. Raises Unreachable."""
@@ -143,17 +143,19 @@ class Client:
         """Set the timeout for each of the following replies."""
         self._socket.settimeout(seconds)
 
-    def _receive(self) -> None:
+    def _fill_buffer(self) -> None:
         chunk = self._socket.recv(65536)
         if not chunk:
-            raise Unreachable(f"{self.address}: the connection was closed")
+            raise Unreachable(f"{self.address}: the connection was closed by the Redis server")
         self._buffer += chunk
 
     def _read_line(self) -> str:
-        while (end := self._buffer.find(b"\r\n", 0, LARGEST_LINE)) < 0:
-            if len(self._buffer) > LARGEST_LINE:
-                raise Unreachable(f"{self.address}: does not speak the Redis protocol")
-            self._receive()
+        while (end := self._buffer.find(b"\r\n", 0, MAX_LINE_BYTES)) < 0:
+            if len(self._buffer) > MAX_LINE_BYTES:
+                raise Unreachable(
+                    f"{self.address}: does not speak the Redis protocol. Check the port and the TLS settings"
+                )
+            self._fill_buffer()
         line = bytes(self._buffer[:end])
         del self._buffer[: end + 2]
         return line.decode("utf-8", "surrogateescape")
@@ -171,19 +173,21 @@ class Client:
             return self._read_bulk(int(rest))
         if kind == "*":
             return None if int(rest) < 0 else [self._read_reply() for _item in range(int(rest))]
-        raise Unreachable(f"{self.address}: does not speak the Redis protocol")
+        raise Unreachable(f"{self.address}: does not speak the Redis protocol. Check the port and the TLS settings")
 
     def _read_bulk(self, length: int) -> Optional[str]:
+        """Read a RESP bulk string of this many bytes. A negative length means null."""
         if length < 0:
             return None
         while len(self._buffer) < length + 2:
-            self._receive()
+            self._fill_buffer()
         data = bytes(self._buffer[:length])
         del self._buffer[: length + 2]
         return data.decode("utf-8", "surrogateescape")
 
 
 def _encode_command(words: Sequence[Word]) -> bytes:
+    """Return a command as a RESP array of bulk strings."""
     parts = [f"*{len(words)}\r\n".encode()]
     for word in words:
         data = word if isinstance(word, bytes) else str(word).encode("utf-8", "surrogateescape")

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Rules about settings that work today, and lose keys or service on a bad day. Pure.
+"""Rules about settings that work now, but lose keys or service after a failure. Pure.
 
 Each takes parsed files or variables, so that it can also judge a cluster that the role has not built.
 """
@@ -91,8 +91,8 @@ def check_loopback_addresses(addresses: Mapping[str, str]) -> list[str]:
     ]
 
 
-def find_standing_consent(params: Params) -> list[str]:
-    """Return a warning for each consent. Call it for a run that needs none: the consent may be in the inventory."""
+def find_unneeded_consent(params: Params) -> list[str]:
+    """Return a warning for each allow variable that is set. Call it only for a run that needs none of them."""
     consents = {
         "allowed_repairs": bool(params["allowed_repairs"]),
         "allow_data_move": params["allow_data_move"],

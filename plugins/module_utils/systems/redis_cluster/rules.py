@@ -13,8 +13,8 @@ from ...pipeline.templates import format_location
 from ...pipeline.types import Findings
 from . import memory, risks
 from .acl import Acl, parse_acl
-from .announce import check_announcements, find_unchecked_announcements
 from .parser import Config, FileError, IncludeReader, parse_config, quote_word
+from .topology.desired import BUS_OFFSET
 from .types import InstanceConfig, NodeConfig, RedisCluster
 from .unit import Service, parse_milliseconds, parse_service
 
@@ -75,7 +75,9 @@ def check_configs(cluster: RedisCluster) -> Findings:
             errors[host] += check_instance(node, instance) or format_errors(
                 instance, check_announcements(config, by_port)
             )
-            warnings[host] += format_errors(instance, [*find_weaknesses(config), *find_unchecked_announcements(config)])
+            warnings[host] += format_errors(
+                instance, [*find_config_warnings(config), *find_unchecked_announcements(config)]
+            )
             warnings[host] += format_errors(
                 instance, risks.find_blocked_writes(config, cluster.params[host]["replicas"])
             )
@@ -103,7 +105,7 @@ def check_instance(
     if config.errors or acl.errors:
         return format_errors(instance, [*config.errors, *acl.errors])
     errors = [
-        *check_required(config, instance["required"]),
+        *check_required_directives(config, instance["required"]),
         *check_includes(config, instance["required"]),
         *check_cluster_member(config, node["address"]),
         *check_renamed_commands(config),
@@ -129,15 +131,17 @@ def format_errors(instance: InstanceConfig, errors: Iterable[FileError]) -> list
     ]
 
 
-def check_required(config: Config, required: Mapping[str, str]) -> Iterator[FileError]:
+def check_required_directives(config: Config, required: Mapping[str, str]) -> Iterator[FileError]:
     """Yield an error for each directive that does not have the value on which the role relies."""
-    for name, wanted in required.items():
+    for name, required_value in required.items():
         value = config.get(name)
-        if (posixpath.normpath(value) if name in _PATH_DIRECTIVES else value) == wanted:
+        if (posixpath.normpath(value) if name in _PATH_DIRECTIVES else value) == required_value:
             continue
         problem = "has another value than the role relies on" if config.find(name) else "is missing"
         argument = (
-            "{{ computed.password | to_json(ensure_ascii=false) }}" if name == "masterauth" else quote_word(wanted)
+            "{{ computed.password | to_json(ensure_ascii=false) }}"
+            if name == "masterauth"
+            else quote_word(required_value)
         )
         yield config.make_error(name, f"{name} {problem}. Write '{name} {argument}'")
     for name, default in _RELIED_ON_DEFAULTS.items():
@@ -159,7 +163,7 @@ def check_includes(config: Config, required: Mapping[str, str]) -> Iterator[File
 
 
 def check_cluster_member(config: Config, address: str) -> Iterator[FileError]:
-    """Yield what keeps an instance from working in a cluster."""
+    """Yield an error for each directive that keeps an instance from working in a cluster."""
     if config.get("cluster-enabled") != "yes":
         return
     if config.find("replicaof"):
@@ -181,7 +185,7 @@ def check_renamed_commands(config: Config) -> Iterator[FileError]:
             problem = "the role needs this command. It may be renamed, but not disabled"
         else:
             continue
-        yield _locate_rename(config, command, f"rename-command {command}: {problem}. {advice}")
+        yield _make_rename_error(config, command, f"rename-command {command}: {problem}. {advice}")
 
 
 def check_acl(acl: Acl, password: str) -> Iterator[FileError]:
@@ -293,8 +297,8 @@ def check_memory_limit(config: Config, service: Service) -> Iterator[FileError]:
         yield config.make_error("maxmemory", message)
 
 
-def find_weaknesses(config: Config) -> Iterator[FileError]:
-    """Yield what deserves a warning."""
+def find_config_warnings(config: Config) -> Iterator[FileError]:
+    """Yield a warning for each setting of redis.conf that risks keys or a failover."""
     includes = config.find_all("include")
     if includes and sum(bool(save.value) and save.line > includes[0].line for save in config.find_all("save")) > 1:
         message = "below an include, Redis 7.0 keeps only the last save line. Write all save points on one line"
@@ -310,36 +314,40 @@ def find_weaknesses(config: Config) -> Iterator[FileError]:
 
 
 def _find_differences(config: Config, first_name: str, first: Config) -> Iterator[FileError]:
+    """Yield a warning for each cluster-wide directive that has another value than on the first instance."""
     for name, default in _SHARED_DEFAULTS.items():
         value, first_value = config.get(name, default), first.get(name, default)
         if value != first_value:
             yield config.make_error(name, f"{name} is {value}, but {first_value} on {first_name}. Make it equal on all")
 
 
-def _locate_rename(config: Config, command: str, message: str) -> FileError:
+def _make_rename_error(config: Config, command: str, message: str) -> FileError:
+    """Return an error at the ``rename-command`` line of a command."""
     lines = [line for line in config.find_all("rename-command") if line.value.upper().startswith(f"{command} ")]
     return lines[0].make_error(message) if lines else FileError(config.path, 0, message)
 
 
 def _check_node_memory(cluster: RedisCluster, host: str) -> list[str]:
+    """Return an error if the maxmemory of all instances of a host does not fit into its memory."""
     files = [instance["config"] for instance in cluster.configs[host]["instances"]]
     configs = [parse_config(file["text"]) for file in files]
-    wanted = sum(memory.parse_size(config.get("maxmemory", "0")) for config in configs)
+    needed_bytes = sum(memory.parse_size(config.get("maxmemory", "0")) for config in configs)
     available, percent = cluster.states[host]["memory"], cluster.params[host]["memory_percent"]
     return [
         f"{format_location(files[0], configs[0].make_error('maxmemory', error).line)}: {error}"
-        for error in memory.check_total(available["bytes"], available["source"], percent, wanted)
+        for error in memory.check_total_memory(available["bytes"], available["source"], percent, needed_bytes)
     ]
 
 
 def _check_shared_commands(cluster: RedisCluster, configs: Mapping[str, Config]) -> list[str]:
+    """Return an error for each command that the role sends to all instances, and that they rename differently."""
     first_name, first = next(iter(configs.items()))
     errors = []
     for host, node in cluster.configs.items():
         for instance in node["instances"]:
             config = configs[f"{host}:{instance['port']}"]
             differing = [
-                _locate_rename(
+                _make_rename_error(
                     config,
                     command,
                     f"rename-command: {command} has another name than on {first_name}. "
@@ -350,3 +358,46 @@ def _check_shared_commands(cluster: RedisCluster, configs: Mapping[str, Config])
             ]
             errors += [f"{host}: {message}" for message in format_errors(instance, differing)]
     return errors
+
+
+def _list_announced_ports(config: Config) -> Iterator[tuple[str, str, str]]:
+    """Yield the directive that announces a port, the port on which the instance listens, and the announced one."""
+    plain, tls, bus = (config.get(name, "0") for name in ("port", "tls-port", "cluster-port"))
+    base = tls if config.get("tls-cluster") == "yes" else plain
+    bus = str(int(base) + BUS_OFFSET) if bus == "0" and base.isdigit() else bus
+    for kind, port in (("port", plain), ("tls-port", tls), ("bus-port", bus)):
+        announced = config.get(f"cluster-announce-{kind}", "0")
+        if config.get("cluster-enabled") == "yes" and port != "0":
+            yield f"cluster-announce-{kind}", port, port if announced == "0" else announced
+
+
+def check_announcements(config: Config, by_port: Mapping[int, Config]) -> Iterator[FileError]:
+    """Yield an error for each cluster-announce directive that would send clients to the wrong place.
+
+    ``by_port`` has the configurations of all instances of the node.
+    """
+    for name, port, announced in _list_announced_ports(config):
+        others = [
+            other_port
+            for other_port, other in by_port.items()
+            for other_name, *ports in _list_announced_ports(other)
+            if announced in ports and (other is not config or other_name != name)
+        ]
+        if announced != port and others:
+            yield config.make_error(
+                name, f"{name} {announced} leads to the instance {others[0]}, or to its bus. Remove it, or write {port}"
+            )
+    if config.get("cluster-preferred-endpoint-type") == "hostname" and not config.get("cluster-announce-hostname"):
+        message = "clients would be sent to the host '?'. Set cluster-announce-hostname"
+        yield config.make_error("cluster-preferred-endpoint-type", message)
+
+
+def find_unchecked_announcements(config: Config) -> Iterator[FileError]:
+    """Yield a warning for each announcement that depends on the network or on DNS."""
+    for name, port, announced in _list_announced_ports(config):
+        if announced != port:
+            message = f"not checked: {name} works only if the network forwards port {announced} to port {port}"
+            yield config.make_error(name, message)
+    if config.get("cluster-preferred-endpoint-type") == "hostname":
+        message = "not checked: clients must resolve cluster-announce-hostname to the address of this node"
+        yield config.make_error("cluster-announce-hostname", message)

@@ -14,7 +14,7 @@ from ...host.memory import read_memory_limit
 from ...host.packages import detect_os_family
 from ...host.process import Run
 from ...pipeline.types import Findings, select_keys
-from .acl import parse_acl
+from .acl import check_logins, parse_acl
 from .arguments import build_credentials, parse_desired_topology
 from .health import describe_stopped_by_hand
 from .instance import guard
@@ -27,11 +27,10 @@ from .topology.discovery import read_views
 from .topology.report import check_bus_ports, check_writes, describe_cluster, list_problems_of_reachable
 from .topology.slots import format_ranges
 from .types import ClusterReport, InfoArguments, InstanceState, Layout, MemoryState, State
-from .users import check_logins
 
 
 def read_state(run: Run, arguments: InfoArguments) -> State:
-    """Return what the module redis_cluster_info returns. Raises ValidationError, and PermissionError without root."""
+    """Read the instances of this node and their cluster. Raises ValidationError, and PermissionError without root."""
     layout = select_keys(Layout, arguments)
     ports = arguments["ports"]
     if ports is None:
@@ -39,7 +38,7 @@ def read_state(run: Run, arguments: InfoArguments) -> State:
     problems: list[str] = []
     warnings: list[str] = []
     if arguments["ports"] is None and not ports and not arguments["nodes"]:
-        problems.append("this node has no instance. The playbook redis_cluster creates them")
+        problems.append("this node has no Redis instance. The playbook redis_cluster creates them")
 
     instances: dict[str, InstanceState] = {}
     member = None
@@ -109,7 +108,7 @@ def _read_instance(run: Run, local: LocalInstance, *, write_test: bool = False) 
             info = parse_fields(client.call("INFO"))
             is_member = info["cluster_enabled"] == "1"
             lines = parse_nodes(client.call("CLUSTER", "NODES")) if is_member else ()
-            state = _describe_running(info, lines, int(local.started.config.get("tls-port", "0")))
+            state = _describe_running_instance(info, lines, int(local.started.config.get("tls-port", "0")))
             timeout_ms = local.started.config.get("cluster-node-timeout", "15000")
             if client.credentials.renamed.get("CONFIG") != "":
                 timeout_ms = client.call("CONFIG", "GET", "cluster-node-timeout")[-1]
@@ -132,7 +131,7 @@ def _read_instance(run: Run, local: LocalInstance, *, write_test: bool = False) 
     except (CommandError, Unreachable) as error:
         if isinstance(error, Unreachable) and error.is_refused and not state["running"]:
             state["is_stopped_by_hand"] = local.is_stopped_by_hand(run)
-            return state, Findings(_explain_stopped(local, is_by_hand=state["is_stopped_by_hand"]))
+            return state, Findings(_explain_stopped_instance(local, is_by_hand=state["is_stopped_by_hand"]))
         return {**state, "stopped": False}, Findings([f"port {local.port}: {error}"])
     return state, Findings(
         *(
@@ -143,12 +142,14 @@ def _read_instance(run: Run, local: LocalInstance, *, write_test: bool = False) 
 
 
 def _compare_with_files(client: Client, local: LocalInstance) -> tuple[list[str], list[str]]:
-    """Return errors and warnings for the settings that matter in a failover or a restart. A run sets them back."""
+    """Return errors and warnings for running settings that differ from redis.conf, and matter in a failover."""
     config, errors, warnings = local.written.config, [], []
     password = client.call("CONFIG", "GET", "masterauth")[-1]
     is_changed = password not in (config.get("masterauth"), local.started.config.get("masterauth"))
     if is_changed and not parse_acl(local.written.acl_text).accepts(config.get("masteruser", "default"), password):
-        errors.append("masterauth was changed, so it cannot log in at a master again. Run the playbook redis_cluster")
+        errors.append(
+            "masterauth was changed, so the instance cannot log in at a master again. Run the playbook redis_cluster"
+        )
     for name in ("appendonly", "appendfsync", "maxmemory-policy", "cluster-node-timeout"):
         value = client.call("CONFIG", "GET", name)[-1]
         declared = config.get(name, value).lower()
@@ -172,8 +173,11 @@ def _write_as_client(local: LocalInstance, credentials: Credentials, tls_port: i
         client.call("SET", f"steadfast:verify:{os.getpid()}", "", "PX", 1)
 
 
-def _explain_stopped(local: LocalInstance, *, is_by_hand: bool) -> list[str]:
-    """Whether a cluster can do without a member that was stopped by hand, its other members tell."""
+def _explain_stopped_instance(local: LocalInstance, *, is_by_hand: bool) -> list[str]:
+    """Return why an instance does not run, and how to start it.
+
+    A cluster member that was stopped by hand gets no error here. The check of the cluster judges that.
+    """
     config = local.written.config
     if is_by_hand:
         is_standalone = bool(local.written.config_text) and config.get("cluster-enabled") != "yes"
@@ -183,7 +187,8 @@ def _explain_stopped(local: LocalInstance, *, is_by_hand: bool) -> list[str]:
     return [f"{local.unit} does not run. The playbook redis_cluster starts it"]
 
 
-def _describe_running(info: dict[str, str], lines: tuple[NodeLine, ...], tls_port: int) -> InstanceState:
+def _describe_running_instance(info: dict[str, str], lines: tuple[NodeLine, ...], tls_port: int) -> InstanceState:
+    """Return the state of an instance from its replies to INFO and CLUSTER NODES."""
     myself = next((line for line in lines if line.is_myself), None)
     slots = myself.slots if myself else frozenset()
     return InstanceState(
@@ -232,12 +237,13 @@ def _read_cluster(
         failed_tests += check_bus_ports(topology)
     report["problems"] += failed_tests
     if arguments["nodes"]:
-        # The option says which instances are down.
+        # The option names the instances that are down.
         return report, report["problems"]
     return report, list_problems_of_reachable(desired, views) + failed_tests
 
 
 def _infer_topology(member: LocalInstance, credentials: Credentials, *, allows_failed: bool) -> DesiredTopology:
+    """Derive the expected topology from the members that a local instance knows. Used without an inventory."""
     with member.connect() as client:
         lines = parse_nodes(client.call("CLUSTER", "NODES"))
     if credentials.uses_tls:

@@ -149,7 +149,7 @@ class InfoArguments(Connection, total=False):
 
 
 class Goal(TypedDict):
-    """The options of the module redis_cluster that say what to do."""
+    """The options of the module redis_cluster that select the operation."""
 
     state: str
     targets: list[str]
@@ -247,7 +247,7 @@ class MemoryState(TypedDict):
 
 
 class State(CommonState):
-    """What the module redis_cluster_info returns. ``problems`` includes those of the cluster."""
+    """The result of the module redis_cluster_info. ``problems`` includes those of the cluster."""
 
     #: the instances that should run here, by port
     instances: dict[str, InstanceState]
@@ -263,7 +263,7 @@ class State(CommonState):
 
 
 class Values(TypedDict):
-    """What one host needs from the others."""
+    """The values of one host that depend on the other hosts."""
 
     password: str
     connection: Connection
@@ -385,7 +385,7 @@ class InstanceData(TypedDict):
 
 
 class InstanceValidation(TypedDict):
-    """What the change of one instance takes."""
+    """The action that one instance needs, with its reasons and risks."""
 
     action: Action
     reasons: list[str]
@@ -405,7 +405,7 @@ class InstanceValidation(TypedDict):
 
 
 class Preview(TypedDict):
-    """What the module redis_cluster would do now."""
+    """The steps that the module redis_cluster would take now."""
 
     steps: list[str]
     errors: list[str]
@@ -420,7 +420,7 @@ class Preview(TypedDict):
 
 
 class Validation(CommonValidation):
-    """What the module redis_cluster_validate returns."""
+    """The result of the step validate on one node."""
 
     is_installed: bool
     #: the server that the instances will run, such as 'redis 7.0.15'; only the flavour if the version is not known yet

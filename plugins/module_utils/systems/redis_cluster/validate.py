@@ -17,7 +17,7 @@ from ...host.process import Run
 from ...pipeline.errors import ValidationError
 from ...pipeline.types import Unmet
 from .arguments import build_credentials, parse_desired_topology
-from .instance.local import is_unit_enabled, list_ports, load_wanted_files
+from .instance.local import is_unit_enabled, list_ports, load_rendered_files
 from .instance.validate import validate_instance
 from .topology.discovery import read_views
 from .topology.planner import plan_goal
@@ -33,7 +33,7 @@ _ACL_SECRET = re.compile(r"(?<=[ \t][><#!])\S+")
 
 
 def validate_node(run: Run, config: NodeConfig) -> Validation:
-    """Return what the module redis_cluster_validate returns. Raises OSError."""
+    """Test the rendered files on this node. Return errors, diffs and the action for each instance. Raises OSError."""
     validation = Validation(
         errors=[],
         unmet=[],
@@ -65,7 +65,7 @@ def validate_node(run: Run, config: NodeConfig) -> Validation:
 
 
 def is_server_installed(run: Run, server: Server) -> bool:
-    """Tell whether program and user exist, and the package has the wanted version."""
+    """Return whether program and user exist, and the package has the wanted version."""
     if not os.access(server["binary"], os.X_OK):
         return False
     try:
@@ -102,6 +102,7 @@ def preview_topology(config: NodeConfig) -> Preview:
 
 
 def _validate_node_files(run: Run, config: NodeConfig, validation: Validation) -> None:
+    """Record in ``validation`` whether the server is installed, which files differ, and conflicts on the node."""
     server = config["server"]
     validation["is_installed"] = is_server_installed(run, server)
     output = run([server["binary"], "--version"])[1] if validation["is_installed"] else f"v={server['version']}"
@@ -145,11 +146,12 @@ def _validate_instances(config: NodeConfig, validation: Validation) -> None:
 
 
 def _check_certificates(run: Run, config: NodeConfig) -> list[str]:
+    """Return a warning for each TLS certificate of the instances that expires soon."""
     warnings = []
     for instance in config["instances"]:
-        wanted = load_wanted_files(instance).config
-        paths = {wanted.get(name) for name in _CERTIFICATE_DIRECTIVES} - {""}
-        warnings += check_expiry(run, paths, wanted.get("dir"))
+        redis_conf = load_rendered_files(instance).config
+        paths = {redis_conf.get(name) for name in _CERTIFICATE_DIRECTIVES} - {""}
+        warnings += check_expiry(run, paths, redis_conf.get("dir"))
     return list(dict.fromkeys(warnings))
 
 

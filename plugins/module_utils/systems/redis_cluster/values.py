@@ -16,7 +16,7 @@ from .types import Connection, Goal, NodeArgument, Params, RedisCluster, TlsArgu
 
 
 def compute_values(cluster: RedisCluster) -> dict[str, Values]:
-    """Return the values of each host. Raises ValidationError."""
+    """Return for each host the password, the list of all instances and the coordinator. Raises ValidationError."""
     raise_errors(_check_shared_variables(cluster))
     password, date = _choose_password(cluster), time.strftime("%Y%m%dT%H%M%S")
     is_cluster = cluster.shared_params["mode"] == "cluster"
@@ -35,7 +35,7 @@ def compute_values(cluster: RedisCluster) -> dict[str, Values]:
     }
     # The playbooks for a running cluster leave the instances alone, unless a repair needs them.
     operation = cluster.shared_params["state"]
-    left_stopped = [f"{host}:{port}" for host in cluster.params for port in _list_left_stopped(cluster, host)]
+    left_stopped = [f"{host}:{port}" for host in cluster.params for port in _list_ports_left_stopped(cluster, host)]
     has_unlinked = not all(instance["is_linked"] or name in left_stopped for name, instance in instances.items())
     needs_repair = operation == "present" and has_unlinked
     return {
@@ -45,7 +45,7 @@ def compute_values(cluster: RedisCluster) -> dict[str, Values]:
             goal=goal,
             coordinator=_choose_coordinator(cluster),
             stopped=[name for name, instance in instances.items() if instance["stopped"]],
-            left_stopped=_list_left_stopped(cluster, host),
+            left_stopped=_list_ports_left_stopped(cluster, host),
             counts_keys=has_unlinked,
             manages_instances=not operation or needs_repair,
             rollback_dir=f"{params['data_dir']}/before-{date}",
@@ -54,7 +54,8 @@ def compute_values(cluster: RedisCluster) -> dict[str, Values]:
     }
 
 
-def _list_left_stopped(cluster: RedisCluster, host: str) -> list[int]:
+def _list_ports_left_stopped(cluster: RedisCluster, host: str) -> list[int]:
+    """Return the ports of a host whose instances an operator has stopped, and that this run must not start."""
     if "start_stopped" in cluster.shared_params["allowed_repairs"]:
         return []
     return [int(port) for port, instance in cluster.states[host]["instances"].items() if instance["is_stopped_by_hand"]]
@@ -71,6 +72,7 @@ def _check_shared_variables(cluster: RedisCluster) -> list[str]:
 
 
 def _get_shared_variables(params: Params) -> dict[str, str]:
+    """Return the variables that must be equal on all members."""
     return {
         "mode": params["mode"],
         "tls_enabled": str(params["tls_enabled"]),
@@ -95,7 +97,10 @@ def _choose_password(cluster: RedisCluster) -> str:
 
 
 def _choose_coordinator(cluster: RedisCluster) -> str:
-    """Prefer a host with a running instance: the firewalls of the members may not let a new host in yet."""
+    """Return the host that changes the topology.
+
+    Prefer a host with a running instance: the firewalls of the members may not let a new host in yet.
+    """
     hosts = [host for host, params in cluster.params.items() if params["instances"]] or list(cluster.params)
     return next((host for host in hosts if cluster.states[host]["running"]), hosts[0])
 
@@ -129,13 +134,14 @@ def _list_nodes(cluster: RedisCluster, member: str) -> list[NodeArgument]:
             machine=str(instance.get("machine") or machine or member),
             weight=float(instance.get("weight", 1)),
             role=instance.get("role", "any"),
-            is_down=member not in cluster.params or int(instance["port"]) in _list_left_stopped(cluster, member),
+            is_down=member not in cluster.params or int(instance["port"]) in _list_ports_left_stopped(cluster, member),
         )
         for instance in instances
     ]
 
 
 def _build_goal(cluster: RedisCluster) -> Goal:
+    """Return the options of the module redis_cluster that select the operation and allow repairs."""
     shared = cluster.shared_params
     leaving = [
         f"{params['address']}:{get_client_port(params, port)}"
@@ -153,6 +159,7 @@ def _build_goal(cluster: RedisCluster) -> Goal:
 
 
 def _build_connection(params: Params, nodes: list[NodeArgument]) -> Connection:
+    """Return the module options that list the instances and give the login."""
     tls = TlsArgument(ca_file=params["tls_ca_file"], cert_file=params["tls_cert_file"], key_file=params["tls_key_file"])
     return Connection(
         nodes=nodes,

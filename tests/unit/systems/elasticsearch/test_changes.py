@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 import role_docs
-from elasticsearch_world import HOSTS, SECURED, TLS, World
+from elasticsearch_world import HOSTS, SECURED, TLS, FakeCluster
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.elasticsearch import certificate
 from module_utils.systems.elasticsearch.settings import FOR_CLIENTS, SHARED
@@ -115,7 +115,7 @@ OTHERS = {
     "certificate_names": "test_a_name_that_leaves_the_certificate_is_named",
     "firewall_openings": "test_the_firewall_does_not_close_a_port_that_still_serves",
     "client_sources": "test_a_source_that_the_firewall_no_longer_lets_in_is_named",
-    "ca_dir": "test_what_would_be_lost_is_named",
+    "ca_dir": "test_a_possible_loss_is_named",
     "config_template": "test_a_template_has_the_effect_of_what_it_renders",
     "jvm_options_template": "test_a_template_has_the_effect_of_what_it_renders",
     "unit_template": "test_a_template_has_the_effect_of_what_it_renders",
@@ -127,7 +127,7 @@ OTHERS = {
 
 @functools.cache
 def render_before() -> Mapping[str, Config]:
-    return World(**BEFORE, allow_unsafe_change=True).check().configs
+    return FakeCluster(**BEFORE, allow_unsafe_change=True).check().configs
 
 
 def list_object_changes(old: Config, new: Config) -> list[str]:
@@ -143,7 +143,7 @@ def list_object_changes(old: Config, new: Config) -> list[str]:
 
 def describe_change(changes: Values) -> str:
     """Return what the plan says that clients will notice, without the election that each rolling change has."""
-    world = World(**{**BEFORE, **changes})
+    world = FakeCluster(**{**BEFORE, **changes})
     for host, old in render_before().items():
         world.variables[host].update(
             {name: value.replace("HOST", host) for name, value in changes.items() if isinstance(value, str)}

@@ -7,7 +7,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from elasticsearch_world import HOSTS, SECURED, STOPPED, TLS, World, make_state
+from elasticsearch_world import HOSTS, SECURED, STOPPED, TLS, FakeCluster, make_state
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.elasticsearch import health
 from module_utils.systems.elasticsearch.allocation import ALLOCATION, EXCLUDED
@@ -17,8 +17,8 @@ from module_utils.systems.elasticsearch.settings import FOR_CLIENTS, SHARED
 
 def change(before: dict[str, Any], after: dict[str, Any]) -> str:
     """Return what clients notice at es2, which is not the master."""
-    world = World(**{**before, **after})
-    for host, config in World(**before, allow_unsafe_change=True).check().configs.items():
+    world = FakeCluster(**{**before, **after})
+    for host, config in FakeCluster(**before, allow_unsafe_change=True).check().configs.items():
         settings = {name: value for name, value in config["settings"].items() if name in (*SHARED, *FOR_CLIENTS)}
         world.update_states(host, settings=settings)
     return next(step.clients for step in world.plan().steps if step.node == "es2")
@@ -64,19 +64,19 @@ def test_green_is_not_enough(view: dict[str, Any], problem: str, warning: str) -
 
 @pytest.mark.parametrize("kind", ["nodes", "data_nodes", "master_nodes"])
 def test_a_cluster_must_not_wait_for_more_nodes_than_it_has(kind: str) -> None:
-    World(config={f"gateway.recover_after_{kind}": 3}).check()
+    FakeCluster(config={f"gateway.recover_after_{kind}": 3}).check()
     with pytest.raises(ValidationError, match="would never serve again"):
-        World(config={f"gateway.recover_after_{kind}": 4}).check()
+        FakeCluster(config={f"gateway.recover_after_{kind}": 4}).check()
 
 
 def test_no_node_restarts_that_could_not_connect_again() -> None:
     with pytest.raises(ValidationError, match="es2: cannot open a new connection to es1"):
-        World().update_states("es2", unreachable_members={"es1": "timed out"}).plan()
+        FakeCluster().update_states("es2", unreachable_members={"es1": "timed out"}).plan()
 
 
 def test_no_shards_are_sent_to_a_node_that_was_stopped_by_hand() -> None:
     world = (
-        World(leaving=["es2"], allow_data_move=True)
+        FakeCluster(leaving=["es2"], allow_data_move=True)
         .update_validations(action="none")
         .update_states(copies={"orders": 2})
     )
@@ -87,16 +87,16 @@ def test_no_shards_are_sent_to_a_node_that_was_stopped_by_hand() -> None:
 
 def test_two_data_nodes_on_one_machine_share_no_shard_by_default() -> None:
     name = "cluster.routing.allocation.same_shard.host"
-    assert name not in World().settings()
+    assert name not in FakeCluster().settings()
     for config, count in (({}, 0), ({name: True}, 0), ({name: False}, 1)):
-        world = World(config=config)
+        world = FakeCluster(config=config)
         world.variables["es2"].update(address="10.0.0.1", transport_port=9301, http_port=9201)
         world.update_states("es2", interfaces=world.states["es1"]["interfaces"], members=["es2"]).check()
         assert sum("one machine can have all copies" in warning for warning in world.warnings) == count
 
 
 def test_a_cluster_on_a_single_machine_keeps_its_replicas() -> None:
-    world = World(HOSTS[:2])
+    world = FakeCluster(HOSTS[:2])
     world.variables["es2"].update(address="10.0.0.1", transport_port=9301, http_port=9201)
     world.update_states("es2", interfaces=world.states["es1"]["interfaces"], members=["es2"])
     assert "cluster.routing.allocation.same_shard.host" not in world.settings()
@@ -104,6 +104,6 @@ def test_a_cluster_on_a_single_machine_keeps_its_replicas() -> None:
 
 @pytest.mark.parametrize("name", ["indices.breaker.request.limit", "thread_pool.write.queue_size", "some.plugin.limit"])
 def test_the_effect_of_a_setting_without_a_rule_is_not_known(name: str) -> None:
-    cluster = World().check()
+    cluster = FakeCluster().check()
     cluster.validations["es2"]["changed_settings"] = [name, "discovery.seed_hosts"]
     assert list_node_effects(cluster, "es2") == [f"not known: requests may fail or get slower ({name})"]

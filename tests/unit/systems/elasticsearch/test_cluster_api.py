@@ -19,29 +19,31 @@ class Server:
     def __init__(self) -> None:
         self.client = Client("127.0.0.1", 0, Credentials())
         self.settings: dict[str, str] = {}
-        self.kept: dict[str, Any] = {"/_cat/shards": [], "/_cluster/state/metadata": {}}
+        self.responses: dict[str, Any] = {"/_cat/shards": [], "/_cluster/state/metadata": {}}
         self.changes: list[str] = []
 
-    def answer(self, asked: HttpRequest) -> tuple[int, Any]:
-        if asked.path == "/_cluster/settings":
-            merged = {**self.settings, **(asked.body or {}).get("persistent", {})}
+    def answer(self, request: HttpRequest) -> tuple[int, Any]:
+        if request.path == "/_cluster/settings":
+            merged = {**self.settings, **(request.body or {}).get("persistent", {})}
             self.settings = {key: value for key, value in merged.items() if value}
             return 200, {"persistent": self.settings, "transient": {}}
-        if asked.path == "/_security/_authenticate":
-            name, password = asked.user.split(":")
-            return 200 if self.kept[f"/_security/user/{name}"][name]["password"] == password else 401, {}
-        if asked.method != "GET":
-            self.changes.append(f"{asked.method} {asked.path}")
-        if asked.method in ("PUT", "DELETE"):
-            self.kept[asked.path] = {asked.path.rpartition("/")[2]: asked.body}
-        return 404 if asked.method == "GET" and asked.path not in self.kept else 200, self.kept.get(asked.path, {})
+        if request.path == "/_security/_authenticate":
+            name, password = request.user.split(":")
+            return 200 if self.responses[f"/_security/user/{name}"][name]["password"] == password else 401, {}
+        if request.method != "GET":
+            self.changes.append(f"{request.method} {request.path}")
+        if request.method in ("PUT", "DELETE"):
+            self.responses[request.path] = {request.path.rpartition("/")[2]: request.body}
+        return 404 if request.method == "GET" and request.path not in self.responses else 200, self.responses.get(
+            request.path, {}
+        )
 
 
 @pytest.fixture
 def server() -> Iterator[Server]:
-    found = Server()
-    with serve_http(found.answer) as found.client.port:
-        yield found
+    fake_server = Server()
+    with serve_http(fake_server.answer) as fake_server.client.port:
+        yield fake_server
 
 
 def test_a_user_is_changed_only_where_it_differs(server: Server) -> None:
@@ -49,12 +51,12 @@ def test_a_user_is_changed_only_where_it_differs(server: Server) -> None:
     steps = {"create": user, "roles": {**user, "roles": []}, "password": {"password": "two"}, "remove": {}}
     for key, body in steps.items():
         rows = objects.list_objects({"users": {"shop": body}})
-        found = [objects.apply_objects(server.client, rows, is_check) for is_check in (True, False, False)]
-        assert found == [[f"user shop ({key})"]] * 2 + [[]]
+        differences = [objects.apply_objects(server.client, rows, is_check) for is_check in (True, False, False)]
+        assert differences == [[f"user shop ({key})"]] * 2 + [[]]
 
 
 def test_of_a_built_in_user_only_the_password_is_set(server: Server) -> None:
-    server.kept["/_security/user/kibana"] = {"kibana": {"roles": ["x"], "password": "old"}}
+    server.responses["/_security/user/kibana"] = {"kibana": {"roles": ["x"], "password": "old"}}
     objects.apply_objects(server.client, objects.list_objects({"users": {"kibana": {"password": "new"}}}), False)
     assert server.changes == ["PUT /_security/user/kibana/_password"]
 
@@ -70,11 +72,14 @@ def test_only_the_own_limit_is_set_and_taken_back(server: Server, before: dict[s
 
 def test_a_node_loses_its_shards_before_its_vote(server: Server) -> None:
     server.settings = {EXCLUDED: "es9"}
-    server.kept["/_cat/shards"] = [{"index": "a", "node": "es2 -> 192.0.2.1 AbC es1"}, {"index": "b", "node": None}]
+    server.responses["/_cat/shards"] = [
+        {"index": "a", "node": "es2 -> 192.0.2.1 AbC es1"},
+        {"index": "b", "node": None},
+    ]
     with pytest.raises(ValidationError, match="1 shards are still on es2"):
         allocation.drain_nodes(server.client, ["es2"], ["es2"], 0)
     assert (server.settings, server.changes) == ({EXCLUDED: "es2,es9"}, [])
-    server.kept["/_cat/shards"] = []
+    server.responses["/_cat/shards"] = []
     allocation.drain_nodes(server.client, ["es2"], ["es2"], 0)
     allocation.clear_exclusions(server.client, ["es2"], ["es2"])
     assert server.settings == {EXCLUDED: "es9"}
@@ -83,15 +88,15 @@ def test_a_node_loses_its_shards_before_its_vote(server: Server) -> None:
 
 def test_a_restore_drill_removes_only_what_drills_have_restored(server: Server) -> None:
     prefix = snapshots.PREFIX
-    server.kept["/_cat/indices"] = [{"index": "logs"}, {"index": f"{prefix}old"}]
-    server.kept[f"/_data_stream/{prefix}*"] = {"data_streams": [{"name": f"{prefix}s"}]}
-    snapshots.remove_restored(server.client)
+    server.responses["/_cat/indices"] = [{"index": "logs"}, {"index": f"{prefix}old"}]
+    server.responses[f"/_data_stream/{prefix}*"] = {"data_streams": [{"name": f"{prefix}s"}]}
+    snapshots.remove_restored_indices(server.client)
     assert server.changes == [f"DELETE /_data_stream/{prefix}s", f"DELETE /{prefix}old"]
 
 
 def test_the_exclusions_of_an_operator_outlast_the_removal_of_a_node(server: Server) -> None:
     entries = [{"node_name": name} for name in ("es2", "es3")]
-    server.kept["/_cluster/state/metadata"] = {
+    server.responses["/_cluster/state/metadata"] = {
         "metadata": {"cluster_coordination": {"voting_config_exclusions": entries}}
     }
     server.settings[EXCLUDED] = "es2,es3"

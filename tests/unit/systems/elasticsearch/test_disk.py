@@ -29,12 +29,12 @@ def fill(directory: Path, shard: int = 0, commit: bytes = MEMBER) -> str:
 
 
 def test_commits_of_a_real_node_are_read() -> None:
-    found = disk.read_commit(MEMBER)
-    assert (len(found["node_id"]), found["accepted"] > 0, found["version"]) == (22, True, "7.17.28")
+    identity = disk.read_commit(MEMBER)
+    assert (len(identity["node_id"]), identity["accepted"] > 0, identity["version"]) == (22, True, "7.17.28")
     assert [disk.read_commit(data)["accepted"] for data in (WAITING, b"segments")] == [0, -1]
 
 
-def test_every_move_and_its_way_back_keep_each_shard_once(tmp_path: Path) -> None:
+def test_every_move_and_its_reversal_keep_each_shard_once(tmp_path: Path) -> None:
     layouts = [names for size in (1, 2) for names in itertools.combinations(("a", "b", "a/inner"), size)]
     for number, (before, after) in enumerate(itertools.product(layouts, repeat=2)):
         root = tmp_path / str(number)
@@ -43,9 +43,9 @@ def test_every_move_and_its_way_back_keep_each_shard_once(tmp_path: Path) -> Non
         for present, wanted in ((old, new), (new, old)):
             with disk.move_data(disk.plan_moves(present, wanted)[0], run_checked):
                 pass
-            found = list(root.rglob("docs"))
-            assert sorted(int(path.read_text()) for path in found) == list(range(len(old))), (before, after)
-            assert {str(path.parents[5]) for path in found} <= set(disk.read_identities(wanted))
+            paths = list(root.rglob("docs"))
+            assert sorted(int(path.read_text()) for path in paths) == list(range(len(old))), (before, after)
+            assert {str(path.parents[5]) for path in paths} <= set(disk.read_identities(wanted))
         assert all(Path(directory, "notes").exists() for directory in old)
 
 
@@ -60,7 +60,7 @@ def test_a_copy_that_fails_leaves_all_as_it_was(tmp_path: Path) -> None:
     assert [path.parents[5].name for path in tmp_path.rglob("docs")] == ["a"]
 
 
-def test_data_in_the_new_folder_is_never_overwritten(tmp_path: Path) -> None:
+def test_data_in_the_new_directory_is_never_overwritten(tmp_path: Path) -> None:
     def commit(node: bytes, accepted: bytes) -> bytes:
         return b"\x07node_id\x01" + node + b"\x15last_accepted_version\x01" + accepted
 

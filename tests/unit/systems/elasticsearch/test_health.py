@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from elasticsearch_world import HOSTS, STOPPED, World, make_state
+from elasticsearch_world import HOSTS, STOPPED, FakeCluster, make_state
 from fake_http import HttpRequest, serve_http
 from module_utils.systems.elasticsearch import health
 from module_utils.systems.elasticsearch.api import Client, Credentials
@@ -30,11 +30,11 @@ RECORDED = Path(__file__).parent / "recorded"
 YELLOW = json.loads((RECORDED / "yellow.json").read_text())
 
 
-def viewed(answers: dict[str, Any]) -> dict[str, Any]:
-    def answer(asked: HttpRequest) -> tuple[int, Any]:
-        if asked.body:
-            return 200, YELLOW["explained"][{"pinned": "filter", "late": "limited"}[asked.body["index"]]]
-        return 200, answers[asked.path]
+def read_recorded_view(answers: dict[str, Any]) -> dict[str, Any]:
+    def answer(request: HttpRequest) -> tuple[int, Any]:
+        if request.body:
+            return 200, YELLOW["explained"][{"pinned": "filter", "late": "limited"}[request.body["index"]]]
+        return 200, answers[request.path]
 
     with serve_http(answer) as port:
         return read_view(Client("127.0.0.1", port, Credentials()))
@@ -51,23 +51,26 @@ def viewed(answers: dict[str, Any]) -> dict[str, Any]:
     ],
 )
 def test_each_yellow_has_its_reason(case: str, kind: str, words: str) -> None:
-    found, why = classify_unassigned(YELLOW["explained"][case])
-    assert (found, words in why) == (kind, True)
+    actual_kind, why = classify_unassigned(YELLOW["explained"][case])
+    assert (actual_kind, words in why) == (kind, True)
 
 
 def test_a_view_names_shards_and_reasons() -> None:
-    found = make_state(**viewed(YELLOW["answers"]))
-    kinds = {item["shard"]: item["kind"] for item in found["unassigned"]}
+    state = make_state(**read_recorded_view(YELLOW["answers"]))
+    kinds = {item["shard"]: item["kind"] for item in state["unassigned"]}
     assert kinds == {"big[0]": NO_PLACE, "pinned[0]": BLOCKED, "late[0]": MOVING}
-    assert (found["status"], found["voting"]) == ("yellow", ["node1", "node2", "node3"])
-    assert "pinned" in found["only_copies"]["node1"]
-    assert [sentence.partition(":")[0] for sentence in found["problems"]] == ["shard late[0]", "shard pinned[0]"]
-    assert "shard big[0]" in health.describe_cluster({"node1": found})
+    assert (state["status"], state["voting"]) == ("yellow", ["node1", "node2", "node3"])
+    assert "pinned" in state["only_copies"]["node1"]
+    assert [sentence.partition(":")[0] for sentence in state["problems"]] == ["shard late[0]", "shard pinned[0]"]
+    assert "shard big[0]" in health.describe_cluster({"node1": state})
 
 
 def test_a_node_that_waits_for_a_cluster_has_no_master() -> None:
     recorded = json.loads((RECORDED / "waiting.json").read_text())
-    assert viewed({"/_nodes/_local/os": recorded["main"], "/_cluster/state": recorded["state"]})["master"] == ""
+    assert (
+        read_recorded_view({"/_nodes/_local/os": recorded["main"], "/_cluster/state": recorded["state"]})["master"]
+        == ""
+    )
 
 
 def test_gates_close_only_if_the_step_makes_something_worse() -> None:
@@ -92,11 +95,11 @@ def test_gates_close_only_if_the_step_makes_something_worse() -> None:
         ({"certificate_error": "expired"}, "cannot trust its certificate"),
     ],
 )
-def test_complaints(seen: dict[str, Any], words: str) -> None:
-    assert health.check_health(World().states).problems == []
-    assert [words in item for item in health.check_health(World().update_states("es3", **seen).states).problems] == [
-        True
-    ]
+def test_cluster_problems_are_reported(seen: dict[str, Any], words: str) -> None:
+    assert health.check_health(FakeCluster().states).problems == []
+    assert [
+        words in item for item in health.check_health(FakeCluster().update_states("es3", **seen).states).problems
+    ] == [True]
 
 
 def test_the_cause_is_found_between_stack_traces() -> None:
@@ -113,7 +116,7 @@ def test_the_cause_is_found_between_stack_traces() -> None:
 def test_a_node_that_was_stopped_by_hand_is_a_warning_while_clients_are_served() -> None:
     shard = {"shard": "a[0]", "holders": ["es1"], "kind": STUCK, "why": ""}
     states = (
-        World()
+        FakeCluster()
         .update_states(members=HOSTS[:2], unassigned=[shard])
         .update_states("es3", **STOPPED, manual_stop="by hand")
         .states
@@ -128,7 +131,7 @@ def test_a_node_that_was_stopped_by_hand_is_a_warning_while_clients_are_served()
 
 
 def test_a_vote_that_an_operator_has_taken_is_a_warning() -> None:
-    verdict = health.check_health(World().update_states(voting=["es1"], excluded_voters=["es3"]).states)
+    verdict = health.check_health(FakeCluster().update_states(voting=["es1"], excluded_voters=["es3"]).states)
     assert (verdict.problems, "es3 may not vote" in str(verdict.warnings)) == ([], True)
 
 
@@ -159,7 +162,7 @@ def test_a_rule_that_leaves_one_copy_fails_verify_and_closes_no_gate(
         "routing_table": {"indices": {"logs": {"shards": {"0": table}}}},
     }
     explanation = {"can_allocate": "no", "node_allocation_decisions": decisions}
-    world = World().update_states(**summarize_shards(cluster_state, lambda _shard: explanation, {}))
+    world = FakeCluster().update_states(**summarize_shards(cluster_state, lambda _shard: explanation, {}))
     problems = health.check_health(world.states).problems
     assert ["logs[0]" in problem for problem in problems] == [True] * is_failure
     assert health.check_node(world.states["es1"], has_absent=True) == []

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Program, plugins, keystore and the way back, in directories of the test. systemd is a stand-in."""
+"""Program, plugins, keystore and rollback, in temporary directories and with a fake systemd."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from elasticsearch_world import World
+from elasticsearch_world import FakeCluster
 from module_utils.host import systemd
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.elasticsearch import apply, certificate, install, validate
@@ -46,39 +46,39 @@ class Machine:
     def run(self, command: list[str], data: str | None = None, cwd: str | None = None) -> tuple[int, str, str]:
         assert "horse" not in " ".join(command)
         if command[0] in ("systemctl", "sync", "restorecon"):
-            shown = f"Id={self.service.unit_name}\n{self.properties}\nEnvironment={(self.root / UNIT).read_text()}"
-            return 0, shown, ""
+            output = f"Id={self.service.unit_name}\n{self.properties}\nEnvironment={(self.root / UNIT).read_text()}"
+            return 0, output, ""
         command = command[6:] if command[0] == "runuser" else command
         done = subprocess.run(command, input=data or "", cwd=cwd, capture_output=True, text=True, check=False)
         return done.returncode, done.stdout, done.stderr
 
-    def config(self, **given: Any) -> dict[str, Any]:
-        """The draft of es1, with all paths below the test's directory, and an archive of its version."""
-        found = dict(World(**given).start_run().render().configs["es1"])
-        version, root = found["version"], self.root
-        found.update(home=f"{root}/opt/{version}", config_dir=f"{root}{found['config_dir']}", ports=[])
-        found.update(data_dir=[f"{root}{item}" for item in found["data_dir"]], download=f"{root}/scratch/archive")
-        found["files"] = {f"{root}{path}": text.replace('"/', f'"{root}/') for path, text in found["files"].items()}
-        found["files"].popitem()
-        found["settings"] = parse_settings(found["files"][f"{found['config_dir']}/elasticsearch.yml"])
-        unit = f"ES_HOME={found['home']} ES_PATH_CONF={found['config_dir']}\n# role steadfast.ha"
-        found["files"][f"{root}/{UNIT}"] = unit
+    def config(self, **variables: Any) -> dict[str, Any]:
+        """Return the config of es1, with all paths below the test's directory, and an archive of its version."""
+        errors = dict(FakeCluster(**variables).start_run().render().configs["es1"])
+        version, root = errors["version"], self.root
+        errors.update(home=f"{root}/opt/{version}", config_dir=f"{root}{errors['config_dir']}", ports=[])
+        errors.update(data_dir=[f"{root}{item}" for item in errors["data_dir"]], download=f"{root}/scratch/archive")
+        errors["files"] = {f"{root}{path}": text.replace('"/', f'"{root}/') for path, text in errors["files"].items()}
+        errors["files"].popitem()
+        errors["settings"] = parse_settings(errors["files"][f"{errors['config_dir']}/elasticsearch.yml"])
+        unit = f"ES_HOME={errors['home']} ES_PATH_CONF={errors['config_dir']}\n# role steadfast.ha"
+        errors["files"][f"{root}/{UNIT}"] = unit
         tree = root / "scratch" / version
         for name in ("bin", "plugins", f"lib/elasticsearch-{version}.jar"):
             (tree / name).mkdir(parents=True, exist_ok=True)
         for name, text in TOOLS.items():
             (tree / f"bin/elasticsearch-{name}").write_text(f"#!/bin/sh\n{text}\n")
             (tree / f"bin/elasticsearch-{name}").chmod(0o755)
-        with tarfile.open(found["download"], "w") as archive:
+        with tarfile.open(errors["download"], "w") as archive:
             archive.add(tree, "top")
-        return found
+        return errors
 
-    def change(self, **given: Any) -> None:
-        wanted = self.config(**given)
+    def change(self, **variables: Any) -> None:
+        wanted = self.config(**variables)
         before = self.in_use()
-        apply.stage(self.read_node(), wanted)
+        apply.stage_files(self.read_node(), wanted)
         assert self.in_use() == before
-        apply.stop(self.read_node())
+        apply.back_up_and_stop(self.read_node())
         apply.install_files(self.read_node(), wanted, "", False)
         assert not validate.validate_config(self.read_node(), wanted)["is_different"]
 
@@ -98,15 +98,15 @@ def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Machine:
     monkeypatch.setattr(systemd, "STOP_MARK", f"{tmp_path}/stopped-")
     monkeypatch.setattr(shutil, "chown", lambda *_arguments, **_keywords: None)
     (tmp_path / UNIT).write_text(f"ES_HOME={tmp_path}/none ES_PATH_CONF={tmp_path}/none")
-    found = Machine(tmp_path)
-    found.change(**FIRST)
+    new_machine = Machine(tmp_path)
+    new_machine.change(**FIRST)
     (tmp_path / "var/lib/elasticsearch/_state").mkdir(parents=True)
     (tmp_path / "var/lib/elasticsearch/_state/segments_1").write_bytes(COMMIT + b"7172899")
-    return found
+    return new_machine
 
 
 @pytest.mark.parametrize(
-    "given",
+    "variables",
     [
         {"heap": "1g"}, {"cluster_name": "b", "allow_unsafe_change": True}, {"version": "7.17.29"},
         {"plugins": []}, {"plugins": ["icu", "s3"]}, {"keystore": {"a": "a horse"}}, {"keystore": {"a": ""}},
@@ -114,14 +114,14 @@ def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Machine:
     ],
     ids=str,
 )  # fmt: skip
-def test_every_kind_of_change_is_seen_made_and_taken_back(machine: Machine, given: dict[str, Any]) -> None:
+def test_every_kind_of_change_is_detected_applied_and_rolled_back(machine: Machine, variables: dict[str, Any]) -> None:
     before = machine.in_use()
-    found = validate.validate_config(machine.read_node(), machine.config(**{**FIRST, **given}))
-    assert found["is_different"]
-    assert "horse" not in str(found)
-    machine.change(**{**FIRST, **given})
+    validation = validate.validate_config(machine.read_node(), machine.config(**{**FIRST, **variables}))
+    assert validation["is_different"]
+    assert "horse" not in str(validation)
+    machine.change(**{**FIRST, **variables})
     assert machine.in_use() != before
-    assert "previous files back" in apply.restore(machine.read_node(), 0)
+    assert "previous files back" in apply.restore_files(machine.read_node(), 0)
     assert machine.in_use() == before
 
 
@@ -129,19 +129,19 @@ def test_upgraded_data_does_not_go_back(machine: Machine) -> None:
     machine.change(**FIRST, version="7.17.29")
     assert (machine.root / "opt/7.17.29/plugins/icu").is_dir()
     (machine.root / "var/lib/elasticsearch/_state/segments_1").write_bytes(COMMIT + b"7172999")
-    assert "cannot go back to 7.17.28" in apply.restore(machine.read_node(), 0)
+    assert "cannot go back to 7.17.28" in apply.restore_files(machine.read_node(), 0)
     assert "cannot go back" in validate.validate_config(machine.read_node(), machine.config())["errors"][0]
 
 
-def test_what_an_operator_has_added_is_kept_or_named(machine: Machine) -> None:
+def test_additions_of_an_operator_are_kept_or_named(machine: Machine) -> None:
     (machine.root / "opt/7.17.28/plugins/own").mkdir()
     machine.change()
     assert [path.name for path in (machine.root / "opt/7.17.28/plugins").iterdir()] == ["own"]
     (machine.root / "etc/elasticsearch/jvm.options.d/z.options").write_text("-Xmx9g\n")
     with socket.create_server(("127.0.0.1", 0)) as other:
         wanted = {**machine.config(version="7.17.29"), "ports": [other.getsockname()[1]]}
-        found = " ".join(validate.validate_config(machine.read_node(), wanted)["errors"])
-    assert all(words in found for words in ("another program", "sets the heap", "own was installed by hand"))
+        errors = " ".join(validate.validate_config(machine.read_node(), wanted)["errors"])
+    assert all(words in errors for words in ("another program", "sets the heap", "own was installed by hand"))
 
 
 def test_another_unit_name_is_refused_while_the_old_unit_exists(machine: Machine) -> None:
@@ -167,7 +167,7 @@ def test_another_user_needs_a_stopped_node_and_its_data(
 def test_an_archive_of_another_version_is_not_installed(machine: Machine) -> None:
     wanted = {**machine.config(version="7.17.29"), "version": "7.17.30"}
     with pytest.raises(ValidationError, match=r"has version 7\.17\.29"):
-        install.unpack(machine.read_node(), wanted, "")
+        install.unpack_program(machine.read_node(), wanted, "")
     assert not Path(wanted["home"]).exists()
 
 
@@ -185,11 +185,11 @@ def test_a_stop_of_the_role_is_not_one_by_hand(machine: Machine) -> None:
     )
     machine.properties = stopped
     assert "systemctl start" in machine.read_node().describe_manual_stop()
-    assert apply.restore(machine.read_node(), 0) == "It has no previous files"
+    assert apply.restore_files(machine.read_node(), 0) == "It has no previous files"
     machine.change(**FIRST, heap="1g")
-    assert apply.restore(machine.read_node(), 0).endswith("stays stopped")
+    assert apply.restore_files(machine.read_node(), 0).endswith("stays stopped")
     machine.properties = "ActiveState=active"
-    apply.stop(machine.read_node())
+    apply.back_up_and_stop(machine.read_node())
     machine.properties = stopped
     assert machine.read_node().describe_manual_stop() == ""
 

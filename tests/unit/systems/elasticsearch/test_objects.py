@@ -1,13 +1,14 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Templates, repositories and policies as the server answers them, against what was asked for."""
+"""Compares templates, repositories, policies, roles and users with the responses of the server."""
 
 from __future__ import annotations
 
 from typing import Any
 
 import pytest
-from module_utils.systems.elasticsearch.objects import diff_object, find_object, get_path, list_objects
+from module_utils.systems.elasticsearch.objects import diff_object, find_object, get_path, list_objects, normalize_body
+from module_utils.systems.elasticsearch.security import check_users
 
 WANTED = {
     "index_patterns": ["logs-*"],
@@ -36,29 +37,47 @@ ANSWER = {
     ]
 }
 
+ROLE = {
+    "cluster": ["monitor", "manage_ilm"],
+    "indices": [{"names": "logs-*", "privileges": ["write", "create_index"]}],
+}
+ROLE_ANSWER = {
+    "log_writer": {
+        "cluster": ["manage_ilm", "monitor"],
+        "indices": [
+            {"names": ["logs-*"], "privileges": ["create_index", "write"], "allow_restricted_indices": False},
+        ],
+        "applications": [],
+        "run_as": [],
+        "metadata": {},
+        "transient_metadata": {"enabled": True},
+    }
+}
+USER = {"roles": ["log_writer"], "full_name": "Shipper"}
 
-def test_what_the_server_words_otherwise_is_the_same() -> None:
+
+def test_a_template_in_the_form_of_the_server_is_equal() -> None:
     assert diff_object(WANTED, find_object("index_template", "logs", ANSWER)) == {}
 
 
 @pytest.mark.parametrize(
-    ("change", "told"),
+    ("change", "expected"),
     [
         ({"priority": 300}, {"priority": ("200", "300")}),
         ({"index_patterns": ["logs-*", "old-*"]}, {"index_patterns": ("logs-*", "logs-*, old-*")}),
         ({"composed_of": ["base"]}, {"composed_of": ("", "base")}),
     ],
 )
-def test_what_differs_is_told_by_key(change: dict[str, Any], told: dict[str, tuple[str, str]]) -> None:
-    assert diff_object({**WANTED, **change}, find_object("index_template", "logs", ANSWER)) == told
+def test_differences_are_listed_by_key(change: dict[str, Any], expected: dict[str, tuple[str, str]]) -> None:
+    assert diff_object({**WANTED, **change}, find_object("index_template", "logs", ANSWER)) == expected
 
 
-def test_what_is_no_longer_wanted_differs() -> None:
+def test_a_removed_key_is_a_difference() -> None:
     less = {key: value for key, value in WANTED.items() if key != "priority"}
     assert diff_object(less, find_object("index_template", "logs", ANSWER)) == {"priority": ("200", "")}
 
 
-def test_a_data_stream_that_says_nothing_of_itself_is_the_same() -> None:
+def test_an_empty_data_stream_equals_its_defaults() -> None:
     present = {"index_patterns": ["a"], "data_stream": {"hidden": False, "allow_custom_routing": False}}
     assert diff_object({"index_patterns": ["a"], "data_stream": {}}, present) == {}
     assert diff_object({"index_patterns": ["a"]}, present) != {}
@@ -69,13 +88,13 @@ def test_a_repository_and_a_policy_are_found_by_name() -> None:
     wanted = {"type": "fs", "settings": {"location": "/srv", "compress": True}}
     assert diff_object(wanted, find_object("snapshot_repository", "disk", answer)) == {}
     policy = {"schedule": "0 30 1 * * ?", "name": "<n-{now/d}>", "repository": "disk", "retention": {"min_count": 5}}
-    told = {"nightly": {"version": 1, "policy": policy, "next_execution_millis": 1}}
-    assert diff_object(policy, find_object("snapshot_policy", "nightly", told)) == {}
-    assert find_object("snapshot_policy", "other", told) is None
+    response = {"nightly": {"version": 1, "policy": policy, "next_execution_millis": 1}}
+    assert diff_object(policy, find_object("snapshot_policy", "nightly", response)) == {}
+    assert find_object("snapshot_policy", "other", response) is None
     assert get_path("snapshot_policy", "nightly") == "/_slm/policy/nightly"
 
 
-def test_each_thing_comes_after_what_it_may_name_and_goes_before() -> None:
+def test_objects_are_written_after_their_dependencies_and_removed_before_them() -> None:
     rows = list_objects(
         {
             "index_templates": {"logs": {"index_patterns": ["l"]}, "old": {}},
@@ -92,3 +111,60 @@ def test_each_thing_comes_after_what_it_may_name_and_goes_before() -> None:
         ("old", False),
         ("older", False),
     ]
+
+
+def role_difference(wanted: dict[str, Any]) -> dict[str, tuple[str, str]]:
+    return diff_object(normalize_body("security_role", wanted), find_object("security_role", "log_writer", ROLE_ANSWER))
+
+
+def test_a_role_in_the_form_of_the_server_is_equal() -> None:
+    assert role_difference(ROLE) == {}
+    assert get_path("security_role", "log_writer") == "/_security/role/log_writer"
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        {"cluster": ["monitor"]},
+        {"indices": [{"names": ["logs-*"], "privileges": ["all"]}]},
+        {"indices": [{**ROLE["indices"][0], "allow_restricted_indices": True}]},  # type: ignore[dict-item]
+        {"run_as": ["somebody"]},
+        {"metadata": {"version": 2}},
+    ],
+)
+def test_a_role_with_other_privileges_differs(change: dict[str, Any]) -> None:
+    assert role_difference({**ROLE, **change}) != {}
+
+
+def test_roles_are_written_before_users() -> None:
+    rows = list_objects(
+        {"security_roles": {"log_writer": ROLE}, "index_templates": {"logs": {"index_patterns": ["l"]}}}
+    )
+    assert [row["kind"] for row in rows] == ["index_template", "security_role"]
+
+
+@pytest.mark.parametrize(
+    ("users", "expected"),
+    [
+        (
+            {"shipper": {"password": "hunter2", "role": ["a"]}},
+            "unknown key 'role'; did you mean 'roles'?",
+        ),
+        ({"shipper": {"password": "hunter2", "roles": "a"}}, "shipper needs roles, a list of names"),
+        ({"shipper": {"roles": ["a"]}}, "shipper needs a password of 6 characters at least"),
+        ({"shipper": {"password": "hunte", "roles": ["a"]}}, "needs a password of 6 characters at least"),
+        ({"shipper": "hunter2"}, "shipper has to be a mapping"),
+        ({"elastic": {"password": "hunter2"}}, "elastic is elasticsearch_user"),
+        ({"kibana_system": {"password": "hunter2", "roles": ["a"]}}, "only the password can be set"),
+        ({"kibana_system": {}}, "cannot be removed"),
+    ],
+)
+def test_mistakes_are_named_without_a_password(users: dict[str, Any], expected: str) -> None:
+    errors = check_users(users, "elastic")
+    assert any(expected in sentence for sentence in errors), errors
+    assert "hunte" not in " ".join(errors)
+
+
+def test_valid_users_are_accepted() -> None:
+    users = {"shipper": {"password": "hunter2", **USER}, "kibana_system": {"password": "hunter2"}, "gone": {}}
+    assert check_users(users, "elastic") == []

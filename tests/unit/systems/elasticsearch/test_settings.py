@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""From variables to files, in the words of each version; and what is refused instead."""
+"""From variables to settings and heap for each version, and the variables that are refused."""
 
 from __future__ import annotations
 
@@ -10,8 +10,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from elasticsearch_world import DEFAULTS, HOSTS, SECURED, TLS, World
+from elasticsearch_world import DEFAULTS, HOSTS, SECURED, TLS, FakeCluster
 from module_utils.pipeline.errors import ValidationError
+from module_utils.systems.elasticsearch.heap import compute_heap_bytes
 from module_utils.systems.elasticsearch.objects import VARIABLES
 from module_utils.systems.elasticsearch.parser import parse_settings
 from module_utils.systems.elasticsearch.schema import check_upgrade_path
@@ -24,38 +25,48 @@ from module_utils.systems.elasticsearch.settings import (
 PEERS = ["10.0.0.1:9300", "10.0.0.2:9300", "10.0.0.3:9300"]
 VERSIONS = ("6.8.23", "7.17.28", "8.15.3", "9.1.0")
 
+GIB = 1024**3
 
-def fresh(**given: Any) -> World:
-    return World(**given).update_states(master="", members=[])
+
+def make_new_cluster(**variables: Any) -> FakeCluster:
+    return FakeCluster(**variables).update_states(master="", members=[])
 
 
 @pytest.mark.parametrize("version", VERSIONS)
-def test_each_version_gets_its_own_words(version: str) -> None:
-    world = fresh(version=version, config={"node.attr.rack": "a: b #c"})
-    found = world.settings()
-    assert "cluster.initial_master_nodes" not in found
-    assert found["node.attr.rack"] == "a: b #c"
+def test_each_version_gets_its_own_setting_names(version: str) -> None:
+    world = make_new_cluster(version=version, config={"node.attr.rack": "a: b #c"})
+    rendered_settings = world.settings()
+    assert "cluster.initial_master_nodes" not in rendered_settings
+    assert rendered_settings["node.attr.rack"] == "a: b #c"
     if version < "7":
-        assert (found["discovery.zen.minimum_master_nodes"], found["discovery.zen.ping.unicast.hosts"]) == (2, PEERS)
-        assert (found["node.master"], found["transport.tcp.port"]) == (True, 9300)
+        assert (
+            rendered_settings["discovery.zen.minimum_master_nodes"],
+            rendered_settings["discovery.zen.ping.unicast.hosts"],
+        ) == (2, PEERS)
+        assert (rendered_settings["node.master"], rendered_settings["transport.tcp.port"]) == (True, 9300)
     else:
-        assert (found["discovery.seed_hosts"], found["node.roles"]) == (PEERS, ["master", "data", "ingest"])
+        assert (rendered_settings["discovery.seed_hosts"], rendered_settings["node.roles"]) == (
+            PEERS,
+            ["master", "data", "ingest"],
+        )
     assert ('Environment="ES_JAVA_OPTS=-Xms4096m -Xmx4096m"' in world.file(".service")) == (version < "7")
-    assert [value for key, value in found.items() if "xpack" in key] == [False] * (3 if version > "8" else 0)
+    assert [value for key, value in rendered_settings.items() if "xpack" in key] == [False] * (
+        3 if version > "8" else 0
+    )
 
 
 @pytest.mark.parametrize("version", VERSIONS)
 def test_a_test_node_shares_no_port_peer_or_data_with_the_real_one(version: str) -> None:
-    text = json.dumps(isolate_settings(fresh(version=version).check().configs["es1"]["settings"]))
+    text = json.dumps(isolate_settings(make_new_cluster(version=version).check().configs["es1"]["settings"]))
     assert [word for word in ("9200", "9300", "/var/lib", '"steadfast"') if word in text] == []
 
 
 def test_an_absent_member_changes_no_file() -> None:
-    assert World(HOSTS[:2], members=HOSTS, absent_members=["es3"]).settings() == World().settings()
+    assert FakeCluster(HOSTS[:2], members=HOSTS, absent_members=["es3"]).settings() == FakeCluster().settings()
 
 
 @pytest.mark.parametrize(
-    ("given", "words"),
+    ("variables", "words"),
     [
         ({"version": "7.x"}, "has to be exact"),
         ({"version": "5.6.16"}, "versions 6 to 9"),
@@ -96,28 +107,31 @@ def test_an_absent_member_changes_no_file() -> None:
         ({"jvm_options": ["-XX:MaxRAMPercentage=90"]}, "set elasticsearch_memory_percent"),
     ],
 )
-def test_what_cannot_work_is_refused(given: dict[str, Any], words: str) -> None:
+def test_invalid_variables_are_refused(variables: dict[str, Any], words: str) -> None:
     with pytest.raises(ValidationError, match=words):
-        fresh(**given).check()
+        make_new_cluster(**variables).check()
 
 
 @pytest.mark.parametrize("versions", ["", "17-:"])
 @pytest.mark.parametrize("option", ["-Xmx", "-Xms", "-XX:MaxHeapSize=", "-XX:InitialHeapSize=", "-XX:MinHeapSize="])
 def test_the_heap_is_set_in_one_place(versions: str, option: str) -> None:
-    assert World(jvm_options=[f"{versions}{option}300m"]).file(".options").splitlines()[2:] == ["-Xms300m", "-Xmx300m"]
+    assert FakeCluster(jvm_options=[f"{versions}{option}300m"]).file(".options").splitlines()[2:] == [
+        "-Xms300m",
+        "-Xmx300m",
+    ]
     with pytest.raises(ValidationError, match="also set to 256m"):
-        World(heap="256m", jvm_options=[f"{versions}{option}300m"]).check()
+        FakeCluster(heap="256m", jvm_options=[f"{versions}{option}300m"]).check()
     with pytest.raises(ValidationError, match="50 % of the 8192 MiB"):
-        World(jvm_options=[f"{versions}{option}9g"]).check()
+        FakeCluster(jvm_options=[f"{versions}{option}9g"]).check()
 
 
 @pytest.mark.parametrize("version", VERSIONS)
 def test_no_setting_of_the_role_can_be_overruled_in_silence(version: str) -> None:
-    given = {**SECURED, "http_tls": TLS, "zone": "a", "repository_paths": ["/r"], "transport_address": "_eth1_"}
+    variables = {**SECURED, "http_tls": TLS, "zone": "a", "repository_paths": ["/r"], "transport_address": "_eth1_"}
     accepted = {}
-    for key in fresh(version=version, **given).settings():
+    for key in make_new_cluster(version=version, **variables).settings():
         try:
-            accepted[key] = fresh(version=version, config={key: "other"}, **given).settings()[key]
+            accepted[key] = make_new_cluster(version=version, config={key: "other"}, **variables).settings()[key]
         except ValidationError:
             continue
     assert accepted == {"cluster.routing.allocation.awareness.attributes": "zone,other"}
@@ -125,20 +139,22 @@ def test_no_setting_of_the_role_can_be_overruled_in_silence(version: str) -> Non
 
 @pytest.mark.parametrize("key", ["address", "transport_address"])
 @pytest.mark.parametrize(
-    ("word", "meant"),
+    ("word", "expected"),
     [
         *((word, "10.0.0.1") for word in ("_site_", "_eth0_", "_eth0:ipv4_", "_site:ipv4_", "0.0.0.0", "0", "::", "")),
         *((word, "198.51.100.1") for word in ("_global_", "_eth1_")),
         ("_eth0:ipv6_", "fd00::1"),
     ],
 )
-def test_no_special_address_is_taken_literally(key: str, word: str, meant: str) -> None:
-    found = World(**{key: word}).settings()
-    assert found.get("transport.publish_host", found["network.publish_host"]) == meant
-    assert ipaddress.ip_address(found["network.publish_host"])
-    assert found["discovery.seed_hosts"][0] == (f"[{meant}]:9300" if ":" in meant else f"{meant}:9300")
-    list_bind_addresses = found.get("transport.bind_host", found["network.host"])
-    assert meant in list_bind_addresses or list_bind_addresses == [word]
+def test_no_special_address_is_taken_literally(key: str, word: str, expected: str) -> None:
+    rendered_settings = FakeCluster(**{key: word}).settings()
+    assert rendered_settings.get("transport.publish_host", rendered_settings["network.publish_host"]) == expected
+    assert ipaddress.ip_address(rendered_settings["network.publish_host"])
+    assert rendered_settings["discovery.seed_hosts"][0] == (
+        f"[{expected}]:9300" if ":" in expected else f"{expected}:9300"
+    )
+    bind_addresses = rendered_settings.get("transport.bind_host", rendered_settings["network.host"])
+    assert expected in bind_addresses or bind_addresses == [word]
 
 
 def test_every_list_refuses_an_entry_that_it_has_twice() -> None:
@@ -146,12 +162,12 @@ def test_every_list_refuses_an_entry_that_it_has_twice() -> None:
     harmless = {"client_sources", "firewall_openings", "jvm_options", "snapshot_indices"}
     for key in {"members", "data_dir", *(key for key, value in DEFAULTS.items() if isinstance(value, list))} - harmless:
         with pytest.raises(ValidationError, match=f"elasticsearch_{key}: es2 is listed twice"):
-            World(**{key: ["es2", "es2"]}).check()
+            FakeCluster(**{key: ["es2", "es2"]}).check()
 
 
 def test_every_variable_of_a_node_reaches_its_files(tmp_path: Path) -> None:
     """What is not rendered is never compared with what runs."""
-    of_the_run = (
+    run_variables = (
         "group members absent_members wipe_data repository_url client_sources snapshot_name snapshot_indices "
         "snapshot_timeout certificate_days user password sysctl replace_config drain_timeout firewall_openings "
         # only the default of transport_address reads it
@@ -161,7 +177,7 @@ def test_every_variable_of_a_node_reaches_its_files(tmp_path: Path) -> None:
         "jvm_options_template unit_template"
     ).split()
     source = {"url": "u", "checksum": "md5:0"}
-    given = {**SECURED, "ca_dir": str(tmp_path), "install": "archive", "source": source, "transport_tls": {}}
+    variables = {**SECURED, "ca_dir": str(tmp_path), "install": "archive", "source": source, "transport_tls": {}}
     other = {
         "source": {**source, "url": "v"}, "heap": "1g", "config": {"node.attr.a": 1}, "keystore": {"a": "b"},
         "node_roles": ["master"], "transport_tls": TLS, "http_tls": TLS, "repository_paths": ["/r"], "bind": ["::"],
@@ -170,20 +186,20 @@ def test_every_variable_of_a_node_reaches_its_files(tmp_path: Path) -> None:
     }  # fmt: skip
     resolved = {"node_name": "es1", "transport_address": "10.0.0.1", "java_home": ""}
 
-    def render(world: World) -> object:
+    def render(world: FakeCluster) -> object:
         cluster = world.start_run().render()
         return cluster.configs["es1"], cluster.values["es1"]["names"]
 
-    before = render(fresh(**given))
-    for key in set(DEFAULTS) - {*of_the_run, *VARIABLES}:
-        world = fresh(**given)
+    before = render(make_new_cluster(**variables))
+    for key in set(DEFAULTS) - {*run_variables, *VARIABLES}:
+        world = make_new_cluster(**variables)
         old = {**DEFAULTS, **resolved, **world.variables["es1"]}[key]
         world.variables["es1"][key] = other[key] if key in other else old + {str: "x", list: ["x"]}.get(type(old), 1)
         assert render(world) != before, key
 
 
 def test_members_agree_on_the_cluster_name() -> None:
-    world = fresh()
+    world = make_new_cluster()
     world.variables["es2"]["cluster_name"] = "other"
     with pytest.raises(
         ValidationError, match=r"es2: elasticsearch.yml:1 .*cluster.name is other, but steadfast on es1"
@@ -192,20 +208,20 @@ def test_members_agree_on_the_cluster_name() -> None:
 
 
 @pytest.mark.parametrize("directories", [["/mnt/d1", "/mnt/d2/"], "/mnt/d1,/mnt/d2"])
-def test_the_node_may_write_to_each_data_folder(directories: Any) -> None:
-    assert World(data_dir=directories).settings()["path.data"] == ["/mnt/d1", "/mnt/d2"]
-    assert " /mnt/d1 /mnt/d2 /var/log/elasticsearch" in World(data_dir=directories).file(".service")
+def test_the_node_may_write_to_each_data_directory(directories: Any) -> None:
+    assert FakeCluster(data_dir=directories).settings()["path.data"] == ["/mnt/d1", "/mnt/d2"]
+    assert " /mnt/d1 /mnt/d2 /var/log/elasticsearch" in FakeCluster(data_dir=directories).file(".service")
 
 
 def test_a_secret_may_be_a_number() -> None:
-    world = fresh(**{**SECURED, "password": 123456, "keystore": {"bootstrap.password": 123456}})
+    world = make_new_cluster(**{**SECURED, "password": 123456, "keystore": {"bootstrap.password": 123456}})
     assert world.plan().tasks
     assert world.check().configs["es1"]["keystore"] == {"bootstrap.password": "123456"}
 
 
 def test_the_longest_election_follows_from_the_settings() -> None:
-    lab = World(fault_interval_ms=500, fault_timeout_ms=1500, fault_retries=2, publish_timeout_ms=2000)
-    assert [compute_longest_election_ms(item.check().configs["es1"]["settings"]) for item in (lab, World())] == [
+    lab = FakeCluster(fault_interval_ms=500, fault_timeout_ms=1500, fault_retries=2, publish_timeout_ms=2000)
+    assert [compute_longest_election_ms(item.check().configs["es1"]["settings"]) for item in (lab, FakeCluster())] == [
         9000,
         66000,
     ]
@@ -243,3 +259,20 @@ def test_a_node_is_found_although_its_file_is_broken() -> None:
 def test_java_writes_where_the_node_may() -> None:
     text = "# -Xloggc:logs/a\n-XX:HeapDumpPath={}\n-Da=database\n8:-Xloggc:{}/gc.log\n-Xlog:file=/srv/logs/gc.log\n"
     assert relocate_jvm_paths(text.format("data", "logs"), "/d", "/l") == text.format("/d", "/l")
+
+
+def test_half_of_the_memory_is_the_heap_and_31_gib_at_most() -> None:
+    assert compute_heap_bytes("", 50, 8 * GIB, "x") == 4 * GIB
+    assert compute_heap_bytes("", 50, 256 * GIB, "x") == 31 * GIB
+
+
+def test_the_smallest_heap_is_one_that_may_be_asked_for() -> None:
+    assert compute_heap_bytes("128m", 50, 8 * GIB, "x") == compute_heap_bytes("", 50, GIB // 8, "x") == GIB // 8
+
+
+@pytest.mark.parametrize(
+    ("wanted", "words"), [("5g", "4096 MiB"), ("5 apples", "has to be a size"), ("64m", "128 MiB at least")]
+)
+def test_a_heap_that_does_not_fit_is_refused(wanted: str, words: str) -> None:
+    with pytest.raises(ValidationError, match=words):
+        compute_heap_bytes(wanted, 50, 8 * GIB, "/sys/fs/cgroup/memory.max")

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which snapshot a restore drill takes, and what it objects to."""
+"""The snapshot that a restore drill takes, and the errors that it finds."""
 
 from __future__ import annotations
 
@@ -18,37 +18,37 @@ ROWS = [
 ]
 
 
-def test_the_newest_whole_snapshot_is_taken() -> None:
+def test_the_newest_complete_snapshot_is_taken() -> None:
     assert choose_snapshot(ROWS, "") == ROWS[1]
     assert choose_snapshot(ROWS, "monday") == ROWS[0]
 
 
-def test_a_partial_one_is_none() -> None:
+def test_a_partial_snapshot_is_not_taken() -> None:
     assert choose_snapshot(ROWS, "wednesday") is None
     assert choose_snapshot([], "") is None
 
 
-def test_nothing_is_restored_over_a_living_index() -> None:
+def test_nothing_is_restored_over_a_live_index() -> None:
     body = build_restore_request(["*", "-.*"], "drill-7-")
     assert body["rename_replacement"] == "drill-7-$1"
     assert body["include_aliases"] is False
     assert body["include_global_state"] is False
 
 
-def test_shards_that_failed_are_told() -> None:
+def test_failed_shards_are_reported() -> None:
     assert list_failures({"snapshot": {"state": "SUCCESS", "shards": {"total": 3, "failed": 0}}}) == []
     # the answer of a restore has no state
     assert list_failures({"snapshot": {"shards": {"total": 3, "failed": 1}}}) == ["1 of 3 shards failed"]
-    told = {"snapshot": {"state": "PARTIAL", "failures": [{"index": "logs", "shard_id": 2, "reason": "no disk"}]}}
-    assert list_failures(told) == ["logs[2]: no disk"]
-    assert list_failures({"snapshot": {"state": "FAILED"}}) == ["it is FAILED"]
+    response = {"snapshot": {"state": "PARTIAL", "failures": [{"index": "logs", "shard_id": 2, "reason": "no disk"}]}}
+    assert list_failures(response) == ["logs[2]: no disk"]
+    assert list_failures({"snapshot": {"state": "FAILED"}}) == ["the snapshot has the state FAILED"]
 
 
-def test_an_index_that_came_back_empty_is_a_shortfall_and_one_that_has_grown_is_not() -> None:
+def test_an_empty_restored_index_is_an_error_and_a_smaller_one_is_not() -> None:
     counts: dict[str, dict[str, int | None]] = {
         "a": {"restored": 0, "living": 5},
         "b": {"restored": 3, "living": 5},
         "c": {"restored": 0, "living": 0},
         "gone": {"restored": 0, "living": None},
     }
-    assert check_document_counts(counts) == ["a came back without a document, the living one has 5"]
+    assert check_document_counts(counts) == ["a was restored without a document, but the live index has 5"]

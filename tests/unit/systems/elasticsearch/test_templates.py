@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A user's templates get the same checks as those of the role."""
+"""The role's unit, and the checks of a user's templates."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from elasticsearch_world import ROLE, World
+from elasticsearch_world import ROLE, FakeCluster
 from module_utils.pipeline.errors import ValidationError
 
 NESTED = """\
@@ -26,9 +26,9 @@ discovery:
 UNIT = (ROLE / "templates" / "elasticsearch.service.j2").read_text()
 
 
-def use_template(directory: Path, text: str, variable: str = "config_template", **given: Any) -> World:
+def use_template(directory: Path, text: str, variable: str = "config_template", **variables: Any) -> FakeCluster:
     (directory / "my.j2").write_text(text)
-    return World(directory=directory, **{variable: "my.j2"}, **given)
+    return FakeCluster(directory=directory, **{variable: "my.j2"}, **variables)
 
 
 def test_unit_and_plan_follow_the_rendered_file(tmp_path: Path) -> None:
@@ -89,7 +89,7 @@ def test_version_6_needs_its_quorum(tmp_path: Path) -> None:
         use_template(tmp_path, NESTED, version="6.8.23").check()
 
 
-def test_what_cannot_be_known_is_not_checked(tmp_path: Path) -> None:
+def test_unknown_values_are_reported_as_not_checked(tmp_path: Path) -> None:
     more = "node.attr.${KIND}: a\nnode.attr.row: [${ROW}]\n"
     world = use_template(tmp_path, NESTED.replace("10.0.0.3", "es3.example.net") + "node.attr.rack: ${RACK}\n" + more)
     world.check()
@@ -124,3 +124,37 @@ def test_what_cannot_be_known_is_not_checked(tmp_path: Path) -> None:
 def test_options_and_unit_are_checked(tmp_path: Path, variable: str, text: str, words: str) -> None:
     with pytest.raises(ValidationError, match=words):
         use_template(tmp_path, text, variable).check()
+
+
+def test_names_users_and_directories_follow_the_variables() -> None:
+    names = {"service_name": "es", "service_user": "search", "service_group": "staff"}
+    paths = {"unit_dir": "/usr/local/lib/systemd/system", "work_dir": "/srv/work", "runtime_dir": "/run/es"}
+    source = {"url": "https://example.test/es.tar.gz", "checksum": "sha256:00"}
+    config = FakeCluster(install="archive", source=source, **names, **paths).check().configs["es1"]
+    lines = config["files"]["/usr/local/lib/systemd/system/es.service"].splitlines()
+    assert {"User=search", "Group=staff", "CacheDirectory=es", "EnvironmentFile=-/run/es/es-forming.env"} <= set(lines)
+    assert config["download"].startswith("/srv/work/")
+
+
+@pytest.mark.parametrize(
+    ("name", "value", "words"),
+    [
+        ("service_user", "search", "set elasticsearch_install=archive"),
+        ("service_user", "root", "does not run as root"),
+        ("service_name", "es.service", "remove '.service'"),
+        ("service_name", "a b", "invalid name"),
+        ("unit_dir", "/etc/units", "does not read units there"),
+        ("runtime_dir", "/srv/run", "survive a reboot"),
+        ("work_dir", "/var/lib/elasticsearch/work", "overlaps"),
+        ("unit_extra", "User=search", "set elasticsearch_service_user"),
+    ],
+)
+def test_a_service_that_cannot_work_is_refused(name: str, value: str, words: str) -> None:
+    with pytest.raises(ValidationError, match=words):
+        FakeCluster(**{name: value}).check()
+
+
+def test_java_may_call_chown_to_attach_the_entitlement_agent() -> None:
+    filters = [line for line in FakeCluster().file(".service").splitlines() if line.startswith("SystemCallFilter=")]
+    # Later lines win, and @privileged contains @chown.
+    assert filters[-2:] == ["SystemCallFilter=~@privileged", "SystemCallFilter=@chown"]

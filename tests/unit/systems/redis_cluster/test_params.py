@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""From the role's variables to errors, and to the values that span hosts."""
+"""From the role's variables to errors, to the values that span hosts, and to each instance's share of memory."""
 
 from __future__ import annotations
 
@@ -10,11 +10,14 @@ from typing import Any
 import pytest
 import role_docs
 from module_utils.pipeline.errors import ValidationError
+from module_utils.systems.redis_cluster import memory
 from module_utils.systems.redis_cluster.params import check_password_strength
 from module_utils.systems.redis_cluster.topology.desired import REPAIRS
 from redis_world import PASSWORD, TLS, make_run, make_state, render_node
 
 OPTIONS = role_docs.read_entry_points(role_docs.ROOT / "roles" / "redis_cluster")["main"]["options"]
+
+MB = 1024**2
 
 
 def make_users(**user: Any) -> dict[str, Any]:
@@ -129,3 +132,26 @@ def test_platforms(variables: dict[str, Any], packages: list[str], unit: str) ->
 
 def test_the_role_can_allow_every_repair() -> None:
     assert sorted(OPTIONS["redis_cluster_allowed_repairs"]["choices"]) == sorted([*REPAIRS, "start_stopped"])
+
+
+@pytest.mark.parametrize(("text", "size"), [("100", 100), ("1k", 1000), ("64mb", 64 * MB), ("2GB", 2 * 1024**3)])
+def test_sizes_are_read_as_redis_reads_them(text: str, size: int) -> None:
+    assert memory.parse_size(text) == size
+
+
+@pytest.mark.parametrize("text", ["", "many", "1tb", "-1", "1.5gb"])
+def test_an_invalid_size_is_refused(text: str) -> None:
+    with pytest.raises(ValueError, match="invalid size"):
+        memory.parse_size(text)
+
+
+def test_the_share_of_memory_does_not_change_with_a_few_pages() -> None:
+    assert memory.compute_share(1024 * MB, 60, 2) == 304 * MB
+    assert memory.compute_share(1023 * MB, 60, 2) == 304 * MB
+    assert memory.compute_share(1, 60, 2) == memory.GRANULE
+
+
+def test_too_much_maxmemory_is_refused_with_the_source_of_the_limit() -> None:
+    assert memory.check_total_memory(1000 * MB, "/sys/fs/cgroup/memory.max", 60, 600 * MB) == []
+    (error,) = memory.check_total_memory(1000 * MB, "/sys/fs/cgroup/memory.max", 60, 601 * MB)
+    assert "/sys/fs/cgroup/memory.max" in error

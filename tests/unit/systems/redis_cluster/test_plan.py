@@ -186,9 +186,9 @@ def test_a_replica_with_better_data_takes_over_before_its_master_starts() -> Non
         plan(each, data=data)
     result = plan(each, data=data, allowed_repairs=["takeover"])
     details: Any = result.details
-    assert result.tasks[:5] == ["check_consent", "keep_data", "apply", "take_over", "change_topology"]
-    assert (details["kept"]["n1"], details["promoted"]["n2"]) == ([7000], [7001])
-    assert (details["actions"]["n1"], details["held_actions"]["n1"]) == ({"7001": "start"}, {"7000": "start"})
+    assert result.tasks[:5] == ["check_consent", "copy_data", "apply", "take_over", "change_topology"]
+    assert (details["backed_up"]["n1"], details["promoted"]["n2"]) == ([7000], [7001])
+    assert (details["actions"]["n1"], details["deferred_actions"]["n1"]) == ({"7001": "start"}, {"7000": "start"})
     assert details["preparations"]["n1"]["7000"] == ["remove_data"]
     steps = plan(each, data=data, allowed_repairs=["lose_data"]).steps
     assert ("n2:7001", "discard 305 keys, keep a copy") in [(step.node, step.action) for step in steps]
@@ -271,10 +271,10 @@ def test_a_restart_without_persistence_counts_and_copies_the_keys(action: str) -
     assert result.tasks[0] == "check_restart_consent"
     assert [step.node for step in result.steps if "42 keys" in step.action] == [f"{host}:7000" for host in HOSTS]
     if action == "restart":
-        assert result.turns[-1].tasks[:2] == ["keep_before_restart", "restart"]
-        assert "keep_before_restart" not in plan(each).turns[-1].tasks
+        assert result.turns[-1].tasks[:2] == ["snapshot_before_restart", "restart"]
+        assert "snapshot_before_restart" not in plan(each).turns[-1].tasks
     else:
-        assert result.tasks[1:3] == ["keep_data", "apply"]
+        assert result.tasks[1:3] == ["copy_data", "apply"]
 
 
 def test_the_source_of_lose_data_is_checked_before_any_change() -> None:

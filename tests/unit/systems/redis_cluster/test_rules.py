@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.redis_cluster.instance.includes import read_include
+from module_utils.systems.redis_cluster.instance.local import read_include
 from module_utils.systems.redis_cluster.instance.validate import check_bind
 from module_utils.systems.redis_cluster.parser import parse_config
 from module_utils.systems.redis_cluster.rules import check_instance
@@ -221,7 +221,7 @@ def test_a_diff_shows_no_secret_of_a_template(tmp_path: Path) -> None:
         ({}, ""),
     ],
 )
-def test_a_risk_for_a_bad_day_gets_a_warning(variables: Any, warning: str) -> None:
+def test_a_risky_setting_gets_a_warning(variables: Any, warning: str) -> None:
     run = make_run(**variables)
     run.check()
     assert warning in run.warnings[0] if warning else not run.warnings

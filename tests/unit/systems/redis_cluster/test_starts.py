@@ -1,35 +1,39 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which starts need consent: keys are compared by name, and nothing is discarded without a word."""
+"""Starts that need consent: keys are compared by name, and none is discarded without a step in the plan."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable
+from pathlib import Path
 from typing import Any
+from unittest import mock
 
 import pytest
+from module_utils.systems.redis_cluster.instance import data
 from module_utils.systems.redis_cluster.instance.data import describe_member
+from module_utils.systems.redis_cluster.instance.snapshot import LoadError
 from module_utils.systems.redis_cluster.keys import MAX_LISTED_KEYS, format_keys
-from module_utils.systems.redis_cluster.starts import Holder, plan_starts
+from module_utils.systems.redis_cluster.starts import DataHolder, plan_starts
 
 RUNS_LONG = {"is_stopped": False, "uptime": 900}
 
 
-def make_holder(name: str, numbers: Iterable[int], **changes: Any) -> Holder:
+def make_holder(name: str, numbers: Iterable[int], **changes: Any) -> DataHolder:
     """Return a stopped member of the shard of m and r. All its keys are in one slot."""
     data: Any = {
         **describe_member(()), "id": name, "ranges": "0-16383", "epoch": 1, "age": 60,
         "master_id": "m" if name == "r" else "", "shard_ids": ["m" if name == "r" else "r"],
         "keys": format_keys(f"{{tag}}{number}" for number in numbers), **changes,
     }  # fmt: skip
-    return Holder(name, f"{name}:7000", data)
+    return DataHolder(name, f"{name}:7000", data)
 
 
 def test_the_same_number_of_keys_is_not_the_same_keys() -> None:
     holders = [make_holder("m", [1, 2, 5, 6]), make_holder("r", [1, 2, 3])]
     assert "r has 1 keys that m lacks" in plan_starts(holders, []).errors[0]
     starts = plan_starts(holders, ["lose_data"])
-    assert ([step.action for step in starts.steps], starts.kept) == (["discard 1 keys, keep a copy"], {"r"})
+    assert ([step.action for step in starts.steps], starts.backed_up) == (["discard 1 keys, keep a copy"], {"r"})
     assert plan_starts([holders[0], make_holder("r", [1, 2, 5])], []).errors == []
 
 
@@ -45,7 +49,7 @@ def test_a_slot_with_too_many_keys_is_compared_as_a_whole() -> None:
 def test_a_former_master_gives_up_keys_only_with_consent() -> None:
     holders = [make_holder("m", [1, 2]), make_holder("r", [1], master_id="", epoch=2, **RUNS_LONG)]
     assert "m has 1 keys that r lacks" in plan_starts(holders, []).errors[0]
-    assert plan_starts(holders, ["lose_data"]).kept == {"m"}
+    assert plan_starts(holders, ["lose_data"]).backed_up == {"m"}
 
 
 def test_keys_that_cannot_be_read_need_consent() -> None:
@@ -58,7 +62,9 @@ def test_keys_that_cannot_be_read_need_consent() -> None:
     ("replicas", "refusal"),
     [([make_holder("r", [1])], "and its newer values"), ([], "Bring the replica back first")],
 )
-def test_a_master_that_has_lost_writes_does_not_start_before_its_replica(replicas: list[Holder], refusal: str) -> None:
+def test_a_master_that_has_lost_writes_does_not_start_before_its_replica(
+    replicas: list[DataHolder], refusal: str
+) -> None:
     assert refusal in plan_starts([make_holder("m", [1], has_lost_writes=True), *replicas], []).errors[0]
     assert plan_starts([make_holder("m", [1]), *replicas], []).errors == []
 
@@ -70,9 +76,22 @@ def test_a_replica_without_its_nodes_conf_is_not_taken_for_absent() -> None:
 
 
 @pytest.mark.parametrize(
-    ("master", "replica", "kept"),
+    ("master", "replica", "backed_up"),
     [({}, RUNS_LONG, {"r"}), ({}, {}, {"r"}), (RUNS_LONG, {}, set()), ({}, {"master_id": "", "epoch": 2}, {"m"})],
 )
-def test_values_that_may_be_newer_are_copied(master: Any, replica: Any, kept: set[str]) -> None:
+def test_values_that_may_be_newer_are_copied(master: Any, replica: Any, backed_up: set[str]) -> None:
     starts = plan_starts([make_holder("m", [1, 2], **master), make_holder("r", [1, 2], **replica)], [])
-    assert (starts.errors, starts.kept, {step.node for step in starts.steps}) == ([], kept, kept)
+    assert (starts.errors, starts.backed_up, {step.node for step in starts.steps}) == ([], backed_up, backed_up)
+
+
+@pytest.mark.parametrize("error", [OSError("No space left on device"), LoadError("Out Of Memory")])
+def test_a_takeover_needs_consent_if_the_readable_keys_could_not_be_counted(tmp_path: Path, error: Exception) -> None:
+    (tmp_path / "appendonly.aof").touch()
+    config = mock.Mock(get={"dir": str(tmp_path), "appendonly": "yes"}.get, find_all=lambda _name: [])
+    with mock.patch.object(data, "serve_files", side_effect=[LoadError("Bad file format"), error, error]):
+        master = data.read_stopped_data("redis-server", "redis", config)
+    replica = data.describe_member(())
+    master.update({"id": "m", "ranges": "0-16383"})
+    replica.update({"id": "r", "ranges": "0-16383", "master_id": "m", "keys": format_keys(["key"])})
+    (refusal,) = plan_starts([DataHolder("m", "a:1", master), DataHolder("r", "b:1", replica)], ["takeover"]).errors
+    assert str(error) in refusal

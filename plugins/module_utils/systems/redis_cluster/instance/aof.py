@@ -1,24 +1,39 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Finds an AOF that the server has damaged while the disk was full.
+"""Detects a damaged append-only file (AOF), and recovers its readable commands.
 
-After a short write, the server cuts the file back, but goes on writing at the former position. That leaves a hole of
-zero bytes, at which the next start fails. Seen with Redis 7.0.15. The data in memory is whole, so a rewrite repairs it.
+After a short write on a full disk, the server cuts the file back, but goes on writing at the former position. That
+leaves a hole of zero bytes, at which the next start fails. Seen with Redis 7.0.15. While the server runs, a rewrite
+repairs it.
+
+redis-check-aof drops all commands behind the damage. Those are the newest, and a stale replica lacks just them.
 """
 
 from __future__ import annotations
 
+import mmap
+import os
 import re
+import shutil
+from collections.abc import Iterator, Sequence
 from pathlib import Path
+from typing import IO, Optional
 
 from ..replies import parse_fields
 from ..resp import Client
 
 _REWRITE_FIELDS = ("aof_rewrite_in_progress", "aof_rewrite_scheduled", "loading")
 
+#: the number of words of a command, and its name
+_COMMAND = re.compile(rb"\*(\d{1,9})\r\n(?=\$\d+\r\n([!-~]+)\r\n)")
+_WORD = re.compile(rb"\$(\d{1,12})\r\n")
+#: A transaction whose end is damaged would hide all later commands.
+_TRANSACTION = (b"MULTI", b"EXEC")
+_FILE_NAME = re.compile(r"\.(\d+)\.(base|incr)\.(?:rdb|aof)$")
+
 
 def has_damaged_aof(client: Client, data_dir: str) -> bool:
-    """Tell whether the files are longer than what the server has written. Raises CommandError, Unreachable."""
+    """Return whether the files are longer than what the server has written. Raises CommandError, Unreachable."""
     before = parse_fields(client.call("INFO", "persistence"))
     try:
         (manifest,) = Path(data_dir).glob("*/*.manifest")
@@ -36,3 +51,38 @@ def has_damaged_aof(client: Client, data_dir: str) -> bool:
     # A server that has created its first files does not count the empty base file, until its first rewrite.
     uncounted = sum(size for size, kind in sizes if kind == "b" and after.get("aof_rewrites") == "0")
     return bool(excess > 0 and excess != uncounted)
+
+
+def write_readable_parts(paths: Sequence[str], target: IO[bytes], *, has_base: bool) -> None:
+    """Write the base file, if ``has_base``, and all whole commands. ``paths``: the data files. Raises OSError."""
+    files = sorted((int(match[1]), match[2], path) for path in paths if (match := _FILE_NAME.search(path)))
+    bases = [path for _number, kind, path in files if kind == "base" and has_base]
+    for path in [*bases[-1:], *(path for _number, kind, path in files if kind == "incr")]:
+        with open(os.open(path, os.O_RDONLY | os.O_NOFOLLOW), "rb") as file:
+            if path.endswith(".rdb"):
+                shutil.copyfileobj(file, target)
+            elif os.path.getsize(path):
+                with mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) as content:
+                    target.writelines(_list_commands(content))
+
+
+def _list_commands(content: mmap.mmap) -> Iterator[bytes]:
+    """Yield each complete command of an AOF, without MULTI and EXEC. Damaged parts are skipped."""
+    position = 0
+    while command := _COMMAND.search(content, position):
+        end = _skip_words(content, command.end(), int(command[1]))
+        if end and command[2].upper() not in _TRANSACTION:
+            yield content[command.start() : end]
+        position = end or command.end()
+
+
+def _skip_words(content: mmap.mmap, position: int, count: int) -> Optional[int]:
+    """Return the position in an AOF behind ``count`` RESP strings, or None if one is damaged."""
+    for _index in range(count):
+        word = _WORD.match(content, position)
+        if word is None:
+            return None
+        position = word.end() + int(word[1]) + 2
+        if content[position - 2 : position] != b"\r\n":
+            return None
+    return position

@@ -28,9 +28,9 @@ from ..types import InstanceConfig, NodeConfig, Preparation
 from ..unit import BOOT_MARKS
 from .aof import has_damaged_aof
 from .compare import ServerSettings, compare_instance
-from .data import keep_files, prepare_files
+from .data import back_up_data_files, prepare_files
 from .guard import remove_record
-from .local import LocalInstance, load_wanted_files
+from .local import LocalInstance, load_rendered_files
 
 #: How long a snapshot or the rewrite of an AOF may take.
 SAVE_SECONDS = 3600
@@ -40,19 +40,19 @@ _BACKGROUND_JOBS = ("loading", "rdb_bgsave_in_progress", "aof_rewrite_in_progres
 
 
 class InstanceChange:
-    """The ways to bring one instance to its wanted files."""
+    """Starts, reloads or restarts one instance with its rendered files."""
 
     def __init__(self, run: Run, node: NodeConfig, instance: InstanceConfig) -> None:
         self._run, self._node, self._instance = run, node, instance
         self._local = LocalInstance(node["layout"], instance["port"], node["passwords"])
-        self._wanted = load_wanted_files(instance)
+        self._desired = load_rendered_files(instance)
 
     def start(self, preparations: Collection[Preparation] = ()) -> None:
-        """Stop it if it runs, write its files, give its data to the user of the server, and start it."""
+        """Stop the instance if it runs, write its files, and start it."""
         if self._local.written.unit_text:
             mark_stop(self._local.unit)
             systemctl(self._run, "stop", self._local.unit)
-        prepare_files(self._wanted.config, preparations)
+        prepare_files(self._desired.config, preparations)
         self.write_files()
         try:
             systemctl(self._run, "start", self._local.unit)
@@ -60,18 +60,18 @@ class InstanceChange:
             log = read_journal(self._run, self._local.unit)
             if "redis-check-aof" in log or "valkey-check-aof" in log:
                 log += " Do not follow this advice yet: it deletes keys. Run the playbook redis_cluster_fix first."
-            raise HostError(f"{error} End of its log: {log}") from None
-        _remove_loaded_snapshot(self._wanted.config)
+            raise HostError(f"The instance did not start: {error} End of its log: {log}") from None
+        _remove_loaded_snapshot(self._desired.config)
 
-    def keep_data(self, directory: str) -> None:
-        """Copy its data to ``directory/PORT``. A unit that keeps failing is stopped for that."""
+    def copy_data(self, directory: str) -> None:
+        """Copy the data of the instance to ``directory/PORT``. A unit that keeps failing is stopped for that."""
         running = self._local.read_if_running()
         if running and running.settings.info["loading"] == "0":
             save_snapshot(self._local, directory)
         else:
             mark_stop(self._local.unit)
             self._run(["systemctl", "stop", self._local.unit])
-            keep_files(self._wanted.config, f"{directory}/{self._local.port}")
+            back_up_data_files(self._desired.config, f"{directory}/{self._local.port}")
 
     def take_over(self) -> None:
         """Let a replica take its master's place without a vote, unless it was elected meanwhile."""
@@ -84,12 +84,12 @@ class InstanceChange:
             # An AOF that has a command under its former name cannot be loaded.
             renamed = client.credentials.renamed
             has_aof = _wait_until_idle(client)["aof_enabled"] == "1"
-            needs_rewrite = renamed != self._wanted.config.renamed_commands
+            needs_rewrite = renamed != self._desired.config.renamed_commands
             needs_rewrite |= has_damaged_aof(client, self._local.started.config.get("dir"))
             if has_aof and needs_rewrite and renamed.get("BGREWRITEAOF") != "":
                 client.call("BGREWRITEAOF")
                 _wait_until_idle(client)
-            difference = compare_instance(self._wanted, tested, self._local.read_running(client))
+            difference = compare_instance(self._desired, tested, self._local.read_running_state(client))
         self.start()
         settings = [["CONFIG", "SET", *pair] for pair in difference.settings_by_hand.items()]
         with LocalInstance(self._node["layout"], self._local.port, self._node["passwords"]).connect() as client:
@@ -98,10 +98,13 @@ class InstanceChange:
             call_all(client, [command for command in commands if client.credentials.renamed.get(command[0]) != ""])
 
     def reload(self, tested: Optional[ServerSettings]) -> None:
-        """Change what needs no restart. Files come last: with ``appendonly yes`` and no AOF it would start empty."""
+        """Apply the settings and users that need no restart, then write the files.
+
+        Files come last: with ``appendonly yes`` and no AOF, the instance would start empty.
+        """
         local = self._local
         with local.connect() as client:
-            difference = compare_instance(self._wanted, tested, local.read_running(client))
+            difference = compare_instance(self._desired, tested, local.read_running_state(client))
             if difference.loads_users:
                 # The group of the server that runs now. It may not be the wanted one yet.
                 self._write_acl(grp.getgrgid(os.stat(local.runtime_dir).st_gid).gr_name)
@@ -121,12 +124,12 @@ class InstanceChange:
                 replies = call_all(client, [["MULTI"], ["ACL", "LOAD"], *difference.users_by_hand.values(), ["EXEC"]])
                 for error in (reply for reply in replies[-1] if isinstance(reply, CommandError)):
                     raise error
-                write_atomically(f"{local.runtime_dir}/known.acl", self._wanted.acl_text.encode(), 0o600)
+                write_atomically(f"{local.runtime_dir}/known.acl", self._desired.acl_text.encode(), 0o600)
         if not difference.replaces_server:
             self.write_files()
 
     def reset(self) -> None:
-        """Rename its data directory, and start it empty and with a new identity."""
+        """Rename the data directory of the instance, and start it empty and with a new node id."""
         mark_stop(self._local.unit)
         self._run(["systemctl", "stop", self._local.unit])
         data_dir = self._instance["required"]["dir"]
@@ -134,10 +137,10 @@ class InstanceChange:
         self.start()
 
     def _write_acl(self, group: str) -> None:
-        write_atomically(self._instance["acl"]["path"], self._wanted.acl_text.encode(), 0o640, group=group)
+        write_atomically(self._instance["acl"]["path"], self._desired.acl_text.encode(), 0o640, group=group)
 
     def write_files(self) -> None:
-        """Write its files, and give its data to the user of the server."""
+        """Write redis.conf, ACL file and unit, and make the user of the server the owner of the data."""
         account = pwd.getpwnam(self._node["server"]["user"])
         group, data_dir = grp.getgrgid(account.pw_gid).gr_name, self._instance["required"]["dir"]
         os.makedirs(data_dir, mode=0o750, exist_ok=True)
@@ -148,17 +151,20 @@ class InstanceChange:
         own_file = f"{data_dir}/redis.conf"
         write_atomically(own_file, self._remove_managed_lines(own_file).encode(), 0o600, account.pw_name, group)
         self._write_acl(group)
-        write_atomically(self._instance["config"]["path"], self._wanted.config_text.encode(), 0o640, group=group)
+        write_atomically(self._instance["config"]["path"], self._desired.config_text.encode(), 0o640, group=group)
         unit_path, is_enabled = self._instance["unit"]["path"], self._node["enabled"]
         if self._local.needs_boot_change(is_enabled):
             # Without the mark, so that the next run finishes this if it is interrupted.
-            write_atomically(unit_path, self._wanted.unit_text.removesuffix(BOOT_MARKS[is_enabled]).encode())
+            write_atomically(unit_path, self._desired.unit_text.removesuffix(BOOT_MARKS[is_enabled]).encode())
             systemctl(self._run, "enable" if is_enabled else "disable", self._local.unit, "--no-reload")
-        write_atomically(unit_path, self._wanted.unit_text.encode())
+        write_atomically(unit_path, self._desired.unit_text.encode())
         systemctl(self._run, "daemon-reload")
 
     def _remove_managed_lines(self, own_file: str) -> str:
-        """CONFIG REWRITE copies the role's directives into the server's own file. There they would stay for ever."""
+        """Return the text of the server's own redis.conf without the directives that the role manages.
+
+        CONFIG REWRITE copies the role's directives into the server's own file. There they would stay for ever.
+        """
         text = "" if os.path.islink(own_file) else read_text(own_file)
         managed = self._local.written.config.names
         numbers = {directive.line for directive in parse_config(text).directives if directive.name in managed}
@@ -172,7 +178,9 @@ def retire_instance(run: Run, local: LocalInstance) -> None:
         with local.connect() as client:
             lines = parse_nodes(client.call("CLUSTER", "NODES"))
         if len(lines) > 1 or lines[0].slots:
-            raise HostError("it is still a member of the cluster, so it was not stopped. Run the playbook again")
+            raise HostError(
+                "the instance is still a member of the cluster, so it was not stopped. Run the playbook again"
+            )
     systemctl(run, "stop", local.unit)
     systemctl(run, "disable", local.unit)
     for path in (local.config_path, local.written.config.get("aclfile"), local.unit_path):
@@ -203,7 +211,10 @@ def _get_snapshot_path(config: Config) -> str:
 
 
 def _remove_loaded_snapshot(config: Config) -> None:
-    """A server that never saves would load the run's snapshot at each later start, and deleted keys would return."""
+    """Delete the snapshot that the run took for the restart of an instance without persistence.
+
+    A server that never saves would load the run's snapshot at each later start, and deleted keys would return.
+    """
     snapshot = _get_snapshot_path(config)
     with contextlib.suppress(FileNotFoundError):
         if config.is_volatile and not config.has_save_points and os.path.samefile(snapshot, snapshot + _RUN_MARK):
@@ -220,7 +231,9 @@ def _wait_until_idle(client: Client) -> Mapping[str, str]:
 
     info = poll(lambda: parse_fields(client.call("INFO", "persistence")), is_idle, SAVE_SECONDS, 0.1)
     if not is_idle(info):
-        raise HostError(f"it still writes its data after {SAVE_SECONDS} s")
+        raise HostError(
+            f"the instance still writes its snapshot or AOF after {SAVE_SECONDS} s. Check its disk, and run again"
+        )
     return info
 
 

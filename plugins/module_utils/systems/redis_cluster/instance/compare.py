@@ -14,14 +14,13 @@ from dataclasses import dataclass, field
 from typing import Optional
 
 from ....host.systemd import REVISION, parse_revision
-from ..acl import parse_acl
+from ..acl import find_user_changes, index_users, parse_acl
 from ..parser import Config
 from ..rules import SHARED_COMMANDS
 from ..unit import parse_service
-from ..users import find_user_changes, index_users
 
 #: A test start has other values for these. They need a restart: CONFIG SET does not move the cluster bus.
-SANDBOX_DIRECTIVES = (
+OVERRIDDEN_DIRECTIVES = (
     "port tls-port cluster-port bind dir aclfile unixsocket replicaof include daemonize supervised pidfile logfile"
 ).split()
 #: CONFIG_MIN_RESERVED_FDS in src/server.h
@@ -65,7 +64,7 @@ class ServerSettings:
 
 @dataclass(frozen=True)
 class RunningInstance:
-    """What an instance runs with."""
+    """The settings and files that a running instance uses."""
 
     settings: ServerSettings
     started: InstanceFiles
@@ -78,7 +77,7 @@ class RunningInstance:
 
 @dataclass
 class Difference:
-    """What a running instance needs."""
+    """The changes that a running instance needs."""
 
     #: for CONFIG SET
     settings: dict[str, str] = field(default_factory=dict)
@@ -92,25 +91,28 @@ class Difference:
     settings_by_hand: dict[str, str] = field(default_factory=dict)
 
 
-def compare_instance(wanted: InstanceFiles, tested: Optional[ServerSettings], running: RunningInstance) -> Difference:
-    """Return what an instance needs. ``tested`` is None while the wanted server is not installed."""
+def compare_instance(desired: InstanceFiles, tested: Optional[ServerSettings], running: RunningInstance) -> Difference:
+    """Return the settings to change in a running instance, and the reasons for a restart.
+
+    ``tested`` has the settings of a test start. It is None while the new server is not installed.
+    """
     current, started = running.settings, running.started
     difference = Difference()
     difference.switches_tls = current.info.get("cluster_enabled") == "1" and any(
-        current.values.get(name, started.config.get(name, off)) != wanted.config.get(name, off)
-        for name, off in TRANSPORT.items()
+        current.values.get(name, started.config.get(name, default)) != desired.config.get(name, default)
+        for name, default in TRANSPORT.items()
     )
     is_same_build = tested is not None and tested.info["redis_build_id"] == current.info["redis_build_id"]
-    if not is_same_build or _get_program(wanted) != _get_program(started):
+    if not is_same_build or _get_program_and_user(desired) != _get_program_and_user(started):
         difference.replaces_server = True
         difference.restart_reasons.append("another server program")
-    if parse_revision(wanted.unit_text) != parse_revision(started.unit_text):
-        difference.restart_reasons += _describe_unit_change(wanted, started)
+    if parse_revision(desired.unit_text) != parse_revision(started.unit_text):
+        difference.restart_reasons += _describe_unit_change(desired, started)
     if running.has_new_include:
         difference.restart_reasons.append("an included file changes")
 
-    _compare_directives(wanted.config, tested, running, difference)
-    if running.has_new_certificate and wanted.config.uses_tls and not difference.replaces_server:
+    _compare_directives(desired.config, tested, running, difference)
+    if running.has_new_certificate and desired.config.uses_tls and not difference.replaces_server:
         if tested and tested.values and current.values:
             # Setting the same path makes the server load certificate, key and CA again.
             difference.settings["tls-cert-file"] = tested.values["tls-cert-file"]
@@ -119,26 +121,29 @@ def compare_instance(wanted: InstanceFiles, tested: Optional[ServerSettings], ru
     if difference.switches_tls and not difference.restart_reasons:
         difference.restart_reasons.append("TLS changes")
     if current.users:
-        _compare_users(wanted, tested, running, difference)
-    elif wanted.acl_text != started.acl_text:
+        _compare_users(desired, tested, running, difference)
+    elif desired.acl_text != started.acl_text:
         difference.restart_reasons.append("users change")
     is_comparable = not (difference.replaces_server or running.has_new_include)
-    difference.settings_by_hand = _find_settings_by_hand(wanted.config, tested if is_comparable else None, running)
+    difference.settings_by_hand = _find_settings_by_hand(desired.config, tested if is_comparable else None, running)
     return difference
 
 
-def _describe_unit_change(wanted: InstanceFiles, started: InstanceFiles) -> list[str]:
+def _describe_unit_change(desired: InstanceFiles, started: InstanceFiles) -> list[str]:
     """Name the settings of the unit that change, so that the plan can tell their effect."""
     after, before = (
         {(setting.name, setting.value) for setting in parse_service(files.unit_text, port=0).settings}
-        for files in (wanted, started)
+        for files in (desired, started)
     )
     names = {name for name, value in after ^ before if not value.startswith(f"{REVISION}=")} if before else set()
     return [f"{name} changes" for name in sorted(names)] or ["the unit changes"]
 
 
 def _is_same_version(tested: ServerSettings, current: ServerSettings) -> bool:
-    """Other versions spell the rights of users differently."""
+    """Return whether two servers have the same major and minor version.
+
+    Other versions spell the rights of users differently.
+    """
     first, second = (
         (settings.info.get("valkey_version") or settings.info["redis_version"]).split(".")[:2]
         for settings in (tested, current)
@@ -147,26 +152,27 @@ def _is_same_version(tested: ServerSettings, current: ServerSettings) -> bool:
 
 
 def _compare_users(
-    wanted: InstanceFiles, tested: Optional[ServerSettings], running: RunningInstance, difference: Difference
+    desired: InstanceFiles, tested: Optional[ServerSettings], running: RunningInstance, difference: Difference
 ) -> None:
+    """Record in ``difference`` whether the ACL file has to be loaded, and which users were changed by hand."""
     current, loaded_text = running.settings, running.started.acl_text
     expected = tested.users if tested and _is_same_version(tested, current) else ()
-    difference.users_by_hand = find_user_changes(loaded_text, wanted.acl_text, current.users, expected)
+    difference.users_by_hand = find_user_changes(loaded_text, desired.acl_text, current.users, expected)
     has_other_default = index_users(current.users)["default"] != index_users(expected or current.users)["default"]
-    difference.loads_users = loaded_text != wanted.acl_text or has_other_default
+    difference.loads_users = loaded_text != desired.acl_text or has_other_default
 
 
 def _find_settings_by_hand(
-    wanted: Config, tested: Optional[ServerSettings], running: RunningInstance
+    desired: Config, tested: Optional[ServerSettings], running: RunningInstance
 ) -> dict[str, str]:
     """Return the directives that the role does not write, and that have another value than a start would give."""
     current = running.settings.values
-    managed = {*wanted.names, *running.started.config.names, *running.set_since_start, *SANDBOX_DIRECTIVES}
+    managed = {*desired.names, *running.started.config.names, *running.set_since_start, *OVERRIDDEN_DIRECTIVES}
     if tested is None or not tested.values:
         return {
             name: current[name]
-            for name, off in _SWITCHES.items()
-            if name not in managed and current.get(name, off) != off
+            for name, default in _SWITCHES.items()
+            if name not in managed and current.get(name, default) != default
         }
     return {
         name: value
@@ -177,7 +183,7 @@ def _find_settings_by_hand(
     }
 
 
-def find_storage_changes(wanted: Config, before: Config, *, can_enable_aof: bool) -> list[str]:
+def find_storage_changes(desired: Config, before: Config, *, can_enable_aof: bool) -> list[str]:
     """Return the names of the settings whose change makes an instance start without its data.
 
     A running instance writes its AOF when that is switched on (``can_enable_aof``). A start finds no AOF, and loads
@@ -187,23 +193,23 @@ def find_storage_changes(wanted: Config, before: Config, *, can_enable_aof: bool
     return [
         label
         for name, (default, label) in storage.items()
-        if wanted.get(name, default).rstrip("/") != before.get(name, default).rstrip("/")
+        if desired.get(name, default).rstrip("/") != before.get(name, default).rstrip("/")
     ]
 
 
-def find_obstacles(wanted: InstanceFiles, running: RunningInstance, difference: Difference) -> Iterator[str]:
+def find_obstacles(desired: InstanceFiles, running: RunningInstance, difference: Difference) -> Iterator[str]:
     """Yield why a running instance cannot take a change."""
     current, started = running.settings, running.started
-    before, after = started.config.renamed_commands, wanted.config.renamed_commands
+    before, after = started.config.renamed_commands, desired.config.renamed_commands
     can_enable_aof = "appendonly" in current.values and after.get("CONFIG") != ""
-    for label in find_storage_changes(wanted.config, started.config, can_enable_aof=can_enable_aof):
+    for label in find_storage_changes(desired.config, started.config, can_enable_aof=can_enable_aof):
         yield (
             f"{label} cannot change while the instance runs: it would not find its files. "
             "Stop the instances of one machine, move the files, and run again with the new value for that machine "
             "and redis_cluster_allowed_repairs: [start_stopped]"
         )
     used = [int(key[2:]) for key in current.info if re.fullmatch(r"db\d+", key)]
-    databases = wanted.config.get("databases", "16")
+    databases = desired.config.get("databases", "16")
     if used and databases.isdigit() and max(used) >= int(databases):
         yield f"database {max(used)} has keys. Raise databases in redis_cluster_config"
     if current.info.get("cluster_enabled") != "1":
@@ -218,7 +224,7 @@ def find_obstacles(wanted: InstanceFiles, running: RunningInstance, difference: 
         yield "a change of TLS needs CONFIG, which is disabled. Give it a name with rename-command in a run before"
     if difference.switches_tls and difference.replaces_server:
         yield "TLS and the server program cannot change in the same run. Change the program first"
-    if not current.users and not parse_acl(started.acl_text).accepts("default", wanted.config.get("masterauth")):
+    if not current.users and not parse_acl(started.acl_text).accepts("default", desired.config.get("masterauth")):
         yield (
             "ACL is disabled, so masters learn a new password only at their restart. "
             "Add it to redis_cluster_former_passwords in a run before"
@@ -226,12 +232,12 @@ def find_obstacles(wanted: InstanceFiles, running: RunningInstance, difference: 
 
 
 def find_exceeded_limits(
-    wanted: InstanceFiles, tested: Optional[ServerSettings], running: RunningInstance
+    desired: InstanceFiles, tested: Optional[ServerSettings], running: RunningInstance
 ) -> Iterator[str]:
     """Yield a message for each new limit that is below what the instance uses."""
     current = running.settings
     files, files_before = (
-        parse_service(unit.unit_text, 0).find("LimitNOFILE").value for unit in (wanted, running.started)
+        parse_service(unit.unit_text, 0).find("LimitNOFILE").value for unit in (desired, running.started)
     )
     clients = int(current.info["connected_clients"])
     if files.isdigit() and files != files_before and int(files) < clients + _RESERVED_FILES:
@@ -243,21 +249,28 @@ def find_exceeded_limits(
             yield f"{name} {limit} is less than the instance uses now ({current.info[usage]})"
 
 
-def _get_program(files: InstanceFiles) -> tuple[list[str], str]:
+def _get_program_and_user(files: InstanceFiles) -> tuple[list[str], str]:
+    """Return the program that the unit starts, and the user that runs it."""
     service = parse_service(files.unit_text, port=0)
     return service.find("ExecStart").words[:1], service.find("User").value
 
 
 def _compare_directives(
-    wanted: Config, tested: Optional[ServerSettings], running: RunningInstance, difference: Difference
+    desired: Config, tested: Optional[ServerSettings], running: RunningInstance, difference: Difference
 ) -> None:
+    """Record each changed directive in ``difference``, either for CONFIG SET or as a reason to restart."""
     current, started = running.settings.values, running.started.config
     values, immutable = (tested.values, tested.immutable) if tested else ({}, ())
-    for name in dict.fromkeys([*wanted.names, *started.names, *running.set_since_start]):
+    for name in dict.fromkeys([*desired.names, *started.names, *running.set_since_start]):
         # The certificate is in use until the restart, also when TLS is switched off.
-        is_kept = name.startswith("tls-") and not wanted.uses_tls
-        if name in (*SANDBOX_DIRECTIVES, *TRANSPORT) or is_kept or name not in values or name not in current:
-            if _list_arguments(wanted, name) != _list_arguments(started, name):
+        is_old_tls_setting = name.startswith("tls-") and not desired.uses_tls
+        if (
+            name in (*OVERRIDDEN_DIRECTIVES, *TRANSPORT)
+            or is_old_tls_setting
+            or name not in values
+            or name not in current
+        ):
+            if _list_arguments(desired, name) != _list_arguments(started, name):
                 difference.restart_reasons.append(f"{name} changes")
         elif values[name] != current[name]:
             if name in immutable:

@@ -22,10 +22,10 @@ from ..resp import Client, CommandError
 from ..topology.slots import format_ranges
 from ..topology.transfer import TransferError, scan_keys
 from ..types import InstanceData, Preparation
+from .aof import write_readable_parts
 from .compare import STORAGE
 from .guard import has_lost_writes, remove_record
 from .local import read_saved_nodes
-from .salvage import write_readable_parts
 from .snapshot import LoadError, serve_files
 
 #: The directives that decide what a server loads.
@@ -39,7 +39,7 @@ _DAMAGE = re.compile(
 
 
 def read_running_data(client: Client) -> InstanceData:
-    """Describe a running member. Raises CommandError, Unreachable."""
+    """Return the shard, uptime and key checksums of a running member. Raises CommandError, Unreachable."""
     info = parse_fields(client.call("INFO"))
     data = describe_member(parse_nodes(client.call("CLUSTER", "NODES")))
     data["is_stopped"] = False
@@ -47,12 +47,15 @@ def read_running_data(client: Client) -> InstanceData:
     if "master_host" in info:
         data["master_address"] = f"{info['master_host']}:{info['master_port']}"
     if "db0" in info and info.get("master_link_status") != "up":
-        data["keys"] = _read_keys(client)
+        data["keys"] = _read_key_checksums(client)
     return data
 
 
 def read_stopped_data(binary: str, user: str, config: Config) -> InstanceData:
-    """Describe a stopped member. A temporary server loads a copy of its files. Nothing is raised."""
+    """Return the shard and key checksums of a stopped member, and any damage in its files.
+
+    A temporary server loads a copy of the files. Nothing is raised.
+    """
     data_dir = config.get("dir")
     data = describe_member(read_saved_nodes(data_dir))
     if is_nodes_conf_damaged(read_text(f"{data_dir}/nodes.conf")):
@@ -68,7 +71,7 @@ def read_stopped_data(binary: str, user: str, config: Config) -> InstanceData:
     try:
         data["age"] = max(0, int(time.time() - max(map(os.path.getmtime, paths))))
         with serve_files(binary, user, lambda directory: _copy_files(data_dir, paths, directory), text) as client:
-            data["keys"] = _read_keys(client)
+            data["keys"] = _read_key_checksums(client)
     except (TransferError, CommandError, OSError) as error:
         damage = _find_damage(error)
         data["is_damaged"], data["error"] = bool(damage), damage or str(error)
@@ -76,7 +79,7 @@ def read_stopped_data(binary: str, user: str, config: Config) -> InstanceData:
         write_aof = functools.partial(_write_repaired_aof, config, has_base=has_base)
         try:
             with serve_files(binary, user, write_aof, text) as client:
-                return {**data, "readable_keys": _read_keys(client), "has_readable_base": has_base}
+                return {**data, "readable_keys": _read_key_checksums(client), "has_readable_base": has_base}
         except (TransferError, CommandError, OSError) as error:
             if not _find_damage(error):  # Its keys are unknown, so its files must not be set aside.
                 return {**data, "is_damaged": False, "error": f"{data['error']}; {error}"}
@@ -90,22 +93,26 @@ def _find_damage(error: Exception) -> str:
 
 
 def _write_repaired_aof(config: Config, directory: str, *, has_base: bool) -> None:
-    """Write a single file, as Redis 6 had it. The server moves it into the directory of the AOF."""
+    """Write the readable parts of a damaged AOF into ``directory``.
+
+    It is a single file, as in Redis 6. The server moves it into the directory of the AOF.
+    """
     paths, owner = _list_data_files(config), os.stat(directory)
     with tempfile.NamedTemporaryFile(dir=directory, prefix="temp-", delete=False) as file:
         os.fchown(file.fileno(), owner.st_uid, owner.st_gid)
         write_readable_parts(paths, file, has_base=has_base)
         file.flush()
         os.fsync(file.fileno())
-    os.replace(file.name, _get_single_aof(config, directory))
+    os.replace(file.name, _get_single_file_aof_path(config, directory))
 
 
-def _get_single_aof(config: Config, directory: str) -> str:
+def _get_single_file_aof_path(config: Config, directory: str) -> str:
+    """Return the path of an append-only file in the one-file layout of Redis 6."""
     return f"{directory}/{config.get('appendfilename', STORAGE['appendfilename'][0])}"
 
 
 def is_nodes_conf_damaged(text: str) -> bool:
-    """Tell whether the server would refuse to start with this nodes.conf. It accepts an empty file."""
+    """Return whether the server would refuse to start with this nodes.conf. It accepts an empty file."""
     try:
         lines = parse_nodes("\n".join(line for line in text.splitlines() if not line.startswith("vars ")))
     except ValueError:
@@ -113,7 +120,7 @@ def is_nodes_conf_damaged(text: str) -> bool:
     return bool(text) and not any(line.is_myself for line in lines)
 
 
-def keep_files(config: Config, directory: str) -> None:
+def back_up_data_files(config: Config, directory: str) -> None:
     """Copy the data and the nodes.conf of a stopped instance into a new directory. Raises OSError."""
     os.makedirs(directory, mode=0o700)
     data_dir = config.get("dir")
@@ -121,7 +128,7 @@ def keep_files(config: Config, directory: str) -> None:
 
 
 def prepare_files(config: Config, preparations: Collection[Preparation]) -> None:
-    """Change the files of a stopped instance. ``keep_files`` comes first if any is removed. Raises OSError."""
+    """Remove or repair the data and nodes.conf of a stopped instance. Back them up first. Raises OSError."""
     # The run has compared its keys.
     remove_record(config.get("dir"))
     nodes_conf = f"{config.get('dir')}/nodes.conf"
@@ -130,7 +137,7 @@ def prepare_files(config: Config, preparations: Collection[Preparation]) -> None
             os.unlink(path)
     if "repair_aof" in preparations or "repair_aof_without_base" in preparations:
         _write_repaired_aof(config, config.get("dir"), has_base="repair_aof" in preparations)
-        for path in set(_list_data_files(config)) - {_get_single_aof(config, config.get("dir"))}:
+        for path in set(_list_data_files(config)) - {_get_single_file_aof_path(config, config.get("dir"))}:
             os.unlink(path)
     if "remove_nodes_conf" in preparations:
         with contextlib.suppress(FileNotFoundError):
@@ -143,21 +150,22 @@ def prepare_files(config: Config, preparations: Collection[Preparation]) -> None
             file.write(text)
 
 
-def _read_keys(client: Client) -> str:
+def _read_key_checksums(client: Client) -> str:
+    """Return the checksums of all Redis keys of an instance, by hash slot."""
     return format_keys(key for keys in scan_keys(client) for key in keys)
 
 
 def describe_member(lines: Sequence[NodeLine]) -> InstanceData:
-    """Return the place of an instance by its list of members, without keys. An empty list gives a new instance."""
+    """Return node id, master and slots of an instance from CLUSTER NODES. No lines give a new, empty instance."""
     myself = next((line for line in lines if line.is_myself), None)
-    head = next((line for line in lines if myself and line.id == myself.master), myself)
+    master = next((line for line in lines if myself and line.id == myself.master), myself)
     return InstanceData(
         id=myself.id if myself else "",
         master_id=myself.master if myself else "",
-        master_address=head.address if head and head is not myself else "",
-        shard_ids=[line.id for line in lines if head and head.id in (line.id, line.master) and not line.is_myself],
-        ranges=format_ranges(head.slots) if head else "",
-        epoch=head.epoch if head else 0,
+        master_address=master.address if master and master is not myself else "",
+        shard_ids=[line.id for line in lines if master and master.id in (line.id, line.master) and not line.is_myself],
+        ranges=format_ranges(master.slots) if master else "",
+        epoch=master.epoch if master else 0,
         keys="",
         is_stopped=True,
         uptime=0,

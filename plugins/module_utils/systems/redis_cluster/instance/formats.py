@@ -22,7 +22,7 @@ def get_server_format(server: str) -> int:
 
 
 def can_read_format(server: str, number: int) -> bool:
-    """Tell whether a server may read a format. True as long as that depends on a version that is not known."""
+    """Return whether a server may read a format. True as long as that depends on a version that is not known."""
     if number in _REDIS_ONLY:
         return server.startswith("redis") and get_server_format(server) in (0, *_REDIS_ONLY)
     return number <= (get_server_format(server) or number)

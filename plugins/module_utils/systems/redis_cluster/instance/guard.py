@@ -58,7 +58,7 @@ def find_refusal(data_dir: str) -> str:
 
 
 def has_lost_writes(data_dir: str) -> bool:
-    """Tell whether the AOF is gone, cut off, or older than at the last start or stop. A rewrite raises its number."""
+    """Return whether the AOF is gone, cut off, or older than at the last start or stop. A rewrite raises its number."""
     before, now = _read_record(Path(data_dir)).aof_sizes, _read_aof_sizes(Path(data_dir))
     is_cut = any(now[name] < size for name, size in before.items() if name in now)
     return is_cut or _find_last_number(list(now)) < _find_last_number(list(before))

@@ -9,17 +9,32 @@ import os
 import re
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
+from pathlib import Path
 from typing import Optional
 
 from ....host.files import read_text
 from ....host.process import Run
 from ....host.systemd import describe_manual_stop
+from ..parser import Config, parse_config
 from ..replies import NodeLine, parse_fields, parse_nodes
 from ..resp import Client, CommandError, Credentials, Unreachable
 from ..types import InstanceConfig, Layout
 from ..unit import BOOT_MARKS, parse_service
 from .compare import InstanceFiles, RunningInstance, ServerSettings
-from .includes import parse_with_includes
+
+
+def read_include(pattern: str) -> list[tuple[str, str]]:
+    """Return (path, text) of each file that ``include`` names. Raises OSError.
+
+    As in the server, a pattern may match no file, but a plain path has to exist.
+    """
+    paths = sorted(glob.glob(pattern)) if re.search(r"[*?\[]", pattern) else [pattern]
+    return [(path, Path(path).read_bytes().decode("utf-8", "surrogateescape")) for path in paths]
+
+
+def parse_with_includes(text: str, path: str) -> Config:
+    """Parse a redis.conf with the files of this node that it includes."""
+    return parse_config(text, path, read_include)
 
 
 def list_ports(layout: Layout) -> list[int]:
@@ -30,7 +45,7 @@ def list_ports(layout: Layout) -> list[int]:
 
 
 def is_unit_enabled(layout: Layout, unit: str) -> bool:
-    """Tell whether a unit starts at boot."""
+    """Return whether a unit starts at boot."""
     return bool(glob.glob(f"{layout['unit_dir']}/*.wants/{unit}"))
 
 
@@ -51,7 +66,7 @@ def read_settings(client: Client) -> ServerSettings:
     return ServerSettings(parse_fields(client.call("INFO")), dict(zip(values[::2], values[1::2])), users)
 
 
-def load_wanted_files(instance: InstanceConfig) -> InstanceFiles:
+def load_rendered_files(instance: InstanceConfig) -> InstanceFiles:
     """Return the rendered files of an instance, with what they include on this node."""
     config = instance["config"]
     parsed = parse_with_includes(config["text"], config["path"])
@@ -59,8 +74,9 @@ def load_wanted_files(instance: InstanceConfig) -> InstanceFiles:
 
 
 class LocalInstance:
-    """``written`` has its files, which are empty for a new instance. ``started`` has them as of its last start.
+    """One instance of this node, with its files and its Unix socket.
 
+    ``written`` has the files on disk, which are empty for a new instance. ``started`` has them as of its last start.
     Without ``passwords``, it logs in with those in its own files.
     """
 
@@ -94,11 +110,11 @@ class LocalInstance:
         return is_unit_enabled(self.layout, self.unit)
 
     def is_stopped_by_hand(self, run: Run) -> bool:
-        """Tell whether the role has set its unit up, and an operator has stopped or masked it."""
+        """Return whether the role has set its unit up, and an operator has stopped or masked it."""
         return os.path.lexists(self.unit_path) and bool(describe_manual_stop(run, self.unit))
 
     def needs_boot_change(self, is_wanted: bool) -> bool:
-        """Tell whether the run enables or disables its unit. It does so once for each change of the variable."""
+        """Return whether the run enables or disables its unit. It does so once for each change of the variable."""
         return self.is_enabled != is_wanted and not self.written.unit_text.endswith(BOOT_MARKS[is_wanted])
 
     @property
@@ -124,20 +140,26 @@ class LocalInstance:
             except CommandError as error:
                 if error.code != "WRONGPASS":
                     raise
-        raise CommandError("it accepts neither redis_cluster_password nor one of redis_cluster_former_passwords")
+        raise CommandError(
+            "the instance accepts neither redis_cluster_password nor one of redis_cluster_former_passwords. "
+            "Add its present password to that list"
+        )
 
     def read_if_running(self) -> Optional[RunningInstance]:
-        """Return what it runs with, or None if it is stopped. Raises CommandError, Unreachable."""
+        """Return the settings in use, or None if the instance is stopped. Raises CommandError, Unreachable."""
         try:
             with self.connect() as client:
-                return self.read_running(client)
+                return self.read_running_state(client)
         except Unreachable as error:
             if error.is_refused:
                 return None
             raise
 
-    def read_running(self, client: Client) -> RunningInstance:
-        """Return what it runs with. Raises CommandError, Unreachable."""
+    def read_running_state(self, client: Client) -> RunningInstance:
+        """Return the settings in use, and which files have changed since the start.
+
+        Raises CommandError, Unreachable.
+        """
         started_at = _read_change_time([f"{self.runtime_dir}/known.conf"])
         certificate_loaded_at = max(started_at, _read_change_time([f"{self.runtime_dir}/certificate"]))
         tls_files = [self.written.config.get(name) for name in self.written.config.tls_file_directives]

@@ -22,7 +22,7 @@ from pathlib import Path
 from ....pipeline.errors import find_nearest
 from ..parser import Config, Directive, FileError
 from ..resp import Client, CommandError, Credentials, Unreachable
-from .compare import SANDBOX_DIRECTIVES, InstanceFiles, ServerSettings
+from .compare import OVERRIDDEN_DIRECTIVES, InstanceFiles, ServerSettings
 from .local import read_settings
 
 #: A start without data takes a fraction of a second.
@@ -30,7 +30,7 @@ START_SECONDS = 15.0
 _ATTEMPTS = 4
 
 
-class Rejected(Exception):
+class ConfigRejected(Exception):
     """The server does not start with the files. ``error`` has its reason, and file and line if it names them."""
 
     def __init__(self, error: FileError) -> None:
@@ -39,19 +39,19 @@ class Rejected(Exception):
 
 
 def run_test_server(binary: str, user: str, files: InstanceFiles, attempts: int = _ATTEMPTS) -> ServerSettings:
-    """Return the settings that the server derives from the files. Raises Rejected."""
+    """Return the settings that the server derives from the files. Raises ConfigRejected."""
     try:
-        return _start_once(binary, user, files)
-    except Rejected as rejected:
+        return _start_test_server(binary, user, files)
+    except ConfigRejected as rejected:
         error = rejected.error
     # Another program has taken a port that was free a moment ago.
     if "already in use" in error.message and attempts > 1:
         return run_test_server(binary, user, files, attempts - 1)
     if unknown := re.match(r"(\S+): Bad directive", error.message):
-        nearest = find_nearest(unknown[1], _start_once(binary, user, InstanceFiles()).values)
+        nearest = find_nearest(unknown[1], _start_test_server(binary, user, InstanceFiles()).values)
         if nearest not in ("", unknown[1]):
             error = replace(error, message=f"{error.message}; did you mean {nearest}?")
-    raise Rejected(error)
+    raise ConfigRejected(error)
 
 
 def _find_free_ports() -> tuple[int, int]:
@@ -70,7 +70,7 @@ def _list_safe_directives(config: Config) -> list[Directive]:
     return [
         replace(directive, arguments=("/dev/null",)) if directive.name == "include" else directive
         for directive in config.directives
-        if directive.name not in SANDBOX_DIRECTIVES or (directive.name == "include" and keeps_includes)
+        if directive.name not in OVERRIDDEN_DIRECTIVES or (directive.name == "include" and keeps_includes)
     ]
 
 
@@ -84,7 +84,8 @@ def _format_sandbox_config(config: Config, directory: str) -> str:
     return "\n".join(lines) + "\n"
 
 
-def _start_once(binary: str, user: str, files: InstanceFiles) -> ServerSettings:
+def _start_test_server(binary: str, user: str, files: InstanceFiles) -> ServerSettings:
+    """Start a test server in a temporary directory, return its settings, and stop it. Raises ConfigRejected."""
     account, config = pwd.getpwnam(user), files.config
     with tempfile.TemporaryDirectory(prefix="steadfast-redis-") as directory, tempfile.TemporaryFile() as log:
         for name, text in (("test.conf", _format_sandbox_config(config, directory)), ("users.acl", files.acl_text)):
@@ -107,15 +108,15 @@ def _start_once(binary: str, user: str, files: InstanceFiles) -> ServerSettings:
                 while process.poll() is None and time.monotonic() < deadline:
                     try:
                         with Client(path=f"{directory}/socket", credentials=credentials) as client:
-                            return _read_server(client, config)
+                            return _read_test_settings(client, config)
                     except Unreachable:
                         time.sleep(0.02)
             except CommandError as error:
-                raise Rejected(FileError(config.path, 0, str(error))) from None
+                raise ConfigRejected(FileError(config.path, 0, str(error))) from None
             finally:
                 process.kill()
         log.seek(0)
-        raise Rejected(_parse_log(log.read().decode(errors="replace").replace(f"{directory}/", ""), config))
+        raise ConfigRejected(_parse_log(log.read().decode(errors="replace").replace(f"{directory}/", ""), config))
 
 
 def _parse_log(log: str, config: Config) -> FileError:
@@ -130,7 +131,8 @@ def _parse_log(log: str, config: Config) -> FileError:
     return FileError(config.path, 0, " / ".join(lines[-4:]) or "it does not answer")
 
 
-def _read_server(client: Client, config: Config) -> ServerSettings:
+def _read_test_settings(client: Client, config: Config) -> ServerSettings:
+    """Return the settings of the test server, with the directives that CONFIG SET cannot change."""
     settings = read_settings(client)
     replies = client.pipeline([["CONFIG", "SET", *pair] for pair in settings.values.items()])
     immutable = [name for name, reply in zip(settings.values, replies) if isinstance(reply, CommandError)]
@@ -140,7 +142,10 @@ def _read_server(client: Client, config: Config) -> ServerSettings:
 
 
 def _check_certificate(client: Client, values: Mapping[str, str], config: Config) -> None:
-    """Connect as the cluster bus does: each side checks the certificate of the other."""
+    """Raise ConfigRejected unless the TLS certificate works for both a server and a client.
+
+    Connect as the cluster bus does: each side checks the certificate of the other.
+    """
     client.call("CONFIG", "SET", "tls-auth-clients", "yes")
     cert, key = (values[f"tls-client-{kind}-file"] or values[f"tls-{kind}-file"] for kind in ("cert", "key"))
     ca_file = values["tls-ca-cert-file"]
@@ -152,4 +157,4 @@ def _check_certificate(client: Client, values: Mapping[str, str], config: Config
             f"the certificate {cert} is not accepted ({str(error).partition(': ')[2]}). It must be valid now, for "
             "servers and for clients (extendedKeyUsage), and signed by a CA in redis_cluster_tls_ca_file"
         )
-        raise Rejected(config.make_error("tls-cert-file", message)) from None
+        raise ConfigRejected(config.make_error("tls-cert-file", message)) from None

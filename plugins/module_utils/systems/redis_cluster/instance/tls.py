@@ -53,12 +53,16 @@ def _connect(address: str, values: Mapping[str, str], credentials: Credentials) 
 
 
 def _restore_transport(client: Client, before: Mapping[str, str]) -> None:
+    """Set the ports and TLS settings of an instance back after a failed switch. Errors are ignored."""
     with contextlib.suppress(CommandError, Unreachable):
         _set_transport(client, before)
 
 
 def _set_transport(client: Client, values: Mapping[str, str]) -> None:
-    """Send all settings in one packet, so that the server does nothing else in between."""
+    """Set the ports and TLS settings of an instance.
+
+    They go in one packet, so that the server does nothing else in between.
+    """
     # A port is closed before it is opened for the other protocol.
     names = sorted(TRANSPORT, key=lambda name: values[name] != "0")
     settings = [(name, values[name]) for name in (*names, "tls-auth-clients")]

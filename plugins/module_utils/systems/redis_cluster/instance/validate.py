@@ -23,20 +23,20 @@ from . import compare
 from .compare import InstanceFiles, RunningInstance, ServerSettings
 from .data import read_running_data, read_stopped_data
 from .formats import read_data_format
-from .includes import read_include
-from .local import LocalInstance, load_wanted_files, read_saved_nodes
-from .sandbox import Rejected, run_test_server
+from .local import LocalInstance, load_rendered_files, read_include, read_saved_nodes
+from .sandbox import ConfigRejected, run_test_server
 
 _PORT_DIRECTIVES = ("port", "tls-port", "cluster-port")
 _LAYOUT_ERROR = (
-    "it runs with another redis_cluster_service_name, redis_cluster_unit_dir or redis_cluster_runtime_dir. Set the "
+    "the instance runs with another redis_cluster_service_name, redis_cluster_unit_dir or "
+    "redis_cluster_runtime_dir. Set the "
     "former value. To change it, stop and disable the instances of one machine, remove their units, and run again"
 )
 
 
 @dataclass
 class InstanceResult:
-    """What the instance needs, and why it cannot get it."""
+    """The action that an instance needs, with errors and warnings."""
 
     validation: InstanceValidation
     errors: list[str] = field(default_factory=list)
@@ -47,22 +47,22 @@ class InstanceResult:
 
 def validate_instance(node: NodeConfig, instance: InstanceConfig, *, is_installed: bool) -> InstanceResult:
     """Apply the rules with the included files, test the files with the real server, and compare with what runs."""
-    wanted = load_wanted_files(instance)
-    result = InstanceResult(_describe_start(wanted.config))
+    desired = load_rendered_files(instance)
+    result = InstanceResult(_describe_start(desired.config))
     result.errors = check_instance(node, instance, read_include) or format_errors(
-        instance, check_bind(wanted.config, node["address"])
+        instance, check_bind(desired.config, node["address"])
     )
     if result.errors:
         return result
     try:
-        tested = run_test_server(node["server"]["binary"], node["server"]["user"], wanted) if is_installed else None
-    except Rejected as rejected:
+        tested = run_test_server(node["server"]["binary"], node["server"]["user"], desired) if is_installed else None
+    except ConfigRejected as rejected:
         error = replace(rejected.error, message=f"the server refuses the configuration: {rejected.error.message}")
         result.errors = format_errors(instance, [error])
         return result
 
-    local, data_dir = LocalInstance(node["layout"], instance["port"], node["passwords"]), wanted.config.get("dir")
-    if wanted.config.get("appendonly") == "yes" and is_in_memory(data_dir):
+    local, data_dir = LocalInstance(node["layout"], instance["port"], node["passwords"]), desired.config.get("dir")
+    if desired.config.get("appendonly") == "yes" and is_in_memory(data_dir):
         # An instance that has its data there already can still be changed.
         messages = result.warnings if os.path.isdir(data_dir) else result.errors
         messages.append(describe_memory_dir("redis_cluster_data_dir", os.path.dirname(data_dir)))
@@ -72,9 +72,9 @@ def validate_instance(node: NodeConfig, instance: InstanceConfig, *, is_installe
             f"{local.unit} was {was} by hand and stays so. To undo it: systemctl {verb} {local.unit}"
         )
     if local.port in node["left_stopped"]:
-        _inspect_stopped(local, wanted.config, result.validation)
+        _inspect_stopped_instance(local, desired.config, result.validation)
         # The unit of a masked instance is a link to /dev/null, and stays one.
-        is_written = local.written == wanted or not local.written.unit_text
+        is_written = local.written == desired or not local.written.unit_text
         result.validation["action"] = "none" if is_written else "reload"
         result.validation["reasons"] = [] if is_written else ["its files differ; it stays stopped"]
         return result
@@ -83,13 +83,13 @@ def validate_instance(node: NodeConfig, instance: InstanceConfig, *, is_installe
         is_loading = running is not None and running.settings.info["loading"] == "1"
         # With damaged files, it loads and ends again and again.
         if running and is_loading and running.settings.info["role"] == "master" and is_installed:
-            data = _read_files(node, wanted.config)
+            data = _read_member_data(node, desired.config)
             if data and data["is_damaged"]:
-                _inspect_stopped(local, wanted.config, result.validation)
+                _inspect_stopped_instance(local, desired.config, result.validation)
                 result.validation["data"] = data
                 return result
         if running:
-            _compare_running(node, local, running, result, wanted=wanted, tested=tested)
+            _compare_running_instance(node, local, running, result, desired=desired, tested=tested)
             if node["counts_keys"] and running.settings.info["cluster_enabled"] == "1" and not is_loading:
                 with local.connect() as client:
                     result.validation["data"] = read_running_data(client)
@@ -104,14 +104,14 @@ def validate_instance(node: NodeConfig, instance: InstanceConfig, *, is_installe
         ):
             result.errors = [f"instance {local.port}: {_LAYOUT_ERROR}"]
             return result
-        _inspect_stopped(local, wanted.config, result.validation)
+        _inspect_stopped_instance(local, desired.config, result.validation)
         # Without the server, files cannot be read. The run plans again after it has installed it.
         if is_installed or not result.validation["data_format"]:
-            result.validation["data"] = _read_files(node, wanted.config)
-    result.errors += _check_ports(wanted.config, running)
+            result.validation["data"] = _read_member_data(node, desired.config)
+    result.errors += _check_ports(desired.config, running)
     result.errors = [f"instance {local.port}: {message}" for message in result.errors]
     result.missing_addresses = [
-        address for address in wanted.config.get("bind").split() if _try_bind(address, 0) == errno.EADDRNOTAVAIL
+        address for address in desired.config.get("bind").split() if _try_bind(address, 0) == errno.EADDRNOTAVAIL
     ]
     return result
 
@@ -133,10 +133,11 @@ def check_bind(config: Config, address: str) -> list[FileError]:
     return [config.make_error("bind", f"clients and instances connect to {address}, which bind does not have. Add it")]
 
 
-def _read_files(node: NodeConfig, wanted: Config) -> Optional[InstanceData]:
-    if wanted.get("cluster-enabled") != "yes":
+def _read_member_data(node: NodeConfig, desired: Config) -> Optional[InstanceData]:
+    """Return the shard and keys in the data files of a cluster member, or None for a standalone instance."""
+    if desired.get("cluster-enabled") != "yes":
         return None
-    return read_stopped_data(node["server"]["binary"], node["server"]["user"], wanted)
+    return read_stopped_data(node["server"]["binary"], node["server"]["user"], desired)
 
 
 def _try_bind(address: str, port: int) -> int:
@@ -150,13 +151,14 @@ def _try_bind(address: str, port: int) -> int:
     return 0
 
 
-def _describe_start(wanted: Config) -> InstanceValidation:
-    myself = next((line for line in read_saved_nodes(wanted.get("dir")) if line.is_myself), None)
+def _describe_start(desired: Config) -> InstanceValidation:
+    """Return the validation of an instance that does not run, and so has to be started."""
+    myself = next((line for line in read_saved_nodes(desired.get("dir")) if line.is_myself), None)
     return InstanceValidation(
         action="start",
         reasons=["it does not run"],
         unsafe=[],
-        is_volatile=wanted.is_volatile,
+        is_volatile=desired.is_volatile,
         id=myself.id if myself else "",
         known_address=myself.host if myself else "",
         data_format=0,
@@ -166,52 +168,55 @@ def _describe_start(wanted: Config) -> InstanceValidation:
     )
 
 
-def _inspect_stopped(local: LocalInstance, wanted: Config, validation: InstanceValidation) -> None:
-    data_dir, before = wanted.get("dir"), local.written.config
-    aof_dir, aof_file = (wanted.get(name, compare.STORAGE[name][0]) for name in ("appenddirname", "appendfilename"))
+def _inspect_stopped_instance(local: LocalInstance, desired: Config, validation: InstanceValidation) -> None:
+    """Record in ``validation`` which data files a stopped instance has, and whether it would still find them."""
+    data_dir, before = desired.get("dir"), local.written.config
+    aof_dir, aof_file = (desired.get(name, compare.STORAGE[name][0]) for name in ("appenddirname", "appendfilename"))
     has_aof_file = bool(glob.glob(f"{data_dir}/{aof_dir}/*.manifest")) or os.path.exists(f"{data_dir}/{aof_file}")
-    validation["has_aof"] = has_aof_file and wanted.get("appendonly") == "yes"
+    validation["has_aof"] = has_aof_file and desired.get("appendonly") == "yes"
     validation["data_format"] = read_data_format(data_dir)
     if os.path.isdir(before.get("dir")):
         validation["unsafe"] = [
             f"{label} changes, so it would start without its files. Move them, or start it with the former value"
-            for label in compare.find_storage_changes(wanted, before, can_enable_aof=False)
+            for label in compare.find_storage_changes(desired, before, can_enable_aof=False)
             if label != "redis_cluster_data_dir" or not os.path.isdir(data_dir)
         ]
 
 
-def _check_ports(wanted: Config, running: Optional[RunningInstance]) -> list[str]:
-    ports = {wanted.get(name, "0") for name in _PORT_DIRECTIVES} - {"0"}
+def _check_ports(desired: Config, running: Optional[RunningInstance]) -> list[str]:
+    """Return an error for each new port of the instance that another program uses."""
+    ports = {desired.get(name, "0") for name in _PORT_DIRECTIVES} - {"0"}
     if running:
         ports -= {running.settings.values.get(name, running.started.config.get(name)) for name in _PORT_DIRECTIVES}
     return [
         f"port {port} of {address} is used by another program. See 'ss -ltnp'"
         for port in sorted(filter(str.isdigit, ports))
-        for address in wanted.bind_addresses
+        for address in desired.bind_addresses
         if _try_bind(address, int(port)) == errno.EADDRINUSE
     ]
 
 
-def _compare_running(
+def _compare_running_instance(
     node: NodeConfig,
     local: LocalInstance,
     running: RunningInstance,
     result: InstanceResult,
     *,
-    wanted: InstanceFiles,
+    desired: InstanceFiles,
     tested: Optional[ServerSettings],
 ) -> None:
-    difference, validation = compare.compare_instance(wanted, tested, running), result.validation
+    """Record in ``result`` whether a running instance needs a reload or a restart, and what prevents that."""
+    difference, validation = compare.compare_instance(desired, tested, running), result.validation
     reasons = [*difference.restart_reasons, *(f"{name} changes" for name in difference.settings)]
     if difference.loads_users:
         reasons.append("users change")
     if local.needs_boot_change(node["enabled"]):
         reasons.append("start at boot changes")
-    if not reasons and local.written != wanted:
+    if not reasons and local.written != desired:
         reasons.append("its files differ")
     validation["action"] = "restart" if difference.restart_reasons else "reload" if reasons else "none"
     validation["reasons"] = reasons
-    validation["unsafe"] = list(compare.find_exceeded_limits(wanted, tested, running))
+    validation["unsafe"] = list(compare.find_exceeded_limits(desired, tested, running))
     if difference.users_by_hand:
         result.warnings.append(
             f"instance {local.port}: what was changed by hand in the users {', '.join(difference.users_by_hand)} stays "
@@ -219,17 +224,17 @@ def _compare_running(
         )
     if not local.written.unit_text:
         result.errors.append(_LAYOUT_ERROR)
-    result.errors += compare.find_obstacles(wanted, running, difference)
+    result.errors += compare.find_obstacles(desired, running, difference)
     if difference.restart_reasons and running.settings.info["cluster_enabled"] == "1":
-        _inspect_member_restart(node["address"], local, wanted.config, running, result)
+        _inspect_member_restart(node["address"], local, desired.config, running, result)
     if difference.switches_tls:
-        validation["tls_switch"] = _describe_tls_switch(node["address"], local, wanted.config, running.settings)
+        validation["tls_switch"] = _describe_tls_switch(node["address"], local, desired.config, running.settings)
 
 
 def _inspect_member_restart(
     address: str,
     local: LocalInstance,
-    wanted: Config,
+    desired: Config,
     running: RunningInstance,
     result: InstanceResult,
 ) -> None:
@@ -237,14 +242,14 @@ def _inspect_member_restart(
     with local.connect() as client:
         lines = parse_nodes(client.call("CLUSTER", "NODES"))
     myself, validation = next(line for line in lines if line.is_myself), result.validation
-    if address in wanted.bind_addresses and {address, "0.0.0.0", "::"}.isdisjoint(local.started.config.bind_addresses):
+    if address in desired.bind_addresses and {address, "0.0.0.0", "::"}.isdisjoint(local.started.config.bind_addresses):
         if _try_bind(myself.host, 0) == errno.EADDRNOTAVAIL:
             validation["action"], validation["reasons"] = "start", [f"its address {myself.host} is gone"]
             return
         # If it announces the address already, this run repairs its bind.
         if myself.host != address:
             result.errors.append(
-                f"it does not listen on {address} yet. Add that to redis_cluster_bind in one run, "
+                f"the instance does not listen on {address} yet. Add that to redis_cluster_bind in one run, "
                 "and change redis_cluster_address in the next"
             )
     # It may need the restart to follow its master, so it cannot wait for a healthy cluster.
@@ -253,10 +258,11 @@ def _inspect_member_restart(
         validation["action"] = "start"
 
 
-def _describe_tls_switch(address: str, local: LocalInstance, wanted: Config, settings: ServerSettings) -> TlsSwitch:
+def _describe_tls_switch(address: str, local: LocalInstance, desired: Config, settings: ServerSettings) -> TlsSwitch:
+    """Return the present and the new TLS settings of an instance, and the clients that would be locked out."""
     current = {name: settings.values.get(name, off) for name, off in compare.TRANSPORT.items()}
-    names = [*compare.TRANSPORT, *wanted.tls_file_directives]
-    after = {name: wanted.get(name, compare.TRANSPORT.get(name, "")) for name in names}
+    names = [*compare.TRANSPORT, *desired.tls_file_directives]
+    after = {name: desired.get(name, compare.TRANSPORT.get(name, "")) for name in names}
     closed = [current[name] for name in ("port", "tls-port") if current[name] not in ("0", after[name])]
     with local.connect() as client:
         replies = client.pipeline([["CLIENT", "LIST", "TYPE", kind] for kind in ("normal", "pubsub")])

@@ -10,7 +10,7 @@ from typing import Optional
 
 from .desired import DesiredTopology
 from .model import Member, Topology
-from .steps import Assign, Forget, GiveUp, Keep, Meet, Move, Promote, Replicate, Reset, Step, describe_step
+from .steps import AcceptLoss, Assign, BackUp, Forget, Meet, Move, Promote, Replicate, Reset, Step, describe_step
 
 
 @dataclass(frozen=True)
@@ -22,7 +22,7 @@ class Plan:
     warnings: tuple[str, ...] = ()
     unfinished: tuple[str, ...] = ()
     """What an earlier change has left half done."""
-    certain: Optional[int] = None
+    replan_after: Optional[int] = None
     """Number of steps after which the cluster is read and planned again. None means all steps."""
 
     @property
@@ -32,11 +32,11 @@ class Plan:
 
     def list_losses(self, count: Optional[int] = None) -> dict[str, str]:
         """Return each instance that loses keys in the first ``count`` steps -> the description of that step."""
-        losses = [step for step in self.steps[:count] if isinstance(step, (Keep, GiveUp))]
+        losses = [step for step in self.steps[:count] if isinstance(step, (BackUp, AcceptLoss))]
         return {self.names[step.node]: describe_step(step, self.names) for step in losses}
 
 
-class Builder:
+class PlanBuilder:
     """Collects steps, and keeps the topology that results from them."""
 
     def __init__(self, desired: DesiredTopology, topology: Topology) -> None:
@@ -52,80 +52,84 @@ class Builder:
         self.steps: list[Step] = []
         self.warnings: list[str] = []
         self.unfinished: list[str] = []
-        self.certain: Optional[int] = None
+        self.replan_after: Optional[int] = None
 
-    def plan(self) -> Plan:
+    def build_plan(self) -> Plan:
         """Return the plan so far."""
-        return Plan(tuple(self.steps), self.names, tuple(self.warnings), tuple(self.unfinished), self.certain)
+        return Plan(tuple(self.steps), self.names, tuple(self.warnings), tuple(self.unfinished), self.replan_after)
 
-    def read_again(self) -> None:
+    def require_replan(self) -> None:
         """Have the cluster read again after the steps so far, because their result is not fully known."""
-        self.certain = self.certain or len(self.steps) or None
+        self.replan_after = self.replan_after or len(self.steps) or None
 
-    def member(self, node: str) -> Member:
+    def get_member(self, node: str) -> Member:
         """Return a member by its id."""
         return self.topology.members[node]
 
-    def keep(self, node: str, keys: int) -> None:
-        """Add a Keep step, unless the instance loses no key or has one already."""
-        if keys and not self.is_kept(node):
-            self.steps.append(Keep(node, keys))
+    def back_up_keys(self, node: str, keys: int) -> None:
+        """Add a step that saves an instance's keys to a file, unless it loses no key or has that step already."""
+        if keys and not self.has_backup(node):
+            self.steps.append(BackUp(node, keys))
 
-    def is_kept(self, node: str) -> bool:
-        """Tell whether the plan keeps a copy of an instance."""
-        return any(isinstance(step, Keep) and step.node == node for step in self.steps)
+    def has_backup(self, node: str) -> bool:
+        """Return whether the plan saves the keys of an instance to a file."""
+        return any(isinstance(step, BackUp) and step.node == node for step in self.steps)
 
     def reset(self, member: Member, *, flush: bool = False, is_hard: bool = False) -> None:
-        """Add a Reset step. With ``flush``, a copy of its keys is kept first."""
-        self.keep(member.id, member.view.keys if flush else 0)
+        """Add a CLUSTER RESET of a member. With ``flush``, its keys are backed up and deleted first."""
+        self.back_up_keys(member.id, member.view.keys if flush else 0)
         member.slots, member.master, member.is_joined = frozenset(), "", False
         self.steps.append(Reset(member.id, flush, is_hard))
 
     def meet(self, members: Sequence[Member]) -> None:
-        """Add a Meet step."""
+        """Add a step that joins these instances to the cluster by CLUSTER MEET."""
         if nodes := tuple(member.id for member in members):
             self.steps.append(
-                Meet(nodes, tuple(other.id for other in self.topology.running() if other.id not in nodes))
+                Meet(nodes, tuple(other.id for other in self.topology.list_running() if other.id not in nodes))
             )
         for member in members:
             member.is_joined = True
 
     def assign(self, node: str, slots: Collection[int]) -> None:
-        """Add an Assign step."""
+        """Add a step that gives unassigned hash slots to a master."""
         if slots:
-            self.member(node).slots |= frozenset(slots)
+            self.get_member(node).slots |= frozenset(slots)
             self.steps.append(Assign(node, frozenset(slots)))
 
-    def cover(self, counts: Mapping[str, int]) -> None:
+    def assign_uncovered_slots(self, counts: Mapping[str, int]) -> None:
         """Give the slots without a master to the masters that have fewer than their count."""
-        left = sorted(self.topology.uncovered())
+        free_slots = sorted(self.topology.find_uncovered_slots())
         # In the order of the slots that they have, so that ranges stay in one piece.
-        for node in sorted(counts, key=lambda node: min(self.member(node).slots, default=left[0])) if left else ():
-            lacking = max(0, counts[node] - len(self.member(node).slots))
-            self.assign(node, left[:lacking])
-            del left[:lacking]
+        for node in (
+            sorted(counts, key=lambda node: min(self.get_member(node).slots, default=free_slots[0]))
+            if free_slots
+            else ()
+        ):
+            missing_count = max(0, counts[node] - len(self.get_member(node).slots))
+            self.assign(node, free_slots[:missing_count])
+            del free_slots[:missing_count]
 
     def replicate(self, node: str, master: str) -> None:
-        """Add a Replicate step."""
-        self.member(node).master, self.member(node).link_up = master, True
+        """Add a step that makes an instance the replica of a master."""
+        self.get_member(node).master, self.get_member(node).link_up = master, True
         self.steps.append(Replicate(node, master))
 
     def promote(self, node: str, *, is_forced: bool = False) -> None:
-        """Add a Promote step. The whole shard follows the new master."""
-        new = self.member(node)
-        old = self.member(new.master)
-        for member in self.topology.shard(old):
+        """Add a step that makes a replica the master of its shard. The whole shard follows it."""
+        new = self.get_member(node)
+        old = self.get_member(new.master)
+        for member in self.topology.list_shard_members(old):
             member.master = node
         new.master, new.slots, old.slots = "", old.slots, frozenset()
         self.steps.append(Promote(node, is_forced))
 
     def move(self, source: str, target: str, slots: Collection[int], *, is_resumed: bool = False) -> None:
-        """Add a Move step."""
-        self.member(source).slots -= frozenset(slots)
-        self.member(target).slots |= frozenset(slots)
+        """Add a step that moves hash slots with their keys from one master to another."""
+        self.get_member(source).slots -= frozenset(slots)
+        self.get_member(target).slots |= frozenset(slots)
         self.steps.append(Move(source, target, frozenset(slots), is_resumed))
 
     def forget(self, member: Member) -> None:
-        """Add a Forget step."""
+        """Add a step that removes a member from the cluster by CLUSTER FORGET."""
         del self.topology.members[member.id]
         self.steps.append(Forget(member.id))

@@ -27,9 +27,9 @@ def compare_keys(views: Sequence[View], credentials: Credentials) -> list[View]:
     Raises ValidationError if an instance stops answering.
     """
     topology, compared = build_topology(views), {}
-    stale = {member.id for member in topology.stale_masters()}
-    for member in topology.running():
-        if member.view.keys and (member.id in stale or _is_at_risk(topology, member)):
+    stale = {member.id for member in topology.list_stale_masters()}
+    for member in topology.list_running():
+        if member.view.keys and (member.id in stale or _may_lose_keys(topology, member)):
             try:
                 compared[member.address] = _compare_member(topology, member, credentials)
             except (CommandError, Unreachable) as error:
@@ -38,13 +38,14 @@ def compare_keys(views: Sequence[View], credentials: Credentials) -> list[View]:
 
 
 def follows_address(replica: Member, master: Member) -> bool:
-    """Tell whether a replica connects to the address that its master has now."""
+    """Return whether a replica connects to the address that its master has now."""
     info, own = replica.view.info, master.view.myself
     hosts = (own.host, master.address.rpartition(":")[0])
     return info.get("master_host") in hosts and (replica.link_up or info.get("master_port") == str(own.port))
 
 
-def _is_at_risk(topology: Topology, member: Member) -> bool:
+def _may_lose_keys(topology: Topology, member: Member) -> bool:
+    """Return whether a member may lose keys: a master that has lost slots, or a replica cut off from its master."""
     if not member.master:
         return bool(member.view.myself.slots - member.slots)
     master = topology.members.get(member.master)
@@ -55,21 +56,22 @@ def _is_at_risk(topology: Topology, member: Member) -> bool:
 
 
 def _compare_member(topology: Topology, member: Member, credentials: Credentials) -> View:
+    """Return the view of a member, with the number of keys that only it has, and that only its master has."""
     with contextlib.ExitStack() as stack:
         client = stack.enter_context(connect(member.address, credentials))
         slots = frozenset(count_keys_by_slot(client))
         # Any master may have a key: it may be in the middle of a move.
         masters = {
             other.id: stack.enter_context(connect(other.address, credentials))
-            for other in topology.running()
+            for other in topology.list_running()
             if not other.master and other.id != member.id and (other.slots or other.id == member.master)
         }
         served = {slot for node in masters for slot in topology.members[node].slots}
         others = list(masters.values())
         # A master's keys in the slots of a dead one are unique, unless a replica of that one has them.
-        for dead in () if member.master else (other for other in topology.serving_masters() if not other.is_alive):
+        for dead in () if member.master else (other for other in topology.list_serving_masters() if not other.is_alive):
             served |= dead.slots
-            replicas = topology.replicas_of(dead.id)
+            replicas = topology.list_replicas(dead.id)
             others += [stack.enter_context(connect(replica.address, credentials)) for replica in replicas]
         unique, missing = _count_unique_keys(client, others, slots & served), 0
         if unique and member.master in masters:
@@ -78,6 +80,7 @@ def _compare_member(topology: Topology, member: Member, credentials: Credentials
 
 
 def _count_unique_keys(client: Client, others: Sequence[Client], slots: Collection[int]) -> int:
+    """Return how many Redis keys in these slots the instance has that none of the ``others`` has."""
     ordered, unique = sorted(slots), set()
     for start in range(0, len(ordered), SLOTS_AT_ONCE):
         commands = [("CLUSTER", "GETKEYSINSLOT", slot, ALL_KEYS) for slot in ordered[start : start + SLOTS_AT_ONCE]]

@@ -105,7 +105,7 @@ def build_desired_topology(
     )
     errors = _check_counts(desired)
     errors += [
-        f"{instance.address} is declared as a node and as leaving"
+        f"{instance.address} is declared as a node and as leaving. Remove it from one of the two lists"
         for instance in instances
         if instance.address in desired.leaving
     ]
@@ -141,6 +141,7 @@ def find_design_warnings(desired: DesiredTopology) -> list[str]:
 
 
 def _build_instance(node: NodeArgument, index: int, errors: list[str]) -> Optional[Instance]:
+    """Return the instance for an entry of the option ``nodes``. If it is invalid, add an error and return None."""
     host, port, weight = str(node.get("host") or ""), int(node.get("port") or 6379), node.get("weight")
     where = f"nodes[{index}]"
     try:
@@ -179,16 +180,22 @@ def _check_counts(desired: DesiredTopology) -> list[str]:
     elif needed > count:
         errors.append(
             f"{desired.masters} masters with {desired.replicas} replica(s) each need {needed} instances, "
-            f"{count} are declared"
+            f"{count} are declared. Add instances"
         )
     candidates = sum(instance.may_be_master for instance in desired.instances)
     if candidates < desired.masters:
-        errors.append(f"{desired.masters} masters are declared, but only {candidates} instances may be one")
+        errors.append(
+            f"{desired.masters} masters are declared, but only {candidates} instances may be one. Remove 'role: "
+            "replica' from more instances"
+        )
     return errors
 
 
 def _can_separate_replicas(desired: DesiredTopology) -> bool:
-    """A machine can give each shard one instance. More instances than shards on one machine do not help."""
+    """Return whether there are enough machines to keep each master and its replicas on different ones.
+
+    A machine can give each shard one instance. More instances than shards on one machine do not help.
+    """
     counts = Counter(instance.machine for instance in desired.instances)
     return sum(min(count, desired.masters) for count in counts.values()) >= desired.masters * (desired.replicas + 1)
 

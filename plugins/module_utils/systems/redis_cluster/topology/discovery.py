@@ -19,10 +19,10 @@ from .model import Member, Topology, View
 from .slots import ALL_SLOTS, compute_slot
 from .transfer import call_all, connect, read_libraries
 
-AT_ONCE = 16
+MAX_PARALLEL_READS = 16
 FEW_KEYS = 2000
 """Fewer keys are listed faster than all slots are counted."""
-BRIEF_SECONDS = 1.0
+SHORT_TIMEOUT_SECONDS = 1.0
 
 ERROR_MEANINGS = (
     ("WRONGPASS", "the password is not accepted"),
@@ -37,7 +37,7 @@ ERROR_MEANINGS = (
 def read_view(
     address: str, name: str, credentials: Credentials, instance: Optional[Instance] = None, *, deep: bool = False
 ) -> View:
-    """Ask one instance. An error is returned in the view; nothing is raised.
+    """Read what one instance knows about the cluster. An error is returned in the view; nothing is raised.
 
     ``deep`` also finds out in which slots keys are, which takes a command per slot, and why a replica has no link.
     """
@@ -63,6 +63,7 @@ def read_view(
 
 
 def _find_misplaced_slots(client: Client, view: View) -> frozenset[int]:
+    """Return the hash slots in which an instance holds keys although it does not serve them."""
     # A replica has the keys of its master. They need counting only if that master serves nothing.
     if not view.keys or any(line.slots for line in view.nodes if line.id == view.myself.master):
         return frozenset()
@@ -76,7 +77,7 @@ def _find_misplaced_slots(client: Client, view: View) -> frozenset[int]:
 
 
 def _diagnose_link(client: Client, view: View) -> str:
-    """Log in to the master as the replica does, to see why it fails."""
+    """Return why a replica has no link to its master, or ''. It logs in to the master as the replica does."""
     if view.info.get("master_link_status") != "down" or view.info.get("master_sync_in_progress") == "1":
         return ""
     if any(line.is_failing for line in view.nodes if line.id == view.myself.master):
@@ -101,25 +102,29 @@ def _diagnose_link(client: Client, view: View) -> str:
 
 def read_views(instances: Sequence[Instance], credentials: Credentials, *, deep: bool = False) -> list[View]:
     """Ask all declared instances, and then every other member that they know."""
-    impatient = replace(credentials, timeout=min(credentials.timeout, BRIEF_SECONDS))
+    with_short_timeout = replace(credentials, timeout=min(credentials.timeout, SHORT_TIMEOUT_SECONDS))
 
     def read_declared(instance: Instance) -> View:
         if instance.is_stopped:
             error = f"{instance.name} ({instance.address}): it does not run"
             return View(instance.address, instance.name, instance, error, is_absent=True)
         return read_view(
-            instance.address, instance.name, impatient if instance.is_down else credentials, instance, deep=deep
+            instance.address,
+            instance.name,
+            with_short_timeout if instance.is_down else credentials,
+            instance,
+            deep=deep,
         )
 
     def read_undeclared(line: NodeLine) -> View:
-        return read_view(line.address, line.address, impatient if line.is_failing else credentials, deep=deep)
+        return read_view(line.address, line.address, with_short_timeout if line.is_failing else credentials, deep=deep)
 
-    with ThreadPoolExecutor(AT_ONCE) as pool:
+    with ThreadPoolExecutor(MAX_PARALLEL_READS) as pool:
         views = list(pool.map(read_declared, instances))
-        asked = {view.address for view in views}
+        read_addresses = {view.address for view in views}
         ids = {view.myself.id for view in views if not view.error}
         lines = [line for view in views for line in view.nodes if line.host and line.id not in ids]
-        others = {line.address: line for line in lines if line.address not in asked}
+        others = {line.address: line for line in lines if line.address not in read_addresses}
         other_views = pool.map(read_undeclared, [others[address] for address in sorted(others)])
         return views + [view for view in other_views if not view.error and view.myself.id not in ids]
 
@@ -136,30 +141,33 @@ def build_topology(views: Sequence[View]) -> Topology:
         # A replica copies whatever answers at the address that it has for its master.
         if member.master in members and not shares_history(member.view, members[member.master].view):
             member.link_up = False
-    silent = _build_silent_members([view for node, view in by_id.items() if node in cluster], answers)
+    unreachable = _build_unreachable_members([view for node, view in by_id.items() if node in cluster], answers)
     # Valkey 8 shows a master's marks on its replicas, too. Only the master can remove them.
     masters = [members[node] for node in sorted(cluster) if not members[node].master]
     # Of two claims to a slot the higher epoch wins, as in the cluster.
-    taken: set[int] = set()
-    for member in [*sorted(masters, key=lambda member: -member.view.myself.epoch), *silent]:
-        member.slots -= taken
-        taken |= member.slots
-    unknown = _identify_silent_members(silent, [view for view in views if view.error])
+    claimed_slots: set[int] = set()
+    for member in [*sorted(masters, key=lambda member: -member.view.myself.epoch), *unreachable]:
+        member.slots -= claimed_slots
+        claimed_slots |= member.slots
+    unknown = _identify_unreachable_members(unreachable, [view for view in views if view.error])
     return Topology(
-        members={**members, **{member.id: member for member in silent}},
-        open_slots=frozenset().union(*(member.view.myself.marked | member.view.misplaced for member in masters)),
+        members={**members, **{member.id: member for member in unreachable}},
+        open_slots=frozenset().union(*(member.view.myself.open_slots | member.view.misplaced for member in masters)),
         copies=tuple(view for view in answers if by_id[view.myself.id] is not view),
         absent=tuple(view.instance for view in unknown if view.instance),
     )
 
 
 def shares_history(replica: View, master: View) -> bool:
-    """Tell whether the data of a replica is an earlier or the present state of a master. Source: PSYNC."""
+    """Return whether the data of a replica is an earlier or the present state of a master. Source: PSYNC."""
     return replica.info.get("master_replid") in (master.info.get("master_replid"), master.info.get("master_replid2"))
 
 
 def _rank_original(view: View) -> tuple[bool, int]:
-    """Of two instances with one id, the original is the master with keys; else the one that has run longer."""
+    """Return a sort key that is highest for the original among cloned instances.
+
+    Of two instances with one id, the original is the master with keys; else the one that has run longer.
+    """
     return bool(view.keys) and not view.myself.is_replica, int(view.info.get("uptime_in_seconds", 0))
 
 
@@ -171,13 +179,13 @@ def _find_cluster(by_id: Mapping[str, View]) -> set[str]:
         joined = [group for group in groups if group & known]
         groups = [*(group for group in groups if group not in joined), known.union(*joined)]
 
-    def weight(group: set[str]) -> tuple[bool, int, int, int]:
+    def rank_group(group: set[str]) -> tuple[bool, int, int, int]:
         views = [by_id[node] for node in group]
         # An instance that has lost nodes.conf claims the slots of its keys. The rest of a cluster comes before it.
         was_cluster = any(line.slots for view in views for line in view.nodes if not line.is_myself)
         return was_cluster, sum(len(view.myself.slots) for view in views), sum(view.keys for view in views), len(group)
 
-    return max(groups, key=weight, default=set())
+    return max(groups, key=rank_group, default=set())
 
 
 def _build_running_member(view: View, is_joined: bool) -> Member:
@@ -197,7 +205,7 @@ def _build_running_member(view: View, is_joined: bool) -> Member:
     )
 
 
-def _build_silent_members(cluster: Sequence[View], answers: Sequence[View]) -> list[Member]:
+def _build_unreachable_members(cluster: Sequence[View], answers: Sequence[View]) -> list[Member]:
     """Return the members that did not answer, as the others describe them."""
     ids = {view.myself.id for view in answers}
     used = {address for view in answers for address in (view.address, view.myself.address)}
@@ -230,15 +238,15 @@ def _build_silent_members(cluster: Sequence[View], answers: Sequence[View]) -> l
     return members
 
 
-def _identify_silent_members(silent: Sequence[Member], unanswered: Sequence[View]) -> list[View]:
-    """Match silent members with declared instances, and return the views that match no member.
+def _identify_unreachable_members(unreachable: Sequence[Member], unanswered: Sequence[View]) -> list[View]:
+    """Match unreachable members with declared instances, and return the views that match no member.
 
     The cluster knows a member by the ports that it announces. They may differ from the declared one.
     """
-    left = list(unanswered)
+    unmatched_views = list(unanswered)
     for rule in range(3):
-        for view in list(left):
-            for member in silent:
+        for view in list(unmatched_views):
+            for member in unreachable:
                 instance = view.instance
                 if instance is None or member.instance or member.machine != instance.host or member.is_replaced:
                     continue
@@ -249,6 +257,6 @@ def _identify_silent_members(silent: Sequence[Member], unanswered: Sequence[View
                 )[rule]:
                     member.instance, member.name, member.machine = instance, instance.name, instance.machine
                     member.address = instance.address
-                    left.remove(view)
+                    unmatched_views.remove(view)
                     break
-    return left
+    return unmatched_views

@@ -16,12 +16,12 @@ from . import checks, steps
 from .builder import Plan
 from .desired import Instance
 from .discovery import build_topology, read_views
-from .keep import Snapshot, UnreadableKeyError, dump_instance, write_snapshot
+from .dump import Snapshot, UnreadableKeyError, dump_instance, write_snapshot
 from .losses import advise_merge
-from .migrate import End, Pace, Progress, move_slot
+from .migrate import MoveEndpoint, Pace, Progress, move_slot
 from .model import Member, Topology, View
 from .takeover import take_over
-from .transfer import Target, TransferError, call_all, connect, read_libraries
+from .transfer import TargetCluster, TransferError, call_all, connect, read_libraries
 
 POLL_SECONDS = 0.2
 MEET_AGAIN_SECONDS = 2.0
@@ -55,31 +55,34 @@ class Executor:
     _addresses: dict[str, str] = field(default_factory=dict)
 
     def run(self, plan: Plan, topology: Topology) -> bool:
-        """Carry out the certain steps of a plan. Return False at the limit of slots.
+        """Carry out a plan up to the point where it is planned again. Return False at the limit of slots.
 
         Raises ExecutionError, and ValidationError if keys cannot be copied before their deletion.
         """
-        managed = [*topology.running(), *(member for member in topology.not_joined() if member.instance)]
+        managed = [*topology.list_running(), *(member for member in topology.list_not_joined() if member.instance)]
         self._addresses = {member.id: member.address for member in managed}
         moves = [step for step in plan.steps if isinstance(step, steps.Move)]
         self.progress.total = self.progress.moved + sum(len(step.slots) for step in moves)
-        for step, text in zip(plan.steps[: plan.certain], plan.descriptions):
+        for step, step_description in zip(plan.steps[: plan.replan_after], plan.descriptions):
             copy = ""
             try:
-                if isinstance(step, steps.Keep):
-                    copy = f" ({self._keep(step.node, plan.names[step.node], topology)})"
+                if isinstance(step, steps.BackUp):
+                    copy = f" ({self._back_up_keys(step.node, plan.names[step.node], topology)})"
                 elif not self._run_step(step):
                     return False
             except (CommandError, OSError, TransferError, ExecutionError) as error:
-                raise ExecutionError(f"cannot {text}: {error}") from None
-            self.done.append(text + copy)
+                raise ExecutionError(f"cannot {step_description}: {error}") from None
+            self.done.append(step_description + copy)
         return True
 
-    def _keep(self, node: str, name: str, topology: Topology) -> Snapshot:
-        """An instance does not serve the keys of another shard. The copy may lack them only if their master has all."""
+    def _back_up_keys(self, node: str, name: str, topology: Topology) -> Snapshot:
+        """Write the keys of an instance to a snapshot file before they are deleted.
+
+        An instance does not serve the keys of another shard. The copy may lack them only if their master has all.
+        """
         # A clone is not among the members.
         view = topology.members[node].view if node in topology.members else None
-        served = {slot for master in topology.running() for slot in master.slots}
+        served = {slot for master in topology.list_running() for slot in master.slots}
         is_redundant = view and view.key_slots is not None and view.key_slots <= served and not view.unique_keys
         try:
             with self._connect(node) as client:
@@ -110,7 +113,9 @@ class Executor:
             topology = build_topology(self.views)
             problems = [view.error for view in self.views if view.error and view.address in needed.values()]
             alive = {node for node, member in topology.members.items() if member.is_alive}
-            problems = problems or [f"{address} has gone away" for node, address in needed.items() if node not in alive]
+            problems = problems or [
+                f"the member at {address} no longer answers" for node, address in needed.items() if node not in alive
+            ]
             problems = problems or [text for condition in conditions for text in condition(topology)]
             if not problems:
                 return topology
@@ -126,33 +131,36 @@ class Executor:
             time.sleep(POLL_SECONDS)
 
     def _run_step(self, step: steps.Step) -> bool:
+        """Carry out one step. Return False if a move has stopped at the limit of slots."""
         if isinstance(step, steps.Move):
-            return self._move(step)
+            return self._move_slots(step)
         if isinstance(step, steps.Meet):
-            self._meet(step)
+            self._join_members(step)
         elif isinstance(step, steps.Assign):
-            self._assign(step)
+            self._assign_slots(step)
         elif isinstance(step, steps.Replicate):
-            self._replicate(step)
+            self._attach_replica(step)
         elif isinstance(step, steps.Promote):
-            self._promote(step)
+            self._promote_replica(step)
         elif isinstance(step, steps.Announce):
-            self._announce(step)
-        elif isinstance(step, steps.Close):
-            self._close(step)
+            self._announce_slot_owner(step)
+        elif isinstance(step, steps.CloseSlots):
+            self._close_slots(step)
         elif isinstance(step, steps.Merge):
-            self._merge(step)
+            self._merge_keys(step)
         elif isinstance(step, steps.CopyFunctions):
             self._copy_functions(step)
         elif isinstance(step, steps.Forget):
-            self._forget(step)
+            self._forget_member(step)
         elif isinstance(step, steps.Flush):
-            self._flush(step)
+            self._delete_keys(step)
         elif isinstance(step, steps.Reset):
-            self._reset(step)
+            self._reset_instance(step)
         return True
 
-    def _meet(self, step: steps.Meet) -> None:
+    def _join_members(self, step: steps.Meet) -> None:
+        """Send CLUSTER MEET until all these instances know each other."""
+
         def find_missing(topology: Topology) -> dict[str, list[str]]:
             views = {node: topology.members[node].view for node in (*step.members, *step.nodes)}
             return {
@@ -160,7 +168,7 @@ class Executor:
                 for node in views
             }
 
-        def introduce(topology: Topology) -> None:
+        def send_meet(topology: Topology) -> None:
             for node, others in find_missing(topology).items():
                 host, _colon, port = self._addresses[node].rpartition(":")
                 for other in others:
@@ -174,13 +182,14 @@ class Executor:
             ]
 
         # An instance that has been in the cluster may have been forgotten a moment ago.
-        is_banned = any(member.id in step.nodes and len(member.view.nodes) > 1 for member in self.wait().running())
-        self.wait(check_known, act=introduce, every=MEET_AGAIN_SECONDS, at_least=BAN_SECONDS * is_banned)
+        is_banned = any(member.id in step.nodes and len(member.view.nodes) > 1 for member in self.wait().list_running())
+        self.wait(check_known, act=send_meet, every=MEET_AGAIN_SECONDS, at_least=BAN_SECONDS * is_banned)
 
-    def _assign(self, step: steps.Assign) -> None:
+    def _assign_slots(self, step: steps.Assign) -> None:
+        """Give unassigned hash slots to a master."""
         topology = self.wait()
-        if any(step.slots & member.slots for member in topology.running()):
-            raise ExecutionError("another master has taken them meanwhile")
+        if any(step.slots & member.slots for member in topology.list_running()):
+            raise ExecutionError("another master has taken these slots since the plan was made")
         # It may still list an owner that has given them up.
         stale = [slot for line in topology.members[step.node].view.nodes for slot in line.slots & step.slots]
         if stale:
@@ -188,14 +197,17 @@ class Executor:
         self._call(step.node, "CLUSTER", "BUMPEPOCH")
         self._call(step.node, "CLUSTER", "ADDSLOTS", *sorted(step.slots))
 
-    def _replicate(self, step: steps.Replicate) -> None:
+    def _attach_replica(self, step: steps.Replicate) -> None:
+        """Make an instance the replica of a master, and wait until it is in sync."""
         self.wait(
             checks.find_bus_problems, _check_not_needed(step.node), _check_known_as_master(step.node, step.master)
         )
         self._call(step.node, "CLUSTER", "REPLICATE", step.master)
         self.wait(_check_in_sync(step.node))
 
-    def _promote(self, step: steps.Promote) -> None:
+    def _promote_replica(self, step: steps.Promote) -> None:
+        """Request a failover until the replica is the master of its shard."""
+
         def check_promoted(topology: Topology) -> list[str]:
             return (
                 ["it is still a replica", *checks.find_bus_problems(topology)]
@@ -203,7 +215,7 @@ class Executor:
                 else []
             )
 
-        def ask(_topology: Topology) -> None:
+        def send_command(_topology: Topology) -> None:
             with self._connect(step.node) as client:
                 if step.is_forced:
                     take_over(client)
@@ -213,22 +225,25 @@ class Executor:
         conditions = [] if step.is_forced else [checks.find_disagreements, _check_in_sync(step.node)]
         old_master = self.wait(*conditions).members[step.node].master
         # The old master's link is not waited for: in an upgrade it may be unable to read the new master's data.
-        self.wait(check_promoted, act=ask, every=FAILOVER_AGAIN_SECONDS, may_end=old_master)
+        self.wait(check_promoted, act=send_command, every=FAILOVER_AGAIN_SECONDS, may_end=old_master)
 
-    def _announce(self, step: steps.Announce) -> None:
-        for member in self.wait().running():
+    def _announce_slot_owner(self, step: steps.Announce) -> None:
+        """Tell the masters that still import or migrate these slots which master owns them."""
+        for member in self.wait().list_running():
             if not member.master and member.id != step.node:
-                for slot in step.slots & member.view.myself.marked:
+                for slot in step.slots & member.view.myself.open_slots:
                     self._call(member.id, "CLUSTER", "SETSLOT", slot, "NODE", step.node)
 
-    def _close(self, step: steps.Close) -> None:
-        for member in self.wait(checks.find_disagreements).running():
-            for slot in () if member.master else step.slots & member.view.myself.marked:
+    def _close_slots(self, step: steps.CloseSlots) -> None:
+        """Clear the states "migrating" and "importing" of these slots on all masters."""
+        for member in self.wait(checks.find_disagreements).list_running():
+            for slot in () if member.master else step.slots & member.view.myself.open_slots:
                 self._call(member.id, "CLUSTER", "SETSLOT", slot, "STABLE")
 
-    def _move(self, step: steps.Move) -> bool:
+    def _move_slots(self, step: steps.Move) -> bool:
+        """Move slots with their keys to another master. Return False if the limit of slots has stopped that."""
         # Keys move only to a master whose replicas are in sync. A resumed move does not wait: clients miss its keys.
-        replicas = [] if step.is_resumed else [replica.id for replica in self.wait().replicas_of(step.target)]
+        replicas = [] if step.is_resumed else [replica.id for replica in self.wait().list_replicas(step.target)]
         topology = self.wait(
             checks.find_bus_problems,
             checks.find_disagreements,
@@ -238,10 +253,10 @@ class Executor:
         )
         where = f"{topology.members[step.source].name} to {topology.members[step.target].name}"
         slots = sorted(step.slots)[: self.pace.max_slots - self.progress.moved if self.pace.max_slots else None]
-        linked = [replica.id for replica in topology.replicas_of(step.target) if replica.link_up]
+        linked = [replica.id for replica in topology.list_replicas(step.target) if replica.link_up]
         with contextlib.ExitStack() as stack:
             clients = [stack.enter_context(self._connect(node)) for node in (step.source, step.target, *linked)]
-            source, target = End(step.source, clients[0]), End(step.target, clients[1], clients[2:])
+            source, target = MoveEndpoint(step.source, clients[0]), MoveEndpoint(step.target, clients[1], clients[2:])
             for slot in slots:
                 move_slot(slot, source, target, self.pace, self.progress, keep_dir=self.keep_dir)
                 self.progress.moved += 1
@@ -250,10 +265,11 @@ class Executor:
         self.wait(checks.find_disagreements)
         return len(slots) == len(step.slots)
 
-    def _merge(self, step: steps.Merge) -> None:
+    def _merge_keys(self, step: steps.Merge) -> None:
+        """Copy the keys of an instance outside the cluster into the cluster."""
         self.wait(checks.find_bus_problems, checks.find_disagreements, checks.find_down_members)
         with (
-            contextlib.closing(Target([self._addresses[step.member]], self.credentials)) as cluster,
+            contextlib.closing(TargetCluster([self._addresses[step.member]], self.credentials)) as cluster,
             self._connect(step.node) as source,
         ):
             cluster.copy(source)
@@ -264,19 +280,27 @@ class Executor:
                 if name in step.libraries:
                     self._call(step.target, "FUNCTION", "LOAD", "REPLACE", code)
 
-    def _forget(self, step: steps.Forget) -> None:
-        def find_knowing(topology: Topology) -> list[Member]:
-            return [other for other in topology.running() if any(line.id == step.node for line in other.view.nodes)]
+    def _forget_member(self, step: steps.Forget) -> None:
+        """Send CLUSTER FORGET until no member knows the instance."""
 
-        def ask(topology: Topology) -> None:
-            for member in find_knowing(topology):
+        def list_aware_members(topology: Topology) -> list[Member]:
+            return [
+                other for other in topology.list_running() if any(line.id == step.node for line in other.view.nodes)
+            ]
+
+        def send_command(topology: Topology) -> None:
+            for member in list_aware_members(topology):
                 # A replica refuses until it has learnt of its new master by gossip.
                 with contextlib.suppress(CommandError):
                     self._call(member.id, "CLUSTER", "FORGET", step.node)
 
-        self.wait(lambda topology: [f"{member.name} still knows it" for member in find_knowing(topology)], act=ask)
+        self.wait(
+            lambda topology: [f"{member.name} still knows it" for member in list_aware_members(topology)],
+            act=send_command,
+        )
 
-    def _flush(self, step: steps.Flush) -> None:
+    def _delete_keys(self, step: steps.Flush) -> None:
+        """Delete all keys of a master that serves no slots."""
         view = self.wait(_check_not_needed(step.node)).members[step.node].view
         with self._connect(step.node) as client:
             client.set_timeout(self.timeout)
@@ -290,7 +314,8 @@ class Executor:
             reset = [["MULTI"], ["FLUSHALL"], ["CLUSTER", "REPLICATE", master], ["CLUSTER", "RESET", "SOFT"], ["EXEC"]]
             call_all(client, [["CONFIG", "SET", "replica-read-only", "no"], *reset, ["CONFIG", "SET", *setting]])
 
-    def _reset(self, step: steps.Reset) -> None:
+    def _reset_instance(self, step: steps.Reset) -> None:
+        """Take an instance out of the cluster by CLUSTER RESET, and leave it empty."""
         if not step.flush:
             self.wait(_check_not_needed(step.node))
         with self._connect(step.node) as client:
@@ -314,10 +339,13 @@ class Executor:
 
 
 def _check_in_sync(*nodes: str) -> Check:
+    """Return a wait condition: these replicas are in sync with their masters."""
     return lambda topology: checks.find_unsynced_replicas(topology, nodes)
 
 
 def _check_known_as_master(node: str, master: str) -> Check:
+    """Return a wait condition: ``node`` knows that ``master`` is a master."""
+
     def check(topology: Topology) -> list[str]:
         lines = [*topology.members[node].view.nodes, topology.members[master].view.myself]
         is_replica = any(line.is_replica for line in lines if line.id == master)
@@ -327,20 +355,30 @@ def _check_known_as_master(node: str, master: str) -> Check:
 
 
 def _check_not_needed(node: str) -> Check:
-    """A failover since the plan was made may have left the only copy of a shard on this member."""
+    """Return a wait condition: this member serves no slots, and is no replica of a dead master.
+
+    A failover since the plan was made may have left the only copy of a shard on this member.
+    """
 
     def check(topology: Topology) -> list[str]:
         member = topology.members[node]
         master = topology.members.get(member.master, member)
         is_needed = member.is_joined and master.serves_slots and (master is member or not master.is_alive)
-        return [f"{member.name} is needed for slots after a failover"] if is_needed else []
+        return (
+            [f"{member.name} must keep its data: after a failover, it may have the last copy of its slots"]
+            if is_needed
+            else []
+        )
 
     return check
 
 
 def _check_epochs(topology: Topology) -> list[str]:
-    """The target of a move must know the highest epoch. Else it loses the slot again, and deletes the keys."""
-    masters = [member.view for member in topology.running() if not member.master]
+    """Return a problem unless all masters agree on the current epoch, and each has an epoch of its own.
+
+    The target of a move must know the highest epoch. Else it loses the slot again, and deletes the keys.
+    """
+    masters = [member.view for member in topology.list_running() if not member.master]
     is_known = len({view.cluster.get("cluster_current_epoch") for view in masters}) == 1
     is_unique = len({view.myself.epoch for view in masters}) == len(masters)
     return [] if is_known and is_unique else ["the masters do not agree on their configuration epochs"]

@@ -7,18 +7,18 @@ from __future__ import annotations
 import itertools
 from collections.abc import Collection, Mapping
 
-from .builder import Builder, Plan
+from .builder import Plan, PlanBuilder
 from .compare import follows_address
 from .discovery import shares_history
 from .model import Member, Topology
 from .slots import describe_slots
-from .steps import Close, Flush, Keep, Replicate, Reset
+from .steps import BackUp, CloseSlots, Flush, Replicate, Reset
 
 #: These repairs can lose acknowledged writes. In a file, they would also allow the losses of later runs.
 COMMAND_LINE_REPAIRS = ("lose_data", "takeover")
 
 
-def ask_consent(allowed: Collection[str], problem: str, repairs: Mapping[str, str]) -> list[str]:
+def check_consent(allowed: Collection[str], problem: str, repairs: Mapping[str, str]) -> list[str]:
     """Return an error that names the possible repairs, unless one is allowed. ``repairs``: keyword -> its effect."""
     if set(allowed) & set(repairs):
         return []
@@ -35,9 +35,9 @@ def advise_merge(names: str) -> str:
     )
 
 
-def require_repair(builder: Builder, problem: str, **repairs: str) -> list[str]:
-    """Call ``ask_consent`` with the repairs that this run may make."""
-    return ask_consent(builder.desired.allowed_repairs, problem, repairs)
+def require_repair(builder: PlanBuilder, problem: str, **repairs: str) -> list[str]:
+    """Return an error that names the problem and its possible repairs, unless the operator has allowed one."""
+    return check_consent(builder.desired.allowed_repairs, problem, repairs)
 
 
 def find_unplanned_losses(plan: Plan, planned_losses: Collection[str]) -> list[str]:
@@ -45,13 +45,13 @@ def find_unplanned_losses(plan: Plan, planned_losses: Collection[str]) -> list[s
     return [
         f"The next step was not in the plan, and loses data: {description}. To accept it, run again with "
         "redis_cluster_allowed_repairs: [lose_data]. The plan will then show it"
-        for name, description in plan.list_losses(plan.certain).items()
+        for name, description in plan.list_losses(plan.replan_after).items()
         if name not in planned_losses
     ]
 
 
-def has_copy(topology: Topology, replica: Member) -> bool:
-    """Tell whether a replica holds the keys of its own master, and not none or those of another one."""
+def has_shard_copy(topology: Topology, replica: Member) -> bool:
+    """Return whether a replica holds the keys of its own master, and not none or those of another one."""
     view, slots = replica.view, topology.members[replica.master].slots
     if view.keys:
         return view.key_slots is None or bool(view.key_slots & slots)
@@ -61,10 +61,13 @@ def has_copy(topology: Topology, replica: Member) -> bool:
     return view.info.get("master_link_down_since_seconds") != "-1"
 
 
-def check_rivals(builder: Builder) -> list[str]:
-    """Of two masters that claim a slot, the one with the lower epoch deletes its keys when they meet."""
+def check_conflicting_masters(builder: PlanBuilder) -> list[str]:
+    """Require consent and plan a backup if two masters claim the same slots.
+
+    Of two masters that claim a slot, the one with the lower epoch deletes its keys when they meet.
+    """
     errors = []
-    for member, other in itertools.permutations(builder.topology.running(), 2):
+    for member, other in itertools.permutations(builder.topology.list_running(), 2):
         slots = member.view.myself.slots & other.view.myself.slots
         loser = min(member, other, key=lambda member: member.view.myself.epoch)
         is_forgotten = all(line.id != member.id for line in other.view.nodes)
@@ -74,19 +77,22 @@ def check_rivals(builder: Builder) -> list[str]:
             problem = f"{member.name} claims {describe_slots(slots)} of {other.name}. {advice}"
             effect = f"deletes the keys of {loser.name} in these slots ({count}), and keeps a copy"
             errors += require_repair(builder, problem, lose_data=effect)
-            builder.keep(loser.id, count)
+            builder.back_up_keys(loser.id, count)
     return errors
 
 
-def check_cut_off_replicas(builder: Builder) -> list[str]:
-    """A replica that does not have the address of its master copies the master as soon as the run connects them."""
-    current, allowed, errors = builder.topology, builder.desired.allowed_repairs, []
-    for master in [member for member in current.running() if not member.master]:
-        replicas = [member for member in current.replicas_of(master.id) if member.view.unique_keys]
+def check_cut_off_replicas(builder: PlanBuilder) -> list[str]:
+    """Require consent if a disconnected replica has keys that its master lacks. Plan its takeover or its backup.
+
+    A replica that does not have the address of its master copies the master as soon as the run connects them.
+    """
+    topology, allowed, errors = builder.topology, builder.desired.allowed_repairs, []
+    for master in [member for member in topology.list_running() if not member.master]:
+        replicas = [member for member in topology.list_replicas(master.id) if member.view.unique_keys]
         replicas = [member for member in replicas if not follows_address(member, master)]
         for replica in sorted(replicas, key=lambda member: -member.view.unique_keys):
             unique, missing = replica.view.unique_keys, replica.view.missing_keys
-            is_newer = bool(master.slots) and has_copy(current, replica) and unique >= missing
+            is_newer = bool(master.slots) and has_shard_copy(topology, replica) and unique >= missing
             problem = (
                 f"{replica.name} has {unique} keys that its master {master.name} lacks, and lacks {missing} of the "
                 f"master's. {advise_merge(replica.name)}"
@@ -96,19 +102,23 @@ def check_cut_off_replicas(builder: Builder) -> list[str]:
                 repairs = {"takeover": f"makes {replica.name} the master, and its values win", **repairs}
             errors += require_repair(builder, problem, **repairs)
             if "takeover" in repairs and "takeover" in allowed:
-                builder.keep(master.id, missing)
+                builder.back_up_keys(master.id, missing)
                 builder.promote(replica.id, is_forced=True)
                 return errors
-            builder.keep(replica.id, unique)
+            builder.back_up_keys(replica.id, unique)
     return errors
 
 
-def check_stale_masters(builder: Builder) -> list[str]:
+def check_stale_masters(builder: PlanBuilder) -> list[str]:
     """Empty the masters that hold an old copy of another shard. With merge_keys, their keys move like open slots."""
-    current, errors = builder.topology, []
-    for member in current.stale_masters():
+    topology, errors = builder.topology, []
+    for member in topology.list_stale_masters():
         unique = member.view.unique_keys
-        can_flush = not (member.slots or current.sent_to(member) or member.view.misplaced & current.uncovered())
+        can_flush = not (
+            member.slots
+            or topology.find_slots_migrating_to(member)
+            or member.view.misplaced & topology.find_uncovered_slots()
+        )
         if unique or not can_flush:
             problem = (
                 f"{member.name} holds keys of {describe_slots(member.view.misplaced)}, which other masters serve. "
@@ -119,26 +129,26 @@ def check_stale_masters(builder: Builder) -> list[str]:
             errors += require_repair(builder, problem, **repairs)
             if not can_flush or "merge_keys" in builder.desired.allowed_repairs:
                 continue
-        builder.keep(member.id, unique)
+        builder.back_up_keys(member.id, unique)
         builder.steps.append(Flush(member.id))
-        others = [other.view for other in current.running() if not other.master and other is not member]
-        moving = frozenset().union(*(view.misplaced | view.myself.marked for view in others))
-        if marked := member.view.myself.marked - moving:
-            builder.steps.append(Close(marked))
+        others = [other.view for other in topology.list_running() if not other.master and other is not member]
+        moving = frozenset().union(*(view.misplaced | view.myself.open_slots for view in others))
+        if marked := member.view.myself.open_slots - moving:
+            builder.steps.append(CloseSlots(marked))
     return errors
 
 
-def check_reassigned_replicas(builder: Builder) -> list[str]:
-    """A replica that gets another master, or leaves, loses the keys that only it has."""
+def check_reassigned_replicas(builder: PlanBuilder) -> list[str]:
+    """Require consent and plan a backup if a replica with unique keys gets another master, or leaves."""
     errors = []
-    for step in builder.steps[: builder.certain]:
+    for step in builder.steps[: builder.replan_after]:
         member = builder.original.members.get(step.node) if isinstance(step, (Replicate, Reset)) else None
-        if member and member.master and member.view.unique_keys and not builder.is_kept(member.id):
+        if member and member.master and member.view.unique_keys and not builder.has_backup(member.id):
             problem = (
                 f"{member.name} has to give up its data, but has {member.view.unique_keys} keys that no master has. "
                 f"{advise_merge(member.name)}"
             )
             errors += require_repair(builder, problem, lose_data="deletes them, and keeps a copy")
-            builder.steps.insert(0, Keep(member.id, member.view.unique_keys))
-            builder.certain = builder.certain and builder.certain + 1
+            builder.steps.insert(0, BackUp(member.id, member.view.unique_keys))
+            builder.replan_after = builder.replan_after and builder.replan_after + 1
     return errors

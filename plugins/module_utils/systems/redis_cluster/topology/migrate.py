@@ -18,7 +18,7 @@ from pathlib import Path
 from ....host.process import poll
 from ..replies import parse_fields
 from ..resp import Client, CommandError, Unreachable, Word
-from .keep import Snapshot, dump_keys, write_snapshot
+from .dump import Snapshot, dump_keys, write_snapshot
 from .transfer import TransferError
 
 MIGRATE_SECONDS = 20.0
@@ -60,7 +60,7 @@ class Progress:
 
 
 @dataclass(frozen=True)
-class End:
+class MoveEndpoint:
     """One end of a move: the master's id, the connection to it, and for a target those to its replicas."""
 
     id: str
@@ -68,11 +68,13 @@ class End:
     replicas: Sequence[Client] = ()
 
 
-def move_slot(slot: int, source: End, target: End, pace: Pace, progress: Progress, *, keep_dir: str) -> None:
+def move_slot(
+    slot: int, source: MoveEndpoint, target: MoveEndpoint, pace: Pace, progress: Progress, *, keep_dir: str
+) -> None:
     """Move one slot. Raises CommandError, OSError, TransferError; then the slot stays open until the next run.
 
     The source deletes a key before the replicas of the target have it. So each batch is first written to a file in
-    ``keep_dir``. That file stays if the move fails or is killed; see ``sort_out_batches``.
+    ``keep_dir``. That file stays if the move fails or is killed; see ``clean_up_batch_files``.
     """
     target.client.call("CLUSTER", "SETSLOT", slot, "IMPORTING", source.id)
     source.client.call("CLUSTER", "SETSLOT", slot, "MIGRATING", target.id)
@@ -101,7 +103,7 @@ def move_slot(slot: int, source: End, target: End, pace: Pace, progress: Progres
             raise
 
 
-def sort_out_batches(keep_dir: str, replication_ids: Collection[str]) -> list[str]:
+def clean_up_batch_files(keep_dir: str, replication_ids: Collection[str]) -> list[str]:
     """Remove the files of interrupted moves whose keys have arrived. Return a warning for each other one, once.
 
     ``replication_ids`` are those of the masters of a healthy cluster. A failover or a restart changes that id.
@@ -121,7 +123,8 @@ def sort_out_batches(keep_dir: str, replication_ids: Collection[str]) -> list[st
     return warnings
 
 
-def _migrate_with_copy(keys: Sequence[str], client: Client, target: End, copy: Snapshot) -> None:
+def _migrate_with_copy(keys: Sequence[str], client: Client, target: MoveEndpoint, copy: Snapshot) -> None:
+    """Migrate keys, and delete their backup file once the replicas of the target have them. Raises TransferError."""
     try:
         _migrate_keys(keys, client, target)
         _wait_for_replicas(target)
@@ -137,16 +140,19 @@ def _read_replication(client: Client) -> dict[str, str]:
     return parse_fields(client.call("INFO", "replication"))
 
 
-def _wait_for_replicas(target: End) -> None:
+def _wait_for_replicas(target: MoveEndpoint) -> None:
     def read_offset(client: Client) -> int:
         return int(_read_replication(client)["master_repl_offset"])
 
     offset = read_offset(target.client)
     if not poll(lambda: min(map(read_offset, target.replicas)) >= offset, bool, MIGRATE_SECONDS, 0.002):
-        raise TransferError(f"the replicas of the target have not received the keys after {MIGRATE_SECONDS:g} s")
+        raise TransferError(
+            f"the replicas of the target master have not received the moved keys after {MIGRATE_SECONDS:g} s"
+        )
 
 
-def _migrate_keys(keys: Sequence[str], client: Client, target: End) -> None:
+def _migrate_keys(keys: Sequence[str], client: Client, target: MoveEndpoint) -> None:
+    """Move these keys to the target master with MIGRATE."""
     credentials = client.credentials
     # The password travels from master to master inside the protocol, never on a command line.
     secret: list[Word] = (

@@ -91,7 +91,7 @@ class Member:
 
     @property
     def is_down(self) -> bool:
-        """Whether it is declared as down."""
+        """Whether the inventory declares this member as down."""
         return self.instance is not None and self.instance.is_down
 
     @property
@@ -112,60 +112,57 @@ class Topology:
     absent: tuple[Instance, ...] = ()
     """Declared instances that do not answer and that no member knows."""
 
-    def joined(self) -> list[Member]:
+    def list_joined(self) -> list[Member]:
         """Return the members that have joined the cluster."""
         return [member for member in self.members.values() if member.is_joined]
 
-    def running(self) -> list[Member]:
+    def list_running(self) -> list[Member]:
         """Return the members of the cluster that answer."""
-        return [member for member in self.joined() if member.is_alive]
+        return [member for member in self.list_joined() if member.is_alive]
 
-    def not_joined(self) -> list[Member]:
+    def list_not_joined(self) -> list[Member]:
         """Return the instances that answer and are not in the cluster."""
         return [member for member in self.members.values() if not member.is_joined]
 
-    def serving_masters(self) -> list[Member]:
+    def list_serving_masters(self) -> list[Member]:
         """Return the masters that serve slots."""
-        return [member for member in self.joined() if member.serves_slots]
+        return [member for member in self.list_joined() if member.serves_slots]
 
-    def replicas_of(self, master: str) -> list[Member]:
+    def list_replicas(self, master: str) -> list[Member]:
         """Return the replicas of a master that answer."""
-        return [member for member in self.running() if member.master == master]
+        return [member for member in self.list_running() if member.master == master]
 
-    def shard(self, master: Member) -> list[Member]:
+    def list_shard_members(self, master: Member) -> list[Member]:
         """Return a master and its replicas."""
-        return [master, *self.replicas_of(master.id)]
+        return [master, *self.list_replicas(master.id)]
 
-    def owner(self, slot: int) -> Optional[Member]:
-        """Return the master that serves a slot."""
-        return next((master for master in self.serving_masters() if slot in master.slots), None)
-
-    def holders(self, slot: int) -> list[Member]:
+    def list_stray_key_holders(self, slot: int) -> list[Member]:
         """Return the masters that hold keys in a slot and do not serve it."""
-        masters = [member for member in self.running() if not member.master]
+        masters = [member for member in self.list_running() if not member.master]
         return [member for member in masters if slot in member.view.misplaced and slot not in member.slots]
 
-    def stale_masters(self) -> list[Member]:
+    def list_stale_masters(self) -> list[Member]:
         """Return the masters that hold an old copy of the keys of another master.
 
         Slots move one at a time. So keys in several slots that are not being sent to it do not come from a move.
         """
-        served = ALL_SLOTS - self.uncovered()
+        served = ALL_SLOTS - self.find_uncovered_slots()
         return [
             member
-            for member in self.running()
-            if not member.master and len((member.view.misplaced & served) - member.slots - self.sent_to(member)) > 1
+            for member in self.list_running()
+            if not member.master
+            and len((member.view.misplaced & served) - member.slots - self.find_slots_migrating_to(member)) > 1
         ]
 
-    def sent_to(self, target: Member) -> set[int]:
+    def find_slots_migrating_to(self, target: Member) -> set[int]:
         """Return the slots whose masters redirect clients to ``target``."""
-        lines = [master.view.myself for master in self.serving_masters() if master.view.nodes]
+        lines = [master.view.myself for master in self.list_serving_masters() if master.view.nodes]
         return {slot for line in lines for slot, node in line.migrating if node == target.id}
 
-    def uncovered(self) -> frozenset[int]:
+    def find_uncovered_slots(self) -> frozenset[int]:
         """Return the slots without a master."""
-        return ALL_SLOTS.difference(*(member.slots for member in self.joined()))
+        return ALL_SLOTS.difference(*(member.slots for member in self.list_joined()))
 
-    def masters_by_machine(self) -> dict[str, int]:
+    def count_masters_by_machine(self) -> dict[str, int]:
         """Return the number of serving masters on each machine."""
-        return dict(Counter(member.machine for member in self.serving_masters()))
+        return dict(Counter(member.machine for member in self.list_serving_masters()))

@@ -18,7 +18,7 @@ Fits = Callable[[str, str, Collection[str]], bool]
 
 
 class Place(NamedTuple):
-    """What placement needs to know of an instance."""
+    """An instance with its machine, as the placement of masters and replicas needs it."""
 
     id: str
     machine: str
@@ -45,31 +45,36 @@ def distribute_instances(places: Sequence[Place], count: int) -> list[list[Place
         shards[index % count].append(place)
     for place in spare:
         min(shards, key=len).append(place)
-    _share_candidates(shards)
+    _spread_master_candidates(shards)
     return shards
 
 
-def _share_candidates(shards: list[list[Place]]) -> None:
+def _spread_master_candidates(shards: list[list[Place]]) -> None:
     """Swap instances until every shard has a possible master, without adding pairs on one machine."""
-    for lacking in shards:
-        if any(place.may_be_master for place in lacking):
+    for receiver in shards:
+        if any(place.may_be_master for place in receiver):
             continue
         for donor in shards:
-            if sum(place.may_be_master for place in donor) > 1 and _swap_candidate(lacking, donor):
+            if sum(place.may_be_master for place in donor) > 1 and _swap_candidate(receiver, donor):
                 break
 
 
-def _swap_candidate(lacking: list[Place], donor: list[Place]) -> bool:
+def _swap_candidate(receiver: list[Place], donor: list[Place]) -> bool:
+    """Swap a possible master of the shard ``donor`` for an instance of a shard that has none.
+
+    Return False if each swap would put more instances of one shard on the same machine.
+    """
+
     def count_pairs(shard: list[Place]) -> int:
         return len(shard) - len({place.machine for place in shard})
 
-    worst = count_pairs(lacking) + count_pairs(donor)
-    for give in donor:
-        for take in lacking:
-            new_lacking = [give if place is take else place for place in lacking]
-            new_donor = [take if place is give else place for place in donor]
-            if give.may_be_master and count_pairs(new_lacking) + count_pairs(new_donor) <= worst:
-                lacking[:], donor[:] = new_lacking, new_donor
+    pairs_before = count_pairs(receiver) + count_pairs(donor)
+    for candidate in donor:
+        for replica in receiver:
+            new_receiver = [candidate if place is replica else place for place in receiver]
+            new_donor = [replica if place is candidate else place for place in donor]
+            if candidate.may_be_master and count_pairs(new_receiver) + count_pairs(new_donor) <= pairs_before:
+                receiver[:], donor[:] = new_receiver, new_donor
                 return True
     return False
 
@@ -93,54 +98,54 @@ def choose_masters(
             raise ValueError(f"shard {index + 1} has no instance that may be its master")
     machines = {place.machine for shard in shards for place in shard if place.may_be_master}
     start = limit or compute_fair_limit(len(shards), len(machines))
-    chosen = None
+    master_ids = None
     for bound in range(start, len(shards) + 1):
-        chosen = chosen or _elect_within(shards, current, bound)
-    return chosen or []
+        master_ids = master_ids or _choose_masters_within(shards, current, bound)
+    return master_ids or []
 
 
-def _elect_within(
+def _choose_masters_within(
     shards: Sequence[Sequence[Place]], current: Sequence[Optional[str]], bound: int
 ) -> Optional[list[str]]:
     """Return masters with at most ``bound`` per machine, or None. Matches shards to machines by augmenting paths."""
-    chosen: dict[int, Place] = {}
-    held: dict[str, list[int]] = {}
+    master_by_shard: dict[int, Place] = {}
+    shards_by_machine: dict[str, list[int]] = {}
     for index, shard in enumerate(shards):
         current_place = next((place for place in shard if index < len(current) and place.id == current[index]), None)
-        if current_place is not None and len(held.get(current_place.machine, ())) < bound:
-            chosen[index] = current_place
-            held.setdefault(current_place.machine, []).append(index)
+        if current_place is not None and len(shards_by_machine.get(current_place.machine, ())) < bound:
+            master_by_shard[index] = current_place
+            shards_by_machine.setdefault(current_place.machine, []).append(index)
 
-    def place_shard(index: int, tried: set[str]) -> bool:
+    def place_shard(index: int, tried_machines: set[str]) -> bool:
         present = current[index] if index < len(current) else None
         candidates = [place for place in shards[index] if place.may_be_master or place.id == present]
         # Machines with room first, so that a master changes only when nothing else helps.
-        for place in sorted(candidates, key=lambda place: len(held.get(place.machine, ()))):
-            if place.machine in tried:
+        for place in sorted(candidates, key=lambda place: len(shards_by_machine.get(place.machine, ()))):
+            if place.machine in tried_machines:
                 continue
-            if len(held.get(place.machine, ())) < bound:
+            if len(shards_by_machine.get(place.machine, ())) < bound:
                 choose(index, place)
                 return True
         for place in candidates:
-            if place.machine in tried:
+            if place.machine in tried_machines:
                 continue
-            tried.add(place.machine)
-            for other in list(held.get(place.machine, ())):
-                held[place.machine].remove(other)
-                if place_shard(other, tried):
+            tried_machines.add(place.machine)
+            for other in list(shards_by_machine.get(place.machine, ())):
+                shards_by_machine[place.machine].remove(other)
+                if place_shard(other, tried_machines):
                     choose(index, place)
                     return True
-                held[place.machine].append(other)
+                shards_by_machine[place.machine].append(other)
         return False
 
     def choose(index: int, place: Place) -> None:
-        chosen[index] = place
-        held.setdefault(place.machine, []).append(index)
+        master_by_shard[index] = place
+        shards_by_machine.setdefault(place.machine, []).append(index)
 
     for index in range(len(shards)):
-        if index not in chosen and not place_shard(index, set()):
+        if index not in master_by_shard and not place_shard(index, set()):
             return None
-    return [chosen[index].id for index in range(len(shards))]
+    return [master_by_shard[index].id for index in range(len(shards))]
 
 
 def assign_replicas(
@@ -159,30 +164,30 @@ def assign_replicas(
     replicas: dict[str, list[str]] = {master: [] for master in masters}
 
     def fits(master: str, node: str, without: Collection[str] = ()) -> bool:
-        taken = {machine[other] for other in replicas[master] if other not in without}
-        return machine[node] != masters[master] and machine[node] not in taken
+        used_machines = {machine[other] for other in replicas[master] if other not in without}
+        return machine[node] != masters[master] and machine[node] not in used_machines
 
     for place in places:
         master = present.get(place.id, "")
         if master in replicas and len(replicas[master]) < least and fits(master, place.id, ()):
             replicas[master].append(place.id)
     for master in sorted(replicas, key=lambda master: len(replicas[master])):
-        while len(replicas[master]) < least and _augment(
+        while len(replicas[master]) < least and _add_replica(
             master, replicas, [place.id for place in places], present, fits
         ):
             pass
-    short = [master for master, nodes in replicas.items() if len(nodes) < least]
-    left = [place for place in places if not any(place.id in nodes for nodes in replicas.values())]
+    short_masters = [master for master, nodes in replicas.items() if len(nodes) < least]
+    unassigned = [place for place in places if not any(place.id in nodes for nodes in replicas.values())]
     if not is_strict:
         # Masters with too few replicas now get some on their own machine: first their present ones, then others.
-        for is_theirs in (True, False):
-            for place in list(left):
-                needy = [master for master in short if len(replicas[master]) < least]
-                needy = [master for master in needy if not is_theirs or present.get(place.id) == master]
-                if needy:
-                    replicas[min(needy, key=lambda master: len(replicas[master]))].append(place.id)
-                    left.remove(place)
-    for place in left:
+        for only_present in (True, False):
+            for place in list(unassigned):
+                receivers = [master for master in short_masters if len(replicas[master]) < least]
+                receivers = [master for master in receivers if not only_present or present.get(place.id) == master]
+                if receivers:
+                    replicas[min(receivers, key=lambda master: len(replicas[master]))].append(place.id)
+                    unassigned.remove(place)
+    for place in unassigned:
         current = present.get(place.id, "")
         apart = [master for master in replicas if masters[master] != place.machine] or (
             [] if is_strict else list(replicas)
@@ -192,20 +197,20 @@ def assign_replicas(
             # A surplus replica stays where it is, even on its master's machine: a move would copy data for nothing.
             replicas[current if current in replicas else best].append(place.id)
     result = {node: master for master, nodes in replicas.items() for node in nodes}
-    return result, [master for master in short if len(replicas[master]) < least]
+    return result, [master for master in short_masters if len(replicas[master]) < least]
 
 
-def _augment(
-    needy: str,
+def _add_replica(
+    receiver: str,
     replicas: dict[str, list[str]],
     nodes: Sequence[str],
     present: Mapping[str, str],
     fits: Fits,
 ) -> bool:
-    """Give one more replica to ``needy`` by the shortest chain of exchanges. Return False if there is none."""
-    owner = {node: master for master, held in replicas.items() for node in held}
+    """Give one more replica to ``receiver`` by the shortest chain of exchanges. Return False if there is none."""
+    owner = {node: master for master, replica_ids in replicas.items() for node in replica_ids}
     came_from: dict[str, tuple[str, str]] = {}
-    queue = deque([needy])
+    queue = deque([receiver])
     while queue:
         master = queue.popleft()
         # The replica that this master gives away earlier in the chain.
@@ -216,13 +221,13 @@ def _augment(
             node = min(free, key=lambda node: (present.get(node, "") != master, bool(present.get(node, ""))))
             while True:
                 replicas[master].append(node)
-                if master == needy:
+                if master == receiver:
                     return True
                 previous, node = came_from[master]
                 replicas[master].remove(node)
                 master = previous
         for node, other in owner.items():
-            if other not in came_from and other not in (needy, master) and fits(master, node, (lost,)):
+            if other not in came_from and other not in (receiver, master) and fits(master, node, (lost,)):
                 came_from[other] = (master, node)
                 queue.append(other)
     return False

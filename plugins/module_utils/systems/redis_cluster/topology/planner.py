@@ -8,14 +8,14 @@ from collections.abc import Sequence
 
 from ....pipeline.errors import ValidationError, raise_errors, suggest
 from ..types import Goal
-from .builder import Builder, Plan
+from .builder import Plan, PlanBuilder
 from .checks import RUN_FIX, find_unfinished_changes
 from .desired import DesiredTopology, find_design_warnings
 from .losses import check_reassigned_replicas
 from .model import Member, Topology
 from .placement import Place, choose_masters, compute_fair_limit
-from .repair import CONSENT, repair
-from .reshape import reshape
+from .repair import CONSENT, plan_repairs
+from .reshape import plan_shards
 from .slots import describe_slots
 from .steps import Assign, Move, describe_step
 
@@ -35,23 +35,23 @@ def plan_present(desired: DesiredTopology, topology: Topology, *, is_exact: bool
     Which instance of a shard is the master is not part of the desired topology, so a failover leaves nothing to do.
     With ``is_exact``, any imbalance of slots is corrected.
     """
-    builder = Builder(desired, topology)
+    builder = PlanBuilder(desired, topology)
     builder.warnings += find_design_warnings(desired)
-    if len(topology.joined()) > 1:
+    if len(topology.list_joined()) > 1:
         builder.unfinished += find_unfinished_changes(topology)
-    if repair(builder):
+    if plan_repairs(builder):
         try:
-            reshape(builder, is_exact=is_exact)
+            plan_shards(builder, is_exact=is_exact)
             if not is_exact:
                 _require_consent(builder)
         except ValidationError as error:
-            if not builder.certain:
+            if not builder.replan_after:
                 raise
             # A shape that is impossible must not keep the cluster down. It is refused after the repair.
-            del builder.steps[builder.certain :]
+            del builder.steps[builder.replan_after :]
             builder.warnings += error.messages
     raise_errors(check_reassigned_replicas(builder))
-    return builder.plan()
+    return builder.build_plan()
 
 
 def plan_spread(desired: DesiredTopology, topology: Topology, targets: Sequence[str] = ()) -> Plan:
@@ -63,64 +63,67 @@ def plan_spread(desired: DesiredTopology, topology: Topology, targets: Sequence[
     def is_candidate(member: Member) -> bool:
         return not member.master or (_can_take_over(member) and (not targets or member.name in targets))
 
-    builder = Builder(desired, topology)
-    masters = builder.topology.serving_masters()
+    builder = PlanBuilder(desired, topology)
+    masters = builder.topology.list_serving_masters()
     reasons = [f"{master.name} does not answer. {RUN_FIX}" for master in masters if not master.is_alive]
     if reasons or not masters:
         raise ValidationError(*(reasons or ["there is no cluster yet. Run the playbook redis_cluster"]))
     shards = [
         [
             Place(member.id, member.machine, member.may_be_master and is_candidate(member))
-            for member in builder.topology.shard(master)
+            for member in builder.topology.list_shard_members(master)
         ]
         for master in masters
     ]
-    chosen = choose_masters(
+    master_ids = choose_masters(
         shards, [master.id for master in masters], compute_fair_limit(len(masters), len(desired.machines))
     )
-    for master, head in zip(masters, chosen):
-        if head != master.id:
-            _hand_over(builder, builder.member(head))
-    return builder.plan()
+    for master, master_id in zip(masters, master_ids):
+        if master_id != master.id:
+            _add_failover(builder, builder.get_member(master_id))
+    return builder.build_plan()
 
 
 def plan_failover(desired: DesiredTopology, topology: Topology, targets: Sequence[str], *, to_master: bool) -> Plan:
     """Return the failovers that make every target a master, or every target a replica. Raises ValidationError."""
-    builder = Builder(desired, topology)
-    wanted = [_find_member(builder, target) for target in targets]
-    for member in wanted:
+    builder = PlanBuilder(desired, topology)
+    members = [_find_member(builder, target) for target in targets]
+    for member in members:
         if not member.is_alive or not member.is_joined:
-            raise ValidationError(f"{member.name} does not answer, or is not in the cluster")
+            raise ValidationError(f"{member.name} does not answer, or is not in the cluster. {RUN_FIX}")
         if to_master and member.master:
             if not member.link_up:
                 raise ValidationError(f"{member.name} is not in sync with its master. {RUN_FIX}")
-            _hand_over(builder, member)
+            _add_failover(builder, member)
         elif not to_master and member.serves_slots:
-            _hand_over(builder, _choose_successor(builder, member, {other.id for other in wanted}))
-    return builder.plan()
+            _add_failover(builder, _choose_successor(builder, member, {other.id for other in members}))
+    return builder.build_plan()
 
 
-def _require_consent(builder: Builder) -> None:
+def _require_consent(builder: PlanBuilder) -> None:
     """Raise ValidationError if slots would move without consent. To complete an interrupted move needs none."""
     moves = [step for step in builder.steps if isinstance(step, Move) and not step.is_resumed]
     if not moves or builder.desired.allow_data_move or "remove" in builder.desired.allowed_repairs:
         return
     # Slots without a master keep the cluster down. They are assigned before the refusal.
     assignments = [count for count, step in enumerate(builder.steps, 1) if isinstance(step, Assign)]
-    builder.certain = builder.certain or max(assignments, default=None)
-    described = "; ".join(describe_step(move, builder.names) for move in moves)
-    raise ValidationError(f"the inventory asks to {described}. To move the slots with their keys, set {CONSENT}")
+    builder.replan_after = builder.replan_after or max(assignments, default=None)
+    move_descriptions = "; ".join(describe_step(move, builder.names) for move in moves)
+    raise ValidationError(
+        f"the inventory asks to {move_descriptions}. To move the slots with their keys, set {CONSENT}"
+    )
 
 
 def _can_take_over(replica: Member) -> bool:
     return replica.link_up and not replica.refuses_failover
 
 
-def _hand_over(builder: Builder, replica: Member) -> None:
-    master = builder.member(replica.master)
+def _add_failover(builder: PlanBuilder, replica: Member) -> None:
+    """Add a planned failover to a replica. Raises ValidationError if its master is down or is moving slots."""
+    master = builder.get_member(replica.master)
     if not master.is_alive:
         raise ValidationError(f"{master.name}, the master of {replica.name}, does not answer. {RUN_FIX}")
-    if marked := master.view.myself.marked:
+    if marked := master.view.myself.open_slots:
         # The replica does not get the marks, so clients would miss the keys that have moved.
         raise ValidationError(
             f"{master.name} is in the middle of the move of {describe_slots(marked)}. {RUN_FIX} first"
@@ -128,7 +131,7 @@ def _hand_over(builder: Builder, replica: Member) -> None:
     builder.promote(replica.id)
 
 
-def _find_member(builder: Builder, name: str) -> Member:
+def _find_member(builder: PlanBuilder, name: str) -> Member:
     for member in builder.topology.members.values():
         if member.name == name:
             return member
@@ -136,16 +139,18 @@ def _find_member(builder: Builder, name: str) -> Member:
     raise ValidationError(f"unknown instance {suggest(name, sorted(names))}")
 
 
-def _choose_successor(builder: Builder, master: Member, leaving: set[str]) -> Member:
+def _choose_successor(builder: PlanBuilder, master: Member, leaving: set[str]) -> Member:
     """Return a replica that is in sync and not a target itself, on the machine with the fewest masters."""
-    held = builder.topology.masters_by_machine()
-    candidates = [member for member in builder.topology.replicas_of(master.id) if _can_take_over(member)]
+    master_counts = builder.topology.count_masters_by_machine()
+    candidates = [member for member in builder.topology.list_replicas(master.id) if _can_take_over(member)]
     candidates = [member for member in candidates if member.id not in leaving and member.may_be_master]
     if not candidates:
-        if held_back := [member.name for member in builder.topology.replicas_of(master.id) if member.refuses_failover]:
+        if blocked_names := [
+            member.name for member in builder.topology.list_replicas(master.id) if member.refuses_failover
+        ]:
             raise ValidationError(
-                f"{master.name} cannot hand over: cluster-replica-no-failover is on at {', '.join(held_back)}. "
+                f"{master.name} cannot hand over: cluster-replica-no-failover is on at {', '.join(blocked_names)}. "
                 "Switch it off, or name that replica in the playbook redis_cluster_failover"
             )
         raise ValidationError(f"{master.name} has no replica in sync that could take its place. {RUN_FIX}")
-    return min(candidates, key=lambda member: (held.get(member.machine, 0), -member.offset, member.name))
+    return min(candidates, key=lambda member: (master_counts.get(member.machine, 0), -member.offset, member.name))

@@ -19,7 +19,7 @@ from .desired import DesiredTopology, Instance
 from .discovery import build_topology, read_views
 from .execute import POLL_SECONDS, ExecutionError, Executor
 from .losses import find_unplanned_losses
-from .migrate import sort_out_batches
+from .migrate import clean_up_batch_files
 from .model import Topology, View
 from .planner import plan_present
 
@@ -51,19 +51,19 @@ def find_connection_errors(views: Sequence[View], *, absent_is_fine: bool) -> li
 
 def _choose_wait_seconds(topology: Topology, timeout: float) -> float:
     """Return how long to wait for what ends by itself: the detection of a failure, an election, gossip."""
-    running, masters = topology.running(), topology.serving_masters()
+    running, masters = topology.list_running(), topology.list_serving_masters()
     if topology.copies or not all(
         checks.knows_address(member.view, other.view) for member in running for other in running
     ):
         return 0
     can_vote = sum(master.is_alive for master in masters) * 2 > len(masters)
     suspected = {line.id for member in running for line in member.view.nodes if line.is_failing}
-    for member in topology.joined():
+    for member in topology.list_joined():
         if not member.is_alive and (member.instance is None or (member.is_down and member.serves_slots)):
             # A replica that has not been connected since its start does not stand for election.
             has_candidate = any(
                 replica.view.info.get("master_link_down_since_seconds") != "-1" and not replica.refuses_failover
-                for replica in topology.replicas_of(member.id)
+                for replica in topology.list_replicas(member.id)
             )
             is_election = member.serves_slots and can_vote and member.id in suspected and has_candidate
             if is_election or not member.is_failed:
@@ -96,7 +96,7 @@ def read_settled_topology(
 
 
 def preview_changes(desired: DesiredTopology, credentials: Credentials, timeout: float) -> Preview:
-    """Return what ``plan_present`` would do. Changes nothing.
+    """Return the steps that would bring the cluster to the desired topology. Changes nothing.
 
     Instances that do not listen count as about to be started. ``awaited_masters`` names those of them that a replica
     with keys still takes for its master. They must not start empty: the replica would copy that, and lose its keys.
@@ -107,10 +107,10 @@ def preview_changes(desired: DesiredTopology, credentials: Credentials, timeout:
         stopped = [view.name for view in views if view.is_absent and view.instance and not view.instance.is_down]
         result["awaited_masters"] = [
             master.name
-            for master in topology.serving_masters()
-            if master.name in stopped and any(replica.view.keys for replica in topology.replicas_of(master.id))
+            for master in topology.list_serving_masters()
+            if master.name in stopped and any(replica.view.keys for replica in topology.list_replicas(master.id))
         ]
-        if stopped and any(not member.is_alive and not member.is_down for member in topology.joined()):
+        if stopped and any(not member.is_alive and not member.is_down for member in topology.list_joined()):
             result["steps"] = [f"plan the repair of the cluster after the start of {', '.join(stopped)}"]
             return result
         plan = plan_present(desired, topology)
@@ -167,7 +167,7 @@ def reconcile(
             ) from None
         plan = planner(topology)
         outcome.warnings = list(plan.warnings)
-        outcome.plan += plan.descriptions[: None if is_check else plan.certain]
+        outcome.plan += plan.descriptions[: None if is_check else plan.replan_after]
         if rounds == 1:
             outcome.unfinished = list(plan.unfinished)
         problems = (
@@ -185,14 +185,15 @@ def reconcile(
             outcome.remaining_slots, topology = progress.total - progress.moved, executor.wait()
             break
     if is_whole and not is_check and executor.keep_dir:
-        replication_ids = [master.view.info.get("master_replid", "") for master in topology.serving_masters()]
-        outcome.warnings += sort_out_batches(executor.keep_dir, replication_ids)
+        replication_ids = [master.view.info.get("master_replid", "") for master in topology.list_serving_masters()]
+        outcome.warnings += clean_up_batch_files(executor.keep_dir, replication_ids)
     outcome.moved_slots, outcome.progress = progress.moved, progress.text
-    outcome.shards, outcome.masters_by_machine = checks.list_shards(topology), topology.masters_by_machine()
+    outcome.shards, outcome.masters_by_machine = checks.list_shards(topology), topology.count_masters_by_machine()
     return outcome
 
 
 def _has_steps(planner: Callable[[Topology], Plan], topology: Topology) -> bool:
+    """Return whether the members agree about the cluster, and the planner still has steps for it."""
     try:
         return not checks.find_disagreements(topology) and bool(planner(topology).steps)
     except ValidationError:

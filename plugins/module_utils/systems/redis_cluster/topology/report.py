@@ -47,18 +47,18 @@ def list_problems_of_reachable(desired: DesiredTopology, views: Sequence[View]) 
 def describe_cluster(
     desired: DesiredTopology, views: Sequence[View], *, check_majority: bool
 ) -> tuple[ClusterReport, Topology]:
-    """Do what ``build_report`` does, with answers that were read before. Pure."""
+    """Return the report and the topology of a cluster from the replies of its instances. Pure."""
     topology = build_topology(views)
     states = {view.cluster.get("cluster_state") for view in views if not view.error}
     majority_risk = checks.find_majority_risk(desired, topology)
     report = ClusterReport(
-        created=bool(topology.serving_masters()),
+        created=bool(topology.list_serving_masters()),
         state="ok" if states == {"ok"} else "fail",
-        slots_covered=SLOTS - len(topology.uncovered()),
+        slots_covered=SLOTS - len(topology.find_uncovered_slots()),
         problems=checks.find_problems(desired, topology, views) + (majority_risk if check_majority else []),
         warnings=checks.find_warnings(desired, topology) + ([] if check_majority else majority_risk),
         majority_machine=checks.find_majority_machine(desired, topology),
-        masters_by_machine=topology.masters_by_machine(),
+        masters_by_machine=topology.count_masters_by_machine(),
         shards=checks.list_shards(topology),
         restart_order=checks.order_restarts(topology),
         nodes=_report_nodes(topology, views),
@@ -66,18 +66,18 @@ def describe_cluster(
     return report, topology
 
 
-def find_key_in(slots: Collection[int], prefix: str) -> str:
+def find_key_in_slots(slots: Collection[int], prefix: str) -> str:
     """Return a key that belongs to one of the slots. Raises ValueError if there are no slots."""
     for number in range(100 * SLOTS if slots else 0):
         key = f"{prefix}:{number}"
         if compute_slot(key) in slots:
             return key
-    raise ValueError(f"found no key for {len(slots)} slots")
+    raise ValueError(f"cannot test a write: found no key name that hashes to one of the master's {len(slots)} slots")
 
 
 def check_bus_ports(topology: Topology) -> list[str]:
     """Connect to the bus of each running member. A firewall can keep old connections alive, and refuse new ones."""
-    members = topology.running()
+    members = topology.list_running()
     endpoints = [
         Endpoint(address=member.view.myself.host or member.address.rpartition(":")[0].strip("[]"), port=member.bus_port)
         for member in members
@@ -93,14 +93,14 @@ def check_bus_ports(topology: Topology) -> list[str]:
 def check_writes(topology: Topology, credentials: Credentials) -> list[str]:
     """Write, read and delete a key on every running master, at the address that clients get. Return what failed."""
     errors = []
-    for master in topology.serving_masters():
+    for master in topology.list_serving_masters():
         # Both are reported with their cause.
         if not master.is_alive or master.view.cluster.get("cluster_state") != "ok":
             continue
         # Clients are sent to the address that a master announces.
         own = master.view.myself
         address = own.address if own.host and own.port else master.address
-        key = find_key_in(
+        key = find_key_in_slots(
             master.slots - topology.open_slots or master.slots, f"steadfast:verify:{secrets.token_hex(4)}"
         )
         value = secrets.token_hex(8)

@@ -22,7 +22,7 @@ class Reset:
 
 
 @dataclass(frozen=True)
-class Keep:
+class BackUp:
     """Write the keys of an instance to a file, because the next steps delete ``keys`` that may exist only there."""
 
     node: str
@@ -30,7 +30,7 @@ class Keep:
 
 
 @dataclass(frozen=True)
-class GiveUp:
+class AcceptLoss:
     """Name a loss that cannot be counted or copied: the keys that only a dead master has. It sends no command."""
 
     node: str
@@ -94,7 +94,7 @@ class Move:
 
 
 @dataclass(frozen=True)
-class Close:
+class CloseSlots:
     """Remove the marks "migrating" and "importing" from slots whose keys are all on their owner."""
 
     slots: frozenset[int]
@@ -125,12 +125,25 @@ class Forget:
 
 
 Step = Union[
-    Keep, GiveUp, Flush, Reset, Meet, Assign, Replicate, Promote, Announce, Move, Close, Merge, CopyFunctions, Forget
+    BackUp,
+    AcceptLoss,
+    Flush,
+    Reset,
+    Meet,
+    Assign,
+    Replicate,
+    Promote,
+    Announce,
+    Move,
+    CloseSlots,
+    Merge,
+    CopyFunctions,
+    Forget,
 ]
 
 DESCRIPTIONS = {
-    Keep: "discard {keys} keys of {node}, and keep a copy in a file",
-    GiveUp: "go on without the keys that only {node} has, which cannot be counted while it is down",
+    BackUp: "discard {keys} keys of {node}, and keep a copy in a file",
+    AcceptLoss: "go on without the keys that only {node} has, which cannot be counted while it is down",
     Flush: "empty {node}, which has an old copy of another shard",
     Reset: "{flush}reset {node}",
     Meet: "connect {nodes} to the cluster",
@@ -139,7 +152,7 @@ DESCRIPTIONS = {
     Promote: "let {node} take its master's place{is_forced}",
     Announce: "tell all masters that {node} serves {slots}",
     Move: "{is_resumed} {slots} from {source} to {target}",
-    Close: "mark {slots} as stable",
+    CloseSlots: "mark {slots} as stable",
     Merge: "copy the keys of {node} that the cluster lacks",
     CopyFunctions: "copy the function library {libraries} from {source} to {target}",
     Forget: "forget {node}",

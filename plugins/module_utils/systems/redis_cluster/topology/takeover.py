@@ -38,4 +38,4 @@ def take_over(client: Client) -> None:
         return not is_tied
 
     if not poll(try_takeover, bool, ELECTION_SECONDS, 0.2):
-        raise CommandError(f"it has not started an election within {ELECTION_SECONDS:g} s. Read its log")
+        raise CommandError(f"the replica has not started an election within {ELECTION_SECONDS:g} s. Read its log")

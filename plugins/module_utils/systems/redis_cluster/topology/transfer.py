@@ -60,7 +60,7 @@ def read_libraries(client: Client) -> dict[str, str]:
 
 
 @dataclass
-class Copied:
+class CopyResult:
     """Numbers of keys: in the source, copied, and already in the cluster. Names of the libraries that were loaded."""
 
     keys: int = 0
@@ -69,11 +69,11 @@ class Copied:
     libraries: list[str] = field(default_factory=list)
 
 
-class Target:
+class TargetCluster:
     """A running cluster, found by the first of ``seeds`` (host:port) that knows all slots. Raises TransferError."""
 
     def __init__(self, seeds: Sequence[str], credentials: Credentials, *, replaces: bool = False) -> None:
-        self._access, self._replaces = credentials, replaces
+        self._credentials, self._replaces = credentials, replaces
         self._clients: dict[str, Client] = {}
         reasons = []
         for seed in seeds:
@@ -91,20 +91,20 @@ class Target:
             if len(self._masters) == SLOTS:
                 return
             reasons.append(f"{seed}: the cluster serves {len(self._masters)} of {SLOTS} slots")
-        raise TransferError(f"nothing was copied: {'; '.join(reasons)}")
+        raise TransferError(f"nothing was copied, because the target cluster is not available: {'; '.join(reasons)}")
 
     def close(self) -> None:
         """Close the connections."""
         for client in self._clients.values():
             client.close()
 
-    def copy(self, source: Client, *, is_check: bool = False) -> Copied:
+    def copy(self, source: Client, *, is_check: bool = False) -> CopyResult:
         """Copy all keys and libraries of a server; with ``is_check`` only count. Raises TransferError, Unreachable."""
         if others := sorted(set(parse_fields(source.call("INFO", "keyspace"))) - {"db0"}):
             raise TransferError(
-                f"nothing was copied: there are keys in {', '.join(others)}, and a cluster has only db0"
+                f"nothing was copied: the source has keys in {', '.join(others)}, and a cluster has only db0"
             )
-        result = Copied(libraries=self._load_libraries(read_libraries(source), is_check))
+        result = CopyResult(libraries=self._load_libraries(read_libraries(source), is_check))
         before = source.call("CONFIG", "GET", READS_WHEN_DOWN)
         for keys in scan_keys(source):
             result.keys += len(keys)
@@ -122,16 +122,17 @@ class Target:
                 for answer in self._get_client(address).pipeline(commands):
                     if isinstance(answer, CommandError) and answer.code != "BUSYKEY":
                         raise TransferError(f"{address} does not accept a key: {answer}")
-                    is_kept = answer not in ("OK", 0) and not self._replaces
-                    result.present += is_kept
-                    result.copied += not is_kept
+                    is_present = answer not in ("OK", 0) and not self._replaces
+                    result.present += is_present
+                    result.copied += not is_present
         return result
 
-    def _load_libraries(self, wanted: dict[str, str], is_check: bool) -> list[str]:
+    def _load_libraries(self, libraries: dict[str, str], is_check: bool) -> list[str]:
+        """Load function libraries on each master that needs them, and return their names."""
         loaded = set()
         for client in map(self._get_client, set(self._masters.values())):
             loaded_code = read_libraries(client)
-            for name, code in wanted.items():
+            for name, code in libraries.items():
                 if name not in loaded_code or (self._replaces and loaded_code[name] != code):
                     loaded.add(name)
                     if not is_check:
@@ -140,5 +141,5 @@ class Target:
 
     def _get_client(self, address: str) -> Client:
         if address not in self._clients:
-            self._clients[address] = connect(address, self._access)
+            self._clients[address] = connect(address, self._credentials)
         return self._clients[address]

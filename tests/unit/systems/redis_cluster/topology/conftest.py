@@ -17,13 +17,13 @@ from module_utils.systems.redis_cluster.topology.model import Topology, View
 from module_utils.systems.redis_cluster.topology.planner import Plan, plan_present
 from module_utils.systems.redis_cluster.topology.slots import SLOTS, format_ranges
 from module_utils.systems.redis_cluster.topology.steps import (
+    AcceptLoss,
     Announce,
     Assign,
-    Close,
+    BackUp,
+    CloseSlots,
     Flush,
     Forget,
-    GiveUp,
-    Keep,
     Meet,
     Merge,
     Move,
@@ -65,7 +65,7 @@ class Node:
     offset: int = 0
 
 
-class World:
+class FakeCluster:
     """Nodes by id. ``follows_last_slot``: a master whose last slot left it becomes a replica, as Redis 7 has it."""
 
     def __init__(self, *, follows_last_slot: bool = True) -> None:
@@ -74,7 +74,7 @@ class World:
         self.was_whole = False
         self.forgotten: set[str] = set()
         self.others: set[str] = set()
-        """Nodes of somebody else's cluster."""
+        """Nodes of another cluster."""
         self.serial = 0
 
     def add(self, host: str, port: int, machine: str = "") -> Node:
@@ -88,24 +88,24 @@ class World:
 
     def build(self, *shards: list[str]) -> None:
         """Make the instances at these addresses a whole cluster: each list is a master and its replicas."""
-        everybody = {self.at(address).id for shard in shards for address in shard}
+        all_ids = {self.at(address).id for shard in shards for address in shard}
         for at, shard in enumerate(shards):
-            leader = self.at(shard[0])
-            leader.slots = set(range(SLOTS * at // len(shards), SLOTS * (at + 1) // len(shards)))
-            leader.keys = dict.fromkeys(list(leader.slots)[:50], 1)
+            master = self.at(shard[0])
+            master.slots = set(range(SLOTS * at // len(shards), SLOTS * (at + 1) // len(shards)))
+            master.keys = dict.fromkeys(list(master.slots)[:50], 1)
             for address in shard[1:]:
-                self.at(address).master, self.at(address).keys = leader.id, dict(leader.keys)
-        for at, node in enumerate(sorted(everybody)):
-            self.nodes[node].knows, self.nodes[node].epoch = everybody - {node}, at + 1
+                self.at(address).master, self.at(address).keys = master.id, dict(master.keys)
+        for at, node in enumerate(sorted(all_ids)):
+            self.nodes[node].knows, self.nodes[node].epoch = all_ids - {node}, at + 1
         self.was_whole = True
 
     def kill(self, address: str, *, failed: bool = True) -> Node:
         """A node dies; where it can, a replica takes over."""
         node = self.at(address)
         node.alive, node.failed = False, failed
-        heir = next((other for other in self.nodes.values() if other.master == node.id and other.alive), None)
-        if heir is not None and failed:
-            self.hand_over(node, heir)
+        successor = next((other for other in self.nodes.values() if other.master == node.id and other.alive), None)
+        if successor is not None and failed:
+            self.hand_over(node, successor)
         return node
 
     def hand_over(self, old: Node, new: Node) -> None:
@@ -169,27 +169,27 @@ class World:
                 break
             self.run(plan, may_lose=may_lose)
         assert not plan_present(desired, self.topology(desired), is_exact=is_exact).steps
-        self.holds(desired)
+        self.assert_matches(desired)
 
-    def holds(self, desired: DesiredTopology) -> None:
-        """The world is as it was declared."""
+    def assert_matches(self, desired: DesiredTopology) -> None:
+        """Assert that the cluster is as declared."""
         topology = self.topology(desired)
-        leaders = topology.serving_masters()
-        assert len(leaders) == desired.masters
-        assert sum(len(leader.slots) for leader in leaders) == SLOTS
-        assert all(leader.instance is not None for leader in leaders)
+        masters = topology.list_serving_masters()
+        assert len(masters) == desired.masters
+        assert sum(len(master.slots) for master in masters) == SLOTS
+        assert all(master.instance is not None for master in masters)
         assert len(topology.members) == len(desired.instances)
-        for leader in leaders:
-            replicas = topology.replicas_of(leader.id)
+        for master in masters:
+            replicas = topology.list_replicas(master.id)
             assert len(replicas) >= desired.replicas
             if desired.needs_anti_affinity:
-                assert len({replica.machine for replica in replicas} - {leader.machine}) >= desired.replicas
+                assert len({replica.machine for replica in replicas} - {master.machine}) >= desired.replicas
         for member in topology.members.values():
             assert member.is_joined
-            assert member.serves_slots or member.master in {leader.id for leader in leaders}
+            assert member.serves_slots or member.master in {master.id for master in masters}
 
     def run(self, plan: Plan, *, may_lose: bool = False) -> None:
-        for step in plan.steps[: plan.certain]:
+        for step in plan.steps[: plan.replan_after]:
             before = self.count_keys()
             self.apply(step)
             self.check(may_lose or isinstance(step, (Reset, Promote)), before, self.count_keys())
@@ -216,10 +216,10 @@ class World:
         node.master, node.slots, node.keys, node.knows = "", set(), {}, set()
         node.alive = not step.is_hard
 
-    def _keep(self, step: Keep) -> None:
+    def _backup(self, step: BackUp) -> None:
         assert step.keys
 
-    def _giveup(self, step: GiveUp) -> None:
+    def _acceptloss(self, step: AcceptLoss) -> None:
         assert step.node not in self.nodes or not self.nodes[step.node].alive
 
     def _flush(self, step: Flush) -> None:
@@ -261,7 +261,7 @@ class World:
     def _announce(self, step: Announce) -> None:
         assert step.slots <= self.nodes[step.node].slots
 
-    def _close(self, step: Close) -> None:
+    def _closeslots(self, step: CloseSlots) -> None:
         for node in self.nodes.values():
             for slot in step.slots:
                 node.importing.pop(slot, None)
@@ -304,18 +304,18 @@ class World:
 
 
 @pytest.fixture
-def world() -> World:
-    return World()
+def world() -> FakeCluster:
+    return FakeCluster()
 
 
 @pytest.fixture
-def worlds() -> Callable[..., World]:
-    return World
+def worlds() -> Callable[..., FakeCluster]:
+    return FakeCluster
 
 
 @pytest.fixture
 def desired() -> Callable[..., DesiredTopology]:
-    """``declared("aabbcc")``: one instance per letter, the letter is its machine; a capital may not lead."""
+    """``desired("aabbcc")``: one instance per letter, the letter is its machine; a capital is only a replica."""
 
     def make(letters: str, **more: Any) -> DesiredTopology:
         return build_desired_topology(rows(letters), **more)
@@ -324,11 +324,11 @@ def desired() -> Callable[..., DesiredTopology]:
 
 
 def rows(letters: str) -> list[dict[str, Any]]:
-    found: list[dict[str, Any]] = []
+    nodes: list[dict[str, Any]] = []
     for letter in letters:
         machine = letter.lower()
-        port = 7000 + sum(row["machine"] == machine for row in found)
+        port = 7000 + sum(row["machine"] == machine for row in nodes)
         role = "replica" if letter.isupper() else "any"
         host = f"10.0.0.{ord(machine) - 96}"
-        found.append({"name": f"{machine}{port - 7000}", "host": host, "port": port, "machine": machine, "role": role})
-    return found
+        nodes.append({"name": f"{machine}{port - 7000}", "host": host, "port": port, "machine": machine, "role": role})
+    return nodes

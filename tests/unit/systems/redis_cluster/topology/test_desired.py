@@ -15,7 +15,7 @@ from module_utils.systems.redis_cluster.topology.placement import (
 )
 
 
-def refused(nodes: list[dict[str, Any]], **more: Any) -> str:
+def read_refusal(nodes: list[dict[str, Any]], **more: Any) -> str:
     with pytest.raises(ValidationError) as caught:
         build_desired_topology(nodes, **more)
     return "\n".join(caught.value.messages)
@@ -26,28 +26,28 @@ def nodes(*machines: str) -> list[dict[str, Any]]:
 
 
 def test_fewer_than_three_masters_are_refused() -> None:
-    assert "make 2 master(s); a cluster needs at least 3" in refused(nodes("a", "b", "c", "d"))
-    assert "at least 3" in refused(nodes("a", "b", "c", "d", "e"), masters=2)
-    assert "at least 3" in refused([])
+    assert "make 2 master(s); a cluster needs at least 3" in read_refusal(nodes("a", "b", "c", "d"))
+    assert "at least 3" in read_refusal(nodes("a", "b", "c", "d", "e"), masters=2)
+    assert "at least 3" in read_refusal([])
 
 
 def test_an_even_number_of_masters_is_only_worth_a_warning() -> None:
-    found = build_desired_topology(nodes(*"aabbccdd"))
-    assert find_design_warnings(found) == ["4 masters tolerate no more failures than 3. Use an odd number"]
+    topology = build_desired_topology(nodes(*"aabbccdd"))
+    assert find_design_warnings(topology) == ["4 masters tolerate no more failures than 3. Use an odd number"]
     assert find_design_warnings(build_desired_topology(nodes(*"aabbcc"))) == []
 
 
-def test_one_machine_is_refused_unless_it_is_meant() -> None:
-    assert "cannot be kept on different machines (a: 6)" in refused(nodes(*"aaaaaa"))
-    found = build_desired_topology(nodes(*"aaaaaa"), needs_anti_affinity=False)
-    assert [text.split(":")[0] for text in find_design_warnings(found)] == [
+def test_one_machine_is_refused_if_anti_affinity_is_required() -> None:
+    assert "cannot be kept on different machines (a: 6)" in read_refusal(nodes(*"aaaaaa"))
+    topology = build_desired_topology(nodes(*"aaaaaa"), needs_anti_affinity=False)
+    assert [text.split(":")[0] for text in find_design_warnings(topology)] == [
         "1 machine(s) cannot keep a majority of masters when the wrong one is lost",
         "3 masters and their 1 replica(s) each cannot be kept on different machines",
     ]
 
 
 def test_more_instances_on_a_machine_than_shards_do_not_help() -> None:
-    assert "cannot be kept" in refused(nodes(*"aaaabb"))
+    assert "cannot be kept" in read_refusal(nodes(*"aaaabb"))
     assert build_desired_topology(nodes(*"aaabbb")).masters == 3
 
 
@@ -59,7 +59,7 @@ def test_every_mistake_is_named_at_once() -> None:
         {"host": "192.0.2.2", "port": 7000, "name": "x"},
         {"host": "192.0.2.2", "port": 7000, "name": "x"},
     ]
-    text = refused(rows)
+    text = read_refusal(rows)
     assert "nodes[0]: host must be an IP address, not 'node1.example'" in text
     assert "nodes[1]: port 60000 leaves no room for the bus port" in text
     assert "nodes[2]: weight must be above 0, not 0" in text
@@ -67,40 +67,40 @@ def test_every_mistake_is_named_at_once() -> None:
     assert "two instances have the address 192.0.2.2:7000" in text
 
 
-def test_too_few_instances_and_too_few_leaders() -> None:
-    assert "3 masters with 2 replica(s) each need 9 instances, 6 are declared" in refused(
+def test_too_few_instances_and_too_few_possible_masters_are_refused() -> None:
+    assert "3 masters with 2 replica(s) each need 9 instances, 6 are declared" in read_refusal(
         nodes(*"aabbcc"), masters=3, replicas=2
     )
     rows = nodes(*"aabbcc")
     for row in rows[:4]:
         row["role"] = "replica"
-    assert "3 masters are declared, but only 2 instances may be one" in refused(rows)
+    assert "3 masters are declared, but only 2 instances may be one" in read_refusal(rows)
 
 
-def test_nobody_is_declared_and_leaving() -> None:
-    assert "192.0.2.1:7000 is declared as a node and as leaving" in refused(
+def test_an_instance_cannot_be_declared_and_leaving() -> None:
+    assert "192.0.2.1:7000 is declared as a node and as leaving" in read_refusal(
         nodes(*"aabbcc"), leaving=["192.0.2.1:7000"]
     )
 
 
-def test_hands_are_of_different_machines() -> None:
+def test_the_instances_of_a_shard_are_on_different_machines() -> None:
     places = [Place(str(at), machine) for at, machine in enumerate("aaabbbcccd")]
-    hands = distribute_instances(places, 3)
-    assert sorted(place.id for hand in hands for place in hand) == sorted(place.id for place in places)
-    assert [len({place.machine for place in hand}) for hand in hands] == [4, 3, 3]
+    shards = distribute_instances(places, 3)
+    assert sorted(place.id for shard in shards for place in shard) == sorted(place.id for place in places)
+    assert [len({place.machine for place in shard}) for shard in shards] == [4, 3, 3]
 
 
-def test_leaders_stay_where_they_are_when_that_is_fair() -> None:
+def test_masters_stay_if_they_are_spread_evenly() -> None:
     shards = [[Place("a0", "a"), Place("b1", "b")], [Place("b0", "b"), Place("a1", "a")]]
     assert choose_masters(shards, ["b1", "a1"]) == ["b1", "a1"]
     assert sorted(choose_masters(shards, ["a0", "a1"])) in (["a0", "b0"], ["a1", "b1"])
 
 
 def test_replicas_are_exchanged_only_as_far_as_needed() -> None:
-    leaders = {"a0": "a", "b0": "b", "c0": "c"}
+    masters = {"a0": "a", "b0": "b", "c0": "c"}
     places = [Place("a1", "a"), Place("b1", "b"), Place("c1", "c")]
     # a1 sits beside its own master; one exchange puts that right and leaves the third alone.
-    follows, short = assign_replicas(leaders, places, {"a1": "a0", "b1": "c0", "c1": "b0"}, 1, is_strict=True)
+    follows, short = assign_replicas(masters, places, {"a1": "a0", "b1": "c0", "c1": "b0"}, 1, is_strict=True)
     assert short == []
     assert sum(follows[node] != now for node, now in {"a1": "a0", "b1": "c0", "c1": "b0"}.items()) == 2
 

@@ -70,13 +70,13 @@ def test_a_change_of_the_node_touches_no_instance(tmp_path: Path, name: str, val
 def test_a_change_of_the_firewall(name: str, value: Any, expected: str) -> None:
     def plan_change(files: dict[str, str], **changes: Any) -> Any:
         run = make_run(**{"client_sources": ["198.51.100.0/24"], **changes})
-        wanted: Any = {
+        desired: Any = {
             "openings": run.resolve_variable("n1", "redis_cluster_firewall_openings"),
             "sources": {host: [f"192.0.2.{host[1]}"] for host in HOSTS},
             "files": {}, "owners": {}, "systems": ["redis_cluster"], "ignored": [],
         }  # fmt: skip
         state: Any = {"files": files, "daemons": [], "connection": None, "programs": ["nft"], "firewall": {}}
-        return plan_firewall(wanted, state, is_last=True)
+        return plan_firewall(desired, state, is_last=True)
 
     files = plan_change({}).files
     assert re.search(expected, plan_change(files, **{name: value}).clients)

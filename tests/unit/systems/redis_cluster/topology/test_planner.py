@@ -18,7 +18,7 @@ from module_utils.systems.redis_cluster.topology.slots import SLOTS
 from module_utils.systems.redis_cluster.topology.steps import Move, Replicate
 
 Declare = Callable[..., DesiredTopology]
-World = Any
+FakeCluster = Any
 
 TOPOLOGIES: list[tuple[str, dict[str, Any]]] = [
     ("abc", {"replicas": 0}),
@@ -64,32 +64,34 @@ def test_there_are_enough_topologies() -> None:
 
 
 @pytest.mark.parametrize(("letters", "more"), TOPOLOGIES, ids=[f"{t[0]}-{t[1]}" for t in TOPOLOGIES])
-def test_a_new_cluster_is_what_was_declared(world: World, desired: Declare, letters: str, more: dict[str, Any]) -> None:
-    wanted = desired(letters, **more)
-    world.populate(wanted)
-    world.reconcile(wanted)
-    held = Counter(leader.machine for leader in world.topology(wanted).serving_masters())
-    leading = {instance.machine for instance in wanted.instances if instance.may_be_master}
-    if len(leading) >= 3 and all(letters.lower().count(m) <= wanted.masters for m in leading):
-        assert max(held.values()) * 2 < wanted.masters + 1, held
-    counts = [len(leader.slots) for leader in world.topology(wanted).serving_masters()]
+def test_a_new_cluster_is_what_was_declared(
+    world: FakeCluster, desired: Declare, letters: str, more: dict[str, Any]
+) -> None:
+    desired_topology = desired(letters, **more)
+    world.populate(desired_topology)
+    world.reconcile(desired_topology)
+    held = Counter(master.machine for master in world.topology(desired_topology).list_serving_masters())
+    leading = {instance.machine for instance in desired_topology.instances if instance.may_be_master}
+    if len(leading) >= 3 and all(letters.lower().count(m) <= desired_topology.masters for m in leading):
+        assert max(held.values()) * 2 < desired_topology.masters + 1, held
+    counts = [len(master.slots) for master in world.topology(desired_topology).list_serving_masters()]
     assert max(counts) - min(counts) <= 1
 
 
 @pytest.mark.parametrize(("letters", "more"), TOPOLOGIES, ids=[f"{t[0]}-{t[1]}" for t in TOPOLOGIES])
 def test_after_any_single_failover_there_is_nothing_to_do(
-    worlds: Callable[..., World], desired: Declare, letters: str, more: dict[str, Any]
+    worlds: Callable[..., FakeCluster], desired: Declare, letters: str, more: dict[str, Any]
 ) -> None:
-    wanted = desired(letters, **more)
+    desired_topology = desired(letters, **more)
     world = worlds()
-    world.populate(wanted)
-    world.reconcile(wanted)
-    leaders = [node for node in world.nodes.values() if node.slots]
-    assert len(leaders) == wanted.masters
-    for node in leaders if wanted.replicas else ():
-        heir = next(other for other in world.nodes.values() if other.master == node.id)
-        world.hand_over(node, heir)
-        plan = plan_present(wanted, world.topology(wanted))
+    world.populate(desired_topology)
+    world.reconcile(desired_topology)
+    masters = [node for node in world.nodes.values() if node.slots]
+    assert len(masters) == desired_topology.masters
+    for node in masters if desired_topology.replicas else ():
+        successor = next(other for other in world.nodes.values() if other.master == node.id)
+        world.hand_over(node, successor)
+        plan = plan_present(desired_topology, world.topology(desired_topology))
         assert plan.steps == ()
 
 
@@ -111,14 +113,14 @@ def test_after_any_single_failover_there_is_nothing_to_do(
     ],
 )
 def test_growing_shrinking_and_exchanging(
-    worlds: Callable[..., World], desired: Declare, before: str, after: str, follows: bool
+    worlds: Callable[..., FakeCluster], desired: Declare, before: str, after: str, follows: bool
 ) -> None:
     world = worlds(follows_last_slot=follows)
     first, then = desired(before), desired(after, allowed_repairs=["remove"])
     world.populate(first)
     world.reconcile(first)
-    for leader in [node for node in world.nodes.values() if node.slots]:
-        leader.keys = dict.fromkeys(leader.slots, 1)
+    for master in [node for node in world.nodes.values() if node.slots]:
+        master.keys = dict.fromkeys(master.slots, 1)
     for node in world.nodes.values():
         if node.master:
             node.keys = dict(world.nodes[node.master].keys)
@@ -130,13 +132,13 @@ def test_growing_shrinking_and_exchanging(
     assert world.count_keys() == SLOTS
 
 
-def test_growth_moves_no_more_slots_than_the_new_shard_gets(world: World, desired: Declare) -> None:
+def test_growth_moves_no_more_slots_than_the_new_shard_gets(world: FakeCluster, desired: Declare) -> None:
     world.populate(desired("aabbcc"))
     world.reconcile(desired("aabbcc"))
-    wanted = desired("aaabbbcc", allow_data_move=True)
+    desired_topology = desired("aaabbbcc", allow_data_move=True)
     for address in ("10.0.0.1:7002", "10.0.0.2:7002"):
         world.add(*address.split(":")[:1], int(address.split(":")[1]))
-    plan = plan_present(wanted, world.topology(wanted))
+    plan = plan_present(desired_topology, world.topology(desired_topology))
     moved = [step for step in plan.steps if isinstance(step, Move)]
     assert sum(len(step.slots) for step in moved) == SLOTS // 4
     assert {plan.names[step.target] for step in moved} <= {"a2", "b2"}
@@ -145,7 +147,7 @@ def test_growth_moves_no_more_slots_than_the_new_shard_gets(world: World, desire
     assert kinds.index(Replicate) < kinds.index(Move)
 
 
-def test_weights_are_shares_of_slots_and_a_failover_does_not_change_them(world: World) -> None:
+def test_weights_are_shares_of_slots_and_a_failover_does_not_change_them(world: FakeCluster) -> None:
     nodes = [
         {
             "name": f"{m}{p}",
@@ -157,28 +159,28 @@ def test_weights_are_shares_of_slots_and_a_failover_does_not_change_them(world: 
         for at, m in enumerate("abc", 1)
         for p in range(2)
     ]
-    wanted = build_desired_topology(nodes)
-    world.populate(wanted)
-    world.reconcile(wanted)
+    desired = build_desired_topology(nodes)
+    world.populate(desired)
+    world.reconcile(desired)
     sizes = sorted(len(node.slots) for node in world.nodes.values() if node.slots)
     assert sizes == [4096, 4096, 8192]
     heavy = next(node for node in world.nodes.values() if len(node.slots) == 8192)
     world.hand_over(heavy, next(node for node in world.nodes.values() if node.master == heavy.id))
-    assert plan_present(wanted, world.topology(wanted)).steps == ()
+    assert plan_present(desired, world.topology(desired)).steps == ()
 
 
-def test_a_small_imbalance_is_left_alone_unless_balance_is_asked_for(world: World, desired: Declare) -> None:
-    wanted = desired("aabbcc")
-    world.populate(wanted)
-    world.reconcile(wanted)
-    leaders = [node for node in world.nodes.values() if node.slots]
-    moved = set(sorted(leaders[0].slots)[:100])
-    leaders[0].slots -= moved
-    leaders[1].slots |= moved
-    assert plan_present(wanted, world.topology(wanted)).steps == ()
-    plan = plan_present(wanted, world.topology(wanted), is_exact=True)
+def test_a_small_imbalance_is_left_alone_unless_balance_is_asked_for(world: FakeCluster, desired: Declare) -> None:
+    desired_topology = desired("aabbcc")
+    world.populate(desired_topology)
+    world.reconcile(desired_topology)
+    masters = [node for node in world.nodes.values() if node.slots]
+    moved = set(sorted(masters[0].slots)[:100])
+    masters[0].slots -= moved
+    masters[1].slots |= moved
+    assert plan_present(desired_topology, world.topology(desired_topology)).steps == ()
+    plan = plan_present(desired_topology, world.topology(desired_topology), is_exact=True)
     assert sum(len(step.slots) for step in plan.steps if isinstance(step, Move)) in (99, 100)
-    world.reconcile(wanted, is_exact=True)
+    world.reconcile(desired_topology, is_exact=True)
 
 
 @st.composite
@@ -198,43 +200,43 @@ def journeys(draw: st.DrawFn) -> tuple[str, int, list[tuple[str, int]]]:
 @settings(max_examples=60, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(journeys(), st.booleans(), st.randoms(use_true_random=False))
 def test_every_journey_ends_as_declared_and_leaves_no_slot_uncovered(
-    worlds: Callable[..., World], journey: Any, follows: bool, chance: Any
+    worlds: Callable[..., FakeCluster], journey: Any, follows: bool, chance: Any
 ) -> None:
     letters, replicas, changes = journey
     world = worlds(follows_last_slot=follows)
-    for wish, copies in [(letters, replicas), *changes]:
-        nodes = rows(wish)
+    for layout, copies in [(letters, replicas), *changes]:
+        nodes = rows(layout)
         try:
-            wanted = build_desired_topology(nodes, replicas=copies, allowed_repairs=["remove"])
+            desired = build_desired_topology(nodes, replicas=copies, allowed_repairs=["remove"])
         except ValidationError:
             continue
         present = {node.address for node in world.nodes.values()}
-        for instance in wanted.instances:
+        for instance in desired.instances:
             if instance.address not in present:
                 world.add(instance.host, instance.port, instance.machine)
         try:
-            world.reconcile(wanted)
+            world.reconcile(desired)
         except ValidationError as refused:
             # Only where the masters that are there leave no room for replicas apart from them.
             if not all("on other machines" in reason or "another machine" in reason for reason in refused.messages):
                 raise
             return
-        leaders = [node for node in world.nodes.values() if node.slots]
-        for leader in leaders:
-            leader.keys = dict.fromkeys(chance.sample(sorted(leader.slots), 20), 1)
+        masters = [node for node in world.nodes.values() if node.slots]
+        for master in masters:
+            master.keys = dict.fromkeys(chance.sample(sorted(master.slots), 20), 1)
             for node in world.nodes.values():
-                if node.master == leader.id:
-                    node.keys = dict(leader.keys)
-        for leader in leaders:
-            heirs = [node for node in world.nodes.values() if node.master == leader.id]
-            if heirs and chance.random() < 0.3:
-                world.hand_over(leader, chance.choice(heirs))
+                if node.master == master.id:
+                    node.keys = dict(master.keys)
+        for master in masters:
+            successors = [node for node in world.nodes.values() if node.master == master.id]
+            if successors and chance.random() < 0.3:
+                world.hand_over(master, chance.choice(successors))
 
 
 def rows(letters: str) -> list[dict[str, Any]]:
-    found: list[dict[str, Any]] = []
+    nodes: list[dict[str, Any]] = []
     for machine in letters:
-        port = 7000 + sum(row["machine"] == machine for row in found)
+        port = 7000 + sum(row["machine"] == machine for row in nodes)
         host = f"10.0.0.{ord(machine) - 96}"
-        found.append({"name": f"{machine}{port - 7000}", "host": host, "port": port, "machine": machine})
-    return found
+        nodes.append({"name": f"{machine}{port - 7000}", "host": host, "port": port, "machine": machine})
+    return nodes

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""One slot on its way from master to master, and which silent instances stop a run."""
+"""The move of one slot between masters, and which unreachable instances stop a run."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from typing import Any, Optional
 import pytest
 from module_utils.systems.redis_cluster.resp import CommandError, Credentials
 from module_utils.systems.redis_cluster.topology.desired import DesiredTopology, Instance
-from module_utils.systems.redis_cluster.topology.migrate import MIGRATE_SECONDS, End, Pace, Progress, move_slot
+from module_utils.systems.redis_cluster.topology.migrate import MIGRATE_SECONDS, MoveEndpoint, Pace, Progress, move_slot
 from module_utils.systems.redis_cluster.topology.model import View
 from module_utils.systems.redis_cluster.topology.reconcile import find_connection_errors
 
@@ -27,8 +27,8 @@ class Master:
     def call(self, *words: Any, **_more: Any) -> Any:
         self.log.append((self.name, *words))
         if words[1] == "GETKEYSINSLOT":
-            found, self.keys = self.keys[: words[3]], self.keys[words[3] :]
-            return found
+            batch, self.keys = self.keys[: words[3]], self.keys[words[3] :]
+            return batch
         if self.error and words == NODE:
             raise CommandError(self.error)
         return "OK"
@@ -39,15 +39,15 @@ class Master:
 
 def move(error: str = "", target_error: str = "") -> list[tuple[Any, ...]]:
     log: list[tuple[Any, ...]] = []
-    one: Any = Master("a", log, ["k1", "k2", "k3"], error)
-    two: Any = Master("b", log, error=target_error)
+    source: Any = Master("a", log, ["k1", "k2", "k3"], error)
+    target: Any = Master("b", log, error=target_error)
     progress = Progress()
-    move_slot(7, End("a", one), End("b", two), Pace(batch_keys=2), progress, keep_dir="")
+    move_slot(7, MoveEndpoint("a", source), MoveEndpoint("b", target), Pace(batch_keys=2), progress, keep_dir="")
     assert progress.keys == 3
     return log
 
 
-def test_a_slot_changes_hands_when_it_is_empty_and_at_its_target_first() -> None:
+def test_a_slot_is_reassigned_when_it_is_empty_and_on_the_target_first() -> None:
     log = [entry for entry in move() if entry[1] == "CLUSTER"]
     assert log[:2] == [
         ("b", "CLUSTER", "SETSLOT", 7, "IMPORTING", "a"),
@@ -64,7 +64,7 @@ def test_a_source_that_has_become_a_replica_meanwhile_is_no_failure(error: str) 
     assert move(error)[-1] == ("a", *NODE)
 
 
-def test_any_other_refusal_is_one() -> None:
+def test_any_other_error_of_the_source_fails_the_move() -> None:
     for more in ({"error": "ERR Unknown node b"}, {"target_error": "UNBLOCKED force unblock from blocking"}):
         with pytest.raises(CommandError):
             move(**more)
@@ -84,11 +84,11 @@ def test_a_copy_that_an_interrupted_move_left_is_replaced() -> None:
         (True, False, False, False),
     ],
 )
-def test_who_does_not_answer_stops_a_run_unless_that_is_known(
+def test_an_unreachable_instance_stops_a_run_unless_that_is_expected(
     desired: Any, is_down: bool, is_absent: bool, absent_is_fine: bool, stops: bool
 ) -> None:
-    wanted: DesiredTopology = desired("aabbcc")
-    first = wanted.instances[0]
+    desired_topology: DesiredTopology = desired("aabbcc")
+    first = desired_topology.instances[0]
     instance = Instance(**{**vars(first), "is_down": is_down})
 
     def view(of: Optional[Instance]) -> View:

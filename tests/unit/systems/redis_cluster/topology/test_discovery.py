@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What instances answer, as data; the texts were taken from Redis 7.0 and Valkey 8."""
+"""Parses and checks the replies of instances. The texts were taken from Redis 7.0 and Valkey 8."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from module_utils.systems.redis_cluster.topology.checks import (
     order_restarts,
 )
 from module_utils.systems.redis_cluster.topology.discovery import build_topology
-from module_utils.systems.redis_cluster.topology.report import find_key_in
+from module_utils.systems.redis_cluster.topology.report import find_key_in_slots
 from module_utils.systems.redis_cluster.topology.slots import (
     SLOTS,
     divide_slots,
@@ -63,7 +63,7 @@ def test_nodes_of_valkey_8() -> None:
     assert (master.address, master.is_failing, len(master.slots)) == ("10.0.0.2:7001", True, SLOTS)
 
 
-def test_what_cannot_be_read_is_shown() -> None:
+def test_an_invalid_line_is_shown_in_the_error() -> None:
     with pytest.raises(ValueError, match="invalid line of CLUSTER NODES: 'nonsense"):
         parse_nodes("nonsense here\n")
 
@@ -76,13 +76,13 @@ def test_fields_are_read_and_headings_left_out() -> None:
 
 
 @given(st.sets(st.integers(0, SLOTS - 1), max_size=200))
-def test_ranges_there_and_back(slots: set[int]) -> None:
+def test_ranges_are_formatted_and_parsed(slots: set[int]) -> None:
     assert parse_ranges(format_ranges(slots)) == slots
     ranges = group_ranges(slots)
     assert all(low[1] + 1 < high[0] for low, high in zip(ranges, ranges[1:]))
 
 
-def test_a_range_that_is_none_is_refused() -> None:
+def test_an_invalid_range_is_refused() -> None:
     for text in ("16384", "5-3", "-1"):
         with pytest.raises(ValueError, match=r"invalid slot range|invalid literal"):
             parse_ranges(text)
@@ -90,12 +90,12 @@ def test_a_range_that_is_none_is_refused() -> None:
 
 @given(st.lists(st.floats(0.1, 10), min_size=1, max_size=12))
 def test_shares_give_out_every_slot_by_weight(weights: list[float]) -> None:
-    found = divide_slots(weights, {})
-    assert sum(found) == SLOTS
-    for weight, share in zip(weights, found):
+    counts = divide_slots(weights, {})
+    assert sum(counts) == SLOTS
+    for weight, share in zip(weights, counts):
         assert abs(share - SLOTS * weight / sum(weights)) < 1
-    # Who has what it should have keeps it.
-    assert divide_slots(weights, dict(enumerate(found))) == found
+    # A shard that has its share keeps it.
+    assert divide_slots(weights, dict(enumerate(counts))) == counts
 
 
 def test_rounding_moves_nothing() -> None:
@@ -107,7 +107,7 @@ def test_rounding_moves_nothing() -> None:
 def test_a_key_for_a_slot_is_found(slots: set[int]) -> None:
     import binascii
 
-    assert binascii.crc_hqx(find_key_in(slots, "x").encode(), 0) % SLOTS in slots
+    assert binascii.crc_hqx(find_key_in_slots(slots, "x").encode(), 0) % SLOTS in slots
 
 
 ANSWERS = [
@@ -122,12 +122,12 @@ ANSWERS = [
 
 
 @pytest.fixture
-def speaker() -> Iterator[Any]:
-    """Start a server that says these bytes, a few at a time, to whoever comes."""
+def fake_server() -> Iterator[Any]:
+    """Start a server that sends these bytes to its client, a few at a time."""
     listener = socket.create_server(("127.0.0.1", 0))
     threads = []
 
-    def say(data: bytes) -> int:
+    def start_server(data: bytes) -> int:
         def serve() -> None:
             connection, _peer = listener.accept()
             with connection:
@@ -141,30 +141,30 @@ def speaker() -> Iterator[Any]:
         port: int = listener.getsockname()[1]
         return port
 
-    yield say
+    yield start_server
     for thread in threads:
         thread.join(5)
     listener.close()
 
 
-@pytest.mark.parametrize(("data", "meant"), ANSWERS)
-def test_answers_in_small_pieces(speaker: Any, data: bytes, meant: Any) -> None:
-    with Client("127.0.0.1", speaker(data)) as client:
-        assert client.call("ANY") == meant
+@pytest.mark.parametrize(("data", "expected"), ANSWERS)
+def test_answers_in_small_pieces(fake_server: Any, data: bytes, expected: Any) -> None:
+    with Client("127.0.0.1", fake_server(data)) as client:
+        assert client.call("ANY") == expected
 
 
-def test_errors_and_ends(speaker: Any) -> None:
-    with Client("127.0.0.1", speaker(b"-MOVED 1 10.0.0.1:7000\r\n")) as client:
+def test_error_replies_and_closed_connections(fake_server: Any) -> None:
+    with Client("127.0.0.1", fake_server(b"-MOVED 1 10.0.0.1:7000\r\n")) as client:
         with pytest.raises(CommandError) as caught:
             client.call("GET", "x")
         assert caught.value.code == "MOVED"
-    with Client("127.0.0.1", speaker(b"$10\r\nabc")) as client, pytest.raises(Unreachable, match="was closed"):
+    with Client("127.0.0.1", fake_server(b"$10\r\nabc")) as client, pytest.raises(Unreachable, match="was closed"):
         client.call("GET", "x")
-    with Client("127.0.0.1", speaker(b"HTTP/1.1 400\r\n")) as client, pytest.raises(Unreachable, match="protocol"):
+    with Client("127.0.0.1", fake_server(b"HTTP/1.1 400\r\n")) as client, pytest.raises(Unreachable, match="protocol"):
         client.call("GET", "x")
 
 
-def test_nobody_there_is_told_apart(speaker: Any) -> None:
+def test_a_refused_connection_is_recognized(fake_server: Any) -> None:
     with socket.create_server(("127.0.0.1", 0)) as listener:
         port = listener.getsockname()[1]
     with pytest.raises(Unreachable) as caught:
@@ -175,27 +175,27 @@ def test_nobody_there_is_told_apart(speaker: Any) -> None:
     assert caught.value.is_refused
 
 
-def whole(world: Any, desired: Any, letters: str = "aabbcc") -> Any:
-    wanted = desired(letters)
-    for instance in wanted.instances:
+def build_cluster(world: Any, desired: Any, letters: str = "aabbcc") -> Any:
+    desired_topology = desired(letters)
+    for instance in desired_topology.instances:
         world.add(instance.host, instance.port, instance.machine)
-    names = {instance.name: instance.address for instance in wanted.instances}
+    names = {instance.name: instance.address for instance in desired_topology.instances}
     world.build(*([names[name] for name in shard] for shard in (["a0", "b1"], ["b0", "c1"], ["c0", "a1"])))
-    return wanted
+    return desired_topology
 
 
-def said(world: Any, wanted: Any) -> list[str]:
-    views = world.views(wanted)
-    found: list[str] = find_problems(wanted, build_topology(views), views)
-    return found
+def list_problems(world: Any, desired: Any) -> list[str]:
+    views = world.views(desired)
+    problems: list[str] = find_problems(desired, build_topology(views), views)
+    return problems
 
 
 def test_a_whole_cluster_has_no_problems(world: Any, desired: Any) -> None:
-    wanted = whole(world, desired)
-    assert said(world, wanted) == []
-    assert find_warnings(wanted, world.topology(wanted)) == []
-    assert order_restarts(world.topology(wanted)) == ["a1", "b1", "c1", "a0", "b0", "c0"]
-    assert [(shard["master"], shard["replicas"]) for shard in list_shards(world.topology(wanted))] == [
+    desired_topology = build_cluster(world, desired)
+    assert list_problems(world, desired_topology) == []
+    assert find_warnings(desired_topology, world.topology(desired_topology)) == []
+    assert order_restarts(world.topology(desired_topology)) == ["a1", "b1", "c1", "a0", "b0", "c0"]
+    assert [(shard["master"], shard["replicas"]) for shard in list_shards(world.topology(desired_topology))] == [
         ("a0", ["b1"]),
         ("b0", ["c1"]),
         ("c0", ["a1"]),
@@ -203,75 +203,79 @@ def test_a_whole_cluster_has_no_problems(world: Any, desired: Any) -> None:
 
 
 def test_two_members_that_announce_one_address_are_a_problem(world: Any, desired: Any) -> None:
-    wanted = whole(world, desired)
+    desired_topology = build_cluster(world, desired)
     views = [
         replace(view, nodes=tuple(replace(line, port=7000) if line.is_myself else line for line in view.nodes))
-        for view in world.views(wanted)
+        for view in world.views(desired_topology)
     ]
-    assert "a0 and a1 announce the same address 10.0.0.1:7000" in find_problems(wanted, build_topology(views), views)[0]
+    assert (
+        "a0 and a1 announce the same address 10.0.0.1:7000"
+        in find_problems(desired_topology, build_topology(views), views)[0]
+    )
 
 
-def test_each_thing_that_is_wrong_is_named(world: Any, desired: Any) -> None:
-    wanted = whole(world, desired)
+def test_each_problem_is_named(world: Any, desired: Any) -> None:
+    desired_topology = build_cluster(world, desired)
     a0, b1 = world.at("10.0.0.1:7000"), world.at("10.0.0.2:7001")
     b1.link = "down"
-    assert said(world, wanted) == [
+    assert list_problems(world, desired_topology) == [
         "b1 is not in sync with its master a0",
         "a0 has 0 replica(s) on other machines, 1 are declared",
     ]
     b1.link = "up"
     a0.slots.discard(0)
     del a0.keys[0]
-    assert said(world, wanted) == ["no master serves slot 0"]
+    assert list_problems(world, desired_topology) == ["no master serves slot 0"]
     a0.slots.add(0)
     a0.migrating[5] = b1.id
-    assert said(world, wanted) == ["the move of slot 5 is half done"]
+    assert list_problems(world, desired_topology) == ["the move of slot 5 is half done"]
     a0.migrating.clear()
     world.kill("10.0.0.1:7001")
-    found = said(world, wanted)
-    assert "a1 (10.0.0.1:7001): connection refused" not in found
-    assert "connection refused" in found
-    assert "c0 has 0 replica(s) on other machines, 1 are declared" in found
+    problems = list_problems(world, desired_topology)
+    assert "a1 (10.0.0.1:7001): connection refused" not in problems
+    assert "connection refused" in problems
+    assert "c0 has 0 replica(s) on other machines, 1 are declared" in problems
 
 
-def test_who_is_declared_as_down_is_no_problem(world: Any, desired: Any) -> None:
-    wanted = whole(world, desired)
+def test_a_member_that_is_declared_as_down_is_no_problem(world: Any, desired: Any) -> None:
+    desired_topology = build_cluster(world, desired)
     world.kill("10.0.0.1:7001")
     instances = tuple(
-        replace(instance, is_down=True) if instance.name == "a1" else instance for instance in wanted.instances
+        replace(instance, is_down=True) if instance.name == "a1" else instance
+        for instance in desired_topology.instances
     )
-    away = replace(wanted, instances=instances)
-    assert said(world, away) == []
+    away = replace(desired_topology, instances=instances)
+    assert list_problems(world, away) == []
     assert "a1 is declared as down" in find_warnings(away, world.topology(away))
     world.at("10.0.0.2:7001").master = world.at("10.0.0.2:7000").id
-    assert "a0, c0 lack more replicas than the absence of a1 explains" in "".join(said(world, away))
+    assert "a0, c0 lack more replicas than the absence of a1 explains" in "".join(list_problems(world, away))
 
 
 def test_a_machine_with_half_of_the_masters_is_named_where_others_could_take_one(world: Any, desired: Any) -> None:
-    """Two of four masters are no majority, so nobody could vote for the heirs of the other two."""
-    wanted = desired("aabbccdd")
-    world.populate(wanted)
-    world.reconcile(wanted)
-    assert find_majority_risk(wanted, world.topology(wanted)) == []
-    leader = next(node for node in world.nodes.values() if node.slots)
-    world.hand_over(leader, next(node for node in world.nodes.values() if node.master == leader.id))
-    (told,) = find_majority_risk(wanted, world.topology(wanted))
-    assert "holds 2 of 4 masters: its loss would stop the cluster" in told
+    """Two of four masters are no majority, so they could not elect the replicas of the other two."""
+    desired_topology = desired("aabbccdd")
+    world.populate(desired_topology)
+    world.reconcile(desired_topology)
+    assert find_majority_risk(desired_topology, world.topology(desired_topology)) == []
+    master = next(node for node in world.nodes.values() if node.slots)
+    world.hand_over(master, next(node for node in world.nodes.values() if node.master == master.id))
+    (risk,) = find_majority_risk(desired_topology, world.topology(desired_topology))
+    assert "holds 2 of 4 masters: its loss would stop the cluster" in risk
 
 
 def test_a_machine_with_no_more_than_its_share_of_masters_is_not_named(world: Any, desired: Any) -> None:
-    wanted = desired("aaabbbcc")
-    world.populate(wanted)
-    world.reconcile(wanted)
-    assert max(world.topology(wanted).masters_by_machine().values()) == 2
-    assert find_majority_risk(wanted, world.topology(wanted)) == []
+    desired_topology = desired("aaabbbcc")
+    world.populate(desired_topology)
+    world.reconcile(desired_topology)
+    assert max(world.topology(desired_topology).count_masters_by_machine().values()) == 2
+    assert find_majority_risk(desired_topology, world.topology(desired_topology)) == []
 
 
 def test_a_machine_with_the_majority_of_masters_is_named(world: Any, desired: Any) -> None:
-    wanted = whole(world, desired)
+    desired_topology = build_cluster(world, desired)
     world.hand_over(world.at("10.0.0.1:7000"), world.at("10.0.0.2:7001"))
-    assert find_majority_machine(wanted, world.topology(wanted)) == "b"
-    assert said(world, wanted) == []
-    assert find_majority_risk(wanted, world.topology(wanted)) == [
+    assert find_majority_machine(desired_topology, world.topology(desired_topology)) == "b"
+    assert list_problems(world, desired_topology) == []
+    assert find_majority_risk(desired_topology, world.topology(desired_topology)) == [
         "b holds 2 of 3 masters: its loss would stop the cluster (run the playbook redis_cluster_spread)"
     ]

@@ -86,7 +86,7 @@ def dump_instance(client: Client, *, needs_all: bool) -> Iterator[DumpedKey]:
 
 
 def write_snapshot(directory: str, name: str, keys: Iterable[DumpedKey]) -> Snapshot:
-    """Write a new file that only its owner can read. Raises OSError."""
+    """Write Redis keys to a new RDB file that only its owner can read. Raises OSError."""
     os.makedirs(directory, mode=0o700, exist_ok=True)
     prefix = f"{name.replace(':', '-').replace('/', '-')}-{time.strftime('%Y%m%dT%H%M%S')}-"
     handle, path = tempfile.mkstemp(".rdb", prefix, directory)
@@ -108,6 +108,7 @@ def write_snapshot(directory: str, name: str, keys: Iterable[DumpedKey]) -> Snap
 
 
 def _format_header(version: int) -> bytes:
+    """Return the first bytes of an RDB file of this format version."""
     return b"VALKEY%03d" % version if version >= _FIRST_VALKEY_FORMAT else b"REDIS%04d" % version
 
 

@@ -17,17 +17,17 @@ class Cluster:
     def __init__(self, servers: Any) -> None:
         servers.is_durable = True
         self.servers, self.desired = servers, servers.declare("aabbcc")
-        self.addresses = [one.address for one in self.desired.instances]
+        self.addresses = [member.address for member in self.desired.instances]
         servers.start(*self.addresses)
         servers.operate(self.desired)
         now = servers.topology(self.desired)
-        self.masters = now.serving_masters()
-        self.replicas = [now.replicas_of(one.id)[0] for one in self.masters]
-        for one in self.masters:
-            servers.ask(one.address, "FUNCTION", "LOAD", LIBRARY)
+        self.masters = now.list_serving_masters()
+        self.replicas = [now.list_replicas(member.id)[0] for member in self.masters]
+        for member in self.masters:
+            servers.ask(member.address, "FUNCTION", "LOAD", LIBRARY)
         for key in KEYS:
             self.send("SET", key, key)
-        servers.replicated(self.desired)
+        servers.wait_for_replication(self.desired)
 
     def send(self, *words: Any) -> Any:
         return self.servers.route_when_up(next(iter(self.servers.processes)), *words)
@@ -35,7 +35,7 @@ class Cluster:
     def run(self, *allowed_repairs: str, timeout: float = 40) -> Any:
         """Instances that do not run are declared as down."""
         instances = tuple(
-            replace(one, is_down=one.address not in self.servers.processes) for one in self.desired.instances
+            replace(member, is_down=member.address not in self.servers.processes) for member in self.desired.instances
         )
         return self.servers.operate(
             replace(self.desired, instances=instances, allowed_repairs=frozenset(allowed_repairs)), timeout=timeout
@@ -50,5 +50,5 @@ class Cluster:
         for address in addresses:
             if address in self.servers.processes:
                 self.servers.kill(address)
-            (self.servers.folder(address) / "nodes.conf").write_text("")
+            (self.servers.get_data_dir(address) / "nodes.conf").write_text("")
         self.servers.start(*addresses)

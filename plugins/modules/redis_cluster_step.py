@@ -1,0 +1,153 @@
+#!/usr/bin/python
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Module redis_cluster_step: validate or change the Redis or Valkey instances of a node."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: redis_cluster_step
+short_description: Validate or change the Redis or Valkey instances of a node
+version_added: 0.1.0
+description:
+  - Internal. The role C(redis_cluster) runs these steps. In check mode, all but V(validate) are skipped.
+author: the steadfast.ha authors (@steadfast-ha)
+options:
+  step:
+    description: The step to run.
+    type: str
+    choices: [validate, apply, restart, retire, snapshot, copy_data, take_over, switch_tls]
+    default: validate
+  config: {description: The result of the step render., type: dict, required: true}
+  ports: {description: The instances to change., type: list, elements: int, default: []}
+  actions: {description: The planned action for each port. For V(apply)., type: dict, default: {}}
+  preparations: {description: The changes to the data files of each port. For V(apply)., type: dict, default: {}}
+  rollback_dir: {description: The directory for the copies of V(snapshot) and V(copy_data)., type: path}
+  tls_switches: {description: The TLS settings of all instances. For V(switch_tls)., type: dict, default: {}}
+"""
+
+EXAMPLES = r"""
+- name: Restart one instance with its new files
+  steadfast.ha.redis_cluster_step:
+    step: restart
+    ports: [7000]
+    config: "{{ __redis_cluster_render.config }}"
+"""
+
+RETURN = r"""
+validation: {description: See C(Validation) in C(types.py)., type: dict, returned: with step=validate}
+snapshots: {description: The snapshot file of each port., type: dict, returned: with step=snapshot}
+"""
+
+from collections.abc import Callable
+from typing import Optional
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
+from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster import apply
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.instance import change
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.instance.local import LocalInstance
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.instance.sandbox import ConfigRejected
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.resp import CommandError
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.validate import validate_node
+
+
+def apply_planned_action(module: AnsibleModule, local: LocalInstance) -> None:
+    """Start, reset or reload an instance, as the plan has decided."""
+    params, port = module.params, str(local.port)
+    action, preparations = params["actions"][port], params["preparations"].get(port, ())
+    apply.apply_action(module.run_command, params["config"], local.port, action, preparations)
+
+
+def restart_instance(module: AnsibleModule, local: LocalInstance) -> None:
+    """Restart an instance with its new files."""
+    apply.apply_action(module.run_command, module.params["config"], local.port, "restart_now")
+
+
+def retire_instance(module: AnsibleModule, local: LocalInstance) -> None:
+    """Stop and disable an instance that has left the cluster."""
+    change.retire_instance(module.run_command, local)
+
+
+def save_snapshot(module: AnsibleModule, local: LocalInstance) -> str:
+    """Let an instance write an RDB snapshot, and return its path."""
+    return change.save_snapshot(local, module.params["rollback_dir"] or "")
+
+
+def copy_data(module: AnsibleModule, local: LocalInstance) -> None:
+    """Copy the data of an instance into the rollback directory."""
+    apply.copy_data(module.run_command, module.params["config"], local.port, module.params["rollback_dir"])
+
+
+def promote_replica(module: AnsibleModule, local: LocalInstance) -> None:
+    """Let a replica take its master's place without a vote."""
+    apply.apply_action(module.run_command, module.params["config"], local.port, "take_over")
+
+
+def switch_tls(module: AnsibleModule, local: LocalInstance) -> None:
+    """Switch TLS on or off in all instances of the cluster, with the login of a local one."""
+    apply.switch_cluster_tls(module.params["config"], local, module.params["tls_switches"])
+
+
+#: step -> the function that changes one instance. It may return the path of a snapshot.
+CHANGE_STEPS: dict[str, Callable[[AnsibleModule, LocalInstance], Optional[str]]] = {
+    "apply": apply_planned_action,
+    "restart": restart_instance,
+    "retire": retire_instance,
+    "snapshot": save_snapshot,
+    "copy_data": copy_data,
+    "take_over": promote_replica,
+    "switch_tls": switch_tls,
+}
+
+
+def validate_files(module: AnsibleModule) -> None:
+    """Test the rendered files of this node, and end the module with the result."""
+    try:
+        module.exit_json(changed=False, validation=validate_node(module.run_command, module.params["config"]))
+    except PermissionError as error:
+        module.fail_json(msg=f"{error}. {NEEDS_ROOT}")
+    except OSError as error:
+        module.fail_json(msg=str(error))
+
+
+def change_instances(module: AnsibleModule) -> None:
+    """Run the step for each instance that the options name, and end the module."""
+    params, snapshots = module.params, {}
+    ports = list(params["actions"] or params["ports"])
+    for port in ports:
+        local = LocalInstance(params["config"]["layout"], int(port))
+        try:
+            if snapshot := CHANGE_STEPS[params["step"]](module, local):
+                snapshots[str(port)] = snapshot
+        except (HostError, ConfigRejected, CommandError, OSError) as error:
+            module.fail_json(msg=f"{local.unit}: {error}")
+    module.exit_json(changed=bool(ports), snapshots=snapshots)
+
+
+def main() -> None:
+    """Run the module."""
+    module = AnsibleModule(
+        argument_spec={
+            "step": {"type": "str", "choices": ["validate", *CHANGE_STEPS], "default": "validate"},
+            "config": {"type": "dict", "required": True},
+            "ports": {"type": "list", "elements": "int", "default": []},
+            "actions": {"type": "dict", "default": {}},
+            "preparations": {"type": "dict", "default": {}},
+            "rollback_dir": {"type": "path"},
+            "tls_switches": {"type": "dict", "default": {}},
+        },
+        supports_check_mode=True,
+    )
+    if module.params["step"] == "validate":
+        validate_files(module)
+    elif module.check_mode:
+        module.exit_json(skipped=True, msg="This step does not support check mode")
+    else:
+        change_instances(module)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,24 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The modules redis_cluster_step and elasticsearch_step in check mode."""
+
+from __future__ import annotations
+
+import pytest
+from module_run import run_module
+
+REDIS_STEPS = ("apply", "restart", "retire", "snapshot", "copy_data", "take_over", "switch_tls")
+ELASTICSEARCH_STEPS = ("stage", "test", "stop", "install", "restore", "finish", "leave")
+
+
+@pytest.mark.parametrize(
+    ("module", "step"),
+    [("redis_cluster_step", step) for step in REDIS_STEPS]
+    + [("elasticsearch_step", step) for step in ELASTICSEARCH_STEPS],
+)
+def test_a_step_that_changes_the_node_is_skipped_in_check_mode(module: str, step: str) -> None:
+    # With an empty config, a step that runs would crash.
+    ports = {"ports": [7000]} if module == "redis_cluster_step" else {}
+    result = run_module(module, {"step": step, "config": {}, "_ansible_check_mode": True, **ports})
+    assert result.get("skipped")
+    assert not result.get("changed")
