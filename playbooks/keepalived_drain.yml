@@ -18,7 +18,7 @@
     steadfast.ha.keepalived_info:
       service_name: "{{ keepalived_service_name | default('keepalived') }}"
   tasks:
-    - name: Validate the variable node
+    - name: Fail unless the variable 'node' names one host
       steadfast.ha.cluster_stop:
         msg: Name one node with -e node=NAME. NAME has to be a host of the inventory.
       when: node is not defined or query('ansible.builtin.inventory_hostnames', node) | length == 0 or ansible_play_hosts_all | length != 1
@@ -55,7 +55,7 @@
         mode: "0644"
       when: is_drain
 
-    - name: End the drain
+    - name: Undrain the node
       ansible.builtin.file:
         path: "{{ state_before.maintenance_file }}"
         state: absent
@@ -70,7 +70,7 @@
       delay: 1
       when: not ansible_check_mode
 
-    - name: Fail unless the node runs, and can take over again after a drain
+    - name: Fail if keepalived is stopped, or if the undrained node is unhealthy
       steadfast.ha.cluster_stop:
         msg: >-
           The drain has {{ is_drain | ternary('begun', 'ended') }}, but: {{ state_after.problems | join('; ') }}.

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Two web servers with one IPv4 and one IPv6 address that one of them always answers at.
+# Two web servers with two virtual addresses, one IPv4 and one IPv6.
 #
 #   ansible-playbook -i inventories/keepalived_pair playbooks/keepalived.yml --check --diff    # what would happen
 #   ansible-playbook -i inventories/keepalived_pair playbooks/keepalived.yml                   # apply it

@@ -47,7 +47,7 @@
   vars:
     watch_id: undrain
 
-- name: End the drain
+- name: Undrain the node
   ansible.builtin.import_playbook: steadfast.ha.keepalived_drain
   vars:
     node: scenario_master

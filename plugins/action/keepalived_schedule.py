@@ -8,7 +8,7 @@ import time
 from collections.abc import Mapping
 from typing import ClassVar, TypedDict
 
-from ..module_utils.systems.keepalived.synchronized import Clock, check_clocks, check_timers, choose_moment
+from ..module_utils.systems.keepalived.synchronized import Clock, check_clocks, check_timers, choose_reload_time
 from ..plugin_utils.results import read_results
 from ..plugin_utils.step import StepAction
 from ..plugin_utils.variables import Option
@@ -27,13 +27,13 @@ class ActionModule(StepAction):
 
     def run_step(self) -> Schedule:
         hosts = [str(host) for host in self.get_result("plan")["details"]["reloading"]]
-        present, now = [host for host in hosts if host in self.task_vars["ansible_play_hosts"]], int(time.time())
+        old_document, now = [host for host in hosts if host in self.task_vars["ansible_play_hosts"]], int(time.time())
         if self.arguments["moment"] is None:
-            readings = read_results(self, "__keepalived_clock", present)
+            readings = read_results(self, "__keepalived_clock", old_document)
             clocks = {host: Clock(*map(int, result["stdout"].split())) for host, result in readings.items()}
-            return {"moment": choose_moment(hosts, now), "error": check_clocks(clocks, now)}
+            return {"moment": choose_reload_time(hosts, now), "error": check_clocks(clocks, now)}
         failures = {
             host: None if result.get("rc") == 0 else str(result.get("stderr") or result.get("msg")).rstrip(".")
-            for host, result in read_results(self, "__keepalived_timer_set", present).items()
+            for host, result in read_results(self, "__keepalived_timer_set", old_document).items()
         }
         return {"error": check_timers(hosts, failures, self.arguments["moment"], now)}

@@ -42,7 +42,7 @@ notes:
 """
 
 EXAMPLES = r"""
-- name: See who holds what
+- name: Read the state of keepalived
   steadfast.ha.keepalived_info:
   register: keepalived
 

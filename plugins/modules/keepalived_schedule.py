@@ -13,16 +13,8 @@ version_added: 0.2.0
 description:
   - Internal. The role C(keepalived) uses it for a change after which nodes drop the adverts of unchanged nodes.
 author: the steadfast.ha authors (@steadfast-ha)
-extends_documentation_fragment: steadfast.ha.reading
-attributes:
-  action:
-    description: Runs on the controller.
-    support: full
+extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.reading.step]
 options:
-  system:
-    description: Always V(keepalived).
-    type: str
-    required: true
   moment:
     description:
       - Without it, the clocks of the nodes are checked and a moment is chosen.

@@ -96,8 +96,8 @@ class Group:
         """Let a node run this keepalived.conf."""
         self.running[name] = content
         is_master, shared_hash = name == self.members[0], header.parse_header(content).shared_hash
-        present = routers.read_routers(self._parse(name, content))[0]
-        vips = routers.list_vips(present)
+        running_routers = routers.read_routers(self._parse(name, content))[0]
+        vips = routers.list_vips(running_routers)
         instances = {
             router["name"]: {
                 "state": "master" if is_master else "backup",
@@ -108,7 +108,7 @@ class Group:
                 "effective_priority": router["priority"],
                 "addresses": routers.list_vips([router]),
             }
-            for router in present
+            for router in running_routers
         }
         self.states[name]["maintenance_file"] = checks.find_maintenance_file(self._parse(name, content))
         self.states[name].update(
@@ -126,8 +126,8 @@ class Group:
         wanted, running = self._parse(host, config["conf"]["text"], config["conf"]["template"]), None
         if host in self.running:
             reload_reasons = [] if self.running[host] == config["conf"]["content"] else ["another text"]
-            present = self._parse(host, self.running[host])
-            running = changes.Running(present, self.restart_reasons.get(host, []), reload_reasons)
+            old_document = self._parse(host, self.running[host])
+            running = changes.RunningConfig(old_document, self.restart_reasons.get(host, []), reload_reasons)
         return {
             **changes.decide_change(running, wanted),
             **validate.describe_file(wanted, config["salt"]),

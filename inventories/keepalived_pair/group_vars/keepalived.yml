@@ -6,7 +6,7 @@ keepalived_instances:
   - name: web
     virtual_router_id: 10
     network: 192.0.2.0/24
-    # version 3 may advertise faster than once a second: a dead master costs well under a second
+    # version 3 may advertise faster than once a second: a failover takes less than a second
     version: 3
     advert_interval: 0.2
     addresses:
@@ -14,11 +14,11 @@ keepalived_instances:
       - {ip: "2001:db8::10", prefix: 64}
     track_scripts: [chk_nginx]
 
-# Adverts so fast must not wait for a busy machine.
+# A high process priority keeps the adverts on time when the machine is busy.
 keepalived_global_options:
   vrrp_priority: -20
 
-# Restarted once when it fails; if that does not help, the other node gets the addresses.
+# nginx is restarted once when it fails. If that does not help, the other node gets the addresses.
 keepalived_scripts:
   - {name: chk_nginx, service: nginx.service, interval: 1, timeout: 3}
 

@@ -15,7 +15,7 @@ keepalived_instances:
     mode: multicast
     # the master takes the address back when it returns
     preempt: true
-    # VRRP would send only the first eight characters of a longer one; keep it in a vault
+    # VRRP would send only the first eight characters of a longer password; keep it in a vault
     auth: {password: aminglin}
     addresses:
       - {ip: 192.168.188.100}

@@ -20,7 +20,7 @@ argument_specs:
         type: list
         elements: str
         default: '{{ groups[keepalived_group] | default([]) }}'
-        description: Inventory names of all nodes. The order is that of the priorities, highest first, where an instance does not say otherwise.
+        description: Inventory names of all nodes. The order is that of the priorities, highest first, unless an instance sets its own.
       keepalived_absent_members: &keepalived_absent_members
         type: list
         elements: str
@@ -61,7 +61,7 @@ argument_specs:
                 description: Prefix length of its network. Without it, keepalived adds a host address.
               device:
                 type: str
-                description: Interface that gets it, when it is not the instance's.
+                description: Interface for this address, if it differs from that of the instance.
               broadcast:
                 type: str
                 description: Broadcast address.
@@ -78,14 +78,14 @@ argument_specs:
             type: list
             elements: dict
             default: []
-            description: More of them, which are not listed in the adverts.
+            description: More addresses, which are not listed in the adverts.
             options: *address
           interface:
             type: str
             description: Interface. Without it, the one in O(keepalived_instances[].network), and without that the one of the default route.
           network:
             type: str
-            description: Network in CIDR notation that tells the interface, for nodes whose interfaces have different names.
+            description: Network in CIDR notation that selects the interface, for nodes whose interfaces have different names.
           mode:
             type: str
             choices:
@@ -99,18 +99,18 @@ argument_specs:
               - 2
               - 3
             default: 2
-            description: VRRP version for IPv4; IPv6 always speaks 3. Version 3 has no authentication, and adverts faster than once a second.
+            description: VRRP version for IPv4; IPv6 always uses 3. Version 3 has no authentication, and adverts faster than once a second.
           advert_interval:
             type: float
             default: 1
             description: Seconds between two adverts. A dead master is noticed after three of them and a fraction of one.
           preferred:
             type: str
-            description: Inventory name of the node with the highest priority. The first member without it.
+            description: Inventory name of the node with the highest priority. The default is the first member.
           priorities:
             type: dict
             default: {}
-            description: Inventory name to priority, where the ones that are worked out do not fit.
+            description: Priorities by inventory name. They replace the computed ones.
           preempt:
             type: bool
             description: >-
@@ -118,7 +118,7 @@ argument_specs:
               By default true if the instance tracks anything with a weight, otherwise false.
           preempt_delay:
             type: float
-            description: Seconds that it waits before it does.
+            description: Seconds that a node waits before it preempts.
           arp_check:
             type: bool
             default: false
@@ -151,7 +151,7 @@ argument_specs:
                 description: Packets per round.
               lower_prio_delay:
                 type: int
-                description: The same after an advert of lower priority.
+                description: Seconds until the second round, after an advert with a lower priority.
               lower_prio_repeat:
                 type: int
                 description: Packets per such round.
@@ -203,11 +203,11 @@ argument_specs:
           notify: &notify
             type: dict
             default: {}
-            description: 'Event to the command that is told: C(master), C(backup), C(fault), C(stop), C(deleted), C(master_rx_lower_pri), or C(any)
+            description: 'The command to run for each event: C(master), C(backup), C(fault), C(stop), C(deleted), C(master_rx_lower_pri), or C(any)
               for all of them. Further words are its arguments. To run it as another user, write the line into C(extra).'
           smtp_alert:
             type: bool
-            description: Mail a change of state?
+            description: Whether to send a mail when the state changes.
           options: &options
             type: dict
             default: {}
@@ -220,16 +220,16 @@ argument_specs:
       keepalived_addresses:
         type: dict
         default: {}
-        description: Device, network or instance to the address (or addresses, IPv4 and IPv6) from which this very host speaks VRRP there, set
+        description: Device, network or instance to the address (or addresses, IPv4 and IPv6) from which this host sends adverts there, set
           per host in the inventory. Needed only where the role cannot read it, e.g. for an absent member.
       keepalived_priority_start:
         type: int
         default: 100
-        description: Highest priority that is given out.
+        description: Priority of the preferred node.
       keepalived_priority_step:
         type: int
         default: 10
-        description: By how much the next member's is lower; less where there are too many members.
+        description: Difference between the priorities of two members. It is reduced if there are too many members.
       keepalived_sync_groups:
         type: list
         elements: dict
@@ -253,7 +253,7 @@ argument_specs:
           notify: *notify
           smtp_alert:
             type: bool
-            description: Mail a change of state?
+            description: Whether to send a mail when the state changes.
           options: *options
           extra: *extra
       keepalived_scripts:
@@ -271,18 +271,18 @@ argument_specs:
             type: list
             elements: str
             default: []
-            description: Program and arguments that tell with exit status 0 that the service really answers, in addition to its unit being active.
+            description: Program and arguments that exit with 0 if the service really answers, in addition to its unit being active.
               Only with O(keepalived_scripts[].service).
           command:
             type: str
-            description: Command line instead.
+            description: Command line of your own check, in place of C(service).
           interval:
             type: float
             default: 3
             description: Seconds between two runs.
           timeout:
             type: float
-            description: Seconds after which a run counts as failed. The interval without it, but with O(keepalived_scripts[].service) at least
+            description: Seconds after which a run counts as failed. The default is the interval, but with O(keepalived_scripts[].service) at least
               2, which it takes to restart one.
           rise:
             type: int
@@ -292,14 +292,14 @@ argument_specs:
             description: Failures until it counts as failed.
           weight:
             type: int
-            description: Changes the priority by so much instead of ending mastership.
+            description: Changes the priority by this value instead of ending mastership.
           user:
             type: str
             description: User, and group if wanted, that runs it.
           init_fail:
             type: bool
             default: false
-            description: Does it count as failed until it has passed?
+            description: Whether the check counts as failed until its first success.
           extra: *extra
       keepalived_track_files:
         type: list
@@ -336,7 +336,7 @@ argument_specs:
             description: Seconds before a change counts.
           weight:
             type: int
-            description: Changes the priority by so much.
+            description: Changes the priority by this value.
           options: *options
           extra: *extra
       keepalived_bfd_instances:
@@ -351,7 +351,7 @@ argument_specs:
             description: Address of the other end.
           source_ip:
             type: str
-            description: Address of this end. The system chooses it without.
+            description: Address of this end. By default, the kernel chooses it.
           min_rx:
             type: int
             description: Milliseconds between two packets that this end can receive.
@@ -360,7 +360,7 @@ argument_specs:
             description: Milliseconds between two packets that this end sends.
           idle_tx:
             type: int
-            description: The same while the session is down.
+            description: Milliseconds between two packets while the session is down.
           multiplier:
             type: int
             description: Packets that may be missed.
@@ -372,10 +372,10 @@ argument_specs:
             description: Hop limit of IPv6 packets.
           max_hops:
             type: int
-            description: Routers that may lie between the two ends.
+            description: Maximum number of routers between the two ends.
           weight:
             type: int
-            description: Changes the priority by so much instead of ending mastership.
+            description: Changes the priority by this value instead of ending mastership.
           options: *options
           extra: *extra
       keepalived_virtual_server_groups:
@@ -394,7 +394,7 @@ argument_specs:
         type: list
         elements: dict
         default: []
-        description: Virtual services of LVS. Exactly one of C(ip), C(fwmark) and C(group) says whom it is for.
+        description: Virtual services of LVS. Exactly one of C(ip), C(fwmark) and C(group) selects the traffic.
         options:
           ip:
             type: str
@@ -432,10 +432,10 @@ argument_specs:
             description: Host name for HTTP checks.
           quorum:
             type: int
-            description: Weight that has to be alive.
+            description: Minimum total weight of the healthy real servers.
           sorry_server:
             type: dict
-            description: Server for when none is left.
+            description: Server that answers when all real servers are down.
             options:
               ip: &ip
                 type: str
@@ -509,7 +509,7 @@ argument_specs:
             description: Seconds to wait for it.
           helo_name:
             type: str
-            description: Name in the greeting.
+            description: Name in the SMTP greeting (HELO).
       keepalived_notify_fifo:
         type: dict
         default: {}
@@ -548,7 +548,7 @@ argument_specs:
       keepalived_script_security_enabled:
         type: bool
         default: true
-        description: Refuse to run scripts as root that another user could change?
+        description: Whether keepalived refuses to run a script as root if another user could change it.
       keepalived_script_dir:
         type: path
         default: /usr/libexec/keepalived
@@ -576,11 +576,11 @@ argument_specs:
       keepalived_enabled:
         type: bool
         default: true
-        description: Does the daemon start at boot?
+        description: Whether keepalived starts at boot.
       keepalived_sandbox_enabled:
         type: bool
         default: true
-        description: Put the daemon and its scripts in a sandbox of systemd? Without it, only the restart after a crash is arranged.
+        description: Whether systemd runs keepalived and its scripts in a sandbox. It restarts after a crash in both cases.
       keepalived_unit_extra:
         type: str
         default: ''

@@ -12,5 +12,5 @@
     - name: Write the configuration
       ansible.builtin.include_tasks: "{{ __cluster_system_tasks }}/apply.yml"
 
-    - name: Load the configuration
+    - name: Let keepalived load the new configuration
       ansible.builtin.include_tasks: "{{ __cluster_shared_tasks }}/load.yml"

@@ -18,7 +18,7 @@
   register: __keepalived_schedule
   run_once: true
 
-- name: Reload at that moment
+- name: Reload keepalived at the chosen time
   vars:
     __keepalived_moment: "{{ __keepalived_schedule.moment }}"
     __keepalived_timer: steadfast-keepalived-{{ __keepalived_moment }}
@@ -35,7 +35,7 @@
           - {path: ["{{ __keepalived_next_file }}"], content: "{{ __keepalived_config.conf.content }}", mode: "0600"}
       diff: false
 
-    - name: Set the timer that loads it
+    - name: Set a timer that loads the new keepalived.conf
       ansible.builtin.command:
         argv: >-
           {{ ['systemd-run', '--unit=' ~ __keepalived_timer, '--on-calendar=@' ~ __keepalived_moment, '--timer-property=AccuracySec=1ms',
@@ -56,7 +56,7 @@
     - name: Cancel the reload on all nodes
       when: __keepalived_timers.error | length > 0
       block:
-        - name: Stop the timer
+        - name: Stop the reload timer
           ansible.builtin.command:
             argv: [systemctl, stop, "{{ __keepalived_timer }}.timer"]
           changed_when: false
@@ -71,7 +71,7 @@
           ansible.builtin.fail:
             msg: "{{ __keepalived_timers.error }}"
 
-    - name: Wait until the timer has run
+    - name: Wait until the reload timer has run
       ansible.builtin.command:
         argv: [systemctl, show, --property=LoadState, --value, "{{ __keepalived_timer }}.timer"]
       register: __keepalived_timer_state

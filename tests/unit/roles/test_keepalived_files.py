@@ -36,7 +36,7 @@ REQUEST: dict[str, Any] = {
 
 INSTANCE = REQUEST["keepalived_instances"][0]
 #: host -> variables that are wrong, and the words that have to be in the refusal
-WRONG: dict[str, tuple[dict[str, Any], list[str]]] = {
+INVALID_VARIABLES: dict[str, tuple[dict[str, Any], list[str]]] = {
     "misspelt": ({"keepalived_instances": [{**INSTANCE, "preemt": True}]}, ["keepalived_instances.preemt", "preempt"]),
     "nested": (
         {"keepalived_instances": [{**INSTANCE, "addresses": [{"ip": "192.0.2.1", "prefx": 24}]}]},
@@ -57,21 +57,21 @@ WRONG: dict[str, tuple[dict[str, Any], list[str]]] = {
 
 @pytest.fixture(scope="module")
 def refusals(tmp_path_factory: pytest.TempPathFactory) -> dict[str, dict[str, str]]:
-    """Host -> the task that failed and what it said."""
-    place = tmp_path_factory.mktemp("refusals")
-    (place / "out").mkdir()
-    hosts = {name: {**variables, "keepalived_members": [name]} for name, (variables, _) in WRONG.items()}
-    (place / "inventory.json").write_text(json.dumps({"all": {"hosts": hosts}}))
+    """Host -> the task that failed and its message."""
+    directory = tmp_path_factory.mktemp("refusals")
+    (directory / "out").mkdir()
+    hosts = {name: {**variables, "keepalived_members": [name]} for name, (variables, _) in INVALID_VARIABLES.items()}
+    (directory / "inventory.json").write_text(json.dumps({"all": {"hosts": hosts}}))
     conftest.ansible_playbook(
-        "--inventory", place / "inventory.json", HERE / "keepalived" / "validate.yml", "--extra-vars",
-        json.dumps({"out": str(place / "out"), "ansible_python_interpreter": sys.executable}),
-        cwd=place, ANSIBLE_FORKS="8",
+        "--inventory", directory / "inventory.json", HERE / "keepalived" / "validate.yml", "--extra-vars",
+        json.dumps({"out": str(directory / "out"), "ansible_python_interpreter": sys.executable}),
+        cwd=directory, ANSIBLE_FORKS="8",
     )  # fmt: skip
-    return {path.name: json.loads(path.read_text()) for path in (place / "out").iterdir()}
+    return {path.name: json.loads(path.read_text()) for path in (directory / "out").iterdir()}
 
 
-@pytest.mark.parametrize("host", WRONG)
+@pytest.mark.parametrize("host", INVALID_VARIABLES)
 def test_wrong_variables_are_refused_with_their_path(host: str, refusals: dict[str, dict[str, str]]) -> None:
     assert refusals[host]["task"].startswith("Validating arguments against arg spec")
-    for word in WRONG[host][1]:
-        assert word in refusals[host]["said"], refusals[host]
+    for word in INVALID_VARIABLES[host][1]:
+        assert word in refusals[host]["message"], refusals[host]

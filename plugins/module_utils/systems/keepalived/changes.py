@@ -19,8 +19,8 @@ _READ_AT_START = ("net_namespace", "net_namespace_ipvs", "instance", "use_pid_di
 
 
 @dataclass(frozen=True)
-class Running:
-    """What a running daemon has."""
+class RunningConfig:
+    """The configuration of a running keepalived."""
 
     document: Document
     #: why it needs a restart or a reload, even if both documents mean the same
@@ -28,8 +28,8 @@ class Running:
     reload_reasons: Sequence[str] = ()
 
 
-def decide_change(running: Optional[Running], wanted: Document) -> Change:
-    """Return the least that is enough to run ``wanted``."""
+def decide_change(running: Optional[RunningConfig], new_document: Document) -> Change:
+    """Return the smallest action (none, reload, restart or start) that applies the new file, with its risks."""
     if running is None:
         return Change(
             action="start",
@@ -41,51 +41,56 @@ def decide_change(running: Optional[Running], wanted: Document) -> Change:
             regrouped=[],
         )
     old_routers, unreadable = read_routers(running.document)
-    new_routers = read_routers(wanted)[0]
+    new_routers = read_routers(new_document)[0]
     pairs = _pair_routers(old_routers, new_routers)
-    restart_reasons = [*running.restart_reasons, *_list_global_restart_reasons(running.document, wanted)]
+    restart_reasons = [*running.restart_reasons, *_list_global_restart_reasons(running.document, new_document)]
     # keepalived loses addresses when a reload removes an instance, or changes what it is bound to.
     for old in old_routers:
         if all(new["name"] != old["name"] for new in new_routers):
             restart_reasons.append(
                 f"{old['name']} is {'renamed' if any(old is pair[0] for pair in pairs) else 'removed'}"
             )
-    restart_reasons += _describe([(old, _list_binding_differences(old, new)) for old, new in pairs])
-    reload_reasons = _describe_differences(running.document, wanted) or list(running.reload_reasons)
+    restart_reasons += _format_changed_keywords([(old, _list_binding_differences(old, new)) for old, new in pairs])
+    reload_reasons = _describe_differences(running.document, new_document) or list(running.reload_reasons)
     action: Action = "restart" if restart_reasons else "reload" if reload_reasons else "none"
-    risks = _describe([(old, list_protocol_differences(old, new)) for old, new in pairs])
+    risks = _format_changed_keywords([(old, list_protocol_differences(old, new)) for old, new in pairs])
     if action != "none":
         risks += [f"the running configuration cannot be compared ({entry})" for entry in unreadable]
-    regrouped = _list_regrouped(wanted, {new["name"] for _old, new in pairs})
+    regrouped = _list_regrouped_instances(new_document, {new["name"] for _old, new in pairs})
     return {
         "action": action,
         "regrouped": regrouped,
         "reasons": restart_reasons or reload_reasons,
         "split_brain_risks": risks,
         "synchronized_changes": [
-            *_describe([(old, list_advert_differences(old, new)) for old, new in pairs]),
+            *_format_changed_keywords([(old, list_advert_differences(old, new)) for old, new in pairs]),
             *(f"the sync group of {name} gets a new instance" for name in regrouped),
         ],
-        "removed": sorted(_list_forwardings(running.document) - _list_forwardings(wanted)),
+        "removed": sorted(_list_servers_and_routes(running.document) - _list_servers_and_routes(new_document)),
         "newly_checked": [
             old["name"]
             for old, new in pairs
-            if describe_checks(wanted, new["name"]) - describe_checks(running.document, old["name"])
+            if describe_checks(new_document, new["name"]) - describe_checks(running.document, old["name"])
         ],
     }
 
 
-def _list_regrouped(wanted: Document, kept_names: set[str]) -> list[str]:
-    """A new instance follows its sync group. Loaded on a backup alone, it would never get a master."""
+def _list_regrouped_instances(new_document: Document, existing_names: set[str]) -> list[str]:
+    """Return the existing instances whose sync group gets a new instance.
+
+    A new instance follows its sync group. Loaded on a backup alone, it would never get a master.
+    """
     return [
         name
-        for name in sorted(kept_names)
-        if any(entry.value not in kept_names for entry in find_all(list_sections(wanted, name), "vrrp_instance"))
+        for name in sorted(existing_names)
+        if any(
+            entry.value not in existing_names for entry in find_all(list_sections(new_document, name), "vrrp_instance")
+        )
     ]
 
 
-def _list_forwardings(document: Document) -> set[str]:
-    """Return what clients use beside the addresses: virtual and real servers, and the routes and rules of instances."""
+def _list_servers_and_routes(document: Document) -> set[str]:
+    """Return the virtual servers, the real servers, and the routes and rules of all instances."""
     servers = find_all(document.statements, "virtual_server")
     names = {" ".join(entry.words) for server in servers for entry in (server, *find_all(server.block, "real_server"))}
     names |= {
@@ -124,25 +129,26 @@ def list_advert_differences(first: Router, second: Router) -> list[str]:
 
 
 def _list_binding_differences(old: Router, new: Router) -> list[str]:
+    """Return the changed settings of an instance that need a restart: its device, and its identity in VRRP."""
     before, after = ({"interface": router["interface"], **router["bindings"]} for router in (old, new))
     changed = [keyword for keyword in {**before, **after} if before.get(keyword) != after.get(keyword)]
     return changed + [name for name in list_protocol_differences(old, new) if not name.startswith("mode")]
 
 
-def _describe(differences: Sequence[tuple[Router, list[str]]]) -> list[str]:
+def _format_changed_keywords(differences: Sequence[tuple[Router, list[str]]]) -> list[str]:
     return [f"{router['name']} changes {', '.join(keywords)}" for router, keywords in differences if keywords]
 
 
 def _pair_routers(old_routers: Sequence[Router], new_routers: Sequence[Router]) -> list[tuple[Router, Router]]:
     """Return each instance that stays, before and after. A renamed one is recognised by its addresses."""
-    kept_names = {router["name"] for router in old_routers} & {router["name"] for router in new_routers}
+    existing_names = {router["name"] for router in old_routers} & {router["name"] for router in new_routers}
     return [
         (old, new)
         for old in old_routers
         for new in new_routers
         if old["name"] == new["name"]
         or (
-            kept_names.isdisjoint([old["name"], new["name"]])
+            existing_names.isdisjoint([old["name"], new["name"]])
             and set(old["virtual_ipaddress"]) & set(new["virtual_ipaddress"])
         )
     ]
@@ -167,6 +173,7 @@ def _describe_differences(old: Document, new: Document) -> list[str]:
 
 
 def _index_blocks(document: Document) -> dict[str, list[Statement]]:
+    """Return the content of the top-level blocks by their titles, such as ``vrrp_instance web``."""
     blocks: dict[str, list[Statement]] = {}
     for statement in document.statements:
         title = " ".join(statement.words) if statement.block else statement.keyword

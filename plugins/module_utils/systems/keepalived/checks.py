@@ -4,17 +4,17 @@
 
 from __future__ import annotations
 
-from .file_rules import TRACKED
-from .parser import Document, Statement, find_all, get_value, merge_blocks, walk
+from .file_rules import TRACK_DEFINITIONS
+from .parser import Document, Statement, find_all, get_value, merge_blocks, walk_statements
 
 #: the name of the ``track_file`` that drains a node
 _MAINTENANCE_SWITCH = "steadfast_maintenance"
-#: begins the name of the role's check for another master, which says nothing about a service
+#: the prefix of the role's check for a second master. That check does not watch a service.
 ARP_CHECK = "arp_check_"
 #: the settings of a check that can make it fail on a healthy node
-_DECIDING = ("script", "user", "timeout", "process", "quorum", "quorum_max", "file", "neighbor_ip", "source_ip")
+_CHECK_SETTINGS = ("script", "user", "timeout", "process", "quorum", "quorum_max", "file", "neighbor_ip", "source_ip")
 #: the block that tracks something -> the block that defines it, and the keyword there that names the program
-_WATCHERS = {"track_script": ("vrrp_script", "script"), "track_process": ("vrrp_track_process", "process")}
+_PROGRAM_CHECKS = {"track_script": ("vrrp_script", "script"), "track_process": ("vrrp_track_process", "process")}
 
 
 def list_sections(document: Document, instance: str) -> list[Statement]:
@@ -49,7 +49,7 @@ def find_unchecked_instances(document: Document) -> list[str]:
         if not any(
             entry.keyword != _MAINTENANCE_SWITCH and not entry.keyword.startswith(ARP_CHECK)
             for section in list_sections(document, instance.value)
-            for keyword in TRACKED
+            for keyword in TRACK_DEFINITIONS
             for entry in merge_blocks(section.block, keyword)
         )
     ]
@@ -59,12 +59,14 @@ def describe_checks(document: Document, instance: str) -> set[str]:
     """Return what an instance depends on, each with the settings that decide whether it passes."""
     sections, checks = list_sections(document, instance), set()
     script_user = get_value(merge_blocks(document.statements, "global_defs"), "script_user")
-    for keyword in (*TRACKED, "track_interface"):
+    for keyword in (*TRACK_DEFINITIONS, "track_interface"):
         for name in {entry.keyword for section in sections for entry in merge_blocks(section.block, keyword)}:
             blocks = [
-                entry for entry in find_all(document.statements, *TRACKED.get(keyword, ())) if entry.value == name
+                entry
+                for entry in find_all(document.statements, *TRACK_DEFINITIONS.get(keyword, ()))
+                if entry.value == name
             ]
-            settings = [" ".join(line.words) for entry in blocks for line in find_all(entry.block, *_DECIDING)]
+            settings = [" ".join(line.words) for entry in blocks for line in find_all(entry.block, *_CHECK_SETTINGS)]
             checks.add(" ".join([keyword, name, *settings, script_user if keyword == "track_script" else ""]))
     return checks
 
@@ -75,7 +77,10 @@ def find_direct_routing(document: Document) -> list[str]:
         f"{server.location}: not checked: with direct routing or a tunnel, the real servers have the VIP, too. If they "
         "answer ARP for it, clients bypass the balancer. Set net.ipv4.conf.all.arp_ignore=1 and arp_announce=2 there"
         for server in find_all(document.statements, "virtual_server")
-        if any(line.value.startswith(("DR", "TUN")) for line in find_all(walk(server.block), "lvs_method", "lb_kind"))
+        if any(
+            line.value.startswith(("DR", "TUN"))
+            for line in find_all(walk_statements(server.block), "lvs_method", "lb_kind")
+        )
     ]
 
 
@@ -101,7 +106,7 @@ def list_checked_names(document: Document, instance: str) -> list[str]:
     The name of the service is usually one of them: ``killall -0 haproxy``, ``steadfast-check nginx.service``.
     """
     words = []
-    for keyword, (definition, setting) in _WATCHERS.items():
+    for keyword, (definition, setting) in _PROGRAM_CHECKS.items():
         sections = list_sections(document, instance)
         tracked = {entry.keyword for section in sections for entry in merge_blocks(section.block, keyword)}
         tracked = {name for name in tracked if not name.startswith(ARP_CHECK)}

@@ -15,13 +15,13 @@ from ...host.process import Run
 from .types import Config
 
 #: A line with one of these words is no error.
-_HARMLESS = ("WARNING", "Warning", "NOTICE", "has no preference specified", "Terminated", "Truncating auth_pass")
+_WARNING_MARKERS = ("WARNING", "Warning", "NOTICE", "has no preference specified", "Terminated", "Truncating auth_pass")
 _TERMINATED = (-signal.SIGTERM, 128 + signal.SIGTERM)
 _RELATIVE_INCLUDE = re.compile(r"(?m)^([ \t]*(?:@\S+[ \t]+)?include[rmwba]?[ \t]+)(?![/$\s])")
 
 
 def has_user(name: str) -> bool:
-    """Tell whether a user exists on this machine."""
+    """Return whether a user exists on this machine."""
     try:
         pwd.getpwnam(name)
     except KeyError:
@@ -56,7 +56,7 @@ def run_config_test(run: Run, config: Config, config_id: str) -> list[str]:
 def parse_test_output(code: int, output: str) -> list[str]:
     """Return the errors, given the exit code (negative for a signal) and the output of the test.
 
-    The exit code alone does not tell. It is not 0 after a warning, and version 2.2.7 ends every test of a configuration
+    The exit code alone is not enough. It is not 0 after a warning, and version 2.2.7 ends every test of a configuration
     with scripts by sending SIGTERM to itself.
     """
     # Some messages come twice, once with the name of the file.
@@ -64,5 +64,5 @@ def parse_test_output(code: int, output: str) -> list[str]:
     if code == 0:
         return []
     if not lines and code not in _TERMINATED:
-        return [f"keepalived --config-test ended with {code}"]
-    return list(dict.fromkeys(line for line in lines if not any(word in line for word in _HARMLESS)))
+        return [f"keepalived --config-test ended with {code} as exit code, and printed nothing"]
+    return list(dict.fromkeys(line for line in lines if not any(word in line for word in _WARNING_MARKERS)))

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a drill has to know about a keepalived group."""
+"""Describes a keepalived group for a drill: its master, the probes, and the longest outage for each fault."""
 
 from __future__ import annotations
 
@@ -14,7 +14,11 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     """Return the profile of one VRRP instance. Raises ValidationError."""
     service = choose_vip({node: state["offers"] for node, state in query.states.items()}, query)
     name, state = service.offer["name"], query.states[service.holder]
-    instances = {node: own["instances"][name] for node, own in query.states.items() if name in own["instances"]}
+    instances = {
+        node: node_state["instances"][name]
+        for node, node_state in query.states.items()
+        if name in node_state["instances"]
+    }
     backups = [node for node, instance in instances.items() if instance["state"] == "backup"]
     backups.sort(key=lambda node: -instances[node]["effective_priority"])
     # The backup with the highest priority has the shortest skew, and takes over.
@@ -46,6 +50,6 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         probes=service.probes,
         optional_probes=service.optional_probes,
         bounds={service.holder: bounds},
-        vips=[address for own in query.states.values() for address in own["vips"]],
+        vips=[address for node_state in query.states.values() for address in node_state["vips"]],
         bystanders=[node for node in query.states if node not in instances],
     )

@@ -40,14 +40,17 @@ def request_failed_scripts(pid: int, timeout_s: float) -> list[str]:
         return []
 
 
-def _request_file(pid: int, number: int, name: str, timeout_s: float, parse: Callable[[str], _T]) -> Optional[_T]:
+def _request_file(
+    pid: int, signal_number: int, name: str, timeout_s: float, parse: Callable[[str], _T]
+) -> Optional[_T]:
+    """Signal keepalived to write a dump file, and return it parsed; None after the timeout. Raises HostError."""
     paths = (f"/proc/{pid}/root/{directory}/{name}" for directory in _DUMP_DIRECTORIES)
-    versions = {path: _read_version(path) for path in paths}
-    os.kill(pid, number)
+    versions = {path: _read_inode_and_mtime(path) for path in paths}
+    os.kill(pid, signal_number)
     deadline, last_error = time.monotonic() + timeout_s, None
     while time.monotonic() < deadline:
         time.sleep(0.05)
-        for path in (path for path, version in versions.items() if _read_version(path) not in (None, version)):
+        for path in (path for path, version in versions.items() if _read_inode_and_mtime(path) not in (None, version)):
             try:
                 return parse(read_text(path))
             except HostError as error:  # The daemon may still be writing.
@@ -75,8 +78,8 @@ def parse_dump(text: str) -> dict[str, InstanceState]:
         raise HostError(f"keepalived's JSON dump cannot be read: {type(error).__name__} {error}") from None
 
 
-def _read_version(path: str) -> Optional[tuple[int, int]]:
-    """Return what changes when a file is written again, or None if it does not exist."""
+def _read_inode_and_mtime(path: str) -> Optional[tuple[int, int]]:
+    """Return None if the file does not exist. One of the two changes when keepalived writes the file again."""
     try:
         status = os.stat(path)
     except OSError:

@@ -9,10 +9,10 @@ from collections.abc import Iterator, Sequence
 
 from ...pipeline.errors import suggest
 from .parser import Document, Statement, find_all, merge_blocks
-from .routers import Router, list_vips, locate
+from .routers import Router, get_location, list_vips
 
 #: the block that tracks something -> the blocks that define it
-TRACKED = {
+TRACK_DEFINITIONS = {
     "track_script": ("vrrp_script",),
     "track_file": ("track_file", "vrrp_track_file"),
     "track_process": ("vrrp_track_process",),
@@ -32,17 +32,20 @@ def check_file(document: Document, routers: Sequence[Router]) -> list[str]:
 
 
 def _check_router(router: Router, earlier: Sequence[Router]) -> Iterator[str]:
+    """Yield errors for the values of an instance, and for a name, id or address that an earlier one has."""
     name, number, seconds = router["name"], router["virtual_router_id"], router["advert_int"]
     if not 1 <= number <= 255:
-        location = locate(router, "virtual_router_id")
+        location = get_location(router, "virtual_router_id")
         yield f"{location}: {name}: virtual_router_id must be between 1 and 255, not {number}"
     if not 1 <= router["priority"] <= 255:
-        yield f"{locate(router, 'priority')}: {name}: priority must be between 1 and 255, not {router['priority']}"
+        yield (
+            f"{get_location(router, 'priority')}: {name}: priority must be between 1 and 255, not {router['priority']}"
+        )
     if problem := check_advert_interval(seconds, router["version"]):
-        yield f"{locate(router, 'advert_int')}: {name}: {problem}"
+        yield f"{get_location(router, 'advert_int')}: {name}: {problem}"
     for other in earlier:
         if other["name"] == name:
-            yield f"{locate(router)}: there are two instances named {name}. Rename one"
+            yield f"{get_location(router)}: there are two instances named {name}. Rename one"
         # RFC 5798, 5.2.3: an id belongs to one router for each segment and address family.
         elif (other["interface"], other["family"], other["virtual_router_id"]) == (
             router["interface"],
@@ -50,11 +53,11 @@ def _check_router(router: Router, earlier: Sequence[Router]) -> Iterator[str]:
             number,
         ):
             yield (
-                f"{locate(router, 'virtual_router_id')}: {name} and {other['name']} have the same virtual_router_id "
-                f"{number} on one segment. Choose another one"
+                f"{get_location(router, 'virtual_router_id')}: {name} and {other['name']} have the same "
+                f"virtual_router_id {number} on one segment. Choose another one"
             )
         for address in sorted(set(list_vips([router])) & set(list_vips([other]))):
-            yield f"{locate(router)}: {address} is listed twice, in {other['name']} and in {name}. Remove one"
+            yield f"{get_location(router)}: {address} is listed twice, in {other['name']} and in {name}. Remove one"
 
 
 def check_advert_interval(seconds: float, version: int) -> str:
@@ -67,12 +70,14 @@ def check_advert_interval(seconds: float, version: int) -> str:
 
 
 def _check_tracked_names(section: Statement, document: Document) -> Iterator[str]:
-    """With an unknown name, keepalived only logs a warning and tracks nothing."""
-    for keyword, definitions in TRACKED.items():
-        known = [statement.value for statement in find_all(document.statements, *definitions)]
+    """Yield an error for each tracked name without a definition. keepalived would only log a warning."""
+    for keyword, definitions in TRACK_DEFINITIONS.items():
+        defined_names = [statement.value for statement in find_all(document.statements, *definitions)]
         for entry in merge_blocks(section.block, keyword):
-            if entry.keyword not in known:
-                yield f"{entry.location}: {section.value}, {keyword}: there is no {suggest(entry.keyword, known)}"
+            if entry.keyword not in defined_names:
+                yield (
+                    f"{entry.location}: {section.value}, {keyword}: there is no {suggest(entry.keyword, defined_names)}"
+                )
 
 
 def _check_commands(section: Statement) -> Iterator[str]:

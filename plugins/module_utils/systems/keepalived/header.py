@@ -19,7 +19,7 @@ _HEADER = re.compile(r"(?m)^# shared configuration (\w+)\n# members (.*)\n# chec
 
 @dataclass(frozen=True)
 class Header:
-    """What the header says."""
+    """The values in the header."""
 
     #: a hash of what is equal on all nodes; '' if the role did not write the file
     shared_hash: str = ""

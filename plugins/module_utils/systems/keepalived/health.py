@@ -21,22 +21,22 @@ def find_node_problems(state: State, holds: Iterable[str] = ()) -> list[str]:
 
     ``holds`` are the instances that have to be master here.
     """
-    is_waiting = _is_waiting(state)
+    is_blocked = _is_blocked_by_arp_check(state)
     problems = [
-        f"no node answers at {address}" for address, mac in state["neighbours"].items() if not (mac or is_waiting)
+        f"no node answers at {address}" for address, mac in state["neighbours"].items() if not (mac or is_blocked)
     ]
     problems += [f"{name} has moved away from this node" for name in holds if name not in state["held_here"]]
-    present = {entry["address"] for entries in state["interfaces"].values() for entry in entries}
+    local_addresses = {entry["address"] for entries in state["interfaces"].values() for entry in entries}
     for name, instance in state["instances"].items():
         role = instance["state"]
-        if role == "fault" and not (state["is_in_maintenance"] or is_waiting):
+        if role == "fault" and not (state["is_in_maintenance"] or is_blocked):
             failed = ", ".join(state["failed_scripts"])
             cause = f"the check {failed} fails" if failed else "a check fails, or an interface is down"
             problems.append(f"{name} is in state fault: {cause}")
         elif role not in ("master", "backup", "fault"):
             problems.append(f"{name} is in state {role}")
-        missing = [address for address in instance["addresses"] if address not in present]
-        remaining = [address for address in instance["addresses"] if address in present]
+        missing = [address for address in instance["addresses"] if address not in local_addresses]
+        remaining = [address for address in instance["addresses"] if address in local_addresses]
         if role == "master" and missing:
             problems.append(f"{name} is master, but the interface lacks {', '.join(missing)}")
         if role != "master" and remaining:
@@ -44,13 +44,13 @@ def find_node_problems(state: State, holds: Iterable[str] = ()) -> list[str]:
     return problems
 
 
-def _is_waiting(state: State) -> bool:
-    """Return whether only ``arp_check`` keeps the node in the state fault. It does what it should then."""
+def _is_blocked_by_arp_check(state: State) -> bool:
+    """Return whether only ``arp_check`` keeps the node in the state fault, to prevent a second master."""
     return bool(state["failed_scripts"]) and all(name.startswith(ARP_CHECK) for name in state["failed_scripts"])
 
 
 def check_health(states: Mapping[str, State]) -> Health:
-    """Judge a group at rest: each instance has one master, which all nodes find at its addresses."""
+    """Return the health of a settled group: each instance has one master, which answers at its addresses."""
     health = _check_nodes({node: state for node, state in states.items() if not state["manual_stop"]})
     return health.add(check_manual_stops(states))
 
@@ -62,7 +62,7 @@ def _check_nodes(states: Mapping[str, State]) -> Health:
         f"{node} hears no adverts, and waits because another machine answers for the VIP. Check that keepalived works "
         "on the master, and that firewalls let VRRP through (IP protocol 112)"
         for node, state in states.items()
-        if _is_waiting(state)
+        if _is_blocked_by_arp_check(state)
     ]
     running = {node: state for node, state in states.items() if state["running"]}
     names = sorted({name for state in running.values() for name in state["instances"]})
@@ -111,7 +111,10 @@ def list_ready_nodes(states: Mapping[str, State]) -> list[str]:
         for node, state in states.items()
         if state["running"]
         and not (
-            state["is_in_maintenance"] or state["problems"] or _is_waiting(state) or any(_check_standby(node, states))
+            state["is_in_maintenance"]
+            or state["problems"]
+            or _is_blocked_by_arp_check(state)
+            or any(_check_standby(node, states))
         )
     ]
 
@@ -119,7 +122,7 @@ def list_ready_nodes(states: Mapping[str, State]) -> list[str]:
 def _check_standby(node: str, states: Mapping[str, State]) -> Iterator[str]:
     """Yield the services that listen at all addresses on the master, and only at other ones than the VIP here.
 
-    Nothing follows from a master that listens at the VIP alone: some programs bind an address when it appears.
+    A master that listens only at the VIP is not compared: some programs bind an address when it appears.
     """
     held = {offer["name"]: offer for state in states.values() for offer in state["offers"]}
     for offer in states[node]["standby_offers"] if not states[node]["is_in_maintenance"] else ():
@@ -140,7 +143,10 @@ def _check_standby(node: str, states: Mapping[str, State]) -> Iterator[str]:
 
 
 def _check_web_ports(node: str, offer: Offer, at_master: Offer) -> Iterator[str]:
-    """The same for a script that does not name its service. A stopped web server may start with the VIP."""
+    """Yield the web ports that the master has open at the VIP, and this standby only at other addresses.
+
+    This covers scripts that do not name their service. A stopped web server is fine: it may start with the VIP.
+    """
     ports = {entry["port"] for entry in list_web_sockets(at_master)}
     sockets = [*offer["other_listeners"], *(entry for entries in offer["listeners"].values() for entry in entries)]
     if ports.isdisjoint(entry["port"] for entry in sockets):
@@ -162,8 +168,9 @@ def _describe_instance(state: State, name: str) -> str:
 
 
 def _check_instance(name: str, states: Mapping[str, State]) -> list[str]:
+    """Return the problems of one VRRP instance: settings that differ between nodes, or not exactly one master."""
     instances = {node: state["instances"][name] for node, state in states.items() if name in state["instances"]}
-    problems = [f"{node} does not know {name}" for node in states if node not in instances]
+    problems = [f"{node} does not run the instance {name}" for node in states if node not in instances]
     settings: dict[str, set[float]] = {
         "virtual router ids": {instance["virtual_router_id"] for instance in instances.values()},
         "VRRP versions": {instance["version"] for instance in instances.values()},

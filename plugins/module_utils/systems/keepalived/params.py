@@ -17,13 +17,13 @@ from .types import InstanceParams, Params, RoleParams
 from .weights import has_weighted_check
 
 #: the variables that keepalived.conf.j2 writes as words
-_WRITTEN = (
+_TEMPLATE_VARIABLES = (
     "instances", "sync_groups", "scripts", "track_files", "track_processes", "bfd_instances", "virtual_server_groups",
     "virtual_servers", "mail", "notify_fifo", "router_id", "global_options", "script_user", "maintenance_file",
 )  # fmt: skip
 #: keys whose text is written without quotation marks, because it has several words
-_UNQUOTED = ("virtual_routes", "virtual_rules", "user", "script_user", "server", "members", "options")
-_NOT_EMPTY = ("name", "file", "process", "router_id")
+_UNQUOTED_KEYS = ("virtual_routes", "virtual_rules", "user", "script_user", "server", "members", "options")
+_NON_EMPTY_KEYS = ("name", "file", "process", "router_id")
 _EVENTS = ("master", "backup", "fault", "stop", "deleted", "master_rx_lower_pri", "any")
 _TRACK_LISTS = ("track_interfaces", "track_scripts", "track_files", "track_processes", "track_bfds")
 
@@ -32,7 +32,7 @@ def parse_params(host_input: HostInput) -> Params:
     """Return the checked variables. Raises ValidationError."""
     variables = host_input.variables
     errors = check_members("keepalived", host_input)
-    for name in _WRITTEN:
+    for name in _TEMPLATE_VARIABLES:
         errors += _check_text(f"keepalived_{name}", name, variables[name], is_keyword_value=False)
     for name in ("sysctl", "binary", "runtime_dir"):
         errors += check_single_line(f"keepalived_{name}", variables[name])
@@ -105,11 +105,11 @@ def _report_empty(name: str) -> list[str]:
 def _check_text(where: str, key: str, value: object, is_keyword_value: bool) -> list[str]:
     """Return errors for text that would change the syntax of the file. keepalived has no reliable escapes."""
     if isinstance(value, Mapping):
-        is_free = is_keyword_value or key.endswith("options")
+        has_raw_keywords = is_keyword_value or key.endswith("options")
         errors = [error for name in value for error in _check_text(where, "options", name, False)]
         for name, entry in value.items():
-            if name != "extra" or is_free:
-                errors += _check_text(f"{where}, {name}", "" if is_free else name, entry, is_free)
+            if name != "extra" or has_raw_keywords:
+                errors += _check_text(f"{where}, {name}", "" if has_raw_keywords else name, entry, has_raw_keywords)
         return errors
     if isinstance(value, list):
         names = [entry.get("name") if isinstance(entry, Mapping) else None for entry in value]
@@ -124,17 +124,18 @@ def _check_text(where: str, key: str, value: object, is_keyword_value: bool) -> 
 
 
 def _check_string(where: str, key: str, text: str, is_keyword_value: bool) -> list[str]:
-    if not text.strip() and (is_keyword_value or key in _NOT_EMPTY):
-        return [f"{where}: is empty. Give it a value"]
-    if key in _UNQUOTED and set(text) & set("#!{}"):
-        return [f"{where}: cannot contain any of # ! {{ }}. Remove them, or write the line into 'extra'"]
-    if key not in _UNQUOTED and set(text) & set('"\\'):
-        return [f"{where}: cannot contain double quotation marks or backslashes. Remove them"]
+    """Return errors for one string. ``is_keyword_value``: it is below ``options``, where any keyword is allowed."""
+    if not text.strip() and (is_keyword_value or key in _NON_EMPTY_KEYS):
+        return [f"{where} is empty. Give it a value"]
+    if key in _UNQUOTED_KEYS and set(text) & set("#!{}"):
+        return [f"{where}: the value cannot contain any of # ! {{ }}. Remove them, or write the line into 'extra'"]
+    if key not in _UNQUOTED_KEYS and set(text) & set('"\\'):
+        return [f"{where}: the value cannot contain double quotation marks or backslashes. Remove them"]
     return check_single_line(where, text)
 
 
 def _list_versions(instance: Variables) -> set[int]:
-    """IPv6 has only version 3 (RFC 5798)."""
+    """Return the VRRP versions that an instance uses. IPv6 has only version 3 (RFC 5798)."""
     return {3 if ":" in entry["ip"] else instance["version"] for entry in instance["addresses"]}
 
 
@@ -142,7 +143,7 @@ def _check_sections(variables: Variables) -> Iterator[str]:
     for instance in variables["instances"]:
         where = f"keepalived_instances {instance['name']}"
         if not instance["addresses"]:
-            yield f"{where}: needs at least one address"
+            yield f"{where}: the instance needs at least one address"
         if not 1 <= instance["virtual_router_id"] <= 255:
             yield f"{where}: virtual_router_id must be between 1 and 255, not {instance['virtual_router_id']}"
         problems = (check_advert_interval(instance["advert_interval"], entry) for entry in _list_versions(instance))
@@ -158,7 +159,7 @@ def _check_sections(variables: Variables) -> Iterator[str]:
     for variable, section in ((name, entry) for name in ("instances", "sync_groups") for entry in variables[name]):
         where = f"keepalived_{variable} {section['name']}"
         for event in (event for event in section["notify"] if event not in _EVENTS):
-            yield f"{where}: notify does not know {suggest(event, _EVENTS)}"
+            yield f"{where}: notify has no event {suggest(event, _EVENTS)}"
         for key in _TRACK_LISTS:
             if any(isinstance(entry, Mapping) and "name" not in entry for entry in section[key]):
                 yield f"{where}, {key}: each entry is a name, or a dictionary with 'name' and 'weight'"

@@ -106,8 +106,8 @@ def merge_blocks(statements: Iterable[Statement], *keywords: str) -> list[Statem
     return [entry for statement in find_all(statements, *keywords) for entry in statement.block]
 
 
-def walk(statements: Iterable[Statement]) -> Iterator[Statement]:
+def walk_statements(statements: Iterable[Statement]) -> Iterator[Statement]:
     """Yield the statements at every depth."""
     for statement in statements:
         yield statement
-        yield from walk(statement.block)
+        yield from walk_statements(statement.block)

@@ -28,7 +28,7 @@ class FormerMember(TypedDict):
 
 
 class Details(TypedDict):
-    """What the task files read from the plan."""
+    """The values that the task files read from the plan."""
 
     former_members: list[FormerMember]
     #: the hosts that reload at the same moment
@@ -44,16 +44,16 @@ class ExpectedArguments(TypedDict):
 
 
 class TurnArguments(TypedDict):
-    """What the task files of a turn read."""
+    """The values for the task files of one node."""
 
     expected: ExpectedArguments
 
 
 def plan_change(cluster: KeepalivedCluster) -> Plan:
-    """Return what the run does. Raises ValidationError with every reason against it."""
+    """Return the plan. Raises ValidationError with every reason against it."""
     validations, is_unsafe_allowed = cluster.validations, cluster.shared_params["allow_unsafe_change"]
     new_addresses = vips.check_new_addresses(
-        _name_vip_source(cluster),
+        _describe_vip_source(cluster),
         [probe for validation in validations.values() for probe in validation["new_addresses"]],
         [state["interfaces"] for state in cluster.states.values()],
     )
@@ -63,7 +63,7 @@ def plan_change(cluster: KeepalivedCluster) -> Plan:
     is_synchronized = any(validation["synchronized_changes"] for validation in validations.values())
     is_all_at_once = is_unsafe_allowed or is_synchronized or not any(state["pid"] for state in cluster.states.values())
     actions = {host: validation["action"] for host, validation in validations.items()}
-    order = vips.order_nodes(cluster.members, actions, _get_held(cluster))
+    order = vips.order_nodes(cluster.members, actions, _get_held_instances(cluster))
     known_members = dict.fromkeys(name for state in cluster.states.values() for name in state["members"])
     former_members = [name for name in known_members if name not in cluster.members]
     # Only an installed keepalived can test the configuration.
@@ -104,13 +104,13 @@ def plan_change(cluster: KeepalivedCluster) -> Plan:
     )
 
 
-def _name_vip_source(cluster: KeepalivedCluster) -> str:
+def _describe_vip_source(cluster: KeepalivedCluster) -> str:
     """Return where the user has written the VIPs."""
     template = next(iter(cluster.configs.values()))["conf"]["template"]
     return "keepalived_instances" if template == CONF.name else f"keepalived.conf (rendered from {template})"
 
 
-def _get_held(cluster: KeepalivedCluster) -> vips.Held:
+def _get_held_instances(cluster: KeepalivedCluster) -> vips.Held:
     return {host: state["held_here"] for host, state in cluster.states.items()}
 
 
@@ -125,7 +125,7 @@ def _check_foreign_files(cluster: KeepalivedCluster) -> list[str]:
 
 
 def _check_drained(cluster: KeepalivedCluster) -> list[str]:
-    """A node that an operator has drained stays so."""
+    """Return an error for each drained node that the new configuration would put back into service."""
     return [
         f"{host} is drained by {state['maintenance_file']}, which its new configuration does not track. End that "
         f"first (keepalived_drain -e node={host} -e drained=false), or keep keepalived_maintenance_file as it is"
@@ -144,7 +144,7 @@ def _check_outages(cluster: KeepalivedCluster) -> list[str]:
             "unicast_peer. Or use your file as it is, with keepalived_config_template"
         )
     if not any(validation["routers"] for validation in cluster.validations.values()):
-        errors += vips.check_not_emptied("keepalived", _name_vip_source(cluster), _get_held(cluster))
+        errors += vips.check_not_emptied("keepalived", _describe_vip_source(cluster), _get_held_instances(cluster))
     return errors
 
 
@@ -162,36 +162,40 @@ def _check_order(cluster: KeepalivedCluster) -> list[str]:
     synchronized = dict.fromkeys(change for entry in validations.values() for change in entry["synchronized_changes"])
     if synchronized and restarts:
         return [
-            f"All nodes have to load at once that {'; '.join(synchronized)}, but another part of this change needs "
+            f"All nodes have to load at once, because {'; '.join(synchronized)}. Another part of this change needs "
             f"restarts, one node at a time. Make them in two runs, or restart all nodes at once with {_ALLOW}"
         ]
-    return vips.check_takeover("keepalived", restarts, _get_held(cluster), list_ready_nodes(cluster.states))
+    return vips.check_takeover("keepalived", restarts, _get_held_instances(cluster), list_ready_nodes(cluster.states))
 
 
-def _list_kept(cluster: KeepalivedCluster, host: str) -> list[str]:
+def _list_remaining_instances(cluster: KeepalivedCluster, host: str) -> list[str]:
     """Return the instances that a node is master of, and that its new configuration still has."""
     names = [router["name"] for router in cluster.validations[host]["routers"]]
     return [name for name in cluster.states[host]["held_here"] if name in names]
 
 
-def _list_preempted(cluster: KeepalivedCluster, host: str) -> list[str]:
+def _list_preempted_instances(cluster: KeepalivedCluster, host: str) -> list[str]:
     """Return the instances that a node is master of, and that another node takes when all run the new files."""
     priorities: dict[str, dict[str, int]] = {}
     for node, validation in cluster.validations.items():
         for router in validation["routers"]:
             instance = cluster.states[node]["instances"].get(router["name"])
             if instance and instance["state"] != "fault" and (node == host or router["preempts"]):
-                by_checks = instance["effective_priority"] - instance["priority"]
-                priorities.setdefault(router["name"], {})[node] = router["priority"] + by_checks
-    return [name for name in _list_kept(cluster, host) if priorities[name][host] < max(priorities[name].values())]
+                check_weights = instance["effective_priority"] - instance["priority"]
+                priorities.setdefault(router["name"], {})[node] = router["priority"] + check_weights
+    return [
+        name
+        for name in _list_remaining_instances(cluster, host)
+        if priorities[name][host] < max(priorities[name].values())
+    ]
 
 
-def _list_overtaken(cluster: KeepalivedCluster, host: str) -> list[str]:
+def _list_briefly_preempted_instances(cluster: KeepalivedCluster, host: str) -> list[str]:
     """Return the instances of a master that a backup takes with its new priority, before the master has its own."""
     instances = cluster.states[host]["instances"]
     return [
         name
-        for name in _list_kept(cluster, host)
+        for name in _list_remaining_instances(cluster, host)
         if any(
             router["name"] == name
             and router["preempts"]
@@ -203,7 +207,7 @@ def _list_overtaken(cluster: KeepalivedCluster, host: str) -> list[str]:
     ]
 
 
-def _list_taken_at_start(cluster: KeepalivedCluster, host: str) -> list[str]:
+def _list_instances_taken_at_start(cluster: KeepalivedCluster, host: str) -> list[str]:
     """Return the instances that a starting node takes from their masters."""
     masters = {
         router["name"]: router["priority"]
@@ -220,18 +224,24 @@ def _list_taken_at_start(cluster: KeepalivedCluster, host: str) -> list[str]:
 
 
 def _describe_removal(cluster: KeepalivedCluster) -> str:
-    """An instance that no member holds is on a former member."""
-    held = {name for names in _get_held(cluster).values() for name in names}
+    """Return what clients notice when former members stop: the instances move that no current member holds."""
+    held = {name for names in _get_held_instances(cluster).values() for name in names}
     names = sorted({name for state in cluster.states.values() for name in state["instances"]} - held)
     return f"{', '.join(names)} moves" if names else "nothing"
 
 
 def _build_turn(cluster: KeepalivedCluster, host: str) -> Turn:
-    """A reload must not move any address, unless the plan says so."""
+    """Return one node's part of a rolling change. A reload must not move an address, unless that is planned."""
     if cluster.validations[host]["action"] == "write":
         return Turn(host, {host: {}}, ["apply", "load"])
-    kept = _list_kept(cluster, host) if cluster.validations[host]["action"] == "reload" else []
-    holds = [name for name in kept if name not in (*_list_preempted(cluster, host), *_list_overtaken(cluster, host))]
+    remaining_instances = (
+        _list_remaining_instances(cluster, host) if cluster.validations[host]["action"] == "reload" else []
+    )
+    holds = [
+        name
+        for name in remaining_instances
+        if name not in (*_list_preempted_instances(cluster, host), *_list_briefly_preempted_instances(cluster, host))
+    ]
     return Turn(host, {host: TurnArguments(expected={"holds": holds})}, ["apply", "load", "wait_healthy"])
 
 
@@ -245,10 +255,22 @@ def _describe_step(cluster: KeepalivedCluster, host: str, is_all_at_once: bool) 
 def _describe_effect(cluster: KeepalivedCluster, host: str, is_all_at_once: bool) -> str:
     """Return what clients will notice."""
     state, validation = cluster.states[host], cluster.validations[host]
-    held, kept, wanted = state["held_here"], _list_kept(cluster, host), set(list_vips(validation["routers"]))
-    ending = [name for name in held if name not in kept and wanted.isdisjoint(state["instances"][name]["addresses"])]
+    held, remaining_instances, new_vips = (
+        state["held_here"],
+        _list_remaining_instances(cluster, host),
+        set(list_vips(validation["routers"])),
+    )
+    ending = [
+        name
+        for name in held
+        if name not in remaining_instances and new_vips.isdisjoint(state["instances"][name]["addresses"])
+    ]
     addresses = [address for name in held if name not in ending for address in state["instances"][name]["addresses"]]
-    lost = [*ending, *(address for address in addresses if address not in wanted), *validation["removed"] * bool(held)]
+    lost = [
+        *ending,
+        *(address for address in addresses if address not in new_vips),
+        *validation["removed"] * bool(held),
+    ]
     effects = [f"{', '.join(lost)} ends"] if lost else []
     released = held if validation["action"] == "restart" else validation["regrouped"]
     moving = [name for name in held if name in released and name not in ending]
@@ -258,18 +280,20 @@ def _describe_effect(cluster: KeepalivedCluster, host: str, is_all_at_once: bool
             compute_bounds(router["advert_int"], router["version"], router["priority"])
             for entry in cluster.validations.values()
             for router in entry["routers"]
-            if router["name"] in kept
+            if router["name"] in remaining_instances
         ]
-        longest_ms = max((each["silent_loss"] if is_interrupted else each["clean_stop"] for each in bounds), default=0)
+        longest_ms = max(
+            (bound["silent_loss"] if is_interrupted else bound["clean_stop"] for bound in bounds), default=0
+        )
         duration = f", up to {longest_ms / 1000:.1f} s" if longest_ms else ""
         effects.append(f"{', '.join(moving)} {'interrupted' if is_interrupted else 'moves'}{duration}")
-    elif preempted := _list_preempted(cluster, host):
+    elif preempted := _list_preempted_instances(cluster, host):
         effects.append(f"{', '.join(preempted)} moves")
-    elif not is_all_at_once and (overtaken := _list_overtaken(cluster, host)):
+    elif not is_all_at_once and (overtaken := _list_briefly_preempted_instances(cluster, host)):
         effects.append(f"{', '.join(overtaken)} moves, and may come back")
-    elif validation["action"] == "start" and (taken := _list_taken_at_start(cluster, host)):
+    elif validation["action"] == "start" and (taken := _list_instances_taken_at_start(cluster, host)):
         effects.append(f"{', '.join(taken)} moves")
-    if checked := [name for name in kept if name in validation["newly_checked"]]:
+    if checked := [name for name in remaining_instances if name in validation["newly_checked"]]:
         # A node that is ready has passed the new check in its turn, which comes first.
         has_standby = set(list_ready_nodes(cluster.states)) - {host} and not is_all_at_once
         effects.append(f"{', '.join(checked)} {'moves' if has_standby else 'ends'} if its new check fails")

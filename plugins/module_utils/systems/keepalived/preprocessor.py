@@ -66,7 +66,7 @@ class Preprocessor:
         self._count += 1
         if depth > _MAX_DEPTH or self._count > _MAX_LINES or len(text) > _MAX_LINE_LENGTH:
             if not any("without end" in entry.text for entry in self.unreadable):
-                self._reject(line, "an include, a parameter or a sequence repeats without end")
+                self._mark_unreadable(line, "an include, a parameter or a sequence repeats without end")
         elif condition := _CONDITION.match(text):
             if (condition[2] == self.config_id) != bool(condition[1]):
                 self._add_text(text[condition.start(3) :], line, depth)
@@ -78,23 +78,23 @@ class Preprocessor:
             for part in replaced.split("\n"):
                 self._add_text(part, line, depth)
         elif include := _INCLUDE.match(text):
-            self._include(include[1], line, depth)
+            self._add_included_files(include[1], line, depth)
         elif unknown := _UNKNOWN_PARAMETER.search(_COMMENT.sub("", text)):
-            self._reject(line, f"the value of {unknown[0]} is not known")
+            self._mark_unreadable(line, f"the value of {unknown[0]} is not known")
         elif text:
             self.lines.append(Line(text, line.path, line.number))
 
     def _add_text(self, text: str, origin: Line, depth: int) -> None:
         self._add_line(Line(text, origin.path, origin.number), depth + 1)
 
-    def _reject(self, line: Line, reason: str) -> None:
+    def _mark_unreadable(self, line: Line, reason: str) -> None:
         self.unreadable.append(Line(reason, line.path, line.number))
 
     def _replace_parameters(self, text: str, path: str) -> str:
-        """Replace once. A value may have further parameters, which get the value that they have now."""
+        """Replace each known ``$NAME`` once. The caller repeats this if a value contains further parameters."""
         built_in = {"_PWD": os.path.dirname(path), "_INSTANCE": self.config_id, "_HASH": "#", "_BANG": "!"}
-        known = {**built_in, **self._parameters}
-        return _PARAMETER.sub(lambda match: known.get(match[1] or match[2], match[0]), text)
+        values = {**built_in, **self._parameters}
+        return _PARAMETER.sub(lambda match: values.get(match[1] or match[2], match[0]), text)
 
     def _add_loop(self, text: str, line: Line, depth: int) -> None:
         head, bracket, body = text.partition(")")
@@ -102,13 +102,13 @@ class Preprocessor:
         name, *arguments = [part.strip() for part in loop[2].split(",")] if loop else [""]
         values = _list_loop_values(loop[1], arguments) if loop else []
         if not loop or not values:
-            self._reject(line, "this form of ~SEQ or ~LST is not understood")
+            self._mark_unreadable(line, "this form of ~SEQ or ~LST is not understood")
             return
         for value in values:
             self._parameters[name] = value
             self._add_text(loop[3], line, depth)
 
-    def _include(self, pattern: str, line: Line, depth: int) -> None:
+    def _add_included_files(self, pattern: str, line: Line, depth: int) -> None:
         for alternative in _expand_braces(pattern.strip('"')):
             for path, text in self.read_files(os.path.join(os.path.dirname(line.path), alternative)):
                 self.included_paths.append(path)

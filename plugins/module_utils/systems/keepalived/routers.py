@@ -8,7 +8,7 @@ import ipaddress
 from collections.abc import Sequence
 from typing import TypedDict
 
-from .parser import Document, Statement, find_all, find_last, get_value, merge_blocks, walk
+from .parser import Document, Statement, find_all, find_last, get_value, merge_blocks, walk_statements
 
 #: keepalived sends no more of a password.
 PASSWORD_BYTES = 8
@@ -59,7 +59,7 @@ def read_routers(document: Document) -> tuple[list[Router], list[str]]:
     return routers, unreadable
 
 
-def locate(router: Router, keyword: str = "") -> str:
+def get_location(router: Router, keyword: str = "") -> str:
     """Return file and line of a keyword, or of the block if it does not have that keyword."""
     return router["locations"].get(keyword, router["locations"][""])
 
@@ -70,12 +70,12 @@ def list_vips(routers: Sequence[Router]) -> list[str]:
 
 
 def list_passwords(document: Document) -> list[str]:
-    """Return the passwords, wherever they stand."""
-    return [statement.value for statement in find_all(walk(document.statements), "auth_pass", "password")]
+    """Return the passwords of all blocks."""
+    return [statement.value for statement in find_all(walk_statements(document.statements), "auth_pass", "password")]
 
 
 def _read_router(instance: Statement, global_defs: Sequence[Statement]) -> Router:
-    """Raises ValueError, which names the line."""
+    """Return a ``vrrp_instance`` block with keepalived's defaults. Raises ValueError, which names the line."""
     body = instance.block
     advertised = [_read_address(line) for line in merge_blocks(body, "virtual_ipaddress")]
     excluded = [_read_address(line) for line in merge_blocks(body, "virtual_ipaddress_excluded")]

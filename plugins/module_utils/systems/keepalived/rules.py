@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from ...pipeline.errors import group_by_message, suggest
 from ...pipeline.types import Findings
 from .changes import list_advert_differences, list_protocol_differences
-from .routers import Router, list_vips, locate
+from .routers import Router, get_location, list_vips
 from .types import KeepalivedCluster, OtherRouter, State
 from .weights import find_useless_checks
 
@@ -53,6 +53,7 @@ def check_configs(cluster: KeepalivedCluster) -> Findings:
 
 
 def _check_tracking(cluster: KeepalivedCluster, routers: Routers) -> list[str]:
+    """Return warnings for checks that cannot move an address, instances without a check, and direct routing."""
     warnings = {}
     for host, validation in cluster.validations.items():
         others = [router for other in routers if other != host for router in routers[other]]
@@ -71,42 +72,49 @@ def check_agreement(routers: Routers, states: Mapping[str, State]) -> Iterator[s
     for name, by_host in by_name.items():
         (first_host, first), *_others = by_host.items()
         if missing := [host for host in routers if host not in by_host]:
-            yield f"{first_host}: {locate(first)}: {name} is missing on {', '.join(missing)}. All members need it"
+            yield f"{first_host}: {get_location(first)}: {name} is missing on {', '.join(missing)}. All members need it"
         for host, router in by_host.items():
             for keyword in [*list_protocol_differences(first, router), *list_advert_differences(first, router)]:
                 yield (
-                    f"{host}: {locate(router, keyword)}: {name} has another {keyword} than on {first_host}, so both "
-                    "would become master. Make them equal"
+                    f"{host}: {get_location(router, keyword)}: {name} has another {keyword} than on {first_host}, so "
+                    "both would become master. Make them equal"
                 )
             if set(list_vips([router])) != set(list_vips([first])) and not list_advert_differences(first, router):
                 yield (
-                    f"{host}: {locate(router, 'virtual_ipaddress_excluded')}: {name} has other excluded addresses than "
-                    f"on {first_host}, so a failover would lose some. Make them equal"
+                    f"{host}: {get_location(router, 'virtual_ipaddress_excluded')}: {name} has other excluded "
+                    f"addresses than on {first_host}, so a failover would lose some. Make them equal"
                 )
         for (host, router), (other_host, other) in itertools.combinations(by_host.items(), 2):
             if router["priority"] == other["priority"]:
                 yield (
-                    f"{other_host}: {locate(other, 'priority')}: {name} has the same priority {other['priority']} as "
-                    f"on {host}. Give each node its own"
+                    f"{other_host}: {get_location(other, 'priority')}: {name} has the same priority "
+                    f"{other['priority']} as on {host}. Give each node its own"
                 )
         for (host, router), (other_host, other) in itertools.permutations(by_host.items(), 2):
-            own = [entry["address"] for entry in states[other_host]["interfaces"].get(other["interface"], [])]
-            addresses = {other["unicast_src_ip"], *own} - set(list_vips([other]))
+            local_addresses = [
+                entry["address"] for entry in states[other_host]["interfaces"].get(other["interface"], [])
+            ]
+            addresses = {other["unicast_src_ip"], *local_addresses} - set(list_vips([other]))
             if router["unicast_peers"] and addresses.isdisjoint(router["unicast_peers"]):
                 yield (
-                    f"{host}: {locate(router, 'unicast_peer')}: unicast_peer of {name} has no address of {other_host}, "
-                    "so both would become master. Add it"
+                    f"{host}: {get_location(router, 'unicast_peer')}: unicast_peer of {name} has no address of "
+                    f"{other_host}, so both would become master. Add it"
                 )
 
 
 def _check_segments(routers: Routers, states: Mapping[str, State]) -> Iterator[str]:
-    """Multicast adverts stay on their segment. Interfaces without a common IPv4 network are probably on two."""
+    """Yield errors for multicast instances whose interfaces have no IPv4 network in common.
+
+    Such interfaces are probably on two segments, and multicast adverts stay on their segment.
+    """
 
     def list_networks(host: str, router: Router) -> list[str]:
         entries = states[host]["interfaces"].get(router["interface"], [])
-        own = [entry for entry in entries if entry["address"] not in states[host]["vips"]]
+        local_addresses = [entry for entry in entries if entry["address"] not in states[host]["vips"]]
         return [
-            f"{entry['address']}/{entry['prefix']}" for entry in own if "." in entry["address"] and entry["prefix"] < 32
+            f"{entry['address']}/{entry['prefix']}"
+            for entry in local_addresses
+            if "." in entry["address"] and entry["prefix"] < 32
         ]
 
     for first_host, host in itertools.combinations(routers, 2):
@@ -115,7 +123,7 @@ def _check_segments(routers: Routers, states: Mapping[str, State]) -> Iterator[s
             is_multicast = first["name"] == router["name"] and not router["unicast_peers"]
             if is_multicast and pairs and not any(_is_same_segment(*pair) for pair in pairs):
                 yield (
-                    f"{host}: {locate(router, 'interface')}: {router['interface']} has no network in common with "
+                    f"{host}: {get_location(router, 'interface')}: {router['interface']} has no network in common with "
                     f"{first['interface']} on {first_host}, so both would become master of {router['name']}. Correct "
                     "the interface. If both are on one segment, use unicast, or set keepalived_allow_unsafe_change=true"
                 )
@@ -125,25 +133,29 @@ def _check_interfaces(cluster: KeepalivedCluster, host: str) -> Iterator[str]:
     validation, interfaces = cluster.validations[host], cluster.states[host]["interfaces"]
     if validation["has_dynamic_interfaces"] or "network" in cluster.pending_prerequisites:
         return
-    own = [entry["address"] for entries in interfaces.values() for entry in entries]
+    local_addresses = [entry["address"] for entries in interfaces.values() for entry in entries]
     for router in validation["routers"]:
         if router["interface"] not in ("", *interfaces):
-            yield f"{locate(router, 'interface')}: there is no interface {suggest(router['interface'], interfaces)}"
-        if router["unicast_src_ip"] not in ("", *own):
             yield (
-                f"{locate(router, 'unicast_src_ip')}: {router['unicast_src_ip']} is not an address of this node, so "
-                f"its adverts would not arrive. Correct it, or keepalived_addresses"
+                f"{get_location(router, 'interface')}: there is no interface {suggest(router['interface'], interfaces)}"
+            )
+        if router["unicast_src_ip"] not in ("", *local_addresses):
+            yield (
+                f"{get_location(router, 'unicast_src_ip')}: {router['unicast_src_ip']} is not an address of this "
+                "node, so its adverts would not arrive. Correct it, or keepalived_addresses"
             )
 
 
 def _check_own_addresses(routers: Sequence[Router], state: State) -> Iterator[str]:
-    """As a backup, keepalived would remove such an address, and with it perhaps the way to the node."""
-    own = {entry["address"]: interface for interface, entries in state["interfaces"].items() for entry in entries}
+    """Yield errors for VIPs that the node has already. A backup would remove them, and might become unreachable."""
+    local_addresses = {
+        entry["address"]: interface for interface, entries in state["interfaces"].items() for entry in entries
+    }
     for router in routers:
         for address in list_vips([router]):
-            if address in own and address not in state["vips"]:
+            if address in local_addresses and address not in state["vips"]:
                 yield (
-                    f"{locate(router, 'virtual_ipaddress')}: {address} is on {own[address]} already, "
+                    f"{get_location(router, 'virtual_ipaddress')}: {address} is on {local_addresses[address]} already, "
                     + NOT_A_FREE_ADDRESS
                 )
 
@@ -152,12 +164,17 @@ def _check_other_groups(routers: Sequence[Router], state: State, others: Sequenc
     for router, other in itertools.product(routers, others):
         if router["virtual_router_id"] != other["virtual_router_id"] or router["family"] not in other["families"]:
             continue
-        own = [f"{entry['address']}/{entry['prefix']}" for entry in state["interfaces"].get(router["interface"], [])]
-        if any(_is_same_segment(*pair) for pair in itertools.product([*own, *router["addresses"]], other["networks"])):
+        local_addresses = [
+            f"{entry['address']}/{entry['prefix']}" for entry in state["interfaces"].get(router["interface"], [])
+        ]
+        if any(
+            _is_same_segment(*pair)
+            for pair in itertools.product([*local_addresses, *router["addresses"]], other["networks"])
+        ):
             yield (
-                f"{locate(router, 'virtual_router_id')}: {router['name']} and {other['name']} of {other['host']}, "
-                f"which is in another group, have the same virtual_router_id {other['virtual_router_id']} on one "
-                "segment. Choose another one"
+                f"{get_location(router, 'virtual_router_id')}: {router['name']} and {other['name']} of "
+                f"{other['host']}, which is in another group, have the same virtual_router_id "
+                f"{other['virtual_router_id']} on one segment. Choose another one"
             )
 
 

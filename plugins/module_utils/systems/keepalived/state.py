@@ -25,10 +25,10 @@ from .preprocessor import read_matching_files
 from .routers import list_vips, read_routers
 from .types import Params, State
 
-#: as keepalived is built
+#: keepalived's built-in defaults
 _DEFAULT_CONFIG_DIR, _DEFAULT_PID_FILE = "/etc/keepalived", "/run/keepalived.pid"
 #: Seconds to wait for the dump. Without VRRP, as for virtual servers alone, there is no process that writes one.
-_DUMP_TIMEOUT_S, _UNLIKELY_DUMP_TIMEOUT_S = 5.0, 1.0
+_DUMP_TIMEOUT_S, _SHORT_DUMP_TIMEOUT_S = 5.0, 1.0
 _NEIGHBOUR_TIMEOUT_S = 3.0
 
 
@@ -60,10 +60,10 @@ def read_state(run: Run, arguments: StateArguments, wait_s: float = 0.0, holds: 
 
     ``holds`` are the instances that have to be master here.
     """
-    return poll(lambda: _read_once(run, arguments, holds), _is_final, wait_s, 0.5)
+    return poll(lambda: _read_current_state(run, arguments, holds), _is_healthy_or_stopped, wait_s, 0.5)
 
 
-def _is_final(state: State) -> bool:
+def _is_healthy_or_stopped(state: State) -> bool:
     return not state["problems"] or bool(state["manual_stop"])
 
 
@@ -99,7 +99,7 @@ def _find_option(arguments: Sequence[str], short: str, long: str) -> str:
     return value
 
 
-def _read_once(run: Run, arguments: StateArguments, holds: Sequence[str]) -> State:
+def _read_current_state(run: Run, arguments: StateArguments, holds: Sequence[str]) -> State:
     name = arguments["service_name"]
     unit = systemd.read_unit(run, f"{name}.service", "ActiveState", "MainPID", "UnitFileState")
     pid, is_enabled = (
@@ -154,24 +154,27 @@ def _read_once(run: Run, arguments: StateArguments, holds: Sequence[str]) -> Sta
 
 
 def _add_daemon_state(run: Run, state: State, expects_instances: bool, holds: Sequence[str]) -> State:
-    """The daemon is asked even if its file seems to have no instance: it may run another text."""
+    """Return the state with the instances that the running keepalived reports.
+
+    It is asked even if its file has no instance, because it may have loaded an older file.
+    """
     try:
-        instances = request_dump(run, state["pid"], _DUMP_TIMEOUT_S if expects_instances else _UNLIKELY_DUMP_TIMEOUT_S)
+        instances = request_dump(run, state["pid"], _DUMP_TIMEOUT_S if expects_instances else _SHORT_DUMP_TIMEOUT_S)
     except (HostError, OSError) as error:
         return {**state, "problems": [str(error)]}
     if not instances and expects_instances:
         return {**state, "problems": [f"keepalived reports no instance, although {state['config_file']} has some"]}
     instances = instances or {}
     vips = {address for instance in instances.values() for address in instance["addresses"]}
-    present = {entry["address"] for entries in state["interfaces"].values() for entry in entries}
+    local_addresses = {entry["address"] for entries in state["interfaces"].values() for entry in entries}
     running: State = {
         **state,
         "running": True,
         "instances": instances,
         "held_here": sorted(name for name, instance in instances.items() if instance["state"] == "master"),
         "vips": sorted(vips.union(state["vips"])),
-        "neighbours": network.resolve_neighbours(run, sorted(vips - present), _NEIGHBOUR_TIMEOUT_S),
+        "neighbours": network.resolve_neighbours(run, sorted(vips - local_addresses), _NEIGHBOUR_TIMEOUT_S),
     }
     if not state["is_in_maintenance"] and any(instance["state"] == "fault" for instance in instances.values()):
-        running["failed_scripts"] = request_failed_scripts(state["pid"], _UNLIKELY_DUMP_TIMEOUT_S)
+        running["failed_scripts"] = request_failed_scripts(state["pid"], _SHORT_DUMP_TIMEOUT_S)
     return {**running, "problems": find_node_problems(running, holds)}

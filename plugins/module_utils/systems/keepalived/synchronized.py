@@ -21,20 +21,20 @@ class Clock:
     asked_at: int
 
 
-def choose_moment(hosts: Sequence[str], now: int) -> int:
+def choose_reload_time(hosts: Sequence[str], now: int) -> int:
     """Return the time at which the nodes reload."""
     return now + _LEAD_SECONDS + len(hosts)
 
 
 def check_clocks(clocks: Mapping[str, Clock], now: int) -> str:
     """Return an error if a clock is wrong by more than a second, or ''. ``now`` is a time after all readings."""
-    wrong = [host for host, clock in clocks.items() if not clock.asked_at - 1 <= clock.node_time <= now + 1]
-    if not wrong:
+    skewed_hosts = [host for host, clock in clocks.items() if not clock.asked_at - 1 <= clock.node_time <= now + 1]
+    if not skewed_hosts:
         return ""
     return (
-        f"No node has loaded the change. All have to load it at the same moment, but the clock of {', '.join(wrong)} "
-        "differs from that of the controller by more than a second. Synchronise the clocks (timedatectl, chronyc "
-        "tracking), then run this again."
+        f"No node has loaded the change. All have to load it at the same moment, but the clock of "
+        f"{', '.join(skewed_hosts)} differs from that of the controller by more than a second. Synchronise the clocks "
+        "(timedatectl, chronyc tracking), then run this again."
     )
 
 

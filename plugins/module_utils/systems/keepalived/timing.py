@@ -54,12 +54,13 @@ def compute_failover_bounds(
         check_s = max((_compute_check_s(script) for script in scripts if script["name"] in tracked), default=0)
         versions = [3 if family == 6 else int(entry.get("version") or 2) for family in instance["families"] or [4]]
         advert_s = float(entry.get("advert_interval") or 1)
-        each = [compute_bounds(advert_s, version, lowest, check_s, reaction_ms) for version in versions]
-        bounds[instance["name"]] = max(each, key=lambda candidate: candidate["clean_stop"])
+        candidates = [compute_bounds(advert_s, version, lowest, check_s, reaction_ms) for version in versions]
+        bounds[instance["name"]] = max(candidates, key=lambda candidate: candidate["clean_stop"])
     return bounds
 
 
 def _compute_check_s(script: Variables) -> float:
+    """Return the seconds that an entry of ``keepalived_scripts`` takes to fail: its runs, and its timeout."""
     interval = float(script.get("interval") or SCRIPT_INTERVAL_S)
     default_timeout = max(interval, _RESTART_S) if script.get("service") else interval
     return interval * int(script.get("fall") or 1) + float(script.get("timeout") or default_timeout)

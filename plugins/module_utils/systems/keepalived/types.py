@@ -17,7 +17,7 @@ from .weights import WeightedCheck
 
 
 class InstanceParams(TypedDict):
-    """What the other hosts need from an entry of ``keepalived_instances``. Unset strings are empty."""
+    """The part of an entry of ``keepalived_instances`` that other hosts need. Unset strings are empty."""
 
     name: str
     interface: str
@@ -166,7 +166,7 @@ class OtherRouter(TypedDict):
 
 
 class Values(TypedDict):
-    """What depends on several hosts."""
+    """The values that depend on several hosts."""
 
     conf: ConfValues
     #: all known addresses of the members
@@ -177,7 +177,7 @@ class Values(TypedDict):
 
 
 class Config(TypedDict):
-    """The files of one node, and what else the module keepalived_validate needs."""
+    """The files of one node, and what else the module keepalived_step needs."""
 
     conf: RenderedFile
     drop_in: FileEntry
@@ -200,7 +200,7 @@ class Config(TypedDict):
 
 
 class Change(TypedDict):
-    """What a new configuration takes on one node."""
+    """The action that a new configuration needs on one node, and its effects."""
 
     action: Action
     reasons: list[str]
@@ -217,7 +217,7 @@ class Change(TypedDict):
 
 
 class FileSummary(TypedDict):
-    """What the rules need from the new file of one node. It has no secrets."""
+    """The facts about the new file of one node that the rules check. They contain no secrets."""
 
     #: The instances of the new file, with its includes and conditions resolved on the node. Passwords are hashed.
     routers: list[Router]
@@ -237,7 +237,7 @@ class FileSummary(TypedDict):
 
 
 class Validation(CommonValidation, Change, FileSummary):
-    """What the module keepalived_validate returns."""
+    """The result of the module keepalived_step."""
 
     is_installed: bool
     #: what the tag install has to add

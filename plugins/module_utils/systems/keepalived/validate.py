@@ -21,12 +21,12 @@ from ...host.files import diff_entries, diff_texts, find_differing, read_text
 from ...host.process import Run
 from ...pipeline.templates import format_location, mask_secrets
 from ...pipeline.types import Unmet
-from .changes import Running, decide_change
+from .adverts import find_id_conflicts
+from .changes import RunningConfig, decide_change
 from .checks import find_direct_routing, find_maintenance_file, find_unchecked_instances
 from .config_test import has_user, run_config_test
 from .file_rules import check_file
 from .header import parse_header
-from .listen import find_id_conflicts
 from .parser import Document, find_all, find_last, get_value, merge_blocks, parse_config
 from .preprocessor import read_matching_files
 from .routers import list_passwords, list_vips, read_routers
@@ -48,12 +48,14 @@ def validate_node(run: Run, config: Config, is_check_mode: bool) -> Validation:
     conf = config["conf"]
     unit = systemd.read_unit(run, f"{config['service_name']}.service", *_PROPERTIES)
     options = read_options(systemd.get_main_pid(unit) if systemd.is_running(unit) else 0, conf["path"])
-    wanted = parse_config(conf["text"], conf["path"], options.config_id, read_matching_files, conf["template"])
-    summary = describe_file(wanted, config["salt"])
+    new_document = parse_config(conf["text"], conf["path"], options.config_id, read_matching_files, conf["template"])
+    summary = describe_file(new_document, config["salt"])
     routers = summary["routers"]
-    present = parse_config(read_text(options.config_file), options.config_file, options.config_id, read_matching_files)
-    present_routers = read_routers(present)[0]
-    change = decide_change(_read_running(run, config, unit, options, present), wanted)
+    old_document = parse_config(
+        read_text(options.config_file), options.config_file, options.config_id, read_matching_files
+    )
+    old_routers = read_routers(old_document)[0]
+    change = decide_change(_read_running_config(run, config, unit, options, old_document), new_document)
     if config["is_stopped_by_hand"] and change["action"] == "start":
         change["reasons"] = [f"{path} differs" for path in _list_differing_files(config)]
         change["action"] = "write" if change["reasons"] else "none"
@@ -64,14 +66,14 @@ def validate_node(run: Run, config: Config, is_check_mode: bool) -> Validation:
     if not is_installed and (other_binary := shutil.which("keepalived")):
         errors.append(f"keepalived_binary: {config['binary']} does not exist. Set it to {other_binary}")
     errors += [] if systemd.is_running(unit) else _check_other_daemon(config)
-    errors += find_id_conflicts(routers, present_routers, config["member_addresses"], config["listen_seconds"])
-    new_addresses = network.probe_addresses(run, set(list_vips(routers)) - set(list_vips(present_routers)))
+    errors += find_id_conflicts(routers, old_routers, config["member_addresses"], config["listen_seconds"])
+    new_addresses = network.probe_addresses(run, set(list_vips(routers)) - set(list_vips(old_routers)))
     warnings = [
         f"{probe['address']} is in no network of the node. Check it: clients need a route to it"
         for probe in new_addresses
         if not probe["is_local"]
     ]
-    warnings += check_scripts(run, wanted, config) if is_changing else []
+    warnings += check_scripts(run, new_document, config) if is_changing else []
     for message in check_services(run, config["services"] if is_changing else []):
         # In check mode, an earlier task of the play has not installed its service.
         if is_check_mode:
@@ -80,7 +82,7 @@ def validate_node(run: Run, config: Config, is_check_mode: bool) -> Validation:
             unmet.append({"prerequisites": ["packages", "services"], "message": message})
 
     content, missing = read_text(conf["path"]), _list_missing(run, config, unit)
-    header, passwords = parse_header(content), [*list_passwords(present), *list_passwords(wanted)]
+    header, passwords = parse_header(content), [*list_passwords(old_document), *list_passwords(new_document)]
     diffs = [
         *diff_entries([*config["support_files"], config["drop_in"]]),
         diff_texts(conf["path"], content, conf["content"], _SECRET_KEYWORDS),
@@ -133,7 +135,7 @@ def check_services(run: Run, names: Sequence[str]) -> list[str]:
 
 
 def _check_other_daemon(config: Config) -> list[str]:
-    """Two daemons with one file would each become master."""
+    """Return an error if keepalived runs with this file in another unit. Both daemons would become master."""
     pid = find_daemon(config["conf"]["path"])
     if not pid:
         return []
@@ -145,12 +147,12 @@ def _check_other_daemon(config: Config) -> list[str]:
 
 def check_scripts(run: Run, document: Document, config: Config) -> list[str]:
     """Return a warning for each check that cannot run. Version 2.2 does not find them in its own test."""
-    own = [path for entry in config["support_files"] for path in entry["path"]]
+    role_files = [path for entry in config["support_files"] for path in entry["path"]]
     default_user = get_value(merge_blocks(document.statements, "global_defs"), "script_user", "root")
     warnings = []
     for check in find_all(document.statements, "vrrp_script"):
         script, user = find_last(check.block, "script"), get_value(check.block, "user", default_user)
-        if script is None or (program := script.value.partition(" ")[0]) in own:
+        if script is None or (program := script.value.partition(" ")[0]) in role_files:
             continue
         path = shutil.which(program)
         if not path:
@@ -172,14 +174,14 @@ def check_scripts(run: Run, document: Document, config: Config) -> list[str]:
 
 
 def _may_execute(run: Run, user: str, path: str) -> bool:
-    """A user that the role has yet to create will have the rights of the user 'nobody'."""
+    """Return whether a user may run a program. A user that does not exist yet is tested as 'nobody'."""
     if user == "root" or os.geteuid() or not shutil.which("runuser"):
         return True
     return run(["runuser", "--user", user if has_user(user) else "nobody", "--", "test", "-x", path])[0] == 0
 
 
 def list_restart_reasons(run: Run, config: Config, pid: int, config_file: str) -> list[str]:
-    """Return why a running daemon has to restart, whatever its configuration says."""
+    """Return why a running daemon has to restart, apart from changes in keepalived.conf."""
     reasons = []
     if config_file != config["conf"]["path"]:
         reasons.append(f"it reads {config_file}, not {config['conf']['path']}")
@@ -190,13 +192,14 @@ def list_restart_reasons(run: Run, config: Config, pid: int, config_file: str) -
     return reasons
 
 
-def _read_running(
-    run: Run, config: Config, unit: systemd.Unit, options: Options, present: Document
-) -> Optional[Running]:
+def _read_running_config(
+    run: Run, config: Config, unit: systemd.Unit, options: Options, old_document: Document
+) -> Optional[RunningConfig]:
+    """Return the configuration of the running keepalived, with reasons to restart or reload it. None if stopped."""
     if not systemd.is_running(unit):
         return None
     loaded_at = systemd.parse_timestamp(unit, "StateChangeTimestamp")
-    paths = [path for path in (options.config_file, *present.included_paths) if os.path.exists(path)]
+    paths = [path for path in (options.config_file, *old_document.included_paths) if os.path.exists(path)]
     # A file from the future was written while the clock was wrong.
     reload_reasons = [
         f"it has not loaded {path}" for path in paths if loaded_at < os.stat(path).st_mtime <= time.time()
@@ -205,10 +208,11 @@ def _read_running(
         reload_reasons = ["keepalived.conf has other comments or another layout"]
     reload_reasons += [f"{path} differs" for path in find_differing([config["drop_in"]])]
     restart_reasons = list_restart_reasons(run, config, systemd.get_main_pid(unit), options.config_file)
-    return Running(present, restart_reasons, reload_reasons)
+    return RunningConfig(old_document, restart_reasons, reload_reasons)
 
 
 def _describe_test_errors(config: Config, lines: Sequence[str]) -> tuple[list[str], list[Unmet]]:
+    """Split the errors of ``keepalived --config-test`` into final ones, and those that the role node may resolve."""
     errors: list[str] = []
     unmet: list[Unmet] = []
     for line in lines:
@@ -223,7 +227,7 @@ def _describe_test_errors(config: Config, lines: Sequence[str]) -> tuple[list[st
 
 
 def _list_missing(run: Run, config: Config, unit: systemd.Unit) -> list[str]:
-    """Return what has to be there beside the daemon, and is not."""
+    """Return the user, support files, kernel settings and units that the role has yet to install."""
     missing = [] if has_user(config["user"]) else [f"user {config['user']}"]
     missing += [f"file {path}" for path in find_differing(config["support_files"])]
     if not os.path.isdir(config["runtime_dir"]):

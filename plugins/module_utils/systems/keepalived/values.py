@@ -63,7 +63,7 @@ def compute_priorities(instance: InstanceParams, members: Sequence[str], start: 
     if preferred and preferred not in members:
         raise ValidationError(f"{where}: preferred is not one of the members: {suggest(preferred, members)}")
     unknown = [name for name in instance["priorities"] if name not in members]
-    raise_errors(f"{where}: priorities names {suggest(name, members)}" for name in unknown)
+    raise_errors(f"{where}: priorities names the unknown member {suggest(name, members)}" for name in unknown)
     order = sorted(members, key=lambda member: member != preferred)
     fitting_step = max(1, min(step, (start - 1) // max(1, len(order) - 1)))
     priorities = {member: start - fitting_step * position for position, member in enumerate(order)}
@@ -94,7 +94,7 @@ def _list_addresses(node: _Node) -> list[str]:
 
 
 def _check_interfaces(params: Params, node: _Node) -> list[str]:
-    """Keepalived waits for a missing interface only with ``dynamic_interfaces``."""
+    """Return errors for interfaces that the node lacks. Only with ``dynamic_interfaces`` does keepalived wait."""
     return [
         f"keepalived_instances {instance['name']}: {node.name} has no interface "
         + suggest(instance["interface"], node.interfaces)
@@ -104,7 +104,10 @@ def _check_interfaces(params: Params, node: _Node) -> list[str]:
 
 
 def _check_vips(params: Params, state: State) -> list[str]:
-    """The rules check this too, but a node whose only address is a VIP has no source address to get that far."""
+    """Return errors for VIPs that are addresses of the node itself.
+
+    The rules check this too, but later: a node whose only address is a VIP would fail for lack of a source address.
+    """
     return [
         f"keepalived_instances: {entry['address']} is on {interface} of {params['host']} already, {NOT_A_FREE_ADDRESS}"
         for interface, entries in state["interfaces"].items()
@@ -114,14 +117,15 @@ def _check_vips(params: Params, state: State) -> list[str]:
 
 
 def _compute_blocks(instance: InstanceParams, params: Params, nodes: Mapping[str, _Node]) -> list[VrrpValues]:
+    """Return the values of this host's ``vrrp_instance`` blocks for one instance, one for each address family."""
     host = params["host"]
     priorities = compute_priorities(instance, list(nodes), params["priority_start"], params["priority_step"])
     # keepalived refuses a source address without peers.
-    speakers = list(nodes) if instance["is_unicast"] and len(nodes) > 1 else []
+    unicast_members = list(nodes) if instance["is_unicast"] and len(nodes) > 1 else []
     interface = _find_interface(instance, nodes[host])
     blocks: list[VrrpValues] = []
     for family in instance["families"]:
-        sources = {member: _find_source(instance, family, nodes[member], params["vips"]) for member in speakers}
+        sources = {member: _find_source(instance, family, nodes[member], params["vips"]) for member in unicast_members}
         blocks.append(
             {
                 "name": instance["name"] + ("_6" if blocks else ""),
@@ -157,18 +161,21 @@ def _find_source(instance: InstanceParams, family: int, node: _Node, vips: Colle
     """Return the address from which a node sends adverts. It is never a VIP."""
     where = f"keepalived_instances {instance['name']}"
     # The interface may have another name on that node.
-    own = next((entry for entry in node.instances if entry["name"] == instance["name"]), instance)
+    node_instance = next((entry for entry in node.instances if entry["name"] == instance["name"]), instance)
     candidates = [
-        entry for key in (own["name"], own["network"], own["interface"]) for entry in node.addresses.get(key, ())
+        entry
+        for key in (node_instance["name"], node_instance["network"], node_instance["interface"])
+        for entry in node.addresses.get(key, ())
     ]
     if configured := [address for address in candidates if ipaddress.ip_address(address).version == family]:
         return configured[0]
     if not node.interfaces:
         raise ValidationError(
             f"{where}: the address of {node.name} is not known, because it is not in this run. "
-            f"Set keepalived_addresses for it, for example {{{own['interface'] or own['name']}: 192.0.2.1}}"
+            f"Set keepalived_addresses for it, for example "
+            f"{{{node_instance['interface'] or node_instance['name']}: 192.0.2.1}}"
         )
-    interface = _find_interface(own, node)
+    interface = _find_interface(node_instance, node)
     for entry in sorted(node.interfaces.get(interface, []), key=lambda entry: entry["scope"] == "link"):
         if ipaddress.ip_address(entry["address"]).version == family and entry["address"] not in vips:
             return entry["address"]
@@ -178,6 +185,7 @@ def _find_source(instance: InstanceParams, family: int, node: _Node, vips: Colle
 
 
 def _list_other_routers(cluster: KeepalivedCluster) -> Iterator[OtherRouter]:
+    """Yield the instances of the other keepalived groups in the inventory."""
     for host, variables in cluster.inventory.items():
         # Variables that are set for all hosts do not make a host a member of any group.
         is_in_group = (variables.get("group") or "keepalived") in variables["group_names"]

@@ -11,7 +11,7 @@ import itertools
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import TypedDict, Union
 
-from .file_rules import TRACKED
+from .file_rules import TRACK_DEFINITIONS
 from .parser import Document, Statement, find_all, find_last, merge_blocks
 from .routers import Router
 
@@ -46,7 +46,7 @@ class _Entry(TypedDict, total=False):
 def has_weighted_check(
     sections: Iterable[Mapping[str, Sequence[Union[str, _Entry]]]], variables: Mapping[str, Sequence[_Entry]]
 ) -> bool:
-    """Tell whether entries of ``keepalived_instances`` or ``keepalived_sync_groups`` track anything with a weight."""
+    """Return whether entries of ``keepalived_instances`` or ``keepalived_sync_groups`` track anything with a weight."""
     for section, (key, variable) in itertools.product(sections, _DEFINITIONS.items()):
         definitions = {entry["name"]: entry for entry in variables.get(variable, ())}
         for entry in section[key]:
@@ -78,36 +78,37 @@ def read_weighted_checks(document: Document) -> list[WeightedCheck]:
                     "size": size,
                     "ignored_by": group.value if group and is_ignored else "",
                 }
-                for entry, size in _list_weighted(section, document)
+                for entry, size in _list_weighted_entries(section, document)
             ]
     return checks
 
 
 def find_useless_checks(
-    checks: Sequence[WeightedCheck], own: Sequence[Router], others: Sequence[Router]
+    checks: Sequence[WeightedCheck], routers: Sequence[Router], others: Sequence[Router]
 ) -> Iterator[str]:
     """Yield a warning for each check of a node that cannot move an address. ``others``: the other nodes' instances."""
     for check in checks:
         name, where = check["instance"], f"{check['location']}: {check['instance']}: {check['name']} has a weight"
-        rivals = [router for router in others if router["name"] == name]
-        priorities = [router["priority"] for router in own if router["name"] == name]
+        peer_routers = [router for router in others if router["name"] == name]
+        priorities = [router["priority"] for router in routers if router["name"] == name]
         sizes = [other["size"] for other in checks if other["instance"] == name]
-        if not rivals or not priorities:
+        if not peer_routers or not priorities:
             continue
-        lead = priorities[0] - max(router["priority"] for router in rivals)
+        lead = priorities[0] - max(router["priority"] for router in peer_routers)
         if check["ignored_by"]:
             yield (
                 f"{where}, which keepalived ignores in the sync group {check['ignored_by']}. Set the weight to 0, or "
                 "add sync_group_tracking_weight to the group"
             )
-        elif not any(router["preempts"] for router in rivals):
+        elif not any(router["preempts"] for router in peer_routers):
             yield f"{where}, so with nopreempt its failure never moves the address. Set the weight to 0, or preempt"
         elif all(sizes) and sum(sizes) <= lead:
             yield f"{where} that is too small to move the address. This node leads by {lead}: make it larger than that"
 
 
-def _list_weighted(section: Statement, document: Document) -> Iterator[tuple[Statement, int]]:
-    for keyword, definitions in {"track_interface": (), **TRACKED}.items():
+def _list_weighted_entries(section: Statement, document: Document) -> Iterator[tuple[Statement, int]]:
+    """Yield each entry that a section tracks with a weight, and that weight without its sign (0 for a file)."""
+    for keyword, definitions in {"track_interface": (), **TRACK_DEFINITIONS}.items():
         defaults = {
             statement.value: setting.value
             for statement in find_all(document.statements, *definitions)

@@ -3,19 +3,19 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # Gives the real role variables that its argument spec refuses, which it does before its first task.
-- name: Ask for what the role does not take
+- name: Run the role keepalived with invalid variables
   hosts: all
   connection: local
   gather_facts: false
   tasks:
-    - name: Ask
+    - name: Run the role and catch its refusal
       block:
         - name: Include the role
           ansible.builtin.include_role:
             name: steadfast.ha.keepalived
       rescue:
-        - name: Note what was said, and where
+        - name: Record the failed task and its message
           ansible.builtin.copy:
             dest: "{{ out }}/{{ inventory_hostname }}"
-            content: "{{ {'task': ansible_failed_task.name, 'said': ansible_failed_result.msg} | to_json }}"
+            content: "{{ {'task': ansible_failed_task.name, 'message': ansible_failed_result.msg} | to_json }}"
             mode: "0600"

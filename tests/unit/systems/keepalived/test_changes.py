@@ -11,7 +11,7 @@ import pytest
 from keepalived_group import PATH, parse
 from module_utils.host import systemd
 from module_utils.systems.keepalived import config_test, validate
-from module_utils.systems.keepalived.changes import Running, decide_change
+from module_utils.systems.keepalived.changes import RunningConfig, decide_change
 
 
 def write(*lines: str) -> str:
@@ -19,15 +19,15 @@ def write(*lines: str) -> str:
 
 
 def decide(old: str, new: str) -> Any:
-    return decide_change(Running(parse(old)), parse(new))
+    return decide_change(RunningConfig(parse(old)), parse(new))
 
 
 def test_the_least_that_is_enough_is_done() -> None:
     document = parse(write())
     assert decide_change(None, document)["action"] == "start"
-    assert decide_change(Running(document), document)["action"] == "none"
-    assert decide_change(Running(document, reload_reasons=["x"]), document)["action"] == "reload"
-    assert decide_change(Running(document, restart_reasons=["x"]), document)["action"] == "restart"
+    assert decide_change(RunningConfig(document), document)["action"] == "none"
+    assert decide_change(RunningConfig(document, reload_reasons=["x"]), document)["action"] == "reload"
+    assert decide_change(RunningConfig(document, restart_reasons=["x"]), document)["action"] == "restart"
     assert decide(write(), "")["reasons"] == ["web is removed"]
     assert decide(write(), write("version 2"))["action"] == "reload"
 
@@ -87,7 +87,7 @@ def test_a_change_of_the_adverts_has_to_be_synchronized(old: str, new: str, keyw
         (5, "Non-existent interface", ["Non-existent interface"]),
         (5, "(Line 60) Rule has no preference specified - setting to 16384.", []),
         (5, "Rule has no preference specified\nUnknown keyword 'x'", ["Unknown keyword 'x'"]),
-        (6, "", ["keepalived --config-test ended with 6"]),
+        (6, "", ["keepalived --config-test ended with 6 as exit code, and printed nothing"]),
         # as 2.2.7 ends when there are scripts
         (-15, "(x: Line 3) Warning - cannot track\n", []),
         (-15, "", []),

@@ -72,7 +72,7 @@ def test_the_daemon_is_asked_whatever_its_file_says(
 
 
 @pytest.mark.parametrize(
-    ("role", "is_drained", "present", "problem"),
+    ("role", "is_drained", "addresses", "problem"),
     [
         ("fault", False, [], "state fault"),
         ("master", False, [], "lacks 192.0.2.100"),
@@ -81,8 +81,8 @@ def test_the_daemon_is_asked_whatever_its_file_says(
         ("master", False, [VIP], ""),
     ],
 )
-def test_problems_of_one_node(role: str, is_drained: bool, present: list[str], problem: str) -> None:
-    interfaces = {"eth0": [{"address": address} for address in present]}
+def test_problems_of_one_node(role: str, is_drained: bool, addresses: list[str], problem: str) -> None:
+    interfaces = {"eth0": [{"address": address} for address in addresses]}
     problems = health.find_node_problems(make_state(role, is_in_maintenance=is_drained, interfaces=interfaces))
     assert [problem in message for message in problems] == ([True] if problem else [])
 
@@ -144,7 +144,7 @@ def test_files_that_the_role_did_not_write_are_not_called_equal() -> None:
         (make_state("backup", is_edited=True), "n2: keepalived.conf was changed by hand"),
         (make_state("backup", neighbours={VIP: "bb"}), "not n1's"),
         (make_state("backup", problems=["x"]), "n2: x"),
-        (make_state("backup", instances={}), "does not know web"),
+        (make_state("backup", instances={}), "does not run the instance web"),
         (make_idle("n2"), "does not run"),
     ],
 )

@@ -2,12 +2,12 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Module keepalived_validate: compares a node with its new files, and says what the change takes."""
+"""Module keepalived_step: compares a node with its new files, and says what the change takes."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
-module: keepalived_validate
+module: keepalived_step
 short_description: Compare a node with its new keepalived configuration
 version_added: 0.2.0
 description:
@@ -27,7 +27,7 @@ notes:
 
 EXAMPLES = r"""
 - name: Validate the rendered files on the node
-  steadfast.ha.keepalived_validate:
+  steadfast.ha.keepalived_step:
     config: "{{ __keepalived_render.config }}"
 """
 
