@@ -8,7 +8,7 @@ changelog_filename_version_depth: 0
 changes_file: changelog.yaml
 changes_format: combined
 changelog_sort: version
-# kept, so that CHANGELOG.md can be written anew from them at any time (make changelog)
+# kept, so that CHANGELOG.md can be written again from them at any time (make changelog)
 keep_fragments: true
 mention_ancestor: true
 new_plugins_after_name: removed_features

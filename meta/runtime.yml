@@ -10,22 +10,18 @@ plugin_routing:
   modules:
     cluster_units: {action_plugin: steadfast.ha.hide_arguments}
     drill_probe: {action_plugin: steadfast.ha.hide_arguments}
-    elasticsearch_instance: {action_plugin: steadfast.ha.hide_arguments}
-    elasticsearch_objects: {action_plugin: steadfast.ha.hide_arguments}
-    elasticsearch_validate: {action_plugin: steadfast.ha.hide_arguments}
-    heartbeat_validate: {action_plugin: steadfast.ha.hide_arguments}
-    keepalived_validate: {action_plugin: steadfast.ha.hide_arguments}
-    mod_jk_config: {action_plugin: steadfast.ha.hide_arguments}
+    elasticsearch_step: {action_plugin: steadfast.ha.hide_arguments}
+    heartbeat_step: {action_plugin: steadfast.ha.hide_arguments}
+    keepalived_step: {action_plugin: steadfast.ha.hide_arguments}
     node_apply: {action_plugin: steadfast.ha.hide_arguments}
     node_files: {action_plugin: steadfast.ha.hide_arguments}
-    pacemaker_corosync: {action_plugin: steadfast.ha.hide_arguments}
-    redis_instance: {action_plugin: steadfast.ha.hide_arguments}
-    tomcat_instance: {action_plugin: steadfast.ha.hide_arguments}
+    pacemaker_step: {action_plugin: steadfast.ha.hide_arguments}
+    redis_cluster_step: {action_plugin: steadfast.ha.hide_arguments}
+    tomcat_step: {action_plugin: steadfast.ha.hide_arguments}
 
 action_groups:
   elasticsearch:
     - elasticsearch_info
     - elasticsearch_node
-    - elasticsearch_objects
     - elasticsearch_snapshot
   redis_cluster: [redis_cluster, redis_cluster_info, redis_restore]

@@ -12,7 +12,7 @@
   become: true
   gather_facts: false
   pre_tasks:
-    - name: Refuse an unknown direction
+    - name: Validate the direction of the migration (to our daemon, or back to Linux-HA)
       steadfast.ha.cluster_stop:
         msg: >-
           direction is '{{ direction }}'. Use -e direction=back to return to Linux-HA heartbeat, or leave it out to migrate.

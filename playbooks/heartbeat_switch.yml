@@ -9,7 +9,7 @@
   become: true
   gather_facts: false
   tasks:
-    - name: Validate the variable node
+    - name: Fail unless the variable 'node' names one host
       steadfast.ha.cluster_stop:
         msg: Name the new holder with -e node=NAME. NAME has to be a host of the inventory.
       when: node is not defined or query('ansible.builtin.inventory_hostnames', node) | length == 0
@@ -21,7 +21,7 @@
       register: moved
       failed_when: false  # The next task prints the reason once.
 
-    - name: Stop if the operation has failed
+    - name: Fail if the groups did not move
       steadfast.ha.cluster_stop:
         msg: "{{ moved.msg }}"
       when: moved.after is not defined

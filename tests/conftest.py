@@ -13,7 +13,7 @@ import pytest
 
 ROOT = Path(__file__).resolve().parents[1]
 
-# What Ansible sends to run a module is a zip file, which Python compiles anew each time: a third of the time of tests
+# What Ansible sends to run a module is a zip file, which Python compiles again each time: a third of the time of tests
 # that start Ansible. The lab has the same trouble, and a remedy.
 BYTECODE = ROOT / "build" / "bytecode"
 BYTECODE.mkdir(parents=True, exist_ok=True)

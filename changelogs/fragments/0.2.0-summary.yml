@@ -16,7 +16,7 @@ major_changes:
   - The playbook ``heartbeat_migrate`` replaces a running Linux-HA pair. ``heartbeat_to_pacemaker`` moves a pair to Pacemaker.
 breaking_changes:
   - role heartbeat - refuses files that it did not write. Set ``heartbeat_keep_config`` or ``heartbeat_replace_config``.
-  - role heartbeat - refuses the strategy ``free``. The module ``heartbeat_plan`` is now ``heartbeat_validate``.
+  - role heartbeat - refuses the strategy ``free``. The module ``heartbeat_plan`` is now ``heartbeat_step``.
   - role heartbeat - verify fails if a service at a VIP cannot be asked, or has an HTTP status of 500 or more. See ``ha_client_ports``.
   - role node - ``node_manage_hostname`` is off by default.
   - role node - turning off ``node_manage_ssh_trust`` or ``node_manage_hosts`` removes what the role has written.

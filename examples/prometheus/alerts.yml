@@ -20,7 +20,7 @@ groups:
           summary: "No node holds {{ $labels.resource }}"
           description: >-
             No node whose daemon answers has the addresses of {{ $labels.resource }}: clients get no answer.
-            `hbctl status` and `hbctl explain` on the nodes say why.
+            `hbctl status` and `hbctl explain` on the nodes show the reason.
 
       - alert: HeartbeatTwoHolders
         expr: sum by (cluster, resource) (hb_resource_held) > 1
@@ -59,7 +59,7 @@ groups:
         annotations:
           summary: "{{ $labels.peer }} is silent, as {{ $labels.instance }} sees it"
           description: >-
-            Nothing of {{ $labels.peer }} came through any link for {{ $value | humanizeDuration }}, which is more
+            No heartbeat of {{ $labels.peer }} arrived on any link for {{ $value | humanizeDuration }}, which is more
             than warntime.
 
       - alert: HeartbeatLinkDown
@@ -77,7 +77,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.resource }} would not start, or not stop, on {{ $labels.instance }}"
+          summary: "{{ $labels.resource }} failed to start or stop on {{ $labels.instance }}"
           description: "`hbctl events` on the node shows the output of its script."
 
       - alert: HeartbeatServiceDown
@@ -125,7 +125,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} refuses packets on {{ $labels.link }}"
           description: >-
-            They are not signed with this cluster's key: authkeys differ between nodes, another cluster uses the same
+            The packets are not signed with this cluster's key: authkeys differ between nodes, another cluster uses the same
             port, or this is an attack.
 
       - alert: HeartbeatConfigurationDiffers
@@ -136,7 +136,7 @@ groups:
         annotations:
           summary: The nodes of a cluster run different configurations
           description: >-
-            What must be equal on all nodes is not: a change stopped half-way, or a node was not reloaded.
+            Settings that must be equal on all nodes differ: a change stopped half-way, or a node was not reloaded.
             `hbctl status --json` shows cluster_hash.
 
       - alert: HeartbeatMaintenanceForgotten

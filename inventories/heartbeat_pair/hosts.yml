@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Two web servers and one address that one of them always answers at.
+# Two web servers and one virtual address.
 #
 #   ansible-playbook -i inventories/heartbeat_pair playbooks/heartbeat.yml --check --diff    # what would happen
 #   ansible-playbook -i inventories/heartbeat_pair playbooks/heartbeat.yml                   # apply it

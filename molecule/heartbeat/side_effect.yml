@@ -84,22 +84,11 @@
   gather_facts: false
   tasks:
     - name: Expect a refusal
-      block:
-        - name: Run the role
-          ansible.builtin.include_role:
-            name: steadfast.ha.heartbeat
-          vars:
-            heartbeat_config_template: my-ha.cf.j2
-            scenario_deadtime: "{{ '700ms' if inventory_hostname == 'node2' else '500ms' }}"
-      rescue:
-        - name: Record the error message
-          ansible.builtin.set_fact:
-            scenario_refusal: "{{ ansible_failed_result.msg }}"
-
-    - name: Check that the refusal names host, file and line
-      ansible.builtin.assert:
-        that: "'node2: ha.cf:3 (rendered from my-ha.cf.j2): differs' in hostvars.node1.scenario_refusal | default('')"
-        quiet: true
+      ansible.builtin.include_tasks: ../lab/tasks/expect_refusal.yml
+      vars:
+        step: {refusal: 'node2: ha[.]cf:3 [(]rendered from my-ha[.]cf[.]j2[)]: differs'}
+        heartbeat_config_template: my-ha.cf.j2
+        scenario_deadtime: "{{ '700ms' if inventory_hostname == 'node2' else '500ms' }}"
 
 # From here on, ha.cf comes from the user's template, and failback is on. The reload moves nothing. Then the preferred node stops and
 # returns. Clients must notice neither.
@@ -144,7 +133,7 @@
   ansible.builtin.import_playbook: steadfast.ha.heartbeat
   vars: *changed
 
-- name: Compare the holders
+- name: Record the holders again
   hosts: heartbeat
   gather_facts: false
   tasks:
@@ -152,10 +141,8 @@
       steadfast.ha.heartbeat_info:
       register: after
 
-    - name: Fail if anything moved
-      ansible.builtin.assert:
-        that:
-          - after.holders == before.holders
-          - after.status.pid == before.status.pid
-        fail_msg: "{{ before.holders }} became {{ after.holders }}, or a daemon was restarted"
-        quiet: true
+    - name: Save both states of each node
+      ansible.builtin.import_tasks: ../lab/tasks/record.yml
+      vars:
+        record_name: rerun
+        record_data: "{{ ansible_play_hosts | map('extract', hostvars, 'before') | zip(ansible_play_hosts | map('extract', hostvars, 'after')) | list }}"

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Action cluster_validate: run the module SYSTEM_validate with the rendered files, and show no secret."""
+"""Action cluster_validate: run the module SYSTEM_step with the rendered files, and show no secret."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from ..plugin_utils.variables import to_builtin
 
 
 class CheckResult(TypedDict, total=False):
-    """What the module SYSTEM_validate or cluster_units returns."""
+    """What the module SYSTEM_step or cluster_units returns."""
 
     validation: CommonValidation
     reports: dict[str, UnitReport]
@@ -33,7 +33,7 @@ class ActionModule(StepAction):
         if self.system.validate_on_controller:
             validation = to_builtin(self.system.validate_on_controller(rendered["config"]))
         else:
-            validation = self._run_check(f"{self.system.name}_validate", config=rendered["config"])["validation"]
+            validation = self._run_check(f"{self.system.name}_step", config=rendered["config"])["validation"]
         missing_programs = self._test_units(rendered["units"], validation)
         for key in ("errors", "warnings"):
             validation[key] = [mask_secrets(text, secrets) for text in validation[key]]

@@ -18,3 +18,16 @@ attributes:
     description: There is nothing that could differ.
     support: none
 """
+
+    #: for the steps of the pipeline that run on the controller
+    STEP = r"""
+attributes:
+  action:
+    description: Runs on the controller.
+    support: full
+options:
+  system:
+    description: Name of the system, which is that of its role.
+    type: str
+    required: true
+"""

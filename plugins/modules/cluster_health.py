@@ -14,16 +14,8 @@ description:
   - Applies the rules in the C(health.py) of a system to the states of its nodes. Roles and drills use it.
   - Does not fail when the cluster is not healthy. See RV(verdict).
 author: the steadfast.ha authors (@steadfast-ha)
-extends_documentation_fragment: steadfast.ha.reading
-attributes:
-  action:
-    description: Runs on the controller.
-    support: full
+extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.reading.step]
 options:
-  system:
-    description: Name of the system, which is that of its role.
-    type: str
-    required: true
   state:
     description:
       - The state of this node, to judge the cluster as it alone sees it.

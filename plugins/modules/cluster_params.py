@@ -14,16 +14,8 @@ description:
   - Internal. The roles of this collection use it.
   - Converts the role's variables to the types of its argument spec, and checks them. The result is not printed.
 author: the steadfast.ha authors (@steadfast-ha)
-extends_documentation_fragment: steadfast.ha.reading
-attributes:
-  action:
-    description: Runs on the controller.
-    support: full
+extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.reading.step]
 options:
-  system:
-    description: Name of the system, which is that of its role.
-    type: str
-    required: true
   members:
     description: The members, if the variables name none. Only for a check that changes nothing.
     type: list

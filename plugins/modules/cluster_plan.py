@@ -15,16 +15,7 @@ description:
   - Applies the rules to the rendered files of all hosts, and prints the steps with what clients will notice.
   - It does not fail, because it runs once. The next task fails on every host if there is an RV(error).
 author: the steadfast.ha authors (@steadfast-ha)
-extends_documentation_fragment: steadfast.ha.reading
-attributes:
-  action:
-    description: Runs on the controller. Use it with C(run_once).
-    support: full
-options:
-  system:
-    description: Name of the system, which is that of its role.
-    type: str
-    required: true
+extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.reading.step]
 """
 
 EXAMPLES = r"""

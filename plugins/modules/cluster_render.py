@@ -14,16 +14,8 @@ description:
   - Internal. The roles of this collection use it.
   - Renders the role's templates, or those that the user has named. Writes no file. The result is not printed.
 author: the steadfast.ha authors (@steadfast-ha)
-extends_documentation_fragment: steadfast.ha.reading
-attributes:
-  action:
-    description: Runs on the controller.
-    support: full
+extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.reading.step]
 options:
-  system:
-    description: Name of the system, which is that of its role.
-    type: str
-    required: true
   always:
     description: Whether to render also if the tags select no change. For a health check that depends on the files.
     type: bool

@@ -13,16 +13,8 @@ version_added: 0.1.0
 description:
   - Runs the module C(SYSTEM_info) on the node, and returns all that it returns.
 author: the steadfast.ha authors (@steadfast-ha)
-extends_documentation_fragment: steadfast.ha.reading
-attributes:
-  action:
-    description: Runs on the controller.
-    support: full
+extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.reading.step]
 options:
-  system:
-    description: Name of the system, which is that of its role.
-    type: str
-    required: true
   wait:
     description: Seconds to wait until the node has no problems.
     type: float

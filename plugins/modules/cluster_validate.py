@@ -12,18 +12,9 @@ short_description: Validate the rendered files on the node
 version_added: 0.2.0
 description:
   - Internal. The roles of this collection use it.
-  - Runs the module C(SYSTEM_validate). If the node would change, systemd tests the units from a user's template.
+  - Runs the module C(SYSTEM_step). If the node would change, systemd tests the units from a user's template.
 author: the steadfast.ha authors (@steadfast-ha)
-extends_documentation_fragment: steadfast.ha.reading
-attributes:
-  action:
-    description: Runs on the controller.
-    support: full
-options:
-  system:
-    description: Name of the system, which is that of its role.
-    type: str
-    required: true
+extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.reading.step]
 """
 
 EXAMPLES = r"""

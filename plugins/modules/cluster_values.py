@@ -14,16 +14,7 @@ description:
   - Internal. The roles of this collection use it.
   - Needs all members in the play. Refuses C(serial) and C(strategy=free). The result is not printed.
 author: the steadfast.ha authors (@steadfast-ha)
-extends_documentation_fragment: steadfast.ha.reading
-attributes:
-  action:
-    description: Runs on the controller. Use it with C(run_once).
-    support: full
-options:
-  system:
-    description: Name of the system, which is that of its role.
-    type: str
-    required: true
+extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.reading.step]
 """
 
 EXAMPLES = r"""

@@ -25,7 +25,7 @@ options:
     type: str
     default: heartbeat
   config_dir:
-    description: Directory with C(ha.cf). It is read only if no daemon answers.
+    description: Directory with C(ha.cf) and C(haresources).
     type: path
     default: /etc/ha.d
   timeout:

@@ -14,16 +14,8 @@ description:
   - Internal. The roles of this collection use it.
   - Reads the states that the hosts have registered as C(__node_state). It does not fail, because it runs once.
 author: the steadfast.ha authors (@steadfast-ha)
-extends_documentation_fragment: steadfast.ha.reading
-attributes:
-  action:
-    description: Runs on the controller. Use it with C(run_once).
-    support: full
+extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.reading.step]
 options:
-  system:
-    description: Name of the system, which is that of its role.
-    type: str
-    required: true
   strict:
     description: Whether every problem is an error. Otherwise only those are that keep a cluster from being built.
     type: bool

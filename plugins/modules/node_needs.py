@@ -14,16 +14,7 @@ description:
   - Internal. The roles of this collection use it.
   - Reads C(__SYSTEM_needs) and C(SYSTEM_firewall_openings) of each system under C(roles). The result is not printed.
 author: the steadfast.ha authors (@steadfast-ha)
-extends_documentation_fragment: steadfast.ha.reading
-attributes:
-  action:
-    description: Runs on the controller.
-    support: full
-options:
-  system:
-    description: Name of the system, which is that of its role.
-    type: str
-    required: true
+extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.reading.step]
 """
 
 EXAMPLES = r"""

@@ -15,7 +15,7 @@ from .variables import to_builtin
 
 
 def is_dry_run(task_vars: Variables) -> bool:
-    """Tell whether the role node runs the system up to its plan, to find refusals before the first change."""
+    """Return whether the role node runs the system up to its plan, to find refusals before the first change."""
     return bool(task_vars.get("__node_is_checking"))
 
 
@@ -24,7 +24,7 @@ def _get_node_plan(action: StepAction) -> Variables:
 
 
 def _is_applied(action: StepAction) -> bool:
-    """Tell whether the role node has carried out its plan."""
+    """Return whether the role node has carried out its plan."""
     return not is_dry_run(action.task_vars) and not action._task.check_mode and "config" in action.selected_tags
 
 
@@ -41,7 +41,7 @@ def list_pending(action: StepAction) -> list[str]:
 
 
 def can_install_first(action: StepAction) -> bool:
-    """Tell whether a dry run may install the system's packages, so that the program tests the files before a change.
+    """Return whether a dry run may install the system's packages, so that the program tests the files before a change.
 
     The program may need ``node_packages``, such as a repository or Java, or what other roles do before.
     """
@@ -49,7 +49,7 @@ def can_install_first(action: StepAction) -> bool:
 
 
 def _has_roles_between(action: StepAction) -> bool:
-    """Tell whether other roles run between node and this system. They may provide anything that is missing now."""
+    """Return whether other roles run between node and this system. They may provide anything that is missing now."""
     names = [role.get_name() for role in list_roles(action._task.get_play())]
     own_names = [f"{PREFIX}{name}" for name in (action.system.name, *action.system.other_roles)]
     after_node = names[names.index(f"{PREFIX}node") + 1 :] if f"{PREFIX}node" in names else names

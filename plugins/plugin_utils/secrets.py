@@ -21,7 +21,7 @@ _NOT_SEARCHED = re.compile(r"(hostvars|vars|groups|ansible_facts|__\w+)$")
 def find_secrets(text: str, templar: Templar, role_variables: Collection[str]) -> list[str]:
     """Return the secrets in the variables that a text names, and in those that these variables refer to.
 
-    The names of ``role_variables`` do not count: the system knows its secrets, and corosync's token is a timeout.
+    The names of ``role_variables`` do not count: each role lists its own secrets, and corosync's token is a timeout.
     """
     secrets: list[str] = []
     task_vars, pending, seen = templar.available_variables, _list_words(text), set()

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import abc
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from typing import ClassVar, Optional, TypedDict
 
 from ansible.errors import AnsibleActionFail
@@ -16,8 +16,9 @@ from ansible.vars.clean import namespace_facts
 from ..module_utils.pipeline.types import Arguments, Variables
 from .no_log import Result, run_hidden
 from .systems import SYSTEMS, AnySystem
-from .tags import select_tags
 from .variables import Option, to_builtin
+
+TAGS = ("install", "config", "verify")
 
 
 class StepResult(TypedDict, total=False):
@@ -115,3 +116,17 @@ class StepAction(ActionBase):
     def is_hidden(self) -> bool:
         """The value of ``_ansible_no_log`` for a result with secrets: true, unless ``ha_no_log`` is false."""
         return bool(boolean(self._templar.template(self.task_vars.get("ha_no_log", True))))
+
+
+def select_tags(task_tags: Collection[str], run_tags: Collection[str], skip_tags: Collection[str]) -> list[str]:
+    """Return those of ``TAGS`` whose tasks Ansible will run.
+
+    ``task_tags`` are the tags of a task of the pipeline: ``always``, and those that the user has given to the role.
+    """
+    inherited = set(task_tags) - {"always"}
+    runs_all = "never" not in inherited and not {"all", "tagged"}.isdisjoint(run_tags)
+    return [
+        tag
+        for tag in TAGS
+        if (runs_all or not {tag, *inherited}.isdisjoint(run_tags)) and {tag, "all", "tagged"}.isdisjoint(skip_tags)
+    ]

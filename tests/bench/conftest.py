@@ -28,16 +28,16 @@ def cluster(tmp_path: Path) -> Iterator[Cluster]:
 
 
 @pytest.fixture
-def about(project: Path) -> dict[str, str]:
-    """The machine and the versions that a figure is of."""
+def machine_facts(project: Path) -> dict[str, str]:
+    """Return the hardware and software versions of this machine."""
     tool = project / "collection" / "tools" / "about.py"
     facts: dict[str, str] = json.loads(subprocess.check_output([sys.executable, tool], text=True))
     return facts
 
 
 @pytest.fixture
-def pages(project: Path) -> Path:
-    """Where the tables go."""
+def pages_directory(project: Path) -> Path:
+    """Return the directory for the result pages."""
     found = project / "docs" / "bench"
     found.mkdir(exist_ok=True)
     return found

@@ -29,28 +29,30 @@ PAGE = """# How long `hbctl status` waits for the daemon
 """
 
 
-def test_a_status_reply_takes_less_than_ten_milliseconds(cluster: Cluster, about: dict[str, str], pages: Path) -> None:
+def test_a_status_reply_takes_less_than_ten_milliseconds(
+    cluster: Cluster, machine_facts: dict[str, str], pages_directory: Path
+) -> None:
     cluster.configure()
     cluster.start()
     runtime = str(cluster.n1.runtime)
-    times = sorted(timed(runtime) for _ in range(REPLIES))
-    median, most, longest = times[REPLIES // 2], times[REPLIES * 99 // 100], times[-1]
+    times = sorted(measure_reply_ms(runtime) for _ in range(REPLIES))
+    median, percentile_99, longest = times[REPLIES // 2], times[REPLIES * 99 // 100], times[-1]
     text = PAGE.format(
         replies=REPLIES,
         target=TARGET_MS,
         median=median,
-        most=most,
+        most=percentile_99,
         longest=longest,
-        about="; ".join(f"{name}: {value}" for name, value in about.items()),
+        about="; ".join(f"{name}: {value}" for name, value in machine_facts.items()),
     )
-    (pages / "status-reply.md").write_text(text, encoding="utf-8")
-    assert most < TARGET_MS
+    (pages_directory / "status-reply.md").write_text(text, encoding="utf-8")
+    assert percentile_99 < TARGET_MS
 
 
-def timed(runtime: str) -> float:
+def measure_reply_ms(runtime: str) -> float:
     """Milliseconds from the request to the reply."""
     begin = time.perf_counter()
     reply = send_request({"command": "status"}, runtime)
-    took = time.perf_counter() - begin
+    duration = time.perf_counter() - begin
     assert reply["state"] == "active"
-    return took * 1000
+    return duration * 1000

@@ -62,7 +62,7 @@ def test_a_failing_schedule_is_printed_in_its_smallest_form(
     assert main(["simulate", "--config-dir", str(files)]) == 1
     printed = capsys.readouterr().out
     assert "the smallest schedule that still fails:" in printed
-    assert "hear each other and both keep" in printed
+    assert "hear each other and both hold the group" in printed
 
 
 def test_mistakes(files: Path, capsys: pytest.CaptureFixture[str]) -> None:

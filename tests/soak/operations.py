@@ -363,7 +363,7 @@ KINDS: dict[str, Kind] = {
     "heartbeat-cable": Kind(_unplug_heartbeat_cable, DURATIONS_MS),
     "network-restart": Kind(_restart_network, DURATIONS_MS, weight=3),
     "interface-restart": Kind(_restart_interface, DURATIONS_MS),
-    "interface-anew": Kind(_recreate_interface, DURATIONS_MS, weight=1),
+    "interface-recreate": Kind(_recreate_interface, DURATIONS_MS, weight=1),
     "vip-by-hand": Kind(_add_vip_by_hand, DURATIONS_MS),
     "vip-removed": Kind(_remove_vip_by_hand),
     "clock": Kind(_set_clock, ("0", "-3600", "86400", "-34560000", "34560000"), needs=(UP, DOWN, CRASHED)),

@@ -8,7 +8,7 @@
   hosts: localhost
   gather_facts: false
   tasks:
-    - name: Make the job template
+    - name: Create the job template for game days
       awx.awx.job_template:
         name: Game day of the web pair
         organization: Operations
@@ -24,10 +24,10 @@
           drill_power_host: management1
           # A job's own directory is gone with the job: keep state and report where it is mounted from outside.
           drill_report_dir: /runner/keep/gameday
-        # Two at once would break more than the quorum can lose, each not knowing of the other.
+        # Two game days at the same time could break so many nodes that the quorum is lost.
         allow_simultaneous: false
 
-    - name: Run it on the first Tuesday of each month
+    - name: Schedule the game day for the first Tuesday of each month
       awx.awx.schedule:
         name: First Tuesday
         organization: Operations

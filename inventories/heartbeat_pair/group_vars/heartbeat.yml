@@ -10,13 +10,13 @@ heartbeat_links:
   - type: ucast
     device: eth0
 
-# A heartbeat each half second, dead after three: a crash costs the clients about three seconds.
+# A heartbeat each half second, dead after three: a crash interrupts the service for about three seconds.
 heartbeat_keepalive: 500ms
 heartbeat_deadtime: "3"
 heartbeat_initdead: "20"
 
 # web1 has the address when it can; web2 takes it when web1 can't. nginx runs on both all the time, so only the address
-# moves, and a planned move costs nothing.
+# moves, and a planned move does not interrupt the service.
 heartbeat_vip_groups:
   - node: web1
     addresses:

@@ -7,7 +7,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 import pytest
-from steadfast_holders import held_by_two, not_agreed
+from steadfast_holders import check_handovers, find_overlaps
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -21,5 +21,5 @@ def test_addresses_move_by_agreement_only(proof: Path) -> None:
     )
     assert sorted(logs) == sorted(events) == ["node1", "node2", "node3"]
     # Empty logs would pass the last assertion.
-    assert held_by_two(logs)
-    assert not_agreed(logs, events) == []
+    assert find_overlaps(logs)
+    assert check_handovers(logs, events) == []

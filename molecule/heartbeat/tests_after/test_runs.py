@@ -4,18 +4,18 @@
 
 from __future__ import annotations
 
+import json
+from pathlib import Path
+
 import pytest
-from steadfast_runs import Play, Runs
+from steadfast_runs import Runs
 
 PLAY = "Heartbeat cluster"
-
-
-def list_plays(runs: Runs, playbook: str = "side_effect") -> list[Play]:
-    return [play for play in runs.first(playbook) if play.name == PLAY]
+WRONG_TEMPLATE = "Try a template that gives node2 another deadtime"
 
 
 def test_a_change_goes_through_the_nodes_one_at_a_time(runs: Runs) -> None:
-    changed = [host for host, _ in list_plays(runs)[0].changed]
+    changed = [host for host, _ in runs.behind("Start watching: change", PLAY).changed]
     assert set(changed) == {"node1", "node2"}
     turns = [host for number, host in enumerate(changed) if number == 0 or changed[number - 1] != host]
     assert len(turns) == 2, changed
@@ -26,25 +26,34 @@ def test_a_second_run_makes_only_the_requested_change(runs: Runs) -> None:
     expected = [(node, f"steadfast.ha.cluster : {task}") for node in ("node1", "node2") for task in tasks]
     # Only a holder hands over. The node with the fewest groups comes first.
     hand_over = "steadfast.ha.cluster : Hand all groups to another node"
-    assert sorted(change for change in list_plays(runs)[0].changed if change[1] != hand_over) == sorted(expected)
+    assert sorted(
+        change for change in runs.behind("Start watching: change", PLAY).changed if change[1] != hand_over
+    ) == sorted(expected)
 
 
 def test_a_reload_drains_no_node(runs: Runs) -> None:
-    changed = list_plays(runs)[1].changed
+    changed = runs.behind(WRONG_TEMPLATE, PLAY).changed
     tasks = ("Write ha.cf, haresources, authkeys and the unit", "Load the configuration into heartbeat")
     assert set(changed) == {(node, f"steadfast.ha.cluster : {task}") for node in ("node1", "node2") for task in tasks}
 
 
 def test_a_wrong_template_changes_nothing(runs: Runs) -> None:
-    [play] = [play for play in runs.first("side_effect") if play.name.startswith("Try a template")]
+    [play] = runs.side_effects(WRONG_TEMPLATE)
     assert play.changed == ()
 
 
 def test_a_run_after_failovers_changes_nothing(runs: Runs) -> None:
-    assert list_plays(runs)[-1].changed == ()
-    assert len(list_plays(runs)) == 3
+    assert runs.behind("Record the holders", PLAY).changed == ()
+
+
+def test_a_run_after_failovers_moves_no_group_and_restarts_no_daemon(proof: Path) -> None:
+    states = json.loads((proof / "rerun.record.json").read_text())
+    assert len(states) == 2
+    for before, after in states:
+        assert after["holders"] == before["holders"]
+        assert after["status"]["pid"] == before["status"]["pid"]
 
 
 @pytest.mark.full_list
 def test_a_run_after_changes_of_shared_settings_changes_nothing(runs: Runs) -> None:
-    assert list_plays(runs, "full")[-1].changed == ()
+    assert runs.side_effects(PLAY)[-1].changed == ()

@@ -419,7 +419,7 @@ class Daemon:
             self._worker.load((self._config_directory, self._identity.name), self._finish_reload)
 
     def _apply_configuration(self, new: Configuration, loaded: LoadedConfig) -> list[str]:
-        """Apply a reloaded configuration. Return error messages; after an error, the old configuration stays."""
+        """Apply a reloaded configuration. Return error messages; after an error, only hooks and scripts are new."""
         self._telemetry.configure(loaded.hooks)
         self._host.hooks.set_scripts(loaded.scripts)
         if new == self._configuration:

@@ -118,7 +118,7 @@ def _ask_service(endpoint: Endpoint, timeout_s: float) -> str:
 
 
 def _is_local(endpoint: Endpoint) -> bool:
-    """Tell whether this node has the address: the kernel then chooses it as the source. Nothing is sent."""
+    """Return whether this node has the address: the kernel then chooses it as the source. Nothing is sent."""
     address = endpoint["address"]
     try:
         with socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET, socket.SOCK_DGRAM) as probe:

@@ -90,7 +90,7 @@ def read_tcp_listeners(run: Run) -> list[Listener]:
 
 
 def has_connections(run: Run, ports: Collection[int]) -> bool:
-    """Tell whether a client is connected to one of these TCP ports of this node."""
+    """Return whether a client is connected to one of these TCP ports of this node."""
     output = run(["ss", "--no-header", "--numeric", "--tcp", "state", "established"])[1]
     return any(int(line.split()[2].rpartition(":")[2]) in ports for line in output.splitlines())
 
@@ -131,7 +131,7 @@ def build_offer(name: str, addresses: Collection[str], services: Collection[str]
 
 
 def is_listening_at(listener: Listener, address: str) -> bool:
-    """Tell whether a client that asks for ``address`` arrives at this socket."""
+    """Return whether a client that asks for ``address`` arrives at this socket."""
     return listener["address"] in (address, "*", "::" if ":" in address else "0.0.0.0")
 
 

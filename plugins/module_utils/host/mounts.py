@@ -12,7 +12,7 @@ _IN_MEMORY = ("tmpfs", "ramfs", "devtmpfs")
 
 
 def is_in_memory(directory: str) -> bool:
-    """Tell whether a directory is, or will be, on a file system in RAM. Source: /proc/mounts in proc(5)."""
+    """Return whether a directory is, or will be, on a file system in RAM. Source: /proc/mounts in proc(5)."""
     path = Path(directory).resolve()
     entries = [line.split() for line in read_text("/proc/mounts").splitlines()]
     # Of two mounts at one place, the later one hides the other.

@@ -31,7 +31,7 @@ _PLAIN_VALUE = re.compile(
 
 
 def is_plain_value(value: str) -> bool:
-    """Tell whether a value has a form that secrets do not have."""
+    """Return whether a value has a form that secrets do not have."""
     return _PLAIN_VALUE.fullmatch(value) is not None
 
 

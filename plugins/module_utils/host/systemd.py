@@ -82,12 +82,12 @@ def get_main_pid(unit: Unit) -> int:
 
 
 def is_running(unit: Unit) -> bool:
-    """Tell whether the main process exists. Needs the properties ActiveState and MainPID."""
+    """Return whether the main process exists. Needs the properties ActiveState and MainPID."""
     return unit.get("ActiveState") in _RUNNING_STATES and get_main_pid(unit) > 0
 
 
 def starts_at_boot(run: Run, name: str) -> bool:
-    """Tell whether a unit is enabled."""
+    """Return whether a unit is enabled."""
     file_state = read_unit(run, name, "UnitFileState").get("UnitFileState")
     # systemd generates the unit of an init script, and knows its state only when asked like this.
     if file_state == "generated":

@@ -40,7 +40,7 @@ class Plan:
     """What a run does with a cluster.
 
     Task files are named without ``.yml``. They are in the system's role, except for the shared ones that
-    ``docs/roles/cluster.md`` lists. All hosts go through ``install_tasks`` and then through ``tasks``, together.
+    ``docs/systems/cluster.md`` lists. All hosts go through ``install_tasks`` and then through ``tasks``, together.
     """
 
     #: Tag install: what a running daemon does not notice. A later refusal names these steps as already done.

@@ -2,10 +2,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The interface of a system: one function for each step of the pipeline.
 
-``docs/roles/cluster.md`` explains the steps. Two of them are modules that run on each node:
+``docs/systems/cluster.md`` explains the steps. Two of them are modules that run on each node:
 
 * ``SYSTEM_info`` takes ``wait`` (seconds) and the result of ``build_state_arguments``. It returns the state.
-* ``SYSTEM_validate`` takes ``config``, the result of ``render_config``. It returns the validation.
+* ``SYSTEM_step`` takes ``config``, the result of ``render_config``. It returns the validation.
 """
 
 from __future__ import annotations
@@ -81,7 +81,7 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     facts: Sequence[str] = ()
     #: what a variable is that looks like a misspelt variable of the role
     misspelt: Literal["error", "warning", "ignore"] = "warning"
-    #: validate, in place of the module SYSTEM_validate: for a system whose state has all that there is to compare
+    #: validate, in place of the module SYSTEM_step: for a system whose state has all that there is to compare
     validate_on_controller: Optional[Callable[[ConfigT], ValidationT]] = None
     #: Whether the plan needs all members. If not, ``Cluster.members`` are the hosts of the current batch, and
     #: ``params`` and ``states`` also have their members from earlier plays.

@@ -12,7 +12,7 @@ argument_specs:
       cluster_system:
         type: str
         required: true
-        description: Name of the system. Its role and its modules C(SYSTEM_info) and C(SYSTEM_validate) have this name.
+        description: Name of the system. Its role and its modules C(SYSTEM_info) and C(SYSTEM_step) have this name.
       cluster_tasks:
         type: list
         elements: str

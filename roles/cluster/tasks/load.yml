@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # For all nodes together, or for one node in its turn.
-- name: Let systemd read the unit of a daemon that stays stopped
+- name: Reload systemd without starting the stopped daemon
   ansible.builtin.systemd_service:
     daemon_reload: true
   when: __cluster_validation.action == 'write'

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Run the task files of the plan, and stop all nodes if one fails
+- name: Run the task files of the plan, and end the play if one host fails
   any_errors_fatal: true
   block:
     - name: Run the task files of the plan

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Forget the failure of an earlier rolling change
+- name: Clear the recorded error of an earlier rolling change
   ansible.builtin.set_fact:
     __cluster_failure: ""
     "__{{ cluster_system }}_turn_result": {}

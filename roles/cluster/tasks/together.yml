@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # Runs cluster_file on cluster_hosts. Each of them finishes it, even if another one fails.
-- name: Forget an earlier failure
+- name: Clear the recorded error of an earlier task file
   ansible.builtin.set_fact:
     __cluster_failure: ""
 

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Run one turn of the rolling change
+- name: Apply the rolling change to the next node
   when: inventory_hostname in __cluster_turn.hosts
   vars:
     cluster_turn: "{{ __cluster_turn.hosts[inventory_hostname] }}"
@@ -13,7 +13,7 @@
       loop_control:
         loop_var: __cluster_task
   rescue:
-    - name: Record why this turn has failed
+    - name: Record why the change of this node has failed
       ansible.builtin.set_fact:
         __cluster_failure: >-
           at the task '{{ ansible_failed_task.name | default('unknown') }}': {{ ansible_failed_result.msg | default('no message') }}

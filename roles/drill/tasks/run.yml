@@ -25,7 +25,7 @@
 - name: Run the drills
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/series.yml"
 
-- name: Show the verdict
+- name: Show the verdict of the drills
   steadfast.ha.drill_step:
     phase: end
   register: drill_result

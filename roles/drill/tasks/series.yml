@@ -8,6 +8,6 @@
   loop_control:
     loop_var: __drill_title
 
-- name: Run the drills that are left after a repetition
+- name: Run the remaining drills, if one had to be repeated
   ansible.builtin.include_tasks: "{{ role_path }}/tasks/series.yml"
   when: query('steadfast.ha.drill_pending', 'steps') | length > 0

@@ -40,6 +40,6 @@
 - name: Check the cluster after the fault
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/check.yml"
 
-- name: Judge the outage
+- name: Compare the measured outage with its budget
   steadfast.ha.drill_step:
     phase: judge

@@ -11,7 +11,7 @@
         name: "{{ heartbeat_client_group }}"
         system: true
 
-    - name: Create the user for respawn programs
+    - name: Create the user that runs the 'respawn' programs of ha.cf
       ansible.builtin.user:
         name: "{{ heartbeat_user }}"
         group: "{{ heartbeat_client_group }}"
@@ -35,8 +35,6 @@
       loop: "{{ __heartbeat_node.boot_units }}"
 
     - name: Install or remove cl_status and the other tools of Linux-HA
-      steadfast.ha.heartbeat_tools:
-        state: "{{ __heartbeat_config.tools.state }}"
-        program: "{{ __heartbeat_config.tools.program }}"
-        config_dir: "{{ __heartbeat_config.tools.config_dir }}"
-        unit: "{{ __heartbeat_config.tools.unit }}"
+      steadfast.ha.heartbeat_step:
+        step: tools
+        config: "{{ __heartbeat_config.tools }}"

@@ -21,7 +21,7 @@
         mode: u+rwx,go+rx
       when: heartbeat_metrics_textfile_directory | length > 0
 
-    - name: Write or remove the unit, and remove stale metrics
+    - name: Write or remove the unit of the metrics exporter, and remove stale metrics
       steadfast.ha.node_files:
         files: "{{ [__heartbeat_config.metrics_unit, {'path': __heartbeat_node.stale_metrics, 'state': 'absent'}] }}"
       diff: false

@@ -4,8 +4,9 @@
 
 # The end of the way back, on both nodes. Until here our tools have called the originals.
 - name: Restore the tools of Linux-HA heartbeat
-  steadfast.ha.heartbeat_tools:
-    state: absent
+  steadfast.ha.heartbeat_step:
+    step: tools
+    config: "{{ __heartbeat_config.tools | combine({'state': 'absent'}) }}"
 
 - name: Remove the daemon and hbctl
   steadfast.ha.node_files:

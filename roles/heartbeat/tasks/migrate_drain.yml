@@ -24,7 +24,7 @@
       steadfast.ha.heartbeat_migration:
         step: stop
 
-    - name: Wait until the peer has settled
+    - name: Wait until the peer has finished starting and stopping groups
       steadfast.ha.heartbeat_migration:
         step: alone
       delegate_to: "{{ cluster_turn.peer }}"

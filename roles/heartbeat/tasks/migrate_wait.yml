@@ -22,7 +22,7 @@
       delegate_to: "{{ cluster_turn.peer }}"
       register: __heartbeat_kept
 
-    - name: Wait until this node holds all other groups
+    - name: Wait until this node holds the groups that the peer does not hold
       steadfast.ha.heartbeat_migration:
         step: wait
         holds: "{{ cluster_turn.held | reject('in', __heartbeat_kept.groups) | list }}"

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Check the systems of this play before the first package
+- name: Run the checks of the cluster roles before any package is installed
   ansible.builtin.include_tasks:
     file: "{{ __node_needs.dry_run_file }}"
     apply: {tags: [always]}
@@ -21,7 +21,7 @@
   tags: [install]
 
 # This also installs their packages, since some mistakes are found only by the installed program.
-- name: Check the systems of this play before the nodes are configured
+- name: Run the checks of the cluster roles before the nodes are configured
   ansible.builtin.include_tasks:
     file: "{{ __node_needs.dry_run_file }}"
     apply: {tags: [always]}

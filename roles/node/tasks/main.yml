@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# This file and plan.yml are alike in the roles of all systems. See docs/roles/cluster.md.
+# This file and plan.yml are alike in the roles of all systems. See docs/systems/cluster.md.
 - name: Check the nodes, and plan the change
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/plan.yml"
   # No tag can skip these checks.

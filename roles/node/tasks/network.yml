@@ -24,13 +24,13 @@
         step: test
       register: __node_network_test
 
-    - name: Keep the change if it works on all nodes, or roll it back
+    - name: Keep the network change if it works on all nodes, or roll it back
       steadfast.ha.node_apply:
         change: "{{ __node_config.changes.network }}"
         step: "{{ (__node_problems | length > 0) | ternary('undo', 'keep') }}"
       register: __node_kept
 
-    - name: Stop after a rollback
+    - name: Fail if the network change was rolled back
       ansible.builtin.fail:
         msg: >-
           The network change was rolled back:

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # No task of this file changes a node. Each step returns its errors, and the last task shows all of them.
-- name: Collect what the systems of this play need of the role {{ 'node' | steadfast.ha.load_system }}
+- name: Collect the ports and settings that the cluster roles need from the role {{ 'node' | steadfast.ha.load_system }}
   steadfast.ha.node_needs:
     system: node
   register: __node_needs
@@ -25,12 +25,12 @@
   register: __node_values
   run_once: true
 
-- name: Work out the files and commands
+- name: Compute the files and commands for the prerequisites
   steadfast.ha.cluster_render:
     system: node
   register: __node_render
 
-- name: Compare the files
+- name: Compare the new files with those on the node
   steadfast.ha.cluster_validate:
     system: node
   register: __node_validation

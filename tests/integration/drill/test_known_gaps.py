@@ -65,7 +65,7 @@ def test_reported_outages_agree_with_what_the_responder_recorded(
         inside = [outage for outage in analysis.outages if begin_us - interval_us < outage.begin_us < end_us]
         # A probe that was not run during the whole of a short gap has not seen it, and says that it was blind.
         assert len(inside) == (1 if record.ignored_in(gap) else 0)
-        measured_us = sum(outage.us + outage.unseen_us for outage in inside)
+        measured_us = sum(outage.us + outage.blind_us for outage in inside)
         allowed_us = interval_us + compute_lateness_us(samples, analysis, begin_us, end_us)
         assert abs(measured_us - (end_us - begin_us)) <= allowed_us
         if inside:

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A small lab of real machines, up once for all tests of this folder."""
+"""A small lab of real machines, up once for all tests of this directory."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ nodes:
 
 
 @pytest.fixture(scope="session")
-def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
+def running_topology(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
     if os.geteuid() != 0:
         pytest.skip("machines and their networks need root")
     topology = tmp_path_factory.mktemp("lab") / "lab.yml"
@@ -34,6 +34,6 @@ def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
 
 
 @pytest.fixture
-def lab(running: Path) -> Lab:
-    """The lab, whole again before each test."""
-    return lifecycle.up(find_checkout_root(), running, release=os.environ.get("STEADFAST_RELEASE"))
+def lab(running_topology: Path) -> Lab:
+    """Return the lab with all faults healed."""
+    return lifecycle.up(find_checkout_root(), running_topology, release=os.environ.get("STEADFAST_RELEASE"))

@@ -30,7 +30,7 @@ while True:
     threading.Thread(target=drain, args=(server.accept()[0],), daemon=True).start()
 """
 # A TCP stream to the client and a broadcast each millisecond on both networks: a machine in the middle of its work.
-TALKER = """
+SENDER = """
 import socket, sys, time
 stream = socket.create_connection((sys.argv[1], 7000))
 shout = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
@@ -43,26 +43,26 @@ while True:
 """
 
 
-def stamping() -> socket.socket:
+def open_timestamp_socket() -> socket.socket:
     """Return a socket for which the kernel stamps what it receives, once it does.
 
     It begins some time after the first socket has asked, and until then gives the time at which a frame is read.
     """
-    keeper = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
-    keeper.setsockopt(socket.SOL_SOCKET, SO_TIMESTAMPNS, 1)
-    keeper.bind(("127.0.0.1", 0))
+    timestamp_socket = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
+    timestamp_socket.setsockopt(socket.SOL_SOCKET, SO_TIMESTAMPNS, 1)
+    timestamp_socket.bind(("127.0.0.1", 0))
     for _attempt in range(500):
-        keeper.sendto(b"now", keeper.getsockname())
+        timestamp_socket.sendto(b"now", timestamp_socket.getsockname())
         time.sleep(0.02)
         asked_ns = time.time_ns()
-        _data, control, _flags, _address = keeper.recvmsg(16, 256)
-        if stamp_of(control) < asked_ns:
-            return keeper
-    keeper.close()
+        _data, control, _flags, _address = timestamp_socket.recvmsg(16, 256)
+        if parse_timestamp(control) < asked_ns:
+            return timestamp_socket
+    timestamp_socket.close()
     pytest.fail("the kernel does not stamp what it receives")
 
 
-def stamp_of(control: list[tuple[int, int, bytes]]) -> int:
+def parse_timestamp(control: list[tuple[int, int, bytes]]) -> int:
     """The time stamp of a received frame, in nanoseconds of the wall clock."""
     seconds, nanoseconds = struct.unpack("qq", control[0][2][:16])
     return seconds * 10**9 + nanoseconds
@@ -72,7 +72,7 @@ class Capture:
     """Every frame on a lab network as a bridge sees it, with the kernel's time stamps (wall clock, ns)."""
 
     def __init__(self, lab: Lab, interfaces: list[str]) -> None:
-        self.keeper = stamping()
+        self.timestamp_socket = open_timestamp_socket()
         self.sockets = netns.call_inside(
             netns.get_path(lab.identity.netns), lambda: [self._open(i) for i in interfaces]
         )
@@ -97,13 +97,13 @@ class Capture:
                     frame, control, _flags, _address = tap.recvmsg(2048, 256)
                 except BlockingIOError:
                     break
-                found.append((stamp_of(control), frame))
+                found.append((parse_timestamp(control), frame))
             tap.close()
-        self.keeper.close()
+        self.timestamp_socket.close()
         return sorted(found)
 
 
-def start_talking(lab: Lab) -> None:
+def start_traffic(lab: Lab) -> None:
     plan = lab.state.plan
     client = plan.node("client").cable("service").ipv4
     broadcasts = [network.ipv4.replace(".0/24", ".255") for network in plan.networks]
@@ -111,12 +111,12 @@ def start_talking(lab: Lab) -> None:
     lab.execute("client", "systemd-run", "--unit=listener", "--collect", "python3", "-c", LISTENER)
     code, _text = lab.execute(
         "node1", "systemd-run", "--unit=talker", "--collect", "--property=Restart=on-failure",
-        "--property=RestartSec=50ms", "python3", "-c", TALKER, client, *broadcasts,
+        "--property=RestartSec=50ms", "python3", "-c", SENDER, client, *broadcasts,
     )  # fmt: skip
     assert code == 0
 
 
-def wait_for_talk(lab: Lab) -> None:
+def wait_for_traffic(lab: Lab) -> None:
     """Wait until the stream is established, as the client's own socket table says."""
     for _attempt in range(100):
         if ":7000" in lab.execute("client", "ss", "-Htn", "state", "established")[1]:
@@ -125,12 +125,12 @@ def wait_for_talk(lab: Lab) -> None:
     pytest.fail("the talker did not reach the client")
 
 
-def from_node1(lab: Lab, frames: list[tuple[int, bytes]]) -> list[tuple[int, bytes]]:
+def select_node1_frames(lab: Lab, frames: list[tuple[int, bytes]]) -> list[tuple[int, bytes]]:
     macs = {bytes.fromhex(cable.mac.replace(":", "")) for cable in lab.state.plan.node("node1").cables}
     return [(stamp, frame) for stamp, frame in frames if frame[6:12] in macs]
 
 
-def goodbyes(frames: list[tuple[int, bytes]]) -> list[int]:
+def list_fin_and_rst_times(frames: list[tuple[int, bytes]]) -> list[int]:
     """Time stamps of TCP segments with FIN or RST (IPv4 without options, which is what Linux sends)."""
     return [
         stamp
@@ -140,34 +140,34 @@ def goodbyes(frames: list[tuple[int, bytes]]) -> list[int]:
 
 
 @pytest.mark.parametrize("paused", [False, True], ids=["running", "frozen with a live kernel"])
-def test_nobody_hears_of_the_machine_after_t0(lab: Lab, paused: bool) -> None:
-    start_talking(lab)
-    wait_for_talk(lab)
+def test_a_machine_sends_no_frame_after_power_off(lab: Lab, paused: bool) -> None:
+    start_traffic(lab)
+    wait_for_traffic(lab)
     capture = Capture(lab, ["service", "cluster", "client-eth0", "node2-eth0", "node2-eth1"])
     time.sleep(0.2)
     if paused:
         lab.pause("node1", kernel_alive=True)
     report = lab.power_off("node1")
     time.sleep(0.5)
-    heard = from_node1(lab, capture.frames())
+    heard = select_node1_frames(lab, capture.frames())
     t0 = report["t0"]["wall_ns"]
     assert len([stamp for stamp, _frame in heard if stamp <= t0]) > 50, "the capture must have seen the machine talk"
     assert [stamp - t0 for stamp, _frame in heard if stamp > t0] == []
-    assert goodbyes(heard) == []
+    assert list_fin_and_rst_times(heard) == []
     assert lab.power_state("node1") == "off"
 
 
-def test_a_machine_that_is_merely_killed_says_goodbye(lab: Lab) -> None:
-    """The reason for all this, and the proof that the capture above could have failed."""
-    start_talking(lab)
-    wait_for_talk(lab)
+def test_a_killed_machine_sends_fin_or_rst(lab: Lab) -> None:
+    """This is why power_off does more than kill. It also proves that the capture can see FIN and RST."""
+    start_traffic(lab)
+    wait_for_traffic(lab)
     capture = Capture(lab, ["service"])
     os.kill(lab.state.nodes["node1"].pid, signal.SIGKILL)
     deadline = time.monotonic() + 30
     while lab.power_state("node1") != "off" and time.monotonic() < deadline:
         time.sleep(0.05)
     time.sleep(0.5)
-    assert goodbyes(from_node1(lab, capture.frames()))
+    assert list_fin_and_rst_times(select_node1_frames(lab, capture.frames()))
 
 
 def test_power_on_is_the_same_machine_after_a_boot(lab: Lab) -> None:
@@ -177,7 +177,7 @@ def test_power_on_is_the_same_machine_after_a_boot(lab: Lab) -> None:
     def addresses() -> str:
         return lab.execute("node1", "sh", "-c", "ip -o -4 addr; cat /sys/class/net/eth*/address")[1].replace("\\", "")
 
-    def without_index(text: str) -> list[str]:
+    def strip_interface_index(text: str) -> list[str]:
         return [line.split(":", 1)[-1].split("@")[0] for line in text.splitlines()]
 
     lab.execute("node1", "sh", "-c", "echo kept > /srv/proof; sync")
@@ -187,5 +187,5 @@ def test_power_on_is_the_same_machine_after_a_boot(lab: Lab) -> None:
     assert report["systemd"] == "running"
     assert lab.execute("node1", "cat", "/srv/proof") == (0, "kept")
     assert boot_id() != before
-    assert without_index(addresses()) == without_index(addresses_before)
+    assert strip_interface_index(addresses()) == strip_interface_index(addresses_before)
     assert len(lab.execute("node1", "journalctl", "--list-boots", "--no-pager", "-q")[1].splitlines()) >= 2

@@ -26,27 +26,33 @@ from daemon.protocol.public_events import KINDS, PublicEvent
 HOOKS = Path(__file__).resolve().parents[3] / "examples" / "notify.d"
 
 
-def event(code: str = "peer-silent", why: str = "", **facts: str) -> PublicEvent:
+def make_event(code: str = "peer-silent", why: str = "", **facts: str) -> PublicEvent:
     facts = facts or {"group": "10.0.0.9", "peer": "n1"}
     return PublicEvent(
         7, 1_700_000_000_000, "n2", "notice", code, KINDS[code], why or "taken because n1 fell silent", facts
     )
 
 
-def call(
-    name: str, found: PublicEvent, *arguments: str, path: str = os.environ["PATH"]
+def run_hook(
+    name: str, event: PublicEvent, *arguments: str, path: str = os.environ["PATH"]
 ) -> subprocess.CompletedProcess[str]:
     hook = HOOKS / name
     command = [str(hook)] if hook.read_text().startswith("#!/bin/sh") else [sys.executable, "-I", str(hook)]
-    told = json.dumps({**found.as_dict(), "replaced": 0, "missed": 0})
-    environment = {"PATH": path, **found.build_environment()}
+    event_json = json.dumps({**event.as_dict(), "replaced": 0, "missed": 0})
+    environment = {"PATH": path, **event.build_environment()}
     return subprocess.run(
-        [*command, *arguments], input=told, env=environment, capture_output=True, text=True, check=False, timeout=60
+        [*command, *arguments],
+        input=event_json,
+        env=environment,
+        capture_output=True,
+        text=True,
+        check=False,
+        timeout=60,
     )
 
 
 @contextmanager
-def serving(server: socketserver.BaseServer) -> Iterator[int]:
+def run_server(server: socketserver.BaseServer) -> Iterator[int]:
     thread = threading.Thread(target=server.serve_forever, args=(0.01,))
     thread.start()
     with server:
@@ -55,7 +61,7 @@ def serving(server: socketserver.BaseServer) -> Iterator[int]:
         thread.join()
 
 
-def secret(path: Path, text: str, mode: int = 0o600) -> Path:
+def write_secret(path: Path, text: str, mode: int = 0o600) -> Path:
     path.write_text(text + "\n")
     path.chmod(mode)
     return path
@@ -72,22 +78,22 @@ def test_hooks_can_be_copied_as_they_are() -> None:
 
 
 @pytest.mark.parametrize(
-    ("found", "priority"),
+    ("event", "priority"),
     [
-        (event("group-started", group="web"), "daemon.notice"),
-        (event("conflict-won", group="web", peer="n1"), "daemon.err"),
-        (event("notify-test", uid="0"), "daemon.notice"),
-        (event("link-up", peer="n1", link="eth0"), None),
+        (make_event("group-started", group="web"), "daemon.notice"),
+        (make_event("conflict-won", group="web", peer="n1"), "daemon.err"),
+        (make_event("notify-test", uid="0"), "daemon.notice"),
+        (make_event("link-up", peer="n1", link="eth0"), None),
     ],
 )
-def test_script(tmp_path: Path, found: PublicEvent, priority: str | None) -> None:
+def test_script(tmp_path: Path, event: PublicEvent, priority: str | None) -> None:
     logger = tmp_path / "logger"
     logger.write_text(f'#!/bin/sh\nprintf "%s|" "$@" >>{tmp_path}/said\n')
     logger.chmod(0o755)
-    done = call("10-script", found, path=f"{tmp_path}:/usr/bin:/bin")
-    assert (done.returncode, done.stderr) == (0, "")
-    said = (tmp_path / "said").read_text() if (tmp_path / "said").exists() else ""
-    assert (f"--priority|{priority}|" in said) if priority else said == ""
+    result = run_hook("10-script", event, path=f"{tmp_path}:/usr/bin:/bin")
+    assert (result.returncode, result.stderr) == (0, "")
+    log_text = (tmp_path / "said").read_text() if (tmp_path / "said").exists() else ""
+    assert (f"--priority|{priority}|" in log_text) if priority else log_text == ""
 
 
 # --- mail --------------------------------------------------------------------------------------------------
@@ -123,10 +129,10 @@ class Smtp(socketserver.StreamRequestHandler):
         self.wfile.write(text.encode() + b"\r\n")
 
 
-def mail_conf(directory: Path, port: int, extra: str = "", to: str = "oncall@example.org") -> str:
+def write_mail_conf(directory: Path, port: int, extra: str = "", to: str = "oncall@example.org") -> str:
     path = directory / "mail.conf"
-    way = f"host = 127.0.0.1\nport = {port}   ; a comment\nsecurity = none\n"
-    path.write_text(f"[mail]\nfrom = hb@example.org\nto = {to}\n{way}{extra}")
+    server_settings = f"host = 127.0.0.1\nport = {port}   ; a comment\nsecurity = none\n"
+    path.write_text(f"[mail]\nfrom = hb@example.org\nto = {to}\n{server_settings}{extra}")
     return str(path)
 
 
@@ -135,15 +141,15 @@ def mails() -> Iterator[tuple[int, list[str]]]:
     class Handler(Smtp):
         mails: list[str] = []  # noqa: RUF012 - one list per test
 
-    with serving(socketserver.TCPServer(("127.0.0.1", 0), Handler)) as port:
+    with run_server(socketserver.TCPServer(("127.0.0.1", 0), Handler)) as port:
         yield port, Handler.mails
 
 
-def test_mail_says_what_and_why(tmp_path: Path, mails: tuple[int, list[str]]) -> None:
-    port, taken = mails
-    done = call("20-mail", event(), mail_conf(tmp_path, port))
-    assert (done.returncode, done.stdout, done.stderr) == (0, "", "")
-    message: Any = email.message_from_string(taken[0], policy=email.policy.default)
+def test_mail_contains_the_event_and_its_reason(tmp_path: Path, mails: tuple[int, list[str]]) -> None:
+    port, inbox = mails
+    result = run_hook("20-mail", make_event(), write_mail_conf(tmp_path, port))
+    assert (result.returncode, result.stdout, result.stderr) == (0, "", "")
+    message: Any = email.message_from_string(inbox[0], policy=email.policy.default)
     assert message["Subject"] == "[heartbeat] n2: taken because n1 fell silent"
     assert message["To"] == "oncall@example.org"
     assert message["Auto-Submitted"] == "auto-generated"
@@ -151,38 +157,45 @@ def test_mail_says_what_and_why(tmp_path: Path, mails: tuple[int, list[str]]) ->
 
 
 def test_mail_headers_cannot_be_injected(tmp_path: Path, mails: tuple[int, list[str]]) -> None:
-    port, taken = mails
-    found = event("group-start-failed", "would not start: x\r\nBcc: all@example.org", group="web", detail="x\ny")
-    assert call("20-mail", found, mail_conf(tmp_path, port)).returncode == 0
-    message: Any = email.message_from_string(taken[0], policy=email.policy.default)
+    port, inbox = mails
+    event = make_event("group-start-failed", "would not start: x\r\nBcc: all@example.org", group="web", detail="x\ny")
+    assert run_hook("20-mail", event, write_mail_conf(tmp_path, port)).returncode == 0
+    message: Any = email.message_from_string(inbox[0], policy=email.policy.default)
     assert message["Bcc"] is None
     assert message["Subject"] == "[heartbeat] n2: would not start: x Bcc: all@example.org"
 
 
 def test_mail_only_for_the_wanted_kinds(tmp_path: Path, mails: tuple[int, list[str]]) -> None:
-    port, taken = mails
-    assert call("20-mail", event("link-up", peer="n1", link="eth0"), mail_conf(tmp_path, port)).returncode == 0
-    assert taken == []
-    conf = mail_conf(tmp_path, port, "kinds = link,taken\n")
-    assert call("20-mail", event("link-up", peer="n1", link="eth0"), conf).returncode == 0
-    assert len(taken) == 1
+    port, inbox = mails
+    assert (
+        run_hook("20-mail", make_event("link-up", peer="n1", link="eth0"), write_mail_conf(tmp_path, port)).returncode
+        == 0
+    )
+    assert inbox == []
+    conf = write_mail_conf(tmp_path, port, "kinds = link,taken\n")
+    assert run_hook("20-mail", make_event("link-up", peer="n1", link="eth0"), conf).returncode == 0
+    assert len(inbox) == 1
 
 
 def test_mail_that_is_refused_says_why(tmp_path: Path, mails: tuple[int, list[str]]) -> None:
     port, _taken = mails
-    done = call("20-mail", event(), mail_conf(tmp_path, port, to="nobody@example.org"))
-    assert done.returncode == 1
-    assert "nobody here" in done.stdout
-    assert call("20-mail", event(), str(tmp_path / "missing.conf")).stdout.startswith("no mail: FileNotFoundError")
+    result = run_hook("20-mail", make_event(), write_mail_conf(tmp_path, port, to="nobody@example.org"))
+    assert result.returncode == 1
+    assert "nobody here" in result.stdout
+    assert run_hook("20-mail", make_event(), str(tmp_path / "missing.conf")).stdout.startswith(
+        "no mail: FileNotFoundError"
+    )
 
 
 def test_mail_refuses_a_password_that_others_can_read(tmp_path: Path, mails: tuple[int, list[str]]) -> None:
-    port, taken = mails
-    password = secret(tmp_path / "password", "hunter2", 0o644)
-    done = call("20-mail", event(), mail_conf(tmp_path, port, f"user = hb\npassword_file = {password}\n"))
-    assert (done.returncode, taken) == (1, [])
-    assert "can be read by others" in done.stdout
-    assert "hunter2" not in done.stdout + done.stderr
+    port, inbox = mails
+    password = write_secret(tmp_path / "password", "hunter2", 0o644)
+    result = run_hook(
+        "20-mail", make_event(), write_mail_conf(tmp_path, port, f"user = hb\npassword_file = {password}\n")
+    )
+    assert (result.returncode, inbox) == (1, [])
+    assert "can be read by others" in result.stdout
+    assert "hunter2" not in result.stdout + result.stderr
 
 
 # --- webhook -----------------------------------------------------------------------------------------------
@@ -192,11 +205,11 @@ class Receiver(http.server.BaseHTTPRequestHandler):
     """Answers with the next of ``codes`` and keeps what it got."""
 
     codes: list[int]
-    got: list[tuple[str, dict[str, str], Any]]
+    requests: list[tuple[str, dict[str, str], Any]]
 
     def do_POST(self) -> None:
         content = self.rfile.read(int(self.headers["Content-Length"]))
-        self.got.append((self.path, dict(self.headers), json.loads(content)))
+        self.requests.append((self.path, dict(self.headers), json.loads(content)))
         code = self.codes.pop(0) if self.codes else 200
         self.send_response(code)
         if code == 302:
@@ -214,14 +227,14 @@ class Receiver(http.server.BaseHTTPRequestHandler):
 def receiver() -> Iterator[tuple[int, type[Receiver]]]:
     class Handler(Receiver):
         codes: list[int] = []  # noqa: RUF012 - one list per test
-        got: list[tuple[str, dict[str, str], Any]] = []  # noqa: RUF012
+        requests: list[tuple[str, dict[str, str], Any]] = []  # noqa: RUF012
 
-    with serving(http.server.HTTPServer(("127.0.0.1", 0), Handler)) as port:
+    with run_server(http.server.HTTPServer(("127.0.0.1", 0), Handler)) as port:
         yield port, Handler
 
 
-def webhook_conf(directory: Path, port: int, extra: str = "") -> str:
-    address = secret(directory / "url", f"http://127.0.0.1:{port}/services/SECRET")
+def write_webhook_conf(directory: Path, port: int, extra: str = "") -> str:
+    address = write_secret(directory / "url", f"http://127.0.0.1:{port}/services/SECRET")
     path = directory / "webhook.conf"
     path.write_text(f"[webhook]\nurl_file = {address}   ; a comment\n{extra}")
     return str(path)
@@ -229,10 +242,10 @@ def webhook_conf(directory: Path, port: int, extra: str = "") -> str:
 
 def test_webhook_posts_the_event_with_its_token(tmp_path: Path, receiver: tuple[int, type[Receiver]]) -> None:
     port, handler = receiver
-    token = secret(tmp_path / "token", "t0ken")
-    done = call("30-webhook", event(), webhook_conf(tmp_path, port, f"token_file = {token}\n"))
-    assert (done.returncode, done.stdout, done.stderr) == (0, "", "")
-    ((path, headers, content),) = handler.got
+    token = write_secret(tmp_path / "token", "t0ken")
+    result = run_hook("30-webhook", make_event(), write_webhook_conf(tmp_path, port, f"token_file = {token}\n"))
+    assert (result.returncode, result.stdout, result.stderr) == (0, "", "")
+    ((path, headers, content),) = handler.requests
     assert path == "/services/SECRET"
     assert headers["Authorization"] == "Bearer t0ken"
     assert (content["event"], content["group"], content["schema_version"]) == ("peer-silent", "10.0.0.9", 1)
@@ -240,52 +253,50 @@ def test_webhook_posts_the_event_with_its_token(tmp_path: Path, receiver: tuple[
 
 def test_webhook_as_text_for_chat_systems(tmp_path: Path, receiver: tuple[int, type[Receiver]]) -> None:
     port, handler = receiver
-    assert call("30-webhook", event(), webhook_conf(tmp_path, port, "format = text\n")).returncode == 0
-    assert handler.got[0][2] == {"text": "n2: taken because n1 fell silent [peer-silent]"}
+    assert run_hook("30-webhook", make_event(), write_webhook_conf(tmp_path, port, "format = text\n")).returncode == 0
+    assert handler.requests[0][2] == {"text": "n2: taken because n1 fell silent [peer-silent]"}
 
 
-def test_webhook_tries_again_when_the_receiver_is_in_trouble(
-    tmp_path: Path, receiver: tuple[int, type[Receiver]]
-) -> None:
+def test_webhook_retries_after_a_server_error(tmp_path: Path, receiver: tuple[int, type[Receiver]]) -> None:
     port, handler = receiver
     handler.codes[:] = [503]
-    assert call("30-webhook", event(), webhook_conf(tmp_path, port)).returncode == 0
-    assert len(handler.got) == 2
+    assert run_hook("30-webhook", make_event(), write_webhook_conf(tmp_path, port)).returncode == 0
+    assert len(handler.requests) == 2
 
 
 @pytest.mark.parametrize("code", [302, 403])
-def test_webhook_takes_no_for_an_answer_and_keeps_the_address_to_itself(
+def test_webhook_does_not_retry_a_refusal_or_print_the_url(
     tmp_path: Path, receiver: tuple[int, type[Receiver]], code: int
 ) -> None:
     port, handler = receiver
     handler.codes[:] = [code]
-    done = call("30-webhook", event(), webhook_conf(tmp_path, port))
-    assert done.returncode == 1
-    assert len(handler.got) == 1
-    assert str(code) in done.stdout
-    assert "SECRET" not in done.stdout + done.stderr
+    result = run_hook("30-webhook", make_event(), write_webhook_conf(tmp_path, port))
+    assert result.returncode == 1
+    assert len(handler.requests) == 1
+    assert str(code) in result.stdout
+    assert "SECRET" not in result.stdout + result.stderr
 
 
 def test_webhook_refuses_an_address_that_others_can_read(tmp_path: Path, receiver: tuple[int, type[Receiver]]) -> None:
     port, handler = receiver
-    conf = webhook_conf(tmp_path, port)
+    conf = write_webhook_conf(tmp_path, port)
     (tmp_path / "url").chmod(0o640)
-    done = call("30-webhook", event(), conf)
-    assert (done.returncode, handler.got) == (1, [])
-    assert "can be read by others" in done.stdout
+    result = run_hook("30-webhook", make_event(), conf)
+    assert (result.returncode, handler.requests) == (1, [])
+    assert "can be read by others" in result.stdout
 
 
 def test_webhook_with_a_broken_address_does_not_print_it(tmp_path: Path) -> None:
-    conf = webhook_conf(tmp_path, 1)
-    secret(tmp_path / "url", "http://127.0.0.1:9/with SECRET")
-    done = call("30-webhook", event(), conf)
-    assert done.returncode == 1
-    assert done.stdout.startswith("not posted: ")
-    assert "SECRET" not in done.stdout + done.stderr
+    conf = write_webhook_conf(tmp_path, 1)
+    write_secret(tmp_path / "url", "http://127.0.0.1:9/with SECRET")
+    result = run_hook("30-webhook", make_event(), conf)
+    assert result.returncode == 1
+    assert result.stdout.startswith("not posted: ")
+    assert "SECRET" not in result.stdout + result.stderr
 
 
 def test_webhook_only_for_the_wanted_kinds(tmp_path: Path, receiver: tuple[int, type[Receiver]]) -> None:
     port, handler = receiver
-    found = event("link-up", peer="n1", link="eth0")
-    assert call("30-webhook", found, webhook_conf(tmp_path, port)).returncode == 0
-    assert handler.got == []
+    event = make_event("link-up", peer="n1", link="eth0")
+    assert run_hook("30-webhook", event, write_webhook_conf(tmp_path, port)).returncode == 0
+    assert handler.requests == []

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What every inventory that people copy has to say."""
+"""Every example inventory enables pipelining."""
 
 from __future__ import annotations
 
@@ -17,11 +17,13 @@ def test_every_example_lets_ansible_use_one_ssh_call_for_a_task() -> None:
     blocks = re.findall(r"```yaml\n(.*?)```", (ROOT / "README.md").read_text(), re.DOTALL)
     texts.update({f"README.md, block {number}": block for number, block in enumerate(blocks)})
     inventories = {
-        name: given["all"]
+        name: inventory["all"]
         for name, text in texts.items()
-        if isinstance(given := yaml.safe_load(text), dict) and "all" in given
+        if isinstance(inventory := yaml.safe_load(text), dict) and "all" in inventory
     }
     assert any(name.startswith("README") for name in inventories)
     assert [
-        name for name, given in inventories.items() if given.get("vars", {}).get("ansible_pipelining") is not True
+        name
+        for name, inventory in inventories.items()
+        if inventory.get("vars", {}).get("ansible_pipelining") is not True
     ] == []

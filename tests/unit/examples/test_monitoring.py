@@ -20,10 +20,10 @@ EXAMPLES = Path(__file__).resolve().parents[3] / "examples"
 #: What Prometheus and the scrape configuration add.
 TARGET_LABELS = {"cluster", "instance", "job"}
 #: The one family that is node_exporter's.
-FOREIGN = {"node_textfile_mtime_seconds": {"file"}}
-#: Results and events that a page without them cannot show.
-RARE = {"result": {"badauth", "badkey"}}
-WORDS = set(
+NODE_EXPORTER_METRICS = {"node_textfile_mtime_seconds": {"file"}}
+#: Label values that the sample metrics page does not contain.
+RARE_LABEL_VALUES = {"result": {"badauth", "badkey"}}
+PROMQL_KEYWORDS = set(
     "sum min max count by on and group_left increase rate changes time histogram_quantile without or unless".split()
 )
 
@@ -51,25 +51,25 @@ def labels() -> dict[str, dict[str, set[str]]]:
     return found
 
 
-def rules() -> list[dict[str, Any]]:
+def read_alert_rules() -> list[dict[str, Any]]:
     document = yaml.safe_load((EXAMPLES / "prometheus" / "alerts.yml").read_text())
     return [rule for group in document["groups"] for rule in group["rules"]]
 
 
-def dashboard() -> dict[str, Any]:
+def read_dashboard() -> dict[str, Any]:
     found: dict[str, Any] = json.loads((EXAMPLES / "grafana" / "heartbeat.json").read_text())
     return found
 
 
-def queries() -> Iterator[str]:
-    for panel in dashboard()["panels"]:
+def list_dashboard_queries() -> Iterator[str]:
+    for panel in read_dashboard()["panels"]:
         for target in panel.get("targets", ()):
             yield target["expr"]
-    for annotation in dashboard()["annotations"]["list"]:
+    for annotation in read_dashboard()["annotations"]["list"]:
         yield annotation["expr"]
 
 
-EXPRESSIONS = [rule["expr"] for rule in rules()] + list(queries())
+EXPRESSIONS = [rule["expr"] for rule in read_alert_rules()] + list(list_dashboard_queries())
 
 
 @pytest.mark.parametrize("expression", EXPRESSIONS)
@@ -81,23 +81,27 @@ def test_every_name_label_and_value_is_one_that_the_exporter_gives(
     bare = re.sub(r'"[^"]*"|\[[^]]*\]', "", expression)
     selectors = re.findall(r"([a-z_]+)\{([^}]*)\}", expression)
     grouping = set(re.findall(r"[a-z]+", " ".join(re.findall(r"(?:by|on) \(([^)]*)\)", bare))))
-    names = set(re.findall(r"\b[a-z]+(?:_[a-z]+)*\b", re.sub(r"\{[^}]*\}|(?:by|on) \([^)]*\)", "", bare))) - WORDS
+    names = (
+        set(re.findall(r"\b[a-z]+(?:_[a-z]+)*\b", re.sub(r"\{[^}]*\}|(?:by|on) \([^)]*\)", "", bare))) - PROMQL_KEYWORDS
+    )
     assert names
-    known = TARGET_LABELS.copy()
+    known_labels = TARGET_LABELS.copy()
     for name in names:
-        assert name in labels or name in FOREIGN, name
-        known |= set(labels.get(name, ())) | FOREIGN.get(name, set())
-    assert grouping <= known
+        assert name in labels or name in NODE_EXPORTER_METRICS, name
+        known_labels |= set(labels.get(name, ())) | NODE_EXPORTER_METRICS.get(name, set())
+    assert grouping <= known_labels
     for name, inside in selectors:
         for label, operator, value in re.findall(r'([a-z]+)(=~|!=|=)"([^"]*)"', inside):
-            assert label in TARGET_LABELS or label in labels.get(name, ()) or label in FOREIGN.get(name, ()), label
+            assert (
+                label in TARGET_LABELS or label in labels.get(name, ()) or label in NODE_EXPORTER_METRICS.get(name, ())
+            ), label
             values = labels.get(name, {}).get(label)
             if values and label not in TARGET_LABELS:
-                wanted = set(value.split("|")) if operator == "=~" else {value}
-                assert wanted <= values | RARE.get(label, set())
+                selected_values = set(value.split("|")) if operator == "=~" else {value}
+                assert selected_values <= values | RARE_LABEL_VALUES.get(label, set())
 
 
-@pytest.mark.parametrize("rule", rules(), ids=lambda rule: rule["alert"])
+@pytest.mark.parametrize("rule", read_alert_rules(), ids=lambda rule: rule["alert"])
 def test_an_alert_says_what_is_wrong_and_names_only_labels_that_are_left(
     rule: dict[str, Any], labels: dict[str, dict[str, set[str]]]
 ) -> None:
@@ -111,12 +115,12 @@ def test_an_alert_says_what_is_wrong_and_names_only_labels_that_are_left(
         left = set(aggregated.group(1).split(", "))
     else:
         names = re.findall(r"\b(?:hb|node)_[a-z_]+", rule["expr"])
-        left = TARGET_LABELS | set(labels.get(names[0], {})) | FOREIGN.get(names[0], set())
+        left = TARGET_LABELS | set(labels.get(names[0], {})) | NODE_EXPORTER_METRICS.get(names[0], set())
     assert used <= left
 
 
 def test_the_alerts_that_operators_expect_are_there() -> None:
-    assert {rule["alert"] for rule in rules()} >= {
+    assert {rule["alert"] for rule in read_alert_rules()} >= {
         "HeartbeatNoHolder",
         "HeartbeatTwoHolders",
         "HeartbeatPeerSilent",
@@ -129,25 +133,25 @@ def test_the_alerts_that_operators_expect_are_there() -> None:
 
 
 def test_the_dashboard_can_be_imported_anywhere() -> None:
-    found = dashboard()
+    found = read_dashboard()
     panels = found["panels"]
     assert len({panel["id"] for panel in panels}) == len(panels)
     assert {"datasource", "cluster"} == {variable["name"] for variable in found["templating"]["list"]}
     for panel in panels:
-        place = panel["gridPos"]
-        assert place["x"] + place["w"] <= 24
+        position = panel["gridPos"]
+        assert position["x"] + position["w"] <= 24
         if panel["type"] != "row":
             assert panel["datasource"] == {"type": "prometheus", "uid": "${datasource}"}
             assert all(target["datasource"] == panel["datasource"] for target in panel["targets"])
 
 
 def test_panels_do_not_overlap() -> None:
-    taken: dict[tuple[int, int], str] = {}
-    for panel in dashboard()["panels"]:
-        place = panel["gridPos"]
-        for x in range(place["x"], place["x"] + place["w"]):
-            for y in range(place["y"], place["y"] + place["h"]):
-                assert taken.setdefault((x, y), panel["title"]) == panel["title"]
+    title_by_cell: dict[tuple[int, int], str] = {}
+    for panel in read_dashboard()["panels"]:
+        position = panel["gridPos"]
+        for x in range(position["x"], position["x"] + position["w"]):
+            for y in range(position["y"], position["y"] + position["h"]):
+                assert title_by_cell.setdefault((x, y), panel["title"]) == panel["title"]
 
 
 def test_the_scrape_example_gives_every_target_its_cluster() -> None:

@@ -14,13 +14,13 @@ from ansible.module_utils.testing import patch_module_args
 from module_utils.pipeline.errors import NEEDS_ROOT
 
 
-@pytest.mark.parametrize("module", ["node_info", "keepalived_info", "keepalived_validate", "heartbeat_validate"])
+@pytest.mark.parametrize("module", ["node_info", "keepalived_info", "keepalived_step", "heartbeat_step"])
 def test_who_is_not_root_is_told_so(
     module: str, project: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.syspath_prepend(str(project / "collection"))
     monkeypatch.setattr(os, "geteuid", lambda: 1000)
-    needed = {"keepalived_validate": {"config": {}}, "heartbeat_validate": {"config": {}}}
+    needed = {"keepalived_step": {"config": {}}, "heartbeat_step": {"config": {}}}
     with patch_module_args(needed.get(module, {})), pytest.raises(SystemExit):
         runpy.run_path(str(project / "plugins" / "modules" / f"{module}.py"), run_name="__main__")
     assert json.loads(capsys.readouterr().out)["msg"] == NEEDS_ROOT

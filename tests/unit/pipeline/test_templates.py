@@ -54,10 +54,10 @@ def test_output_stays_text(tmp_path: Path, text: str) -> None:
 )
 def test_an_error_names_template_line_and_cause(tmp_path: Path, first_line: str, line: str, cause: str) -> None:
     with pytest.raises(collection_errors.ValidationError) as caught:
-        render(tmp_path, f"{first_line}\nprot hush\n{line}\nfour\n")
+        render(tmp_path, f"{first_line}\nprot s3cr\n{line}\nfour\n")
     assert str(caught.value).startswith("template mine.j2, line 3: ")
     assert cause in str(caught.value)
-    assert "hush" not in str(caught.value)
+    assert "s3cr" not in str(caught.value)
 
 
 def test_a_missing_template_names_its_variable(tmp_path: Path) -> None:
@@ -87,7 +87,7 @@ def test_the_header_leaves_a_file_valid(content: str, style: Any, expected: str)
 
 
 def test_a_secret_that_contains_another_is_masked_whole() -> None:
-    assert mask_secrets("a hush-long b hush 1", ["hush", "hush-long", "1"]) == "a *** b *** 1"
+    assert mask_secrets("a s3cr-long b s3cr 1", ["s3cr", "s3cr-long", "1"]) == "a *** b *** 1"
 
 
 def test_secret_variables_in_a_users_template_are_collected(tmp_path: Path) -> None:

@@ -47,12 +47,12 @@ STATES = {
 #: The real validation, but no command is run, and this machine need not have the node's interfaces.
 VALIDATE = """
 _validate_node = validate_node
-def validate_node(run, *given, **more):
-    return {**_validate_node(lambda command: (0, "", ""), *given, **more), "errors": [], "unmet": []}
+def validate_node(run, *args, **kwargs):
+    return {**_validate_node(lambda command: (0, "", ""), *args, **kwargs), "errors": [], "unmet": []}
 """
-TOUCHING = (
+CHANGING_MODULES = (
     r"(?:ansible\.builtin\.(?:apt|command|dnf|group|package|systemd_service|user)"
-    r"|steadfast\.ha\.(?:heartbeat_(?!validate)\w+)):"
+    r"|steadfast\.ha\.heartbeat_\w+):"
 )
 #: Prints its arguments, as a module does with -vvv.
 STAND_IN = """
@@ -63,8 +63,8 @@ class ActionModule(ActionBase):
 """
 RULE = """
 _{0} = {0}
-def {0}(*given, **more):
-    return [*_{0}(*given, **more), "new rule in {0}"]
+def {0}(*args, **kwargs):
+    return [*_{0}(*args, **kwargs), "new rule in {0}"]
 """
 #: Every secret begins with "pw42".
 VARIABLES = {
@@ -92,12 +92,12 @@ VARIABLES = {
 }
 
 
-class Copy:
+class CollectionCopy:
     """The collection, with one node n1 of a system. Its configuration is in ``etc``."""
 
-    def __init__(self, folder: Path, system: str) -> None:
-        self.folder, self.system, self.etc = folder, system, folder / "etc"
-        self.root = folder / "ansible_collections" / "steadfast" / "ha"
+    def __init__(self, directory: Path, system: str) -> None:
+        self.directory, self.system, self.etc = directory, system, directory / "etc"
+        self.root = directory / "ansible_collections" / "steadfast" / "ha"
         for name in ("meta", "playbooks", "plugins", "roles/cluster", "roles/drill", "roles/node", f"roles/{system}"):
             shutil.copytree(ROOT / name, self.root / name)
         shutil.copy(ROOT / "galaxy.yml", self.root)
@@ -105,7 +105,7 @@ class Copy:
         (self.root / "plugins/action/stand_in.py").write_text(STAND_IN)
         for path in self.root.glob("roles/*/tasks/*.yml"):
             # node_files is the real one, and writes below etc.
-            text = re.sub(TOUCHING, "steadfast.ha.stand_in:", path.read_text())
+            text = re.sub(CHANGING_MODULES, "steadfast.ha.stand_in:", path.read_text())
             text = re.sub(r'stand_in: (".*")', r"stand_in: {cmd: \1}", text)
             path.write_text(re.sub(r" +(owner|group): root\n", "", text))
         for path in self.root.glob(f"plugins/modules/{system}_*.py"):
@@ -113,7 +113,7 @@ class Copy:
         node_files = self.root / "plugins/modules/node_files.py"
         owners = iter((os.getuid(), os.getgid()))
         node_files.write_text(re.sub('"root"', lambda _match: f'"{next(owners)}"', node_files.read_text()))
-        self.append("state.py", f"def read_state(*given, **more):\n    return {STATES[system]}\n")
+        self.append("state.py", f"def read_state(*args, **kwargs):\n    return {STATES[system]}\n")
         self.append("validate.py", VALIDATE)
 
     def append(self, name: str, code: str) -> None:
@@ -133,12 +133,12 @@ class Copy:
         variables.update({f"keepalived_{name}_path": str(self.etc / name) for name in ("sysctl", "tmpfiles")})
         variables.update(dict.fromkeys([f"{self.system}_unit_dir", "keepalived_script_dir"], str(self.etc)))
         inventory = {"all": {"vars": variables, "children": {self.system: {"hosts": {"n1": {}}}}}}
-        (self.folder / "hosts.json").write_text(json.dumps(inventory))
-        (self.folder / "plays.json").write_text(json.dumps(plays))
-        done = conftest.ansible_playbook(
-            "-i", "hosts.json", "plays.json", *options, cwd=self.folder, ANSIBLE_COLLECTIONS_PATH=str(self.folder)
+        (self.directory / "hosts.json").write_text(json.dumps(inventory))
+        (self.directory / "plays.json").write_text(json.dumps(plays))
+        result = conftest.ansible_playbook(
+            "-i", "hosts.json", "plays.json", *options, cwd=self.directory, ANSIBLE_COLLECTIONS_PATH=str(self.directory)
         )
-        return str(done.stdout + done.stderr)
+        return str(result.stdout + result.stderr)
 
 
 @pytest.mark.parametrize(
@@ -151,7 +151,7 @@ class Copy:
     ],
 )
 def test_a_new_health_rule_shows_in_plan_verify_and_drills(tmp_path: Path, system: str, rules: list[str]) -> None:
-    copy = Copy(tmp_path, system)
+    copy = CollectionCopy(tmp_path, system)
     copy.append("health.py", "".join(RULE.format(rule) for rule in rules))
     output = copy.run([copy.role("main"), copy.role("verify"), {"import_playbook": "steadfast.ha.drill"}], "--check")
     plan, verify, drill = output.split("\nPLAY [")[1:]
@@ -171,7 +171,7 @@ def test_a_new_health_rule_shows_in_plan_verify_and_drills(tmp_path: Path, syste
 def test_a_verbose_run_with_diff_shows_no_secret(
     tmp_path: Path, system: str, file: str, before: str, written: str
 ) -> None:
-    copy = Copy(tmp_path, system)
+    copy = CollectionCopy(tmp_path, system)
     (copy.etc / file).write_text(f"# Ansible managed: role steadfast.ha.{system}\n{before}")
     output = copy.run([copy.role("main")], "--diff", "-vvv")
     assert "rescued=0" in output, output.partition("fatal:")[2] or output
@@ -181,7 +181,7 @@ def test_a_verbose_run_with_diff_shows_no_secret(
 
 
 def test_a_name_that_is_there_twice_is_refused_before_a_file_is_written(tmp_path: Path) -> None:
-    copy = Copy(tmp_path, "heartbeat")
+    copy = CollectionCopy(tmp_path, "heartbeat")
     files = [{"name": "token", "content": content} for content in ("one", "two")]
     output = copy.run([{**copy.role("main"), "vars": {"heartbeat_notify_files": files}}])
     assert "heartbeat_notify_files: token is listed twice" in output
@@ -189,16 +189,16 @@ def test_a_name_that_is_there_twice_is_refused_before_a_file_is_written(tmp_path
 
 
 def test_a_system_without_the_role_node_says_what_is_missing(tmp_path: Path) -> None:
-    copy = Copy(tmp_path, "keepalived")
+    copy = CollectionCopy(tmp_path, "keepalived")
     copy.append(
-        "state.py", f"def read_state(*given, **more):\n    return {{**{STATES['keepalived']}, 'running': False}}\n"
+        "state.py", f"def read_state(*args, **kwargs):\n    return {{**{STATES['keepalived']}, 'running': False}}\n"
     )
     play = {**copy.role("main"), "vars": {"__keepalived_needs": {"time": True, "sysctl": {}}}}
     assert "settings that this play does not make: time." in " ".join(copy.run([play], "--check").split())
 
 
 def test_a_password_in_a_users_template_is_not_shown(tmp_path: Path) -> None:
-    copy = Copy(tmp_path, "keepalived")
+    copy = CollectionCopy(tmp_path, "keepalived")
     text = "$PASSWORD={}\nvrrp_instance web {{\nvirtual_router_id 51\nauthentication {{\nauth_pass $PASSWORD\n}}\n}}\n"
     (copy.etc / "keepalived.conf").write_text(text.format("pw42-old"))
     (tmp_path / "my.conf").write_text(text.format("pw42-own"))
@@ -209,7 +209,7 @@ def test_a_password_in_a_users_template_is_not_shown(tmp_path: Path) -> None:
 
 
 def test_a_play_that_would_give_a_wrong_plan_is_refused(tmp_path: Path) -> None:
-    copy = Copy(tmp_path, "keepalived")
+    copy = CollectionCopy(tmp_path, "keepalived")
     wrong = {"keepalived_instnces": [], "keepalived_vip": VIP, "keepalived_members": ["n1", "n2"]}
     output = " ".join(
         copy.run([{**copy.role("main"), "strategy": "free"}, {**copy.role("main"), "vars": wrong}]).split()
@@ -233,7 +233,7 @@ def test_a_play_that_would_give_a_wrong_plan_is_refused(tmp_path: Path) -> None:
 def test_tags_select_parts_of_a_run(
     tmp_path: Path, options: str, is_installed: bool, is_configured: bool, message: str
 ) -> None:
-    copy = Copy(tmp_path, "keepalived")
+    copy = CollectionCopy(tmp_path, "keepalived")
     output = copy.run([{"hosts": "n1", "gather_facts": False, "roles": ["steadfast.ha.keepalived"]}], options)
     assert message in " ".join(output.split())
     assert [(copy.etc / name).exists() for name in ("steadfast-check", "keepalived.conf")] == [
@@ -243,7 +243,7 @@ def test_tags_select_parts_of_a_run(
 
 
 def test_check_mode_reports_a_change_only_if_it_is_not_refused(tmp_path: Path) -> None:
-    copy = Copy(tmp_path, "keepalived")
+    copy = CollectionCopy(tmp_path, "keepalived")
     assert " changed=1 " in copy.run([copy.role("main")], "--check")
     copy.append("rules.py", "def check_configs(cluster):\n    return Findings(errors=['new rule'])\n")
     output = copy.run([copy.role("main")], "--check")
@@ -252,7 +252,7 @@ def test_check_mode_reports_a_change_only_if_it_is_not_refused(tmp_path: Path) -
 
 
 def test_the_checks_cannot_be_skipped(tmp_path: Path) -> None:
-    copy = Copy(tmp_path, "keepalived")
+    copy = CollectionCopy(tmp_path, "keepalived")
     output = copy.run([{"hosts": "n1", "roles": ["steadfast.ha.keepalived"]}], "--skip-tags=always")
     assert "Remove always from --skip-tags" in " ".join(output.split())
     assert not (copy.etc / "keepalived.conf").exists()
@@ -260,7 +260,7 @@ def test_the_checks_cannot_be_skipped(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize(("is_reachable", "action"), [(True, "install"), (False, "try to install")])
 def test_the_program_is_tried_before_the_network_changes(tmp_path: Path, is_reachable: bool, action: str) -> None:
-    copy = Copy(tmp_path, "keepalived")
+    copy = CollectionCopy(tmp_path, "keepalived")
     is_replan = f"__import__('os').path.exists({str(tmp_path / 'tried')!r})"
     copy.append("rules.py", f"def check_configs(cluster):\n    return Findings(errors=['new rule'] * {is_replan})\n")
     copy.append("validate.py", "shutil.which = lambda _name: None\n")

@@ -10,7 +10,7 @@ MB = 1024**2
 HOST = {"/proc/meminfo": "MemTotal:       16384000 kB\nMemFree: 1 kB\n"}
 
 
-def test_a_host_has_what_it_has() -> None:
+def test_without_a_cgroup_limit_the_host_memory_counts() -> None:
     assert memory.read_memory_limit(HOST.get) == memory.Memory(16384000 * 1024, "/proc/meminfo")
 
 

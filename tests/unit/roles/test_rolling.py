@@ -28,7 +28,9 @@ TASKS = {
 }
 
 
-def roll(directory: Path, failing: str = "", losing: str = "", is_rescued: bool = False) -> tuple[int, str, list[str]]:
+def run_rolling_change(
+    directory: Path, failing: str = "", losing: str = "", is_rescued: bool = False
+) -> tuple[int, str, list[str]]:
     """Return the exit code, the output, and the messages of the task files in their order."""
     for name, tasks in TASKS.items():
         (directory / f"{name}.yml").write_text(json.dumps(tasks))
@@ -59,12 +61,12 @@ def list_messages(*hosts: str) -> list[str]:
 
 
 def test_the_hosts_take_turns_in_the_order_of_the_plan(tmp_path: Path) -> None:
-    code, output, messages = roll(tmp_path)
+    code, output, messages = run_rolling_change(tmp_path)
     assert (code, messages[:6], len(messages)) == (0, list_messages(*ORDER), 9), output
 
 
 def test_a_failure_stops_all_hosts_and_says_how_far_the_change_has_come(tmp_path: Path) -> None:
-    code, output, messages = roll(tmp_path, failing="alpha")
+    code, output, messages = run_rolling_change(tmp_path, failing="alpha")
     assert (code != 0, messages) == (True, list_messages("gamma", "alpha")[:-1]), output
     reason = "the change of alpha failed at the task 'Break': on purpose -- Done: gamma. Not touched: beta."
     # YAML doubles quotation marks.
@@ -73,19 +75,19 @@ def test_a_failure_stops_all_hosts_and_says_how_far_the_change_has_come(tmp_path
 
 
 def test_the_reason_in_the_result_of_a_turn_stops_all_hosts_and_is_printed_once(tmp_path: Path) -> None:
-    code, output, messages = roll(tmp_path, failing="alpha quietly")
+    code, output, messages = run_rolling_change(tmp_path, failing="alpha quietly")
     assert (code != 0, messages) == (True, list_messages("gamma", "alpha")), output
     assert (output.count("only once"), "the change of alpha failed on alpha: only once" in output) == (1, True), output
 
 
 def test_a_failure_stops_all_hosts_also_if_the_caller_rescues_them(tmp_path: Path) -> None:
-    _code, output, messages = roll(tmp_path, failing="alpha", is_rescued=True)
+    _code, output, messages = run_rolling_change(tmp_path, failing="alpha", is_rescued=True)
     assert messages[:3] == list_messages("gamma", "alpha")[:-1], output
     assert sorted(messages[3:]) == [f"after the rescue of {host}" for host in sorted(ORDER)], output
 
 
 def test_a_lost_connection_stops_all_hosts(tmp_path: Path) -> None:
-    code, output, messages = roll(tmp_path, losing="alpha")
+    code, output, messages = run_rolling_change(tmp_path, losing="alpha")
     assert (code != 0, messages) == (True, list_messages("gamma", "alpha")[:-1]), output
 
 

@@ -24,26 +24,26 @@ PLAYBOOKS = [
 
 
 @pytest.mark.parametrize("playbook", PLAYBOOKS, ids=lambda path: path.stem)
-def test_a_check_that_finds_nobody_fails(playbook: Path, tmp_path: Path) -> None:
-    done = conftest.ansible_playbook("--inventory", "web1,", playbook, "--extra-vars", "target=wbe", cwd=tmp_path)
-    assert done.returncode != 0
-    assert "The inventory has no hosts in 'wbe" in done.stdout + done.stderr
-    assert "-e target=GROUP" in done.stdout + done.stderr
+def test_a_check_that_finds_no_host_fails(playbook: Path, tmp_path: Path) -> None:
+    result = conftest.ansible_playbook("--inventory", "web1,", playbook, "--extra-vars", "target=wbe", cwd=tmp_path)
+    assert result.returncode != 0
+    assert "The inventory has no hosts in 'wbe" in result.stdout + result.stderr
+    assert "-e target=GROUP" in result.stdout + result.stderr
 
 
 @pytest.mark.parametrize("playbook", sorted(ROOT.glob("playbooks/*_verify.yml")), ids=lambda path: path.stem)
 def test_a_check_without_an_inventory_fails(playbook: Path, tmp_path: Path) -> None:
-    done = conftest.ansible_playbook(playbook, cwd=tmp_path)
-    assert done.returncode != 0
-    assert "The inventory has no hosts in" in done.stdout + done.stderr
+    result = conftest.ansible_playbook(playbook, cwd=tmp_path)
+    assert result.returncode != 0
+    assert "The inventory has no hosts in" in result.stdout + result.stderr
 
 
 @pytest.mark.parametrize("name", ["heartbeat_switch", "keepalived_drain", "pacemaker_move", "pacemaker_standby"])
 def test_a_move_with_an_unknown_node_fails(name: str, tmp_path: Path) -> None:
     playbook = ROOT / "playbooks" / f"{name}.yml"
-    done = conftest.ansible_playbook("--inventory", "web1,", playbook, "-e", "node=wbe1 resource=web", cwd=tmp_path)
-    assert done.returncode != 0
-    assert (done.stdout + done.stderr).count("NAME has to be a host of the inventory") == 1
+    result = conftest.ansible_playbook("--inventory", "web1,", playbook, "-e", "node=wbe1 resource=web", cwd=tmp_path)
+    assert result.returncode != 0
+    assert (result.stdout + result.stderr).count("NAME has to be a host of the inventory") == 1
 
 
 def test_no_playbook_refuses_with_a_module_that_prints_twice() -> None:

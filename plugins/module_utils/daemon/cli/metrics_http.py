@@ -12,7 +12,7 @@ import socket
 import threading
 from typing import Any, Callable
 
-from ..control.exposition import CONTENT_TYPE
+from ..control.metrics import CONTENT_TYPE
 from .main import DEGRADED, OK
 from .output import print_line
 

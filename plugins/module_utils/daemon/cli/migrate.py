@@ -62,7 +62,7 @@ def run(args: argparse.Namespace) -> int:
 
 
 def format_json(conversion: Conversion) -> str:
-    """The conversion as JSON, schema version 1."""
+    """Return the conversion as JSON, schema version 1."""
     report = {
         "schema_version": SCHEMA_VERSION,
         "variables": conversion.variables,

@@ -58,7 +58,7 @@ def strip_derived_parts(address: Address) -> Address:
 
 
 def is_link_local(ip: str) -> bool:
-    """Tell whether this is an IPv6 address in fe80::/10. Such an address belongs to its link, not to the machine."""
+    """Return whether this is an IPv6 address in fe80::/10. Such an address belongs to its link, not to the machine."""
     return ip[:3] in ("fe8", "fe9", "fea", "feb") and ip[4:5] == ":"
 
 
@@ -101,7 +101,10 @@ def _split_options(parts: list[str]) -> tuple[str | None, str | None, str | None
             nic = parts[1]
     if len(parts) > 2 and parts[2]:
         if broadcast is not None:
-            raise Invalid(f"'{escape_word(parts[1])}' stands where the interface belongs: ip/mask/interface/broadcast")
+            raise Invalid(
+                f"'{escape_word(parts[1])}' is in the position of the interface. The order is "
+                "ip/mask/interface/broadcast"
+            )
         broadcast = parts[2]
     return mask, nic, broadcast
 

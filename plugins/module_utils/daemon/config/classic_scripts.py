@@ -52,7 +52,7 @@ REMEDIES = {
 
 
 def build_ocf_parameters(name: str, arguments: Sequence[str]) -> dict[str, str]:
-    """The agent's parameters for the arguments in haresources."""
+    """Return the agent's parameters for the arguments in haresources."""
     values = _normalize_arguments(name, arguments)
     is_port = name == "WAS" and "".join(values).isdigit()
     return dict(zip(("port",) if is_port else SCRIPTS[name].keys, values))

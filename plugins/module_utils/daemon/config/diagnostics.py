@@ -49,7 +49,7 @@ class Diagnostic:
         return f"{self.file}:{self.line}:{self.column}: {prefix}{self.message}{suggestion}"
 
     def as_dict(self) -> dict[str, str | int | None]:
-        """The finding as plain JSON values."""
+        """Return the finding as plain JSON values."""
         return {
             "severity": self.severity.value,
             "file": self.file,
@@ -85,7 +85,7 @@ class Findings:
         self._diagnostics.append(Diagnostic(severity, self.file, line, column, message, word, nearest))
 
     def error(self, where: Word | None, message: str, nearest: str | None = None, *, quote: bool = True) -> None:
-        """Report an error."""
+        """Report an error. ``nearest`` is the word for "did you mean"."""
         self.add(Severity.ERROR, where, message, nearest, quote=quote)
 
     def warning(self, where: Word | None, message: str, nearest: str | None = None, *, quote: bool = True) -> None:
@@ -113,7 +113,7 @@ def escape_word(word: str) -> str:
 
 
 def find_nearest(word: str, candidates: Iterable[str]) -> str | None:
-    """The candidate closest to ``word``: equal but for case, else similar; None when nothing is close."""
+    """Return the candidate closest to ``word``: equal but for case, else similar; None when nothing is close."""
     return _find_nearest_cached(word, tuple(candidates))
 
 
@@ -130,7 +130,7 @@ def _find_nearest_cached(word: str, known: tuple[str, ...]) -> str | None:
 
 
 def find_nearest_node(name: str, nodes: Iterable[str]) -> str | None:
-    """The node name closest to ``name``; a host's short and full names count as close."""
+    """Return the node name closest to ``name``; a host's short and full names count as close."""
     known = list(nodes)
     host = name.split(".", 1)[0]
     for node in known:

@@ -12,7 +12,7 @@ from .text import Word
 
 
 def parse_stonith(findings: Findings, words: Sequence[Word]) -> list[FenceDevice]:
-    """``stonith TYPE FILE``; the file is read later."""
+    """Parse ``stonith TYPE FILE``; the file is read later."""
     findings.record_position(("stonith",), words[0])
     if len(words) != 2 or not words[1].text.startswith("/"):
         findings.error(words[0], "stonith needs a type and the path of a file: stonith fence_ipmilan /etc/ha.d/bmc-n2")
@@ -23,7 +23,7 @@ def parse_stonith(findings: Findings, words: Sequence[Word]) -> list[FenceDevice
 
 
 def parse_stonith_host(findings: Findings, words: Sequence[Word], rest: Word) -> list[FenceDevice]:
-    """``stonith_host NODE TYPE PARAMETERS``; ``rest``: all of it, as written."""
+    """Parse ``stonith_host NODE TYPE PARAMETERS``; ``rest``: all of it, as written."""
     findings.record_position(("stonith",), words[0])
     if len(words) < 2:
         findings.error(words[0], "stonith_host needs a node (or *), a type and its parameters")
@@ -38,7 +38,7 @@ def parse_stonith_host(findings: Findings, words: Sequence[Word], rest: Word) ->
 
 
 def parse_parameter_file(findings: Findings, where: Word, kind: str, text: str) -> tuple[str, ...]:
-    """The parameters in a device's file, as its program reads them."""
+    """Return the parameters in a device's file, as its program reads them."""
     lines = [line.strip() for line in text.splitlines()]
     parameters = tuple(line for line in lines if line and not line.startswith("#"))
     if not FenceDevice(kind).is_agent():

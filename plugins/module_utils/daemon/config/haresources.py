@@ -186,7 +186,7 @@ def _check_duplicate(resource: Resource, word: Word, findings: Findings, seen: _
 def _parse_resource(word: Word, findings: Findings) -> Resource:
     text = word.text
     if text[0] in "'\"":
-        raise Invalid(f"{escape_word(text)}: there are no quotes in this file", escape_word(text.strip("'\"")))
+        raise Invalid(f"{escape_word(text)}: haresources does not support quotes", escape_word(text.strip("'\"")))
     if addresses.looks_like_address(text):
         return _parse_vip(text, "IPaddr", word, findings)
     name, separator, rest = text.partition("::")
@@ -194,7 +194,7 @@ def _parse_resource(word: Word, findings: Findings) -> Resource:
         if not rest:
             raise Invalid(f"{name} needs an address: {name}::10.0.0.9/24/eth0")
         if "=" in rest:
-            raise Invalid(f"'{escape_word(rest)}': arguments have no names here: {name}::10.0.0.9/24/eth0")
+            raise Invalid(f"'{escape_word(rest)}': write the arguments without names: {name}::10.0.0.9/24/eth0")
         return _parse_vip(rest, name, word, findings)
     if _NEARLY_AN_ADDRESS.match(text):
         raise Invalid(f"'{escape_word(text)}' is not an IP address: each one is a word of its own, as 10.0.0.9/24/eth0")

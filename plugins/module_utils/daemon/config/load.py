@@ -7,21 +7,88 @@ from __future__ import annotations
 import os
 import socket
 from dataclasses import dataclass, field, replace
-from typing import Callable, Optional
+from typing import Callable, Optional, Union
 
 from .authkeys import AuthKeys, parse_authkeys
-from .diagnostics import Diagnostic, Position, PositionKey, Severity
-from .fence_files import load_fence_files
-from .files import File, read_file
+from .diagnostics import Diagnostic, Findings, Position, PositionKey, Severity, join_with_and
+from .fencing import parse_parameter_file
 from .ha_cf import DEFAULT_PORT, HaCf, parse_ha_cf
 from .haresources import HaResources, parse_haresources
-from .model import Configuration, DialectChoice, Group, Method, Settings, Ucast
-from .text import decode
+from .model import Configuration, DialectChoice, FenceDevice, Group, Method, Settings, Ucast
+from .text import Word, decode
+
+#: More than any real file; keeps a wrong path (a device, a disk image) from filling memory.
+MAX_FILE_BYTES = 4 << 20
+
+_OPEN_TO_OTHERS = 0o044
 
 CONFIG_DIRECTORY = "/etc/ha.d"
 HA_CF, AUTHKEYS, HARESOURCES = "ha.cf", "authkeys", "haresources"
 #: ``services(name)`` is the UDP port of a service, or None.
 PortLookup = Callable[[str], Optional[int]]
+
+
+@dataclass(frozen=True)
+class File:
+    """``mode``: as of stat(2)."""
+
+    text: str
+    mode: int
+
+
+def read_file(path: str) -> Union[File, Diagnostic]:
+    """Read a configuration file. Return a diagnostic if it is unreadable or too large."""
+    try:
+        with open(path, "rb") as file:
+            mode = os.fstat(file.fileno()).st_mode
+            data = file.read(MAX_FILE_BYTES + 1)
+    except OSError as problem:
+        return Diagnostic(Severity.ERROR, path, 1, 1, f"cannot be read: {problem.strerror or problem}")
+    if len(data) > MAX_FILE_BYTES:
+        return Diagnostic(Severity.ERROR, path, 1, 1, f"is larger than {MAX_FILE_BYTES >> 20} MiB")
+    return File(decode(data), mode)
+
+
+def load_fence_files(ha_cf: HaCf, mode: int, node_name: str | None, severity: Severity) -> HaCf:
+    """Read the parameter files of the fence devices, and check that this node can fence every peer.
+
+    ``mode``: the file mode of ha.cf. ``severity``: for problems that concern only the node ``node_name``.
+    """
+    draft, name = ha_cf.draft, (node_name or "").lower()
+    if not draft.fences:
+        return ha_cf
+    file, line, column = ha_cf.positions["stonith",]
+    findings = Findings(file)
+    devices = []
+    for device in draft.fences:
+        where = Word(device.file or device.type, *ha_cf.positions["stonith", device.file or device.type][1:])
+        if device.file:
+            devices.append(_read_device_file(findings, where, device, severity))
+            continue
+        devices.append(device)
+        if device.lines and mode & _OPEN_TO_OTHERS:
+            message = "every user can read this line, and it may have a password. Write the parameters into a file of"
+            findings.warning(where, f"{message} their own (chmod 600), and here: stonith {device.type} FILE")
+    draft = replace(draft, fences=tuple(devices))
+    usable = draft.list_usable_fences(name)
+    missing = [node for node in draft.nodes if node != name and not any(device.can_fence(node) for device in usable)]
+    if name in draft.nodes and missing:
+        message = f"{name} has no device that fences {join_with_and(missing)}, so it could not take over from there"
+        findings.add(severity, Word("", line, column), f"{message}. Add a line for it", quote=False)
+    diagnostics = sorted((*ha_cf.diagnostics, *findings.list_sorted()), key=lambda item: (item.line, item.column))
+    settings = None if ha_cf.settings is None or findings.failed else draft
+    return replace(ha_cf, settings=settings, draft=draft, diagnostics=tuple(diagnostics))
+
+
+def _read_device_file(findings: Findings, where: Word, device: FenceDevice, severity: Severity) -> FenceDevice:
+    """Return the fence device with the parameters from its file."""
+    file = read_file(device.file)
+    if isinstance(file, Diagnostic):
+        findings.add(severity, where, f"{device.file} {file.message}")
+        return device
+    if file.mode & _OPEN_TO_OTHERS:
+        findings.warning(where, f"every user can read {device.file}, and it may have a password: chmod 600")
+    return replace(device, lines=parse_parameter_file(findings, where, device.type, file.text))
 
 
 @dataclass(frozen=True)

@@ -60,7 +60,7 @@ class Machine(abc.ABC):
         return next((label for label in self.list_labels(vip.bare_ip()) if self.counts_as_holding(vip, label)), None)
 
     def counts_as_holding(self, vip: Address, label: str) -> bool:
-        """Tell whether the machine holds a VIP if it has the address on this interface or alias (empty: unknown).
+        """Return whether the machine holds a VIP if it has the address on this interface or alias (empty: unknown).
 
         It does not if the interface is hidden, or if the VIP is link-local and belongs to another link."""
         interface = label.partition(":")[0]

@@ -71,7 +71,7 @@ def parse_or_report(findings: Findings, word: Word, check: Callable[[str], objec
 
 
 def parse_bcast(findings: Findings, words: Sequence[Word], port: int) -> list[Medium]:
-    """``bcast DEVICE...``"""
+    """Parse ``bcast DEVICE...``."""
     media: list[Medium] = []
     for word in words:
         if parse_or_report(findings, word, values.parse_interface_name) is not None:
@@ -81,7 +81,7 @@ def parse_bcast(findings: Findings, words: Sequence[Word], port: int) -> list[Me
 
 
 def parse_serial(findings: Findings, words: Sequence[Word], baud: int) -> list[Serial]:
-    """``serial DEVICE...``"""
+    """Parse ``serial DEVICE...``."""
     serials = []
     for word in words:
         if parse_or_report(findings, word, values.parse_absolute_path) is not None:
@@ -91,7 +91,7 @@ def parse_serial(findings: Findings, words: Sequence[Word], baud: int) -> list[S
 
 
 def parse_ucast(findings: Findings, name: Word, words: Sequence[Word], port: int) -> list[Medium]:
-    """``ucast DEVICE ADDRESS`` or ``ucast6 DEVICE ADDRESS``"""
+    """Parse ``ucast DEVICE ADDRESS`` or ``ucast6 DEVICE ADDRESS``."""
     first, is_ipv6 = escape_word(words[0].text), name.text == "ucast6"
     if _NUMERIC.fullmatch(words[0].text) or ":" in words[0].text:
         findings.error(words[0], f"the interface comes before the address: {name.text} eth0 {first}")
@@ -117,7 +117,7 @@ def parse_ucast(findings: Findings, name: Word, words: Sequence[Word], port: int
 
 
 def parse_mcast(findings: Findings, name: Word, words: Sequence[Word]) -> list[Medium]:
-    """``mcast DEVICE GROUP PORT TTL LOOP`` or ``mcast6 DEVICE GROUP PORT HOPS LOOP``"""
+    """Parse ``mcast DEVICE GROUP PORT TTL LOOP`` or ``mcast6 DEVICE GROUP PORT HOPS LOOP``."""
     is_ipv6 = name.text == "mcast6"
     if len(words) < 5:
         missing = ", ".join(("interface", "group", "port", "hops" if is_ipv6 else "ttl", "loop")[len(words) :])
@@ -143,7 +143,7 @@ def parse_mcast(findings: Findings, name: Word, words: Sequence[Word]) -> list[M
 
 
 def parse_ping(findings: Findings, words: Sequence[Word], known: dict[str, Word]) -> list[PingNode]:
-    """``ping HOST...``; ``known`` holds the ping nodes so far and is added to."""
+    """Parse ``ping HOST...``; ``known`` holds the ping nodes so far and is added to."""
     pings: list[PingNode] = []
     for word in words:
         host = _parse_host(findings, word, "when the daemon starts")
@@ -153,7 +153,7 @@ def parse_ping(findings: Findings, words: Sequence[Word], known: dict[str, Word]
 
 
 def parse_ping6(findings: Findings, words: Sequence[Word], known: dict[str, Word]) -> list[PingNode]:
-    """``ping6 ADDRESS...``; ``known`` as with ``parse_ping``."""
+    """Parse ``ping6 ADDRESS...``; ``known`` as with ``parse_ping``."""
     pings: list[PingNode] = []
     for word in words:
         host = parse_or_report(findings, word, parse_ipv6_address)
@@ -163,7 +163,7 @@ def parse_ping6(findings: Findings, words: Sequence[Word], known: dict[str, Word
 
 
 def parse_ping_group(findings: Findings, words: Sequence[Word], known: dict[str, Word]) -> list[PingNode]:
-    """``ping_group NAME HOST...``"""
+    """Parse ``ping_group NAME HOST...``."""
     if len(words) < 2:
         findings.error(
             words[0],

@@ -254,7 +254,7 @@ class Service:
     text: str = ""
 
     def label(self) -> str:
-        """The service as haresources spells it, with its arguments."""
+        """Return the service as haresources spells it, with its arguments."""
         return self.text or self.name
 
 

@@ -56,11 +56,11 @@ class Line:
     lookalikes: tuple[Word, ...] = ()
 
     def words(self, start: int = 0) -> list[Word]:
-        """The words from character ``start`` on, separated by blanks."""
+        """Return the words from character ``start`` on, separated by blanks."""
         return self._split(_WORD, start)
 
     def values(self, start: int = 0) -> list[Word]:
-        """The words from character ``start`` on, separated by blanks and commas."""
+        """Return the words from character ``start`` on, separated by blanks and commas."""
         return self._split(_VALUE, start)
 
     def rest(self, start: int) -> Word:

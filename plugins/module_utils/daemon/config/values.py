@@ -40,7 +40,7 @@ class Invalid(ValueError):
 
 
 def parse_time_ms(text: str) -> int:
-    """A time in whole milliseconds, rounded half up.
+    """Parse a time in whole milliseconds, rounded half up.
 
     No unit means seconds; a unit beginning with ``ms`` milliseconds; ``us`` or ``usec`` microseconds (any case).
     Everything else, ``s`` included, stops the C daemon too."""
@@ -61,12 +61,12 @@ def parse_time_ms(text: str) -> int:
         raise Invalid(f"'{escape_word(text)}' has an unknown unit: seconds have none, others are 'ms' and 'us'", guess)
     value = int((Decimal(number) * factor).quantize(Decimal(1), rounding=ROUND_HALF_UP))
     if value > MAX_TIME_MS:
-        raise Invalid(f"'{escape_word(text)}' is too long a time: the longest is {MAX_TIME_MS} ms (24 days)")
+        raise Invalid(f"'{escape_word(text)}' is too long: the maximum time is {MAX_TIME_MS} ms (24 days)")
     return value
 
 
 def parse_positive_time_ms(text: str) -> int:
-    """A time greater than zero, in milliseconds."""
+    """Parse a time greater than zero, in milliseconds."""
     value = parse_time_ms(text)
     if value <= 0:
         raise Invalid(f"'{escape_word(text)}' must be more than zero")
@@ -74,7 +74,7 @@ def parse_positive_time_ms(text: str) -> int:
 
 
 def parse_boolean(text: str) -> bool:
-    """A boolean word in any case."""
+    """Parse a boolean word in any case."""
     folded = text.lower()
     if folded in TRUE_WORDS:
         return True
@@ -118,7 +118,7 @@ def make_choice_parser(*words: str) -> Callable[[str], str]:
 
 
 def parse_failback(text: str) -> Failback:
-    """``auto_failback``: on, off (any boolean word) or legacy."""
+    """Parse ``auto_failback``: on, off (any boolean word) or legacy."""
     if text.lower() == "legacy":
         return Failback.LEGACY
     try:
@@ -137,7 +137,7 @@ def parse_autojoin(text: str) -> str:
 
 
 def parse_crm(text: str) -> bool:
-    """``crm``: a boolean, or one of three other words for on."""
+    """Parse ``crm``: a boolean, or one of three other words for on."""
     return text.lower() in ("respawn", "manual", "standby") or parse_boolean(text)
 
 
@@ -177,7 +177,7 @@ def parse_facility(text: str) -> str | None:
 
 
 def parse_variable(text: str) -> tuple[str, str]:
-    """``NAME=value``."""
+    """Parse ``NAME=value``."""
     name, equals, value = text.partition("=")
     if not equals or _VARIABLE.fullmatch(name) is None:
         raise Invalid(f"'{escape_word(text)}' is not of the form NAME=value")

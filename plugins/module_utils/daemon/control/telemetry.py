@@ -121,6 +121,7 @@ class Telemetry:
             "started_unix_ms": self._started_ms,
             "status": status,
             "traffic": traffic,
+            # The metrics exporter of version 0.1 reads this key, also during an upgrade.
             "tally": self._stats.snapshot(self._loop.now()),
             "hooks": {**self._notifications.counts, "waiting": self._notifications.count_queued()},
             "times_ms": {

@@ -88,7 +88,7 @@ class Node:
         self._deadline_ns = now
         self._handlers = self._build_handlers()
         for key in sorted(leftover_keys):
-            self._context.table.apply(key, Stage.FOUND, now)
+            self._context.table.apply(key, Stage.LEFTOVER, now)
         self._dialect = create_dialect(select_dialect_name(self._context), self._context)
 
     def start(self, now: int) -> Effects:

@@ -34,7 +34,7 @@ class State(enum.Enum):
     """What this node is doing with a group."""
 
     IDLE = "idle"  # nothing of it is here
-    FOUND = "found"  # its addresses are here, left by a crash; not decided yet
+    LEFTOVER = "found"  # its addresses are here, left by a crash; not decided yet
     CLAIMING = "claiming"  # claimed, waiting until every live peer has seen the claim
     TAKING = "taking"  # the host brings it up
     HELD = "held"  # all of it runs here
@@ -80,15 +80,15 @@ _S, _A, _G = State, Action, Stage
 
 TABLE: dict[tuple[State, Input], Transition] = {
     # nothing here
-    (_S.IDLE, _G.FOUND): Transition(_S.FOUND, "a crash left the addresses here", address=True),
+    (_S.IDLE, _G.LEFTOVER): Transition(_S.LEFTOVER, "a crash left the addresses here", address=True),
     (_S.IDLE, _A.CLAIM): Transition(_S.CLAIMING, "no node holds it and this node is next"),
     (_S.IDLE, _A.TAKE): Transition(_S.TAKING, "no live peer could object, or its holder hands it over", TakeGroup),
     (_S.IDLE, _G.ADDRESSES_UP): Transition(
         _S.RELEASING, "it came up without a request: release it", ReleaseGroup, True
     ),
     # leftover
-    (_S.FOUND, _A.TAKE): Transition(_S.TAKING, "no other node holds it: adopt its addresses", TakeGroup),
-    (_S.FOUND, _A.RELEASE): Transition(_S.RELEASING, "a peer holds it: remove the leftover addresses", ReleaseGroup),
+    (_S.LEFTOVER, _A.TAKE): Transition(_S.TAKING, "no other node holds it: adopt its addresses", TakeGroup),
+    (_S.LEFTOVER, _A.RELEASE): Transition(_S.RELEASING, "a peer holds it: remove the leftover addresses", ReleaseGroup),
     # claimed
     (_S.CLAIMING, _A.TAKE): Transition(_S.TAKING, "every live peer has seen the claim", TakeGroup),
     (_S.CLAIMING, _A.WITHDRAW): Transition(_S.IDLE, "another node's claim goes first"),
@@ -138,7 +138,7 @@ TABLE: dict[tuple[State, Input], Transition] = {
 
 #: How each report of the host is logged.
 STAGE_LOG_CODES: dict[Stage, tuple[Level, str]] = {
-    Stage.FOUND: (Level.NOTICE, "group-found"),
+    Stage.LEFTOVER: (Level.NOTICE, "group-found"),
     Stage.ADDRESSES_UP: (Level.NOTICE, "group-up"),
     Stage.STARTED: (Level.INFO, "group-started"),
     Stage.START_FAILED: (Level.ERROR, "group-start-failed"),
@@ -154,7 +154,7 @@ STAGE_LOG_CODES: dict[Stage, tuple[Level, str]] = {
 HOLDING = frozenset({State.TAKING, State.HELD, State.GIVING, State.STUCK})
 
 _WITHOUT_ADDRESS = frozenset({State.IDLE, State.CLAIMING, State.FAILED})
-_WITH_ADDRESS = frozenset({State.FOUND, State.HELD, State.GIVING})
+_WITH_ADDRESS = frozenset({State.LEFTOVER, State.HELD, State.GIVING})
 
 
 @dataclass

@@ -60,7 +60,7 @@ class CarrierChanged:
 class Stage(enum.Enum):
     """The progress that the host reports for a group."""
 
-    FOUND = "found"  # at start: the group's addresses are already on this machine (left by a crash)
+    LEFTOVER = "found"  # at start: the group's addresses are already on this machine (left by a crash)
     ADDRESSES_UP = "addresses-up"  # every address is configured and announced
     STARTED = "started"  # everything of the group runs
     START_FAILED = "start-failed"  # given up and stopped again

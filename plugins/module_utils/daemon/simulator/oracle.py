@@ -31,7 +31,7 @@ from .machine import BOOT_NS, Machine
 from .world import Watcher, World
 
 #: Holding in the sense of the safety rule: not on the way out.
-_KEEPING = (State.FOUND, State.TAKING, State.HELD, State.GIVING)
+_KEEPING = (State.LEFTOVER, State.TAKING, State.HELD, State.GIVING)
 
 
 class Violation(AssertionError):
@@ -148,19 +148,21 @@ class Oracle(Watcher):
         if len(overlap.first_heard) == 2:
             known = max(overlap.first_heard.values())
             if world.now > known + compute_safety_bound_ns(self._settings):
-                raise Violation(f"{left} and {right} hear each other and both keep {key}")
+                raise Violation(f"{left} and {right} hear each other and both hold the group {key}")
         for name in overlap.first_heard:
             if self._is_outvoted(world, right if name == left else left, name):
                 overlap.first_heard[name] = world.now
             still_hears = world.now <= overlap.last_heard[name] + 2 * self._settings.keepalive_ms * MS
             if still_hears and world.now > overlap.first_heard[name] + compute_one_way_bound_ns(self._settings):
-                raise Violation(f"{name} hears that both {left} and {right} keep {key}, and does not let go")
+                raise Violation(
+                    f"{name} hears that both {left} and {right} hold the group {key}, and does not release it"
+                )
 
-    def _is_outvoted(self, world: World, deaf: str, holder: str) -> bool:
-        """Return whether ``deaf`` hears no node, while ``holder`` and a third node hear each other."""
+    def _is_outvoted(self, world: World, isolated_node: str, holder: str) -> bool:
+        """Return whether ``isolated_node`` hears no node, while ``holder`` and a third node hear each other."""
         since = world.now - self._settings.deadtime_ms * MS
         hearing = {pair for pair, at in self._last_heard.items() if at > since}
-        if self._classic or any(receiver == deaf for receiver, _sender in hearing):
+        if self._classic or any(receiver == isolated_node for receiver, _sender in hearing):
             return False
         return any((sender, holder) in hearing for receiver, sender in hearing if receiver == holder)
 

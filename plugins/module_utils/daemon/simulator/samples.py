@@ -19,7 +19,7 @@ from ..config.model import (
     Service,
     Settings,
 )
-from .network import LINK
+from .transport import LINK
 
 #: The two groups of a sample: an address alone, preferred by the first node, and an address with a service, preferred
 #: by the second.

@@ -47,8 +47,7 @@ from ..protocol.events import (
 from ..protocol.reasons import format_reason
 from .config_variants import GroupKeys
 from .machine import BOOT_NS, Machine, PowerSwitch, Step, Timing
-from .network import LINK, VIP_DEVICE, Network
-from .transport import Packet, PlainTransport, WireTransport
+from .transport import LINK, VIP_DEVICE, Network, Packet, PlainTransport, WireTransport
 
 _QUIET = (Level.DEBUG, Level.INFO)
 

@@ -91,7 +91,7 @@ def split(datagram: bytes) -> _Parts:
     if not datagram:
         raise WireError(Reason.EMPTY, "an empty datagram")
     if len(datagram) > MAX_DATAGRAM:
-        raise WireError(Reason.TOO_LARGE, f"a datagram of {len(datagram)} bytes")
+        raise WireError(Reason.TOO_LARGE, f"a datagram of {len(datagram)} bytes is too long")
     if datagram.startswith(text.START):
         lines = text.split_text(datagram)
         if lines.auth is None:

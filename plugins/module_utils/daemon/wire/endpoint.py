@@ -186,7 +186,7 @@ class Endpoint:
             message, envelope = self._decode_cached(datagram)
             peer = envelope.src
             if envelope.kind == "NS_st":
-                raise WireError(Reason.NOT_FOR_THIS_LINK, "a ping reply on an ordinary link")
+                raise WireError(Reason.NOT_FOR_THIS_LINK, "a ping reply arrived on a link between nodes")
             self._admit_message(message, envelope, link, now_ns, outcome)
             if outcome.sender is not None and envelope.kind == "status" and envelope.seq is not None:
                 self._tokens[envelope.src] = read_token(datagram), envelope.seq
@@ -288,7 +288,7 @@ class Endpoint:
             proven=incarnation.has_answered(),
         )
         if delivery.refused is Reason.REPLAY:
-            raise WireError(delivery.refused, f"a message that {peer} sent long ago comes again: this is a recording")
+            raise WireError(delivery.refused, f"a message that {peer} sent long ago arrived again: this is a replay")
         if delivery.refused is Reason.UNKNOWN_INCARNATION:
             raise WireError(delivery.refused, f"{peer} has restarted and has not sent its status yet")
         if delivery.restarted:
@@ -375,7 +375,7 @@ class Endpoint:
         peer = envelope.src
         if envelope.kind == "NS_ackmsg":
             if not self._outbox.acknowledge(peer, read_hex_field(message, "ackseq"), self._list_live_peers()):
-                raise WireError(Reason.ACK_BEYOND, f"{peer} acknowledges what was never sent")
+                raise WireError(Reason.ACK_BEYOND, f"{peer} acknowledges a message that was never sent")
             self._warn_of_backlog(outcome)
         elif envelope.kind == "NS_rexmit":
             self._resend(

@@ -60,7 +60,7 @@ def parse_envelope(message: Message) -> Envelope:
         raise WireError(Reason.BAD_FIELD, f"node name or status of {kind[:20]!r} is too long")
     ts = read_hex_field(message, "ts")
     if ts == 0:
-        raise WireError(Reason.BAD_NUMBER, "time stamp zero")
+        raise WireError(Reason.BAD_NUMBER, "the time stamp of the message is zero")
     dest = message.get("dest").lower()
     return Envelope(
         kind=kind,

@@ -41,7 +41,7 @@ def encode_frame(message: Message) -> bytes:
 def decode_frame(frame: bytes) -> Message:
     """Return the message of a complete frame; raises WireError."""
     if not frame.startswith(START) or not frame.endswith(END) or len(frame) < len(START) + len(END):
-        raise WireError(Reason.BAD_FRAME, "no ###/%%% markers around the fields")
+        raise WireError(Reason.BAD_FRAME, "the datagram lacks the ###/%%% markers of the netstring format")
     fields: list[Field] = []
     position = len(START)
     end = len(frame) - len(END)
@@ -96,7 +96,7 @@ def decode_name(raw: bytes) -> str:
 def check_name(raw: bytes) -> None:
     """Raise WireError if a field name is empty or too long, starts with ``(``, or has ``=`` or control characters."""
     if not raw or len(raw) > MAX_NAME or b"=" in raw or raw[0] == _OPEN or min(raw) < 0x20:
-        raise WireError(Reason.BAD_FIELD, f"impossible field name {raw[:40]!r}")
+        raise WireError(Reason.BAD_FIELD, f"invalid field name {raw[:40]!r}")
 
 
 def check_value(item: Field) -> None:

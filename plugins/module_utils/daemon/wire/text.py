@@ -69,7 +69,7 @@ def _strip_markers(data: bytes) -> bytes:
     if data.endswith(b"\0"):
         data = data[:-1]
     if not data.startswith(START) or not data.endswith(b"\n" + END):
-        raise WireError(Reason.BAD_FRAME, "no >>>/<<< markers around the lines")
+        raise WireError(Reason.BAD_FRAME, "the datagram lacks the >>>/<<< markers of the text format")
     body = data[len(START) : -len(END)]
     if body.count(b"\n") > MAX_FIELDS:
         raise WireError(Reason.TOO_MANY_FIELDS, f"more than {MAX_FIELDS} fields")

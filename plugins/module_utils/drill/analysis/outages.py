@@ -38,13 +38,13 @@ class Outage:
     """False: there was no good answer before it in this run."""
     blind_us: int = 0
     """How much of ``at_most_us`` the probe did not measure."""
-    unseen_us: int = 0
+    excluded_blind_us: int = 0
     """How much of that lies between ``begin_us`` and ``end_us``."""
 
     @property
     def us(self) -> int:
         """The estimated length. Time in which the client did not measure is not counted."""
-        return self.end_us - self.begin_us - self.unseen_us
+        return self.end_us - self.begin_us - self.excluded_blind_us
 
 
 @dataclass
@@ -104,7 +104,7 @@ def _build_outage(current: _OpenOutage, end_us: int, recovered: bool, blind: Seq
         recovered=recovered,
         answered_before=current.good_before_us is not None,
         blind_us=sum_overlap_us(blind, from_us, end_us),
-        unseen_us=sum_overlap_us(blind, current.first_us, end_us),
+        excluded_blind_us=sum_overlap_us(blind, current.first_us, end_us),
     )
 
 

@@ -131,7 +131,7 @@ def _judge_measure(probe: str, measure: Measure, limit: Optional[int], evidence:
 
 
 def _can_hide_breach(measure: Measure, value: int, limit: int, evidence: Evidence) -> bool:
-    """Return whether the value could exceed its limit if the blind time had been an outage."""
+    """Return whether the value could exceed its limit if clients had an outage while the probe did not measure."""
     if measure.is_exact:
         return False
     hidden = evidence.hidden_us if measure.is_duration else evidence.hidden_us // max(1, evidence.interval_us)

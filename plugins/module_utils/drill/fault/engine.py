@@ -140,7 +140,7 @@ def inject_fault(state_dir: StateDirectory, fault_id: str) -> Record:
     """Run the start steps of a stored fault, and read the clocks directly before and after. Raises FaultError."""
     entry = record.load(state_dir, fault_id)
     if entry is None or entry["state"] != "armed":
-        raise FaultError(f"fault {fault_id} is not armed (any more), so it is not started")
+        raise FaultError(f"fault {fault_id} has no active auto-heal timer, so it is not started")
     hook_time_ns: Optional[int] = None
     failure: Optional[BaseException] = None
     before = _read_clocks()

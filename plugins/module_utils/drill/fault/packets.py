@@ -214,7 +214,7 @@ def plan_cut(arguments: Arguments, facts: Facts) -> Plan:
     """Drop everything from and to the peers, or one direction of it."""
     match, direction = build_match(arguments), arguments.get("direction") or "both"
     if not match.peers:
-        raise ValidationError("A cut needs peers: the addresses to be cut off from.")
+        raise ValidationError("A cut needs peers. Set the option peers to the addresses that the node must not reach.")
     description = f"cuts {DIRECTION_LABELS[direction]}, {', '.join(match.peers)}{describe_match(match)}"
     return plan_packet_drop(arguments["id"], description, match, direction, facts)
 

@@ -65,7 +65,7 @@ def _check_quorum(kind: Kind, arguments: Arguments) -> list[str]:
         return [f"{target} is not among the members {', '.join(members)}."]
     unknown_nodes = sorted(set(arguments.get("faulted") or []) - set(members))
     if unknown_nodes:
-        return [f"The option faulted names {', '.join(unknown_nodes)}, but the members are {', '.join(members)}."]
+        return [f"The option 'faulted' names {', '.join(unknown_nodes)}, but the members are {', '.join(members)}."]
     quorum = compute_quorum(members, arguments.get("quorum"))
     if not 1 <= quorum <= len(members):
         return [f"quorum must be between 1 and {len(members)} (the number of members), not {quorum}."]

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Compares two configurations of one node: would nodes with the old and nodes with the new one hear each other?"""
+"""Compares the old and the new configuration of a node: risks of a split brain, and effects on its services."""
 
 from __future__ import annotations
 
@@ -8,7 +8,9 @@ import re
 from typing import Optional
 
 from ...daemon.config.model import Configuration, Failback, Group, KeyRing, Mcast, Medium, Ucast
-from .status import Status, get_holders, list_active_peers, list_held_groups
+from ...daemon.core.services.table import make_service_id
+from ...daemon.protocol.labels import strip_arguments
+from .status import GroupStatus, ServiceStatus, Status, get_holders, list_active_peers, list_addresses, list_held_groups
 
 
 def find_split_brain_risks(old: Configuration, new: Configuration, status: Optional[Status] = None) -> list[str]:
@@ -64,7 +66,7 @@ def _list_returning_addresses(new: Configuration, status: Status) -> list[str]:
 
 
 def _was_moved_by_hand(group: Group, status: Status, running: Optional[Configuration]) -> bool:
-    """Tell whether a group is away from its preferred node although it could fail back. A reload keeps it there."""
+    """Return whether a group is away from its preferred node although it could fail back. A reload keeps it there."""
     if running is None or running.settings.auto_failback is Failback.OFF:
         return False
     has_same_preferred = any((old.key, old.preferred) == (group.key, group.preferred) for old in running.groups)
@@ -114,3 +116,49 @@ def _check_group_keys(old: Configuration, new: Configuration) -> list[str]:
         for address in group.addresses()
         if old_keys.get(address.ip, group.key) != group.key
     ]
+
+
+def find_ending_services(new: Configuration, status: Status) -> list[str]:
+    """Return the services that run here, and that no group will have. They are named without their arguments."""
+    names = {make_service_id(strip_arguments(service.label())) for group in new.groups for service in group.services()}
+    running = [service["name"] for group in list_held_groups(status) for service in group.get("services", ())]
+    return list(dict.fromkeys(name for name in map(strip_arguments, running) if make_service_id(name) not in names))
+
+
+def find_starting_services(new: Configuration, status: Status) -> list[str]:
+    """Return the services that the groups of this node get, and that no group has now."""
+    known = {
+        make_service_id(strip_arguments(service["name"]))
+        for group in status["groups"]
+        for service in group.get("services", ())
+    }
+    # A daemon of version 0.2.0 does not report its services.
+    held = [group for group in list_held_groups(status) if "services" in group]
+    staying = [group for group in new.groups if any(_is_same_group(group, old) for old in held)]
+    names = [strip_arguments(service.label()) for group in staying for service in group.services()]
+    return list(dict.fromkeys(name for name in names if make_service_id(name) not in known))
+
+
+def find_restarted_services(new: Configuration, status: Status, *, is_restart: bool) -> list[str]:
+    """Return the services that are stopped here and started again, here or on another node.
+
+    ``is_restart``: the daemon restarts, so all its groups move.
+    """
+    held, ending = list_held_groups(status), find_ending_services(new, status)
+    staying = [] if is_restart else [group for group in new.groups if any(_is_same_group(group, old) for old in held)]
+    labels = [service.label() for group in staying for service in group.services()]
+    stopped = [
+        strip_arguments(service["name"])
+        for group in held
+        for service in group.get("services", ())
+        if not any(_has_label(service, label) for label in labels)
+    ]
+    return list(dict.fromkeys(name for name in stopped if name not in ending))
+
+
+def _is_same_group(new: Group, old: GroupStatus) -> bool:
+    return new.key == old["key"] or any(address.bare_ip() in list_addresses(old) for address in new.addresses())
+
+
+def _has_label(service: ServiceStatus, label: str) -> bool:
+    return service["name"] == strip_arguments(label) and service["id"] == make_service_id(label)

@@ -137,7 +137,7 @@ def _check_hooks(variables: Variables) -> list[str]:
     for hook in variables["notify_hooks"]:
         variable = f"heartbeat_notify_hooks {hook['name']}"
         if not _HOOK_NAME.fullmatch(hook["name"]):
-            errors.append(f"{variable}: a name has letters, digits, '-' and '_', and may end in .sh or .py")
+            errors.append(f"{variable}: a name may have only letters, digits, '-' and '_', and may end in .sh or .py")
         if hook["state"] != "absent" and ("src" in hook) == ("content" in hook):
             errors.append(f"{variable}: needs either src or content")
     return errors + [

@@ -21,7 +21,6 @@ from ...pipeline.errors import group_by_message
 from ...pipeline.templates import RenderedFile, format_location
 from ...pipeline.types import Findings
 from . import links
-from .risks import list_risks
 from .types import HeartbeatCluster
 from .values import describe_member
 
@@ -196,3 +195,30 @@ def check_firewall(node: ParsedNode, open_ports: Optional[Collection[str]]) -> l
         for port in ports
         if not any(numbers and numbers[0] <= port <= numbers[-1] for numbers in ranges)
     ]
+
+
+def list_risks(configuration: Configuration) -> list[str]:
+    """Return one warning for each risk of a node's files."""
+    settings = configuration.settings
+    if len(settings.nodes) < 2:
+        return []
+    risks = []
+    has_services = any(group.services() for group in configuration.groups)
+    devices = {medium.device for medium in settings.media}
+    if has_services and len(devices) + len(settings.serials) < 2 and not settings.fences:
+        risks.append(
+            "there is one link and no fence device, so one broken cable can make a service run on two nodes. "
+            "Add a second entry to heartbeat_links, or set up fencing"
+        )
+    if has_services and settings.service_restarts is None:
+        risks.append(
+            "a service that dies is not restarted, and its group does not move. Add service_restarts, or set "
+            "heartbeat_service_recovery_enabled to true"
+        )
+    unwatched = {address.device for group in configuration.groups for address in group.addresses()} - {None, *devices}
+    if unwatched and not settings.pings:
+        risks.append(
+            f"no link and no ping node is on {', '.join(sorted(map(str, unwatched)))}, so a VIP stays on a node whose "
+            "switch port there forwards nothing. Add a link on that interface, and a ping node"
+        )
+    return risks

@@ -107,7 +107,7 @@ def read_state(
 
 
 def _is_settled(daemon: RunningState, wait_s: float) -> bool:
-    """Tell whether there is no problem and no failback is due. Before a failback, a drill sees the wrong holder."""
+    """Return whether there is no problem and no failback is due. Before a failback, a drill sees the wrong holder."""
     delays = [group.get("failback_in_ms") for group in daemon["status"]["groups"]] if daemon["running"] else []
     return not daemon["problems"] and not any(delay is not None and delay < 1000 * wait_s for delay in delays)
 
@@ -123,9 +123,9 @@ def _check_service_units(run: Run, status: Status, config_dir: str, groups: Sequ
             continue
         load_state = systemd.read_unit(run, name, "LoadState").get("LoadState")
         if load_state == "masked":
-            errors.append(f"it cannot start {name}, which is masked. Run there: systemctl unmask {name}")
+            errors.append(f"this node cannot start {name}, which is masked. Run there: systemctl unmask {name}")
         elif load_state == "not-found" and name.endswith(".service"):
-            errors.append(f"it cannot start {name}, which is not installed. Install it there")
+            errors.append(f"this node cannot start {name}, which is not installed. Install it there")
     return errors + [
         f"{unit} starts at boot, so after a reboot its service runs on two nodes. Run there: systemctl disable {unit}"
         for unit in find_boot_units(run, config_dir, groups)

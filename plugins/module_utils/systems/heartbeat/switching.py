@@ -129,8 +129,9 @@ def switch_groups(
             return Outcome(True, before, {key: holder for key, holder in get_holders(status).items() if key in before})
         if clock() - started >= timeout_s:
             raise TimeoutError(
-                f"not at {target or 'another node'} after {timeout_s:g} s: {'; '.join(waiting)}. The daemons go on by "
-                f"themselves; see 'hbctl status' and the journal of heartbeat.service at {target or 'the others'}, "
+                f"the groups are not at {target or 'another node'} after {timeout_s:g} s: {'; '.join(waiting)}. "
+                "The daemons continue the move; "
+                f"see 'hbctl status' and the journal of heartbeat.service at {target or 'the others'}, "
                 "and give a longer timeout if its services start slowly"
             )
         sleep(INTERVAL_S)

@@ -144,7 +144,7 @@ def check_keys(key_id: int, key: str, extra_keys: Sequence[ExtraKey]) -> list[st
     for number, extra_key in enumerate(extra_keys, 1):
         if extra_key["method"] != "crc":
             secrets[f"heartbeat_extra_keys entry {number}"] = extra_key["secret"]
-    errors = [f"{variable} {problem}" for variable, secret in secrets.items() if (problem := _check_secret(secret))]
+    errors = [error for variable, secret in secrets.items() if (error := _check_secret(variable, secret))]
     return errors + [
         f"heartbeat_extra_keys has key {duplicate}, the number that another key has, too (heartbeat_key_id is "
         f"{key_id}): give each key a number of its own"
@@ -152,14 +152,14 @@ def check_keys(key_id: int, key: str, extra_keys: Sequence[ExtraKey]) -> list[st
     ]
 
 
-def _check_secret(secret: str) -> str:
-    """Return what keeps a secret from being one word of authkeys, or ''."""
+def _check_secret(variable: str, secret: str) -> str:
+    """Return an error if a secret cannot be one word of authkeys, or ''."""
     if not secret:
-        return "is empty: write a secret there"
+        return f"{variable} is empty: write a secret there"
     if secret.startswith("#"):
-        return "begins with '#', which starts a comment in authkeys: choose another secret"
+        return f"{variable} begins with '#', which starts a comment in authkeys: choose another secret"
     if any(character.isspace() for character in secret):
-        return "contains a blank or a line break, which authkeys cannot hold: choose a secret without"
+        return f"{variable} contains a blank or a line break, which authkeys cannot hold: choose another secret"
     if not secret.isascii() or not secret.isprintable():
-        return "contains a character that is not ASCII, which authkeys cannot hold: choose another secret"
+        return f"{variable} contains a character that is not ASCII, which authkeys cannot hold: choose another secret"
     return ""

@@ -49,7 +49,7 @@ class Tools:
         return MARK in read_text(self._root + path)
 
     def _is_foreign(self, path: str) -> bool:
-        """Tell whether a path must stay: it has another diversion, may not be moved, or has replaced our script."""
+        """Return whether a path must stay: it has another diversion, may not be moved, or has replaced our script."""
         if self._diversions.get(path, get_original_path(path)) != get_original_path(path):
             return True
         full_path, original_path = self._root + path, self._root + get_original_path(path)
@@ -63,7 +63,7 @@ class Tools:
         return tool_files.format_script(path, self._config)
 
     def _is_missing(self, path: str) -> bool:
-        """Tell whether our script needs installing. The exact mode is ignored: upgrades reset that of cl_status."""
+        """Return whether our script needs installing. The exact mode is ignored: upgrades reset that of cl_status."""
         is_written = read_text(self._root + path) == self._format(path) and os.access(self._root + path, os.X_OK)
         return not is_written or (self._has_dpkg and path in DIVERTED and path not in self._diversions)
 

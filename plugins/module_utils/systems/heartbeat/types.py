@@ -159,7 +159,7 @@ class Values(TypedDict):
 
 
 class ToolsConfig(TypedDict):
-    """The arguments of the module heartbeat_tools."""
+    """The settings for cl_status and the other commands of Linux-HA."""
 
     state: Literal["auto", "present", "absent"]
     #: Python, and the zipapp of the daemon
@@ -170,7 +170,7 @@ class ToolsConfig(TypedDict):
 
 
 class Config(TypedDict):
-    """What a node is to have: the argument of the module heartbeat_validate."""
+    """What a node is to have: the argument of the module heartbeat_step."""
 
     #: ha.cf, authkeys and haresources by these names; empty if the node keeps its own
     rendered: dict[str, RenderedFile]
@@ -246,7 +246,7 @@ class MigrationNode(TypedDict):
 
 
 class Validation(CommonValidation):
-    """The result of the module heartbeat_validate."""
+    """The result of the module heartbeat_step."""
 
     action: Action
     reasons: list[str]

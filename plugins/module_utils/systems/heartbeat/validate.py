@@ -27,11 +27,17 @@ from ...host.process import Run, read_arguments
 from ...pipeline.types import Action, Prerequisite, Unmet
 from . import support
 from .boot_units import find_boot_units
-from .changes import find_moving_addresses, find_split_brain_risks, list_new_targets
+from .changes import (
+    find_ending_services,
+    find_moving_addresses,
+    find_restarted_services,
+    find_split_brain_risks,
+    find_starting_services,
+    list_new_targets,
+)
 from .config import MARK, SECRET_DIRECTIVE
 from .migration.validate import add_migration
 from .rules import describe_diagnostic
-from .service_changes import find_ending_services, find_restarted_services, find_starting_services
 from .state import find_linux_ha_pid
 from .status import Ask, Status, get_peer_states, list_addresses, list_held_groups, read_status
 from .types import Config, Validation
@@ -85,11 +91,11 @@ class ProvisionedMachine(ThisMachine):
         self._is_installed = is_installed
 
     def user_exists(self, name: str) -> bool:
-        """Tell whether the user will exist."""
+        """Return whether the user will exist."""
         return not self._is_installed or name == self._future_user or super().user_exists(name)
 
     def is_executable(self, path: str) -> bool:
-        """Tell whether the program will exist."""
+        """Return whether the program will exist."""
         return not self._is_installed or super().is_executable(path)
 
 
@@ -203,7 +209,7 @@ def _check_foreign_daemon(config: Config, unit: systemd.Unit, status: Optional[S
     """Return an error if a daemon runs outside of our unit. The C daemon is left to the migration."""
     name = os.path.basename(config["unit_path"])
     if systemd.is_running(unit) and unit.get("FragmentPath") != config["unit_path"] and not find_linux_ha_pid():
-        return [f"{name} ({unit.get('FragmentPath')}) is running and is not ours. Stop it first"]
+        return [f"{name} ({unit.get('FragmentPath')}) is running, but this role did not install it. Stop it first"]
     if status is not None and not systemd.get_main_pid(unit):
         return [f"a heartbeat daemon runs outside of {name}. Stop it first, or set heartbeat_service_name to its unit"]
     return []

@@ -133,7 +133,7 @@ def _parse_identity(host_input: HostInput) -> IdentityParams:
         )
     if variables["manage_hosts"]:
         if not addresses:
-            raise ValidationError(f"node_addresses: no address is known of {name}. Set it for this host")
+            raise ValidationError(f"node_addresses: no address is known for {name}. Set it for this host")
         addresses = [_parse_address("node_addresses", address) for address in addresses]
     return {
         "name": _check_format("node_name", "host name", name) if variables["manage_hostname"] else name,
@@ -233,7 +233,9 @@ def _parse_services(host_input: HostInput) -> ServiceParams:
         unit = _check_format("node_services", "service", name).removesuffix(".service") + ".service"
         services[unit] = _check_choice(f"node_services {name}", mode, MODES)
         if mode == "cluster" and unit in ("ssh.service", "sshd.service", *UNITS.values()):
-            raise ValidationError(f"node_services {name}: you could not log in after a reboot. Use 'started'")
+            raise ValidationError(
+                f"node_services {name}: with the mode 'cluster', you could not log in after a reboot. Use 'started'"
+            )
     _check_range("node_update_hour", variables["update_hour"], 0, 23)
     packages = [_check_format("node_packages", "package", package) for package in variables["packages"]]
     return {"packages": packages, "services": services}

@@ -26,7 +26,7 @@ def read_machine_id() -> str:
 
 
 def has_automatic_updates(run: Run) -> bool:
-    """Tell whether unattended-upgrades or dnf-automatic installs updates on this node."""
+    """Return whether unattended-upgrades or dnf-automatic installs updates on this node."""
     if os.path.exists("/usr/bin/unattended-upgrade"):
         setting = run(["apt-config", "shell", "DAYS", "APT::Periodic::Unattended-Upgrade"])[1].strip()
         timers = [] if setting in ("", "DAYS='0'") else ["apt-daily-upgrade.timer"]

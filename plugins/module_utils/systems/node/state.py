@@ -298,7 +298,7 @@ def _read_disks(run: Run, new_wwids: Collection[str]) -> dict[str, Disk]:
 
 
 def _is_busy(name: str) -> bool:
-    """Tell whether a disk or a partition is mounted or under LVM. An exclusive open could make a mount fail."""
+    """Return whether a disk or a partition is mounted or under LVM. An exclusive open could make a mount fail."""
     directories = [f"/sys/block/{name}", *glob.glob(f"/sys/block/{name}/{name}*")]
     sources = [line.split()[0] for line in read_text("/proc/mounts").splitlines() if line.startswith("/dev/")]
     mounted = {os.path.basename(os.path.realpath(source)) for source in sources}

@@ -125,7 +125,7 @@ def test_logging_value(line: str, attribute: str, value: object) -> None:
         ("keepalive 0", 11, "0", None, "more than zero"),
         ("keepalive 0.4ms", 11, "0.4ms", None, "more than zero"),
         ("keepalive 1.2.3", 11, "1.2.3", None, "unknown unit"),
-        ("keepalive 99999999999", 11, "99999999999", None, "too long a time"),
+        ("keepalive 99999999999", 11, "99999999999", None, "is too long"),
         ("warntime 0", 10, "0", None, "more than zero"),
         ("hopfudge 256", 10, "256", None, "0 to 255"),
         ("hopfudge -1", 10, "-1", None, "not a whole number"),

@@ -32,9 +32,9 @@ def test_in_ha_cf(line: str, expected: str) -> None:
 @pytest.mark.parametrize(
     ("resource", "expected"),
     [
-        ('"192.0.2.10/24/eth0"', "there are no quotes in this file (did you mean '192.0.2.10/24/eth0'?)"),
+        ('"192.0.2.10/24/eth0"', "haresources does not support quotes (did you mean '192.0.2.10/24/eth0'?)"),
         ("192.0.2.10-12/24/eth0", "is not an IP address: each one is a word of its own"),
-        ("IPaddr2::ip=192.0.2.10::cidr_netmask=24", "arguments have no names here: IPaddr2::10.0.0.9/24/eth0"),
+        ("IPaddr2::ip=192.0.2.10::cidr_netmask=24", "write the arguments without names: IPaddr2::10.0.0.9/24/eth0"),
     ],
 )
 def test_in_haresources(resource: str, expected: str) -> None:

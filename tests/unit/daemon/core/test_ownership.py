@@ -18,7 +18,7 @@ from daemon.simulator.samples import VIP, WEB, build_sample_groups
 #: How to bring a group into each state, by inputs alone.
 PATHS: dict[State, tuple[Input, ...]] = {
     State.IDLE: (),
-    State.FOUND: (Stage.FOUND,),
+    State.LEFTOVER: (Stage.LEFTOVER,),
     State.CLAIMING: (Action.CLAIM,),
     State.TAKING: (Action.TAKE,),
     State.HELD: (Action.TAKE, Stage.ADDRESSES_UP, Stage.STARTED),

@@ -64,17 +64,17 @@ def is_accepted(result: ReceiveResult) -> bool:
 
 
 def exchange_statuses(
-    n1: Incarnation, n2: Incarnation, now: int, keepalives: int, deaf: bool = False
+    n1: Incarnation, n2: Incarnation, now: int, keepalives: int, cannot_hear_us: bool = False
 ) -> tuple[int, bool]:
     """Exchange statuses.
 
-    Return the time, and whether ``n1`` accepted the last one. With ``deaf``, ``n2`` receives nothing.
+    Return the time, and whether ``n1`` accepted the last one. With ``cannot_hear_us``, ``n2`` receives nothing.
     """
     accepted = False
     for _ in range(keepalives):
         now += KEEPALIVE
         for datagram in n1.send(now):
-            if not deaf:
+            if not cannot_hear_us:
                 n2.receive(datagram, now)
         accepted = [is_accepted(n1.receive(datagram, now)) for datagram in n2.send(now)][-1]
     return now, accepted
@@ -107,7 +107,7 @@ def test_a_node_that_has_just_started_does_not_believe_a_recording_for_long(seed
     if rng.random() < 0.5:  # n2 goes on alone, and reports that it hears no peer
         n2.peer_version = ""
         n2.recording.clear()
-    now, _ = exchange_statuses(before, n2, now, 150, deaf=True)
+    now, _ = exchange_statuses(before, n2, now, 150, cannot_hear_us=True)
     now += rng.randint(11, 100_000) * SECOND
     n1 = Incarnation("n1", rng, 101)
     accepted = 0
@@ -123,7 +123,7 @@ def test_a_node_that_has_just_started_does_not_believe_a_recording_for_long(seed
 def test_a_peer_that_cannot_hear_us_is_alive_and_causes_a_warning() -> None:
     rng = random.Random(1)
     n1, n2 = Incarnation("n1", rng, 100), Incarnation("n2", rng, 100)
-    now, accepted = exchange_statuses(n1, n2, 0, 3 * TIMEOUT_KEEPALIVES, deaf=True)
+    now, accepted = exchange_statuses(n1, n2, 0, 3 * TIMEOUT_KEEPALIVES, cannot_hear_us=True)
     assert accepted
     assert "does not hear this node" in n1.endpoint.list_warnings(now)[0]
     now, _ = exchange_statuses(n1, n2, now, 1)

@@ -95,7 +95,7 @@ def test_members_are_required_to_check_the_quorum() -> None:
 
 def test_names_must_be_members() -> None:
     assert list_errors(target="n9") == ["n9 is not among the members n1, n2, n3."]
-    assert list_errors(faulted=["n8"]) == ["The option faulted names n8, but the members are n1, n2, n3."]
+    assert list_errors(faulted=["n8"]) == ["The option 'faulted' names n8, but the members are n1, n2, n3."]
 
 
 @pytest.mark.parametrize("quorum", [0, 4, -1])

@@ -34,7 +34,7 @@ def status() -> dict[str, Any]:
 
 
 @pytest.fixture
-def other() -> dict[str, Any]:
+def peer_status() -> dict[str, Any]:
     """Answer of node2, recorded at the same time."""
     loaded: dict[str, Any] = json.loads((RECORDED / "node2.json").read_text())
     return loaded
@@ -63,56 +63,56 @@ def test_problems_are_named_and_absent_peers_excused(status: dict[str, Any]) -> 
     assert health.find_node_problems(status, Expected(["node2"])) == [f"node1 knows no holder of group {PAGE}"]
 
 
-def complaints(*statuses: dict[str, Any]) -> list[str]:
-    """What is wrong with a cluster of nodes that are well by themselves."""
+def list_cluster_problems(*statuses: dict[str, Any]) -> list[str]:
+    """Return the problems of a cluster whose nodes each report no problem."""
     states = {
         status["node"]: {"running": True, "status": status, "problems": [], "manual_stop": ""} for status in statuses
     }
     return list(health.check_health(states).problems)
 
 
-def test_a_healthy_pair_has_no_disagreement(status: dict[str, Any], other: dict[str, Any]) -> None:
-    assert complaints(status, other) == []
+def test_a_healthy_pair_has_no_disagreement(status: dict[str, Any], peer_status: dict[str, Any]) -> None:
+    assert list_cluster_problems(status, peer_status) == []
 
 
-def test_two_holders_are_found(status: dict[str, Any], other: dict[str, Any]) -> None:
-    other["groups"][0].update(state="held", holder="node2")
-    found = complaints(status, other)
+def test_two_holders_are_found(status: dict[str, Any], peer_status: dict[str, Any]) -> None:
+    peer_status["groups"][0].update(state="held", holder="node2")
+    found = list_cluster_problems(status, peer_status)
     assert f"group {WEB} is held by 2 nodes at once: node1, node2" in found
     assert any("disagree about the holder" in sentence for sentence in found)
 
 
-def test_no_holder_and_different_configurations_are_found(status: dict[str, Any], other: dict[str, Any]) -> None:
+def test_no_holder_and_different_configurations_are_found(status: dict[str, Any], peer_status: dict[str, Any]) -> None:
     status["groups"][0]["state"] = "idle"
-    other["cluster_hash"] = "another"
-    found = complaints(status, other)
+    peer_status["cluster_hash"] = "another"
+    found = list_cluster_problems(status, peer_status)
     assert f"group {WEB} is held by none of the nodes asked" in found
     assert any("different configurations" in sentence for sentence in found)
 
 
 def test_the_holder_may_be_an_absent_member(status: dict[str, Any]) -> None:
     status["peers"][0]["state"] = "dead"
-    assert complaints(status) == []
+    assert list_cluster_problems(status) == []
 
 
 class Daemon:
-    """Answers like the daemon of node1; moves a group some looks after it was asked to."""
+    """Answers like the daemon of node1; moves a group some polls after it was asked to."""
 
-    def __init__(self, status: dict[str, Any], looks: int = 2, refusal: str = "") -> None:
-        self.status, self.looks, self.refusal = copy.deepcopy(status), looks, refusal
-        self.asked: list[dict[str, Any]] = []
+    def __init__(self, status: dict[str, Any], polls: int = 2, refusal: str = "") -> None:
+        self.status, self.polls, self.refusal = copy.deepcopy(status), polls, refusal
+        self.requests: list[dict[str, Any]] = []
         self.now = 0.0
 
     def ask(self, request: Any) -> dict[str, Any]:
-        self.asked.append(dict(request))
+        self.requests.append(dict(request))
         if request["command"] != "status":
             return {"ok": not self.refusal, "text": self.refusal or "under way"}
-        if len(self.asked) > 1:
-            self.looks -= 1
-        if self.looks == 0:
+        if len(self.requests) > 1:
+            self.polls -= 1
+        if self.polls == 0:
             for group in self.status["groups"]:
-                if group["key"] == self.asked[1].get("key"):
-                    group.update(holder="node2" if self.asked[1]["command"] == "standby" else "node1")
+                if group["key"] == self.requests[1].get("key"):
+                    group.update(holder="node2" if self.requests[1]["command"] == "standby" else "node1")
                     group["state"] = "idle" if group["holder"] == "node2" else "held"
         return copy.deepcopy(self.status)
 
@@ -138,25 +138,25 @@ def test_a_group_is_moved_with_exactly_these_requests(
 ) -> None:
     daemon = Daemon(status)
     outcome = daemon.switch(group, node)
-    assert daemon.asked == [{"command": "status"}, command, {"command": "status"}, {"command": "status"}]
+    assert daemon.requests == [{"command": "status"}, command, {"command": "status"}, {"command": "status"}]
     assert (outcome.changed, outcome.before, outcome.after) == (True, {group: holders[0]}, {group: holders[1]})
 
 
 def test_a_group_that_is_there_already_is_left_alone(status: dict[str, Any]) -> None:
     daemon = Daemon(status)
     assert daemon.switch(WEB, "node1") == switching.Outcome(False, {WEB: "node1"}, {WEB: "node1"})
-    assert daemon.asked == [{"command": "status"}]
+    assert daemon.requests == [{"command": "status"}]
 
 
-def test_a_dry_run_only_looks(status: dict[str, Any]) -> None:
+def test_a_dry_run_only_reads_the_status(status: dict[str, Any]) -> None:
     daemon = Daemon(status)
     outcome = daemon.switch("all", "node2", dry_run=True)
     assert outcome == switching.Outcome(True, {WEB: "node1", PAGE: "node2"}, {WEB: "node2", PAGE: "node2"})
-    assert daemon.asked == [{"command": "status"}]
+    assert daemon.requests == [{"command": "status"}]
 
 
 def test_a_move_that_takes_too_long_says_what_to_do(status: dict[str, Any]) -> None:
-    daemon = Daemon(status, looks=1000)
+    daemon = Daemon(status, polls=1000)
     with pytest.raises(TimeoutError, match=r"not at node2 after 5 s.*hbctl status"):
         daemon.switch(WEB, "node2")
     assert 5 <= daemon.now < 5 + 2 * switching.INTERVAL_S
@@ -169,7 +169,7 @@ def test_a_group_that_still_starts_is_waited_for(status: dict[str, Any]) -> None
     assert switching.list_unfinished(status, [PAGE], "node2") == []
 
 
-def test_with_three_nodes_nobody_gives_a_group_to_one_of_two(status: dict[str, Any]) -> None:
+def test_with_three_nodes_the_holder_cannot_choose_the_target(status: dict[str, Any]) -> None:
     """Heartbeat's standby says only who leaves: the third node could get it."""
     status["peers"].append({**status["peers"][0], "name": "node3"})
     with pytest.raises(switching.SwitchError, match="with more than two nodes, node1 can't choose who gets group"):
@@ -181,7 +181,7 @@ def test_a_node_is_emptied_whoever_gets_what_it_holds(status: dict[str, Any]) ->
     status["peers"].append({**status["peers"][0], "name": "node3"})
     daemon = Daemon(status)
     outcome = daemon.switch("all", "")
-    assert daemon.asked[1:3] == [{"command": "standby", "scope": "group", "key": WEB}, {"command": "status"}]
+    assert daemon.requests[1:3] == [{"command": "standby", "scope": "group", "key": WEB}, {"command": "status"}]
     assert (outcome.changed, outcome.after[WEB]) == (True, "node2")
     assert Daemon(status).switch("all", "", dry_run=True).after == {WEB: None, PAGE: "node2"}
     for peer in status["peers"]:
@@ -199,10 +199,10 @@ def test_a_peer_that_has_just_started_is_waited_for(status: dict[str, Any], seen
         def sleep(self, seconds: float) -> None:
             super().sleep(seconds)
             if self.refusal and self.now >= 1:
-                self.status["peers"][0]["state"], self.refusal, self.asked, self.looks = "active", "", [], 2
+                self.status["peers"][0]["state"], self.refusal, self.requests, self.polls = "active", "", [], 2
 
     status["peers"][0]["state"] = seen_as
-    daemon = Late(status, looks=1000, refusal=f"{WEB}: no peer is able to take it")
+    daemon = Late(status, polls=1000, refusal=f"{WEB}: no peer is able to take it")
     assert daemon.switch(WEB, target).after == {WEB: "node2"}
 
 
@@ -244,13 +244,13 @@ NONE, RELOAD, RESTART = "none", "reload", "restart"
         (validate.Daemon(True, {}, "r", "h", ["it does not call the hook x"]), RELOAD),
     ],
 )
-def test_what_a_node_needs(found: validate.Daemon, action: str) -> None:
+def test_the_action_depends_on_the_state_of_the_daemon(found: validate.Daemon, action: str) -> None:
     decided, reasons = validate.decide_action(found, "r", "h")
     assert decided == action
     assert bool(reasons) is (action != NONE)
 
 
-def configuration(media: str, active: int, *keys: tuple[int, str]) -> Configuration:
+def make_configuration(media: str, active: int, *keys: tuple[int, str]) -> Configuration:
     parsed = parse_ha_cf(f"node a b\nkeepalive 1\ndeadtime 5\n{media}\n", file="ha.cf", node_name="a")
     assert parsed.settings is not None
     ring = KeyRing(active, tuple(Key(number, Method.SHA1, secret.encode()) for number, secret in keys))
@@ -277,15 +277,15 @@ ETH0, ETH1, PORT = "ucast eth0 192.0.2.2", "ucast eth1 192.0.2.2", "udpport 700\
         (("mcast eth0 225.0.0.1 694 1 0", 1, (1, "secretx")), ("mcast eth0 225.0.0.2 694 1 0", 1, (1, "secretx")), 1),
     ],
 )
-def test_changes_that_would_make_nodes_deaf(old: Any, new: Any, hazards: int) -> None:
-    found = changes.find_split_brain_risks(configuration(*old), configuration(*new))
+def test_split_brain_risks_of_key_and_link_changes(old: Any, new: Any, hazards: int) -> None:
+    found = changes.find_split_brain_risks(make_configuration(*old), make_configuration(*new))
     assert len(found) == hazards
     assert not any("secret" in sentence for sentence in found)
 
 
 def test_with_daemons_of_the_last_version_a_line_must_not_change_its_name() -> None:
     group = Group("10.0.0.9/25", "a", (Address("10.0.0.9", 25),))
-    old = replace(configuration(ETH0, 1, (1, "secretx")), groups=(group,))
+    old = replace(make_configuration(ETH0, 1, (1, "secretx")), groups=(group,))
     new = replace(old, groups=(replace(group, key="10.0.0.9/24"),))
     assert changes.find_split_brain_risks(old, new, {"differences": []}) == []
     assert changes.find_split_brain_risks(old, old, {}) == []
@@ -335,7 +335,7 @@ def test_two_daemons_have_two_versions_and_tell_them(tmp_path: Path, project: Pa
     assert versions[0] != versions[1]
 
 
-def test_no_sources_is_said(tmp_path: Path) -> None:
+def test_missing_daemon_sources_are_reported(tmp_path: Path) -> None:
     with pytest.raises(FileNotFoundError, match="installed completely"):
         zipapp.find_sources(tmp_path)
 

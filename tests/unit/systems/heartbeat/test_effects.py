@@ -66,7 +66,7 @@ EFFECTS: dict[str, list[tuple[Any, ...]]] = {
     "replace_config": [(True, NOTHING)],
     "allow_unsafe_change": [(True, f"n1 restart, all at once: {VIP} interrupted", {"unit_extra": "Nice=1"})],
     "config_dir": [("./other", "^refused: .*Copy them first")],
-    "unit_dir": [("./other", "^refused: .*is running and is not ours")],
+    "unit_dir": [("./other", "^refused: .*is running, but this role did not install it")],
     "service_name": [("other", "^refused: .*runs outside of other.service", {"classic_tools": "absent"})],
     "python": [("/usr/bin/python3.11", RESTART)],
     "zipapp_path": [("./other/heartbeat.pyz", RESTART)],

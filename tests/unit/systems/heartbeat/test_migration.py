@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A migration from Linux-HA heartbeat and back: real files in a folder, and daemons that say what the test wants."""
+"""A migration from Linux-HA heartbeat and back: real files in a directory, and fake daemons."""
 
 from __future__ import annotations
 
@@ -30,16 +30,16 @@ HA_CF = "node n1 n2\nbcast lo\nauto_failback on\n"
 FILES = {"ha.cf": HA_CF, "authkeys": "auth 1\n1 sha1 thekey\n", "haresources": f"n1 {VIP} shop::thesecret\n"}
 
 
-def view(daemon: str, holds: bool | None = False, *, sees: bool = True) -> View:
+def make_view(daemon: str, holds: bool | None = False, *, sees: bool = True) -> View:
     return View(daemon, sees, {VIP: holds})
 
 
 class Pair:
     """n1 and n2 run Linux-HA, n1 holds the VIP."""
 
-    def __init__(self, folder: Path) -> None:
-        self.folder = folder
-        self.views = {"n1": view(LINUX_HA, True), "n2": view(LINUX_HA)}
+    def __init__(self, directory: Path) -> None:
+        self.directory = directory
+        self.views = {"n1": make_view(LINUX_HA, True), "n2": make_view(LINUX_HA)}
         self.unit: dict[str, str] = {}
         self.errors: list[str] = []
         for name, text in FILES.items():
@@ -47,12 +47,12 @@ class Pair:
 
     def write(self, name: str, text: str, nodes: Sequence[str] = ("n1", "n2")) -> None:
         for node in nodes:
-            (self.folder / node).mkdir(exist_ok=True)
-            (self.folder / node / name).write_text(text)
-            (self.folder / node / name).chmod(0o600)
+            (self.directory / node).mkdir(exist_ok=True)
+            (self.directory / node / name).write_text(text)
+            (self.directory / node / name).chmod(0o600)
 
     def configuration(self) -> Configuration:
-        loaded = load_directory(str(self.folder / "n1"), "n1")
+        loaded = load_directory(str(self.directory / "n1"), "n1")
         assert loaded.configuration, loaded.errors()
         return loaded.configuration
 
@@ -61,11 +61,11 @@ class Pair:
         status = {"schema_version": 1, "configuration_hash": hash_configuration(self.configuration())}
         validations = {}
         for node in self.views:
-            folder = self.folder / node
+            directory = self.directory / node
             config = {
-                "config_dir": str(folder), "node_name": node, "migration": direction, "enabled": True,
-                "unit_path": f"{self.folder}/unit", "metrics_unit": {"path": [f"{self.folder}/metrics"]},
-                "zipapp_path": f"{folder}/pyz", "hbctl_path": f"{folder}/hbctl",
+                "config_dir": str(directory), "node_name": node, "migration": direction, "enabled": True,
+                "unit_path": f"{self.directory}/unit", "metrics_unit": {"path": [f"{self.directory}/metrics"]},
+                "zipapp_path": f"{directory}/pyz", "hbctl_path": f"{directory}/hbctl",
             }  # fmt: skip
             validations[node] = add_migration(
                 base, lambda _command: (0, "", ""), lambda _request: status, config, self.unit
@@ -80,12 +80,12 @@ class Pair:
 
 @pytest.fixture
 def pair(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Pair:
-    made = Pair(tmp_path)
-    monkeypatch.setattr(Node, "read_view", lambda self: made.views[self.node])
+    new_pair = Pair(tmp_path)
+    monkeypatch.setattr(Node, "read_view", lambda self: new_pair.views[self.node])
     monkeypatch.setattr(linux_ha, "_SOCKET", str(tmp_path / "register"))
     monkeypatch.setattr(linux_ha, "_UNITS", [str(tmp_path)])
     monkeypatch.setattr(compatibility, "check_rollback", lambda *_files: [])
-    return made
+    return new_pair
 
 
 def test_the_standby_comes_first_and_the_plan_names_each_move(pair: Pair) -> None:
@@ -98,9 +98,9 @@ def test_the_standby_comes_first_and_the_plan_names_each_move(pair: Pair) -> Non
 @pytest.mark.parametrize(
     ("first", "second", "forward", "back"),
     [
-        (view(LINUX_HA, True, sees=False), View(), ["n2", "n1"], ["n2"]),
-        (view(LINUX_HA, True), view(OURS), ["n1"], ["n2"]),
-        (View(), view(OURS, True, sees=False), ["n1"], ["n1", "n2"]),
+        (make_view(LINUX_HA, True, sees=False), View(), ["n2", "n1"], ["n2"]),
+        (make_view(LINUX_HA, True), make_view(OURS), ["n1"], ["n2"]),
+        (View(), make_view(OURS, True, sees=False), ["n1"], ["n1", "n2"]),
     ],
 )
 def test_an_interrupted_run_goes_on(pair: Pair, first: View, second: View, forward: Any, back: Any) -> None:
@@ -112,7 +112,7 @@ def test_a_second_run_has_nothing_to_migrate(pair: Pair) -> None:
     assert not pair.plan("back").tasks
     pair.write("hbctl", "", ["n2"])
     assert [step.node for step in pair.plan("back").steps] == ["n2"]
-    pair.views = {"n1": view(OURS, True), "n2": view(OURS)}
+    pair.views = {"n1": make_view(OURS, True), "n2": make_view(OURS)}
     assert not is_migration(pair.cluster("forward"))
 
 
@@ -126,8 +126,8 @@ def test_each_line_is_reported_without_secrets(pair: Pair) -> None:
     more = "use_logd on\nping 192.0.2.1\nrespawn hacluster /x/ipfail\nstonith_host * apc thesecret\nenv A=thesecret\n"
     pair.write("ha.cf", HA_CF + more)
     for node in pair.views:
-        (pair.folder / node / "resource.d").mkdir()
-        (pair.folder / node / "resource.d" / "shop").touch(0o755)
+        (pair.directory / node / "resource.d").mkdir()
+        (pair.directory / node / "resource.d" / "shop").touch(0o755)
     report = " ".join(pair.plan().report.split())
     for row in ("both ha.cf:2 bcast lo kept", "on dropped there is no", "ipfail mapped", "apc ... kept", "shop kept"):
         assert row in report
@@ -139,12 +139,12 @@ def test_each_line_is_reported_without_secrets(pair: Pair) -> None:
     ("views", "reason"),
     [
         ({"n1": View(), "n2": View()}, "runs on neither node"),
-        ({"n2": view(LINUX_HA, sees=False)}, "n2 does not see its peer"),
-        ({"n2": view(LINUX_HA, True)}, "both nodes hold"),
-        ({"n1": view(LINUX_HA, None)}, "starting or stopping"),
+        ({"n2": make_view(LINUX_HA, sees=False)}, "n2 does not see its peer"),
+        ({"n2": make_view(LINUX_HA, True)}, "both nodes hold"),
+        ({"n1": make_view(LINUX_HA, None)}, "starting or stopping"),
     ],
 )
-def test_a_pair_that_is_not_well_is_refused(pair: Pair, views: dict[str, View], reason: str) -> None:
+def test_an_unhealthy_pair_is_refused(pair: Pair, views: dict[str, View], reason: str) -> None:
     pair.views.update(views)
     with pytest.raises(ValidationError, match=reason):
         pair.plan()
@@ -162,7 +162,7 @@ def test_a_pair_that_is_not_well_is_refused(pair: Pair, views: dict[str, View], 
     ],
 )
 def test_files_that_cannot_be_kept_are_refused(pair: Pair, name: str, text: str, reason: str) -> None:
-    pair.unit["DropInPaths"] = f"{pair.folder}/n2/drop-in"
+    pair.unit["DropInPaths"] = f"{pair.directory}/n2/drop-in"
     pair.write(name, text, ["n2"])
     with pytest.raises(ValidationError, match=reason):
         pair.plan()
@@ -181,16 +181,16 @@ def test_a_daemon_that_stays_down_at_boot_is_not_enabled_unasked(pair: Pair) -> 
 
 
 def test_files_that_the_daemon_has_not_read_are_refused(pair: Pair) -> None:
-    (pair.folder / "register").touch()
+    (pair.directory / "register").touch()
     assert pair.plan().steps
-    os.utime(pair.folder / "register", (1, 1))
+    os.utime(pair.directory / "register", (1, 1))
     with pytest.raises(ValidationError, match="changed after"):
         pair.plan()
     assert plan_migration(pair.cluster("forward", is_unsafe=True)).steps
 
 
 def test_a_new_daemon_that_does_not_work_can_be_taken_back(pair: Pair, monkeypatch: pytest.MonkeyPatch) -> None:
-    pair.views["n2"], pair.errors = view(OURS, sees=False), ["dopd cannot work"]
+    pair.views["n2"], pair.errors = make_view(OURS, sees=False), ["dopd cannot work"]
     with pytest.raises(ValidationError, match="dopd"):
         pair.plan()
     assert [turn.name for turn in pair.plan("back").turns] == ["n2"]
@@ -216,8 +216,8 @@ def test_what_linux_ha_cannot_run_blocks_the_way_back(tmp_path: Path, name: str,
     pair.write(name, f"{FILES[name]}{line}\n")
     machine: Any = type("Machine", (), {"is_executable": staticmethod(lambda path: path == "/etc/init.d/shop")})
     ha_cf = (tmp_path / "n1/ha.cf").read_text()
-    (said,) = compatibility.check_rollback(ha_cf, pair.configuration(), machine, "/etc/ha.d")
-    assert reason in said
+    (message,) = compatibility.check_rollback(ha_cf, pair.configuration(), machine, "/etc/ha.d")
+    assert reason in message
 
 
 @pytest.mark.parametrize(
@@ -237,7 +237,7 @@ def test_word_and_addresses_of_linux_ha_have_to_agree(
     assert linux_ha.is_held(pair.configuration().groups[0], "n1", word, present, is_legacy) is is_held
 
 
-def holder(pair: Pair, commands: list[str], after: list[View]) -> Node:
+def make_holder(pair: Pair, commands: list[str], after: list[View]) -> Node:
     """n1 on a virtual clock. After each command it has the next of these views."""
     slept: list[float] = []
 
@@ -252,40 +252,40 @@ def holder(pair: Pair, commands: list[str], after: list[View]) -> Node:
 def test_a_lost_order_is_repeated_but_not_for_ever(pair: Pair) -> None:
     commands: list[str] = []
     with pytest.raises(TimeoutError, match="still serves"):
-        holder(pair, commands, [view(LINUX_HA, True)] * 3).hand_over()
-    assert holder(pair, commands, [view(LINUX_HA, True), view(LINUX_HA)]).hand_over() == [VIP]
+        make_holder(pair, commands, [make_view(LINUX_HA, True)] * 3).hand_over()
+    assert make_holder(pair, commands, [make_view(LINUX_HA, True), make_view(LINUX_HA)]).hand_over() == [VIP]
     assert commands == ["hb_standby"] * 5
 
 
 def test_a_lost_report_of_the_takeover_is_repeated(pair: Pair, monkeypatch: pytest.MonkeyPatch) -> None:
-    pair.views["n1"] = view(LINUX_HA, None)
-    monkeypatch.setattr(linux_ha, "report_takeover", lambda: pair.views.update(n1=view(LINUX_HA, True)))
-    assert holder(pair, [], []).wait_alone().list_held() == [VIP]
+    pair.views["n1"] = make_view(LINUX_HA, None)
+    monkeypatch.setattr(linux_ha, "report_takeover", lambda: pair.views.update(n1=make_view(LINUX_HA, True)))
+    assert make_holder(pair, [], []).wait_alone().list_held() == [VIP]
 
 
 def test_a_legacy_daemon_hands_over_by_its_stop(pair: Pair, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(node_module, "find_linux_ha_pid", lambda: 0)
     pair.write("ha.cf", HA_CF.replace(" on", " legacy"))
     commands: list[str] = []
-    assert holder(pair, commands, [View()]).hand_over() == [VIP]
+    assert make_holder(pair, commands, [View()]).hand_over() == [VIP]
     assert commands == ["stop"]
 
 
 @pytest.mark.parametrize("stop_s", [1, 30])
 def test_the_gate_waits_for_a_failback_whose_services_stop_slowly(pair: Pair, stop_s: int) -> None:
-    pair.views = {"n1": view(OURS), "n2": view(OURS, None)}
+    pair.views = {"n1": make_view(OURS), "n2": make_view(OURS, None)}
     slept: list[float] = []
 
     def sleep(seconds: float) -> None:
         slept.append(seconds)
         if sum(slept) >= stop_s:
-            pair.views = {"n1": view(OURS, True if sum(slept) >= stop_s + 5 else None), "n2": view(OURS)}
+            pair.views = {"n1": make_view(OURS, True if sum(slept) >= stop_s + 5 else None), "n2": make_view(OURS)}
 
-    known = {"cluster_turn": {"held": [VIP]}}
+    variables = {"cluster_turn": {"held": [VIP]}}
     for task in yaml.safe_load((ROLE / "tasks/migrate_wait.yml").read_text())[0]["block"]:
-        name, given = "n2" if "delegate_to" in task else "n1", task["steadfast.ha.heartbeat_migration"]
+        name, arguments = "n2" if "delegate_to" in task else "n1", task["steadfast.ha.heartbeat_migration"]
         node = Node(lambda _command: (0, "", ""), dict, pair.configuration(), name, 60, lambda: sum(slept), sleep)
-        step = {"join": node.wait_joined, "wait": node.wait}[given.pop("step")]
-        seen = step(**{key: NativeEnvironment().from_string(text).render(known) for key, text in given.items()})
-        known[task.get("register")] = {"groups": seen.list_held()}
+        step = {"join": node.wait_joined, "wait": node.wait}[arguments.pop("step")]
+        seen = step(**{key: NativeEnvironment().from_string(text).render(variables) for key, text in arguments.items()})
+        variables[task.get("register")] = {"groups": seen.list_held()}
     assert pair.views["n1"].list_held() == [VIP]

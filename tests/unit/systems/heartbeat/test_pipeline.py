@@ -165,7 +165,7 @@ def test_a_member_that_is_down_stays_in_the_configuration() -> None:
     assert turn.hosts["n1"]["expected"]["absent"] == ["two"]
 
 
-def has_key(secret: str) -> dict[str, bytes]:
+def make_authkeys(secret: str) -> dict[str, bytes]:
     return {
         "/etc/ha.d/authkeys": f"# Ansible managed: role steadfast.ha.heartbeat\nauth 1\n1 sha256 {secret}\n".encode()
     }
@@ -176,9 +176,9 @@ def test_the_key_of_any_member_is_taken_and_generated_only_if_none_has_one() -> 
     first, second = (config["rendered"]["authkeys"]["text"] for config in pair.start_run().render().configs.values())
     assert re.fullmatch(r"auth 1\n1 sha256 [0-9a-f]{64}\n", first)
     assert first == second
-    pair.node_files["n2"] = has_key("theirs")
+    pair.node_files["n2"] = make_authkeys("theirs")
     assert pair.render("n1", "authkeys").split()[-1] == "theirs"
-    pair.node_files["n1"] = has_key("other")
+    pair.node_files["n1"] = make_authkeys("other")
     assert "2 different keys in authkeys, so they are not one cluster: n1 / n2" in pair.get_refusal()
     pair.set_variables(key="right")
     assert pair.render("n2", "authkeys").split()[-1] == "right"
@@ -208,7 +208,10 @@ def test_a_hook_is_a_program_of_any_kind(tmp_path: Path) -> None:
         ({"vip_groups": []}, "heartbeat_vip_groups is empty.*group_vars"),
         ({"key": "two words"}, "heartbeat_key contains a blank"),
         ({"notify_hooks": [{"name": "x"}]}, "heartbeat_notify_hooks x: needs either src or content"),
-        ({"notify_hooks": [{"name": "x.bak", "content": ""}]}, "heartbeat_notify_hooks x.bak: a name has letters"),
+        (
+            {"notify_hooks": [{"name": "x.bak", "content": ""}]},
+            "heartbeat_notify_hooks x.bak: a name may have only letters",
+        ),
         ({"notify_files": [{"name": "../x", "content": ""}]}, "without a directory"),
         ({"metrics_textfile_directory": "var"}, "an absolute path"),
         ({"metrics_interval": 0}, "at least 1"),

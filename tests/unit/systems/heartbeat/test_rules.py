@@ -9,11 +9,16 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from heartbeat_pair import Pair
+from heartbeat_pair import GROUP, Pair
+from module_utils.systems.heartbeat.rules import check_configs
 
 HA_CF = "node n1 n2\nbcast eth0\n"
 ON_N2 = "{{% if inventory_hostname == 'n2' %}}\n{}\n{{% else %}}\n{}\n{{% endif %}}\n"
 VARIABLES = {"ha.cf": "config_template", "authkeys": "authkeys_template", "haresources": "haresources_template"}
+
+WITH_SERVICE = [{**GROUP, "services": ["nginx"]}]
+ETH0, ETH1 = ({"type": "bcast", "device": device} for device in ("eth0", "eth1"))
+ON_ETH0 = [{"node": "n1", "addresses": [{"ip": "192.0.2.100", "prefix": 24, "device": "eth0"}]}]
 
 
 def make_pair(directory: Path, file: str, text: str, **variables: Any) -> Pair:
@@ -42,16 +47,16 @@ def make_pair(directory: Path, file: str, text: str, **variables: Any) -> Pair:
         ("haresources", "# nothing\n", r"haresources \(rendered from mine\) is empty"),
         (
             "authkeys",
-            "auth 1\n1 sha1 hush-{{ inventory_hostname }}\n",
+            "auth 1\n1 sha1 s3cr-{{ inventory_hostname }}\n",
             "n1: authkeys:2 .*n2 does not have the same key",
         ),
-        ("authkeys", "auth 2\n1 sha1 hush-hush\n", "n1, n2: authkeys:1 "),
+        ("authkeys", "auth 2\n1 sha1 s3cr-s3cr\n", "n1, n2: authkeys:1 "),
     ],
 )
 def test_a_wrong_template_is_refused(tmp_path: Path, file: str, text: str, error: str) -> None:
     refusal = make_pair(tmp_path, file, text).get_refusal()
     assert re.search(error, refusal), refusal
-    assert "hush" not in refusal
+    assert "s3cr" not in refusal
 
 
 def test_a_plain_file_needs_no_links_from_the_variables(tmp_path: Path) -> None:
@@ -75,3 +80,22 @@ def test_a_port_that_the_firewall_does_not_open_is_refused(tmp_path: Path) -> No
     assert "ha.cf:3 (rendered from mine): a link uses UDP port 700" in pair.get_refusal()
     pair.set_variables(config_template="mine", node_manage_firewall=True, udpport=700)
     pair.plan()
+
+
+@pytest.mark.parametrize(
+    ("variables", "warning"),
+    [
+        ({}, ""),
+        ({"vip_groups": WITH_SERVICE}, "one link and no fence device"),
+        ({"vip_groups": WITH_SERVICE, "links": [ETH0, ETH1]}, ""),
+        ({"vip_groups": WITH_SERVICE, "links": [ETH0, ETH1], "service_recovery_enabled": False}, "is not restarted"),
+        ({"vip_groups": ON_ETH0, "links": [ETH1]}, "no link and no ping node is on eth0"),
+        ({"vip_groups": ON_ETH0, "links": [ETH1], "pings": ["192.0.2.1"]}, ""),
+    ],
+)
+def test_a_risk_is_named(variables: dict[str, Any], warning: str) -> None:
+    pair = Pair(**variables)
+    for state in pair.states.values():
+        state["interfaces"]["eth1"] = []
+    warnings = check_configs(pair.start_run().render()).warnings
+    assert [warning in message for message in warnings] == [True] * bool(warning)

@@ -13,7 +13,7 @@ from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.heartbeat import links, params, syntax
 
 
-def node(*lines: str) -> dict[str, Any]:
+def make_node(*lines: str) -> dict[str, Any]:
     """A node with these addresses, as ``ip address show`` lists them: ``DEVICE ADDRESS [LABEL]``."""
     found: dict[str, list[dict[str, Any]]] = {"lo": []}
     for line in lines:
@@ -24,12 +24,12 @@ def node(*lines: str) -> dict[str, Any]:
 
 
 NODES = {
-    name: node(f"br-lan 10.0.0.{number} br-lan", f"eth0 192.0.2.{number} eth0")
+    name: make_node(f"br-lan 10.0.0.{number} br-lan", f"eth0 192.0.2.{number} eth0")
     for number, name in enumerate(("a", "b", "c"), 1)
 }
 
 
-def media(link: dict[str, Any], nodes: Any = NODES, members: str = "ab", moving: Any = ()) -> list[str]:
+def list_link_lines(link: dict[str, Any], nodes: Any = NODES, members: str = "ab", moving: Any = ()) -> list[str]:
     """Return device and peer address of each line that host a gets for a link."""
     me, *peers = (links.Member(name, **nodes[name]) for name in members)
     entry: Any = {"type": "ucast", **link}
@@ -38,7 +38,7 @@ def media(link: dict[str, Any], nodes: Any = NODES, members: str = "ab", moving:
 
 
 @pytest.mark.parametrize(
-    ("link", "wanted"),
+    ("link", "expected"),
     [
         ({}, ["eth0 192.0.2.2", "eth0 192.0.2.3"]),
         ({"device": "br-lan"}, ["br-lan 10.0.0.2", "br-lan 10.0.0.3"]),
@@ -48,14 +48,14 @@ def media(link: dict[str, Any], nodes: Any = NODES, members: str = "ab", moving:
         ({"type": "mcast", "device": "eth0", "loop": False}, ["eth0"]),
     ],
 )
-def test_links_of_a_node(link: dict[str, Any], wanted: list[str]) -> None:
-    assert media(link, members="abc") == wanted
+def test_links_of_a_node(link: dict[str, Any], expected: list[str]) -> None:
+    assert list_link_lines(link, members="abc") == expected
 
 
-def test_a_host_may_tell_its_address() -> None:
+def test_link_addresses_override_the_facts() -> None:
     nodes = {**NODES, "b": {"link_addresses": {"eth0": "198.51.100.2"}}}
-    assert media({}) == ["eth0 192.0.2.2"]
-    assert media({"device": "eth0"}, nodes) == ["eth0 198.51.100.2"]
+    assert list_link_lines({}) == ["eth0 192.0.2.2"]
+    assert list_link_lines({"device": "eth0"}, nodes) == ["eth0 198.51.100.2"]
 
 
 VIP, VIP6 = "192.0.2.100", "2001:db8::100"
@@ -77,16 +77,16 @@ def test_no_link_leads_to_an_address_that_moves(link: dict[str, Any], is_known: 
     """Whoever holds it when the role runs: the lines are the same, and the heartbeat goes to the node itself."""
     if not is_known and (":0" not in "".join(peer) or ":" in link.get("network", "")):
         return  # nothing marks it
-    nodes = {"a": node("eth0 192.0.2.1 eth0", "eth0 2001:db8::1")}
-    nodes["b"] = node(*peer, *([f"eth0 {VIP6}"] if is_known else []), "eth0 2001:db8::2")
-    wanted, moving = "2001:db8::2" if ":" in link.get("network", "") else "192.0.2.2", [VIP, VIP6] * is_known
-    assert media(link, nodes, moving=moving) == [f"eth0 {wanted}"]
+    nodes = {"a": make_node("eth0 192.0.2.1 eth0", "eth0 2001:db8::1")}
+    nodes["b"] = make_node(*peer, *([f"eth0 {VIP6}"] if is_known else []), "eth0 2001:db8::2")
+    expected, moving = "2001:db8::2" if ":" in link.get("network", "") else "192.0.2.2", [VIP, VIP6] * is_known
+    assert list_link_lines(link, nodes, moving=moving) == [f"eth0 {expected}"]
     # seen from the node that has it
-    assert media(link, {"a": nodes["b"], "b": nodes["a"]}, moving=moving) == [f"eth0 {wanted[:-1]}1"]
+    assert list_link_lines(link, {"a": nodes["b"], "b": nodes["a"]}, moving=moving) == [f"eth0 {expected[:-1]}1"]
 
 
 @pytest.mark.parametrize(
-    ("link", "nodes", "complaint"),
+    ("link", "nodes", "error"),
     [
         ({"device": "eth0"}, {"a": NODES["a"], "b": {}}, "Set heartbeat_link_addresses for it, e.g. {eth0: 192.0.2.1}"),
         ({"device": "eth9"}, NODES, "b has no IPv4 address of its own on eth9"),
@@ -95,9 +95,9 @@ def test_no_link_leads_to_an_address_that_moves(link: dict[str, Any], is_known: 
         ({}, {"a": {**NODES["a"], "default_interface": ""}, "b": {}}, "no default route"),
     ],
 )
-def test_an_unknown_address_names_the_variable(link: dict[str, Any], nodes: Any, complaint: str) -> None:
-    with pytest.raises(ValidationError, match=complaint.replace("{", r"\{")):
-        media(link, nodes)
+def test_an_unknown_address_names_the_variable(link: dict[str, Any], nodes: Any, error: str) -> None:
+    with pytest.raises(ValidationError, match=error.replace("{", r"\{")):
+        list_link_lines(link, nodes)
 
 
 @pytest.mark.parametrize("value", ["a\nb", "a#b", " a", "a\x00b", "a\rb"])
@@ -114,7 +114,7 @@ def test_a_directive_that_can_not_be_written(value: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("group", "complaint"),
+    ("group", "error"),
     [
         ({"node": "a b", "services": ["x"]}, "node"),
         ({"node": "a", "services": ["two words"]}, "one word"),
@@ -127,8 +127,8 @@ def test_a_directive_that_can_not_be_written(value: str) -> None:
         ({"node": "a"}, "has no address and no service"),
     ],
 )
-def test_a_group_that_can_not_be_written(group: dict[str, Any], complaint: str) -> None:
-    assert re.search(f"heartbeat_vip_groups entry 1.*{complaint}", Pair(1, vip_groups=[group]).get_refusal())
+def test_a_group_that_can_not_be_written(group: dict[str, Any], error: str) -> None:
+    assert re.search(f"heartbeat_vip_groups entry 1.*{error}", Pair(1, vip_groups=[group]).get_refusal())
 
 
 @pytest.mark.parametrize(

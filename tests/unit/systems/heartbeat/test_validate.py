@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A node compared with its new files: real files in a directory, and a systemd that says what the test wants."""
+"""A node compared with its new files: real files in a directory, and a fake systemd."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ AUTHKEYS = "auth 1\n1 sha256 secretx\n"
 
 
 class Node:
-    """A machine with a directory for its files. ``units``: what systemd says about them."""
+    """A machine with a directory for its files. ``units``: the properties of its systemd units."""
 
     def __init__(self, directory: Path) -> None:
         self.directory, self.units, self.status = directory, dict[str, dict[str, str]](), dict[str, Any]()
@@ -49,7 +49,7 @@ class Node:
         self.config["daemon_files"] = [*others, {"path": [path], "content": text, "mode": "0600"}]
 
     def run(self, command: Sequence[str]) -> tuple[int, str, str]:
-        """What systemctl shows, and whatever else ends well."""
+        """Return the result of a fake ip, env or systemctl command."""
         if command[0] == "ip":
             return 0, "[]", ""
         if command[0] == "env":
@@ -115,7 +115,7 @@ def test_scripts_are_found_in_the_resource_d_of_the_node(node: Node) -> None:
 
 def test_a_node_that_runs_what_is_written_needs_nothing(node: Node, monkeypatch: pytest.MonkeyPatch) -> None:
     node.write()
-    wanted = node.validate()["configuration_hash"]
+    configuration_hash = node.validate()["configuration_hash"]
     unit = node.config["daemon_files"][0]
     node.units["unit.service"] = {
         "ActiveState": "active", "MainPID": "7", "FragmentPath": unit["path"][0], "UnitFileState": "enabled",
@@ -123,7 +123,7 @@ def test_a_node_that_runs_what_is_written_needs_nothing(node: Node, monkeypatch:
     node.status = {
         "schema_version": 1,
         "node": "n1",
-        "configuration_hash": wanted,
+        "configuration_hash": configuration_hash,
         "groups": [],
         "peers": [],
         "hooks": [],
@@ -154,10 +154,10 @@ def test_a_node_that_runs_what_is_written_needs_nothing(node: Node, monkeypatch:
     assert "runs outside of unit.service" in node.list_errors()[0]
     node.units["unit.service"] = running
     node.units["unit.service"]["FragmentPath"] = "/lib/systemd/system/heartbeat.service"
-    assert "is not ours" in node.list_errors()[0]
+    assert "this role did not install it" in node.list_errors()[0]
 
 
-def test_what_the_files_and_the_python_of_a_node_do_not_allow_is_said(node: Node) -> None:
+def test_an_invalid_file_and_an_old_python_are_reported(node: Node) -> None:
     node.set_file("ha.cf", HA_CF + "keepalife 1\n")
     node.config["python"] = "python2"
     first, second = node.list_errors()
@@ -165,7 +165,7 @@ def test_what_the_files_and_the_python_of_a_node_do_not_allow_is_said(node: Node
     assert second.startswith("python2 is missing or older than Python 3.9")
 
 
-def test_what_stands_beside_the_daemon(node: Node) -> None:
+def test_missing_accounts_support_files_and_units_are_reported(node: Node) -> None:
     node.config.update(
         user="nobody-yet",
         group="none-yet",
@@ -184,7 +184,7 @@ def test_what_stands_beside_the_daemon(node: Node) -> None:
 
 
 def test_metrics_come_and_go(node: Node, monkeypatch: pytest.MonkeyPatch) -> None:
-    none, node.config["metrics_unit"] = node.config["metrics_unit"], node.metrics
+    absent_unit, node.config["metrics_unit"] = node.config["metrics_unit"], node.metrics
     assert node.validate()["metrics_reasons"] == ["its unit differs"]
     node.write()
     assert node.validate()["metrics_reasons"] == ["it does not run"]
@@ -192,7 +192,7 @@ def test_metrics_come_and_go(node: Node, monkeypatch: pytest.MonkeyPatch) -> Non
     assert node.validate()["metrics_reasons"] == ["it was started from an earlier version of its files"]
     monkeypatch.setattr(systemd, "read_revision", lambda _process: parse_revision(node.metrics["content"]))
     assert (node.validate()["metrics_reasons"], node.validate()["stale_metrics"]) == ([], [])
-    node.config["metrics_unit"] = none
+    node.config["metrics_unit"] = absent_unit
     assert (node.validate()["metrics_reasons"], node.validate()["stale_metrics"]) == (
         ["no metrics are wanted"],
         ["/m/heartbeat.prom"],

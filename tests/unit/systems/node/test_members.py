@@ -45,7 +45,7 @@ def test_contradicting_lines_become_comments_and_come_back() -> None:
 @pytest.mark.parametrize(
     "marks", [(BEGIN, END), ("# BEGIN steadfast.ha: members of the cluster", "# END steadfast.ha")]
 )
-def test_a_member_that_is_not_told_keeps_its_line(marks: tuple[str, str]) -> None:
+def test_a_member_that_is_not_listed_keeps_its_line(marks: tuple[str, str]) -> None:
     after = hosts.build_rows(
         "\n".join([marks[0], *ROWS, marks[1]]), [{"name": "web2.example", "addresses": ["10.0.0.22"], "aliases": []}]
     )
@@ -64,7 +64,7 @@ def test_an_address_is_no_name() -> None:
     assert hosts.build_rows("", [{**member, "aliases": ["one"]}]) == ["10.0.0.1 one"]
 
 
-def identity(member: str, key: str) -> trust.Identity:
+def make_identity(member: str, key: str) -> trust.Identity:
     return trust.Identity(
         member=member,
         names=[member, member, "10.0.0.1"],
@@ -75,29 +75,33 @@ def identity(member: str, key: str) -> trust.Identity:
 
 
 def test_members_trust_each_other_and_keep_whom_they_trusted() -> None:
-    first = trust.build_authorized_keys("", [identity("web1", "K1"), identity("web2", "K2")], ["web1", "web2"])
+    first = trust.build_authorized_keys(
+        "", [make_identity("web1", "K1"), make_identity("web2", "K2")], ["web1", "web2"]
+    )
     assert first == ['from="10.0.0.1,10.1.0.1" ssh-ed25519 K1 web1', 'from="10.0.0.1,10.1.0.1" ssh-ed25519 K2 web2']
     text = append_block(["ssh-rsa AAAA web2"], first)
-    assert trust.build_authorized_keys(text, [identity("web1", "K1")], ["web1", "web2"]) == first
+    assert trust.build_authorized_keys(text, [make_identity("web1", "K1")], ["web1", "web2"]) == first
     # one has a new key, one has left
-    assert trust.build_authorized_keys(text, [identity("web1", "K9")], ["web1"]) == [first[0].replace("K1", "K9")]
+    assert trust.build_authorized_keys(text, [make_identity("web1", "K9")], ["web1"]) == [first[0].replace("K1", "K9")]
 
 
 def test_members_know_each_other_by_all_their_names() -> None:
-    assert trust.build_known_hosts("", [identity("web1", "K1")], ["web1"]) == ["web1,10.0.0.1 ssh-ed25519 hostK1 web1"]
+    assert trust.build_known_hosts("", [make_identity("web1", "K1")], ["web1"]) == [
+        "web1,10.0.0.1 ssh-ed25519 hostK1 web1"
+    ]
 
 
 @pytest.mark.parametrize("kind", ["ssh-rsa", "ssh-ed25519", "ecdsa-sha2-nistp256", "sk-ssh-ed25519@openssh.com"])
-def test_every_kind_of_public_key_is_one(kind: str) -> None:
+def test_every_kind_of_public_key_is_accepted(kind: str) -> None:
     assert (
         f"{kind} K1 web1"
-        in trust.build_authorized_keys("", [replace(identity("web1", ""), key=f"{kind} K1")], ["web1"])[0]
+        in trust.build_authorized_keys("", [replace(make_identity("web1", ""), key=f"{kind} K1")], ["web1"])[0]
     )
 
 
 def test_what_is_no_public_key_is_refused() -> None:
     with pytest.raises(ValueError, match="no public key"):
-        trust.build_known_hosts("", [replace(identity("web1", "K1"), host_key="-----BEGIN")], ["web1"])
+        trust.build_known_hosts("", [replace(make_identity("web1", "K1"), host_key="-----BEGIN")], ["web1"])
 
 
 def test_own_addresses_are_the_primary_ones_default_route_first() -> None:
@@ -152,7 +156,7 @@ def test_a_host_that_is_down_is_remembered() -> None:
     assert openings.find_host_addresses({"a": ADDRESSES["a"]}, [HEARTBEAT], earlier) == ADDRESSES
 
 
-def test_who_leaves_is_let_in_until_it_has_left() -> None:
+def test_the_firewall_stays_open_for_a_member_until_it_has_left() -> None:
     before = {"openings": openings.resolve_openings([HEARTBEAT], ADDRESSES)}
     now = openings.resolve_openings([{**HEARTBEAT, "from": ["a", "c"]}], {**ADDRESSES, "c": ["10.0.0.3"]})
     (opening,) = openings.add_former_sources(now, before)
@@ -201,7 +205,7 @@ def tool() -> ModuleType:
     return module
 
 
-def chain(name: str, policy: str, table: str = "filter") -> dict[str, Any]:
+def make_chain(name: str, policy: str, table: str = "filter") -> dict[str, Any]:
     base = {"hook": "input", "type": "filter", "policy": policy}
     return {"chain": {"family": "inet", "table": table, "name": name, **base}}
 
@@ -209,12 +213,17 @@ def chain(name: str, policy: str, table: str = "filter") -> dict[str, Any]:
 def test_only_chains_that_drop_the_unknown_get_rules(tool: ModuleType) -> None:
     reject = {"family": "inet", "table": "filter", "chain": "rejects", "handle": 9, "expr": [{"reject": None}]}
     ruleset = {
-        "nftables": [chain("open", "accept"), chain("drops", "drop"), chain("rejects", "accept"), {"rule": reject}]
+        "nftables": [
+            make_chain("open", "accept"),
+            make_chain("drops", "drop"),
+            make_chain("rejects", "accept"),
+            {"rule": reject},
+        ]
     }
     assert [place[2] for place in tool.find_dropping_chains(ruleset)] == ["drops", "rejects"]
 
 
-def test_nothing_open_is_nothing_left(tool: ModuleType) -> None:
+def test_without_openings_the_table_is_deleted(tool: ModuleType) -> None:
     assert tool.format_own_table([]) == "table inet steadfast\ndelete table inet steadfast\n"
 
 
@@ -251,7 +260,7 @@ def test_sctp_has_ports_and_ufw_is_refused_with_it(tool: ModuleType, monkeypatch
 
 def test_tables_of_ufw_and_firewalld_are_left_to_them(tool: ModuleType) -> None:
     def place(family: str, table: str) -> dict[str, Any]:
-        return {"chain": {**chain("INPUT", "drop", table)["chain"], "family": family}}
+        return {"chain": {**make_chain("INPUT", "drop", table)["chain"], "family": family}}
 
     ruleset = {"nftables": [place("ip", "filter"), place("ip6", "filter"), place("inet", "firewalld")]}
     assert len(tool.find_dropping_chains(ruleset)) == 3
@@ -259,7 +268,7 @@ def test_tables_of_ufw_and_firewalld_are_left_to_them(tool: ModuleType) -> None:
     assert tool.find_dropping_chains(ruleset, ("ufw", "firewalld")) == []
 
 
-def test_ufw_is_told_only_what_it_lacks(tool: ModuleType) -> None:
+def test_only_ufw_rules_that_differ_are_changed(tool: ModuleType) -> None:
     redis = {"name": "redis", "protocol": "tcp", "port": ["6379-6380", 7000], "from": ["b"]}
     wanted = tool.format_ufw_rules(openings.resolve_openings([VRRP, redis], ADDRESSES))
     assert wanted == [
@@ -303,7 +312,7 @@ def test_firewalld_gets_a_policy_of_its_own(tool: ModuleType) -> None:
 @pytest.mark.needs_root
 @pytest.mark.skipif(os.geteuid() != 0 or not shutil.which("nft"), reason="needs root and nft")
 def test_rules_come_and_go_in_a_real_kernel(tmp_path: Path) -> None:
-    """Beside a ruleset of somebody else, which is as before when everything is taken back."""
+    """The operator's own ruleset is unchanged after our rules are removed."""
     wanted = {
         "openings": openings.resolve_openings(
             [HEARTBEAT, VRRP, {"name": "ping", "protocol": "icmp", "from": ["a"]}], ADDRESSES
@@ -333,8 +342,8 @@ RULES
         python3 {tool} remove
         nft list ruleset | diff {tmp_path}/before -
     """
-    done = subprocess.run(["unshare", "--net", "sh", "-c", script], capture_output=True, text=True, check=False)
-    assert done.returncode == 0, done.stdout + done.stderr
+    result = subprocess.run(["unshare", "--net", "sh", "-c", script], capture_output=True, text=True, check=False)
+    assert result.returncode == 0, result.stdout + result.stderr
     applied = (tmp_path / "first").read_text()
     assert applied.count("policy drop") == 1
     assert (

@@ -66,15 +66,15 @@ class Conflicts:
             self._since = context.now
             if not self._answers:
                 return False  # the usual exchange may be under way
-        deaf = self._is_peer_deaf()
-        if deaf:
+        cannot_hear_us = self._is_peer_deaf()
+        if cannot_hear_us:
             protocol.peer_classes = Holding.ALL
             protocol.release(Holding.ALL, "deaf-peer", peer)
         protocol.is_peer_stable = False
         context.send(*messages.STARTING)
         self._report(protocol.is_stable())
         context.send(*messages.build_reqnodes(peer))
-        return deaf
+        return cannot_hear_us
 
     def on_node_list(self) -> None:
         """Count a ``repnodes`` answer, which shows that the peer hears us."""

@@ -107,6 +107,7 @@ class Shutdown:
         self._shutdone_ns = self._context.now
 
     def _release_addresses_and_exit(self, shutdone_ns: int) -> None:
+        """Keep the addresses until the peer has them. ``shutdone_ns``: when the message ``shutdone`` was sent."""
         context = self._context
         remaining = context.table.list_present()
         if remaining:

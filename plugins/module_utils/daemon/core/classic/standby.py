@@ -197,6 +197,7 @@ class Standby:
     # --- B: taking ----------------------------------------------------------------------------------------
 
     def _accept_offer(self, peer: str, classes: Holding) -> None:
+        """Agree to take the groups that a peer offers. ``other`` is Linux-HA's word for this answer."""
         self._start_handover(HandoverInput.PEER_OFFERS, classes.to_peer_view(), peer, WORK_NS)
         self._context.send(*messages.build_ask_resources(classes, "other"))
 

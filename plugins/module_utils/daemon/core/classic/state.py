@@ -69,7 +69,7 @@ SETTLED = frozenset({Phase.STABLE, Phase.SHUTDOWN})
 
 
 #: nothing of the group is here, and a take is possible
-_FREE = frozenset({State.IDLE, State.FOUND, State.CLAIMING})
+_FREE = frozenset({State.IDLE, State.LEFTOVER, State.CLAIMING})
 #: the start has succeeded or failed
 _START_FINISHED = frozenset({State.HELD, State.FAILED, State.STUCK})
 
@@ -254,7 +254,7 @@ class ClassicState:
     def _take_group(self, key: str) -> None:
         context, state = self.context, self.context.get_group(key).state
         code, origin = self.take_reason
-        if state is State.FOUND:
+        if state is State.LEFTOVER:
             code = "adopted"
         if context.table.has_stopping_predecessor(key):
             return  # its stop under its former name would remove the addresses again
@@ -284,7 +284,7 @@ class ClassicState:
         code, peer = self.release_reason
         if state in (State.HELD, State.TAKING):
             context.release(key, code, to=peer or None, peer=peer or "?")
-        elif state is State.FOUND:
+        elif state is State.LEFTOVER:
             context.release(key, "swept", peer=self.find_peer() or "?")
         else:
             return

@@ -15,10 +15,10 @@ class Candidate:
     """A live node (this one or a peer) as a possible holder of one group.
 
     * ``rank``: its position in the configuration.
-    * ``deaf``: it does not hear this node, and so considers it dead.
+    * ``cannot_hear_us``: it does not hear this node, and so considers it dead.
     * ``echoed``: it has acknowledged our current claim.
     * ``failback_ready``: it has been active long enough for an optional move.
-    * ``steady``: its interfaces are not flapping.
+    * ``links_stable``: its interfaces are not flapping.
     * ``reachable``: it is heard on an interface that has carrier.
     * ``config_matches``: it defines the group as we do. Otherwise optional moves could repeat for ever.
     * ``held_ms``: how long it had held the group when it detected a second holder. None until it reports that.
@@ -35,10 +35,10 @@ class Candidate:
     leaving: bool = False
     preferred: bool = False
     pings: int = 0
-    deaf: bool = False
+    cannot_hear_us: bool = False
     echoed: bool = True
     failback_ready: bool = True
-    steady: bool = True
+    links_stable: bool = True
     reachable: bool = True
     config_matches: bool = True
     held_ms: int | None = None
@@ -72,8 +72,8 @@ def _rank_candidate(candidate: Candidate) -> tuple[bool, bool, bool, bool, int, 
     """
     entry = candidate.entry
     return (
-        not candidate.deaf or entry.unable,
-        entry.unable,
+        not candidate.cannot_hear_us or entry.cannot_serve,
+        entry.cannot_serve,
         entry.standby,
         not entry.asked,
         -candidate.pings,
@@ -98,10 +98,10 @@ def choose_target(others: Iterable[Candidate], *, skip_standby: bool) -> Candida
         for candidate in others
         if candidate.reachable
         and not (
-            candidate.deaf
+            candidate.cannot_hear_us
             or candidate.is_holder()
             or candidate.broken
-            or candidate.entry.unable
+            or candidate.entry.cannot_serve
             or (skip_standby and candidate.entry.standby)
         )
     )
@@ -114,8 +114,8 @@ def has_successor(me: Candidate, others: Iterable[Candidate], linked: Container[
     direct cable loses its carrier at both ends.
     """
     candidates = (
-        replace(candidate, entry=replace(candidate.entry, unable=False))
-        if me.entry.unable and candidate.name in linked
+        replace(candidate, entry=replace(candidate.entry, cannot_serve=False))
+        if me.entry.cannot_serve and candidate.name in linked
         else candidate
         for candidate in others
     )
@@ -125,14 +125,14 @@ def has_successor(me: Candidate, others: Iterable[Candidate], linked: Container[
 def choose_last_resort(others: Iterable[Candidate]) -> Candidate | None:
     """Return any peer with carrier, even after recent faults. This is for a holder that serves no client.
 
-    A node without carrier reports both that it is unable and that it is not steady.
+    A node without carrier reports both ``cannot_serve`` and unstable links.
     """
     return choose_holder(
         candidate
         for candidate in others
         if candidate.reachable
-        and not (candidate.deaf or candidate.is_holder())
-        and (candidate.steady or not candidate.entry.unable)
+        and not (candidate.cannot_hear_us or candidate.is_holder())
+        and (candidate.links_stable or not candidate.entry.cannot_serve)
     )
 
 
@@ -144,7 +144,7 @@ def outranks(peer: Candidate, me: Candidate) -> bool:
     wins, so that the service runs only once. Otherwise the longer hold time wins, then the smaller name. The rules
     do not depend on files, which may differ between nodes.
     """
-    if peer.deaf:
+    if peer.cannot_hear_us:
         return not peer.isolated
     if peer.is_version_0_1 or me.is_version_0_1:
         return _rank_by_claim(peer) > _rank_by_claim(me)
@@ -169,7 +169,7 @@ def has_claim_priority(peer: Candidate, me: Candidate) -> bool:
     """Return whether the peer's claim wins over ours. A node with leftover addresses wins: it only has to adopt
     them.
     """
-    has_leftovers = (peer.entry.state is WireState.FOUND, me.entry.state is WireState.FOUND)
+    has_leftovers = (peer.entry.state is WireState.LEFTOVER, me.entry.state is WireState.LEFTOVER)
     if peer.is_version_0_1:
         return (has_leftovers[0], *_rank_by_claim(peer)) > (has_leftovers[1], *_rank_by_claim(me))
     return (has_leftovers[0], peer.entry.claim, me.name) > (has_leftovers[1], me.entry.claim, peer.name)
@@ -188,7 +188,12 @@ def choose_better_connected(me: Candidate, others: Iterable[Candidate]) -> Candi
 
 def _rank_holder(candidate: Candidate) -> tuple[bool, bool, bool, bool]:
     """Return the sort key for a conflict between holders. The smaller key wins."""
-    return candidate.leaving, not candidate.unstoppable, candidate.entry.state is WireState.STUCK, not candidate.steady
+    return (
+        candidate.leaving,
+        not candidate.unstoppable,
+        candidate.entry.state is WireState.STUCK,
+        not candidate.links_stable,
+    )
 
 
 def _rank_by_claim(candidate: Candidate) -> tuple[int, bool, int]:

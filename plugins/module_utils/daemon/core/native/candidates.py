@@ -42,7 +42,7 @@ class CandidateBuilder:
             leaving=self.requests.leaving,
             preferred=preferred == context.name,
             pings=self.count_pings(),
-            steady=self.conditions.isolation.is_steady(),
+            links_stable=self.conditions.isolation.are_links_stable(),
             held_ms=self.hold_times.reported_ms.get(key),
             **context.services.get_group_condition(context.table.groups[key]),
         )
@@ -55,11 +55,11 @@ class CandidateBuilder:
                 leaving=view.leaving,
                 preferred=preferred == peer.name,
                 pings=view.pings,
-                deaf=self.conditions.is_deaf(peer, context.name in view.echoes),
+                cannot_hear_us=self.conditions.cannot_hear_us(peer, context.name in view.echoes),
                 echoed=self.own_state.is_claim_echoed(key, view.echoes.get(context.name))
                 and self.views.is_config_exchanged(view),
                 failback_ready=self.conditions.is_failback_ready(peer),
-                steady=not view.extensions.unsteady,
+                links_stable=not view.extensions.unsteady,
                 config_matches=self.views.has_same_group(view, key),
                 reachable=peer.is_reachable(context.carrier_lost),
                 held_ms=self.views.get_held_ms(view, key),
@@ -85,7 +85,7 @@ class CandidateBuilder:
             to=local_state.to,
             standby=key in self.requests.standby,
             asked=key in self.requests.asked,
-            unable=is_unfit or isolation.is_firewalled(),
+            cannot_serve=is_unfit or isolation.is_firewalled(),
         )
 
     def count_pings(self) -> int:

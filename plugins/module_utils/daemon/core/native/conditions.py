@@ -138,7 +138,7 @@ class ConditionTracker:
         """Return whether a failed stop was retried during this shutdown."""
         return key in self._stop_tried
 
-    def is_deaf(self, peer: Peer, lists_us: bool) -> bool:
+    def cannot_hear_us(self, peer: Peer, lists_us: bool) -> bool:
         """Return whether a live peer does not hear this node, although it had enough time."""
         if lists_us:
             return False
@@ -185,7 +185,7 @@ class ConditionTracker:
         waiting_since = self._track_since("cold", key, is_cold_start and unheld_since is not None)
         claim_timeout_ns = max(2 * settings.deadtime_ms * MS, 2 * SECOND) + me.rank * keepalive
         return Conditions(
-            adopt_due=state is WireState.FOUND and self._is_adoption_due(others),
+            adopt_due=state is WireState.LEFTOVER and self._is_adoption_due(others),
             offer_timeout=offered_since is not None and self._has_offer_timed_out(me.entry.to or "", offered_since),
             shutdown_timeout=self._has_shutdown_timed_out(state, offered_since),
             ping_due=self._has_elapsed(fewer_pings_since, PING_KEEPALIVES * keepalive),
@@ -222,7 +222,7 @@ class ConditionTracker:
         if self._context.mute:
             return False
         pending = any(peer.is_awaited() for peer in self._context.membership.peers.values())
-        if not pending and all(candidate.echoed or candidate.deaf for candidate in others):
+        if not pending and all(candidate.echoed or candidate.cannot_hear_us for candidate in others):
             return True
         return self.is_due(self._context.started_ns + ADOPT_NS)
 

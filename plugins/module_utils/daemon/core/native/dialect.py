@@ -166,7 +166,7 @@ class NativeDialect:
         name = self._context.name
         return not self._context.is_suppressed() and all(
             self._state.is_wait_echoed(label, view.echoes.get(name))
-            or self._conditions.is_deaf(peer, name in view.echoes)
+            or self._conditions.cannot_hear_us(peer, name in view.echoes)
             for peer, view in self._views.list_live_peers()
         )
 
@@ -332,7 +332,7 @@ class NativeDialect:
 
     def _update_own_state(self) -> bool:
         extensions = self._views.build_extensions(
-            steady=self._conditions.isolation.is_steady(), hold_times=self._hold_times.reported_ms
+            links_stable=self._conditions.isolation.are_links_stable(), hold_times=self._hold_times.reported_ms
         )
         has_changed = self._state.update(
             self._unsent, self._builder.build_entry, self._builder.count_pings(), self._requests.leaving, extensions

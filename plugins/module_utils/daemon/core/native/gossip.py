@@ -44,7 +44,7 @@ class WireState(enum.Enum):
     """The state of a group as sent to peers. It has more steps than :class:`State`."""
 
     IDLE = "i"
-    FOUND = "f"
+    LEFTOVER = "f"
     CLAIMING = "w"
     TAKING = "t"  # addresses not up yet
     ANNOUNCED = "T"  # addresses up and announced, services still starting
@@ -63,11 +63,11 @@ HOLDERS = frozenset(
 #: ... and the group's addresses are configured there.
 ADDRESSED = HOLDERS - {WireState.TAKING}
 #: The sender would like to become holder.
-CONTENDERS = frozenset({WireState.FOUND, WireState.CLAIMING})
+CONTENDERS = frozenset({WireState.LEFTOVER, WireState.CLAIMING})
 
 _WIRE_STATES = {
     State.IDLE: WireState.IDLE,
-    State.FOUND: WireState.FOUND,
+    State.LEFTOVER: WireState.LEFTOVER,
     State.CLAIMING: WireState.CLAIMING,
     State.HELD: WireState.HELD,
     State.RELEASING: WireState.RELEASING,
@@ -90,8 +90,8 @@ def to_wire_state(group: GroupState) -> WireState:
 class Entry:
     """The state of one group on one node.
 
-    ``standby``: the node does not want it. ``asked``: an operator requested a takeover. ``unable``: the node cannot
-    serve it, for example without carrier.
+    ``standby``: the node does not want it. ``asked``: an operator requested a takeover.
+    ``cannot_serve``: the node cannot serve it, for example without carrier.
     """
 
     state: WireState = WireState.IDLE
@@ -99,7 +99,7 @@ class Entry:
     to: str | None = None
     standby: bool = False
     asked: bool = False
-    unable: bool = False
+    cannot_serve: bool = False
 
 
 IDLE_ENTRY = Entry()
@@ -198,7 +198,7 @@ _STATE_PRECEDENCE = (
         WireState.OFFERED,
         WireState.RELEASING,
     ),
-    *(WireState.FOUND, WireState.CLAIMING, WireState.FAILED, WireState.IDLE),
+    *(WireState.LEFTOVER, WireState.CLAIMING, WireState.FAILED, WireState.IDLE),
 )
 
 
@@ -211,7 +211,7 @@ def merge_entries(entries: Iterable[Entry]) -> Entry:
         ordered[0],
         standby=any(entry.standby for entry in ordered),
         asked=any(entry.asked for entry in ordered),
-        unable=any(entry.unable for entry in ordered),
+        cannot_serve=any(entry.cannot_serve for entry in ordered),
     )
 
 
@@ -227,7 +227,7 @@ def encode_entry(group_id: str, entry: Entry) -> str:
     if entry == IDLE_ENTRY:
         return ""
     claim = f"{entry.claim:x}" if entry.claim else ""
-    flags = "-" * entry.standby + "!" * entry.asked + "~" * entry.unable
+    flags = "-" * entry.standby + "!" * entry.asked + "~" * entry.cannot_serve
     return f"{group_id}:{entry.state.value}{claim}{flags}" + (f">{entry.to}" if entry.to else "")
 
 
@@ -250,7 +250,7 @@ def _parse_entry(text: str) -> tuple[str, Entry] | None:
         to=match["to"],
         standby="-" in flags,
         asked="!" in flags,
-        unable="~" in flags,
+        cannot_serve="~" in flags,
     )
 
 

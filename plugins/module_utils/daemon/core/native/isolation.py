@@ -142,7 +142,7 @@ class IsolationDetector:
             return False
         return bool(self._context.silent_peers.list_filtered()) and self.has_lost_pings_and_peers()
 
-    def is_steady(self) -> bool:
+    def are_links_stable(self) -> bool:
         """Return whether the group interfaces and this process have worked long enough without interruption."""
         now = self._context.now
         if self._get_vip_devices() & self._context.carrier_lost:

@@ -13,7 +13,7 @@ from . import gossip
 from .gossip import Entry, GossipExtensions, Stamp, WireState
 
 #: In these states one node waits for the answer of another, so the status is repeated faster.
-URGENT_STATES = frozenset({WireState.FOUND, WireState.CLAIMING, WireState.OFFERED})
+URGENT_STATES = frozenset({WireState.LEFTOVER, WireState.CLAIMING, WireState.OFFERED})
 
 #: The time per byte to encode and parse a state on a slow machine. After a long status, the node waits this long, so
 #: that thousands of changes do not delay the heartbeats.

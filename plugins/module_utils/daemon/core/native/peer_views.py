@@ -186,7 +186,7 @@ class PeerViews:
             or context.silent_peers.find_service_host(context.table.groups[key]) == node
         )
 
-    def build_extensions(self, *, steady: bool, hold_times: dict[str, int]) -> GossipExtensions:
+    def build_extensions(self, *, links_stable: bool, hold_times: dict[str, int]) -> GossipExtensions:
         """Build the extension fields of our status."""
         live_peers, keepalive = self.list_live_peers(), self._context.configuration.settings.keepalive_ms * MS
         heard = [(peer.name, view.echoes) for peer, view in live_peers]
@@ -197,7 +197,7 @@ class PeerViews:
         extensions = self._configs.build_extensions(
             [view.extensions for _peer, view in live_peers],
             include_summary=self._context.now // keepalive % OUTLINE_KEEPALIVES == 0,
-            unsteady=not steady,
+            unsteady=not links_stable,
             hold_times={self.ids[key]: held_ms for key, held_ms in hold_times.items()},
             relayed_holders={
                 self.ids[key]: name

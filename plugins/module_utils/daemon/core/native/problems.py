@@ -89,6 +89,6 @@ class NativeProblems:
                 entry = self._views.get_entry(view, key)
                 if entry.state in _PEER_CODES:
                     problems.append(Problem(_PEER_CODES[entry.state], {"group": key, "node": peer.name}))
-                elif entry.unable:
+                elif entry.cannot_serve:
                     problems.append(Problem("peer-unable", {"group": key, "peer": peer.name}))
         return problems + [Problem("files-differ", facts) for facts in self._views.list_differences()]

@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from ..context import Context
 
 #: The group's addresses are on that machine.
-_PRESENT = ADDRESSED | {WireState.FOUND, WireState.RELEASING}
+_PRESENT = ADDRESSED | {WireState.LEFTOVER, WireState.RELEASING}
 
 
 class Reannouncer:

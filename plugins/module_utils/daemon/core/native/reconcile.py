@@ -108,7 +108,7 @@ def decide(me: Candidate, others: Others, conditions: Conditions) -> Decision:
         return _decide_conflict(me, others) or _decide_giving(me, others, conditions)
     if state is WireState.STUCK:
         return _decide_stuck(me, others, conditions)
-    if state is WireState.FOUND:
+    if state is WireState.LEFTOVER:
         return _decide_leftover(me, others, conditions)
     if state is WireState.CLAIMING:
         return _decide_claiming(me, others, conditions)
@@ -126,7 +126,7 @@ def _decide_conflict(me: Candidate, others: Others) -> Decision | None:
             continue
         if peer.has_addresses() or not me.has_addresses():
             planned = me.entry.to == peer.name
-            code = "handed-over" if planned else "deaf-peer" if peer.deaf else "conflict-lost"
+            code = "handed-over" if planned else "deaf-peer" if peer.cannot_hear_us else "conflict-lost"
             return Decision(Action.RELEASE, code, peer.name)
     return None
 
@@ -162,8 +162,8 @@ def _decide_held(me: Candidate, others: Others, conditions: Conditions) -> Decis
         successor = best_target or choose_target(others, skip_standby=False)
         return Decision(Action.GIVE, "standby", successor.name) if successor else NOTHING
     # even a node in standby serves better than one whose clients are cut off
-    is_unable = me.entry.unable and not conditions.carrier_just_lost
-    successor = choose_target((peer for peer in others if peer.steady), skip_standby=False) if is_unable else None
+    is_unable = me.entry.cannot_serve and not conditions.carrier_just_lost
+    successor = choose_target((peer for peer in others if peer.links_stable), skip_standby=False) if is_unable else None
     if successor is None and conditions.carrier_timeout:
         successor = choose_last_resort(others)
     if successor:
@@ -177,7 +177,9 @@ def _decide_held(me: Candidate, others: Others, conditions: Conditions) -> Decis
         return Decision(Action.GIVE, "ping-better", better.name)
     if conditions.failback:
         ready_peers = (
-            peer for peer in others if peer.preferred and peer.config_matches and peer.failback_ready and peer.steady
+            peer
+            for peer in others
+            if peer.preferred and peer.config_matches and peer.failback_ready and peer.links_stable
         )
         preferred = choose_target(ready_peers, skip_standby=True)
         if preferred and preferred.pings >= me.pings:
@@ -248,7 +250,7 @@ def _decide_claiming(me: Candidate, others: Others, conditions: Conditions) -> D
         return Decision(Action.WITHDRAW, "claim-withdrawn", conditions.relayed_holder)
     if conditions.served_by_silent_peer or (conditions.cut_off and not me.entry.asked):
         return NOTHING
-    if _is_any_releasing(others) or not all(peer.echoed or peer.deaf for peer in others):
+    if _is_any_releasing(others) or not all(peer.echoed or peer.cannot_hear_us for peer in others):
         return NOTHING
     if conditions.unfenced_peer:
         return Decision(Action.FENCE, peer=conditions.unfenced_peer)
@@ -275,7 +277,7 @@ def _decide_idle(me: Candidate, others: Others, conditions: Conditions) -> Decis
         return NOTHING
     if conditions.unfenced_peer:
         return Decision(Action.FENCE, peer=conditions.unfenced_peer)
-    if all(peer.deaf for peer in others):
+    if all(peer.cannot_hear_us for peer in others):
         return Decision(Action.TAKE, conditions.code, conditions.origin)
     return Decision(Action.CLAIM, "claimed")
 
@@ -288,7 +290,7 @@ def _decide_failed(me: Candidate, others: Others, conditions: Conditions) -> Dec
     if holder is None:
         is_needed = conditions.retry_start_due and choose_holder(others) is None
     else:
-        has_no_carrier = holder.entry.unable and not holder.steady
+        has_no_carrier = holder.entry.cannot_serve and not holder.links_stable
         is_needed = (conditions.retry_start_due and has_no_carrier) or (conditions.failure_expired and holder.broken)
     return Decision(Action.CLEAR_FAILURE, "retry") if is_needed and me.active and not me.leaving else NOTHING
 

@@ -59,7 +59,7 @@ class ProbeContext(Protocol):
     address_conflicts: AddressConflicts
 
     def add_effect(self, effect: Effect) -> None:
-        """Queue an effect."""
+        """Queue an action for the host, such as sending a datagram."""
 
 
 class SilentPeers:

@@ -20,7 +20,7 @@ from ..services.table import SERVING, make_service_id
 Json = dict[str, object]
 
 #: Short-lived states and the two kinds of failure are reported under simpler names.
-_STATE_NAMES = {State.FOUND: "wanting", State.CLAIMING: "wanting", State.STUCK: "failed", State.FAILING: "releasing"}
+_STATE_NAMES = {State.LEFTOVER: "wanting", State.CLAIMING: "wanting", State.STUCK: "failed", State.FAILING: "releasing"}
 _SERVICE_STATE_NAMES = {
     **dict.fromkeys((*SERVING, ServiceState.STUCK), "running"),
     **dict.fromkeys(
@@ -163,7 +163,7 @@ def _describe_last_move(context: Context, now: int) -> Json | None:
     }
 
 
-_IN_TRANSITION = (State.FOUND, State.CLAIMING, State.TAKING, State.GIVING, State.RELEASING, State.FAILING)
+_IN_TRANSITION = (State.LEFTOVER, State.CLAIMING, State.TAKING, State.GIVING, State.RELEASING, State.FAILING)
 
 
 def compute_rscstatus(context: Context, *, alone: bool) -> str:

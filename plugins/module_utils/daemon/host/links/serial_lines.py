@@ -38,7 +38,7 @@ class SerialLines:
         limit.
         """
         self._loop, self._on_message, self._on_error = loop, on_message, on_error
-        self._lines: dict[Serial, _Line] = {}
+        self._lines: dict[Serial, _SerialLine] = {}
 
     def __bool__(self) -> bool:
         return bool(self._lines)
@@ -50,7 +50,7 @@ class SerialLines:
             self._lines.pop(obsolete).close()
         for serial in serials:
             if serial not in self._lines:
-                line = _Line(self._loop, serial, self._on_message, self._on_error)
+                line = _SerialLine(self._loop, serial, self._on_message, self._on_error)
                 try:
                     line.open()
                 except (OSError, termios.error) as error:
@@ -69,7 +69,7 @@ class SerialLines:
         self.open(())
 
 
-class _Line:
+class _SerialLine:
     def __init__(
         self,
         loop: Loop,
@@ -170,7 +170,7 @@ def _extract_messages(buffer: bytearray) -> list[bytes]:
 
 
 def _raise_disconnected() -> bytes:
-    raise OSError(0, "the other end is gone")
+    raise OSError(0, "the other end of the serial line is closed")
 
 
 def _configure_terminal(descriptor: int, baud: int) -> None:

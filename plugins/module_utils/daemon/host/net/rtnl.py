@@ -113,8 +113,8 @@ def build_address_body(
     index: int, ip: str, prefix: int, broadcast: str | None = None, label: str = "", *, marked: bool = True
 ) -> bytes:
     """Build the body of RTM_NEWADDR / RTM_DELADDR. IPv6 addresses skip duplicate detection, which would cost a
-    second. On IPv4 the flag for that means nothing, but the kernel keeps it: it marks our addresses where
-    OUR_PROTOCOL is dropped.
+    second. For IPv4 that flag has no effect. It marks our addresses on old kernels, which do not store
+    OUR_PROTOCOL.
 
     An IPv6 address is not preferred, so the machine's own connections do not come from it and survive a move.
     """

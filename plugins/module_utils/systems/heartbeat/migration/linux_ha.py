@@ -26,7 +26,7 @@ _DAEMON_SPECIFIC_SETTING = re.compile(r"(?m)^\s*(ExecStart|ExecStop|ExecReload|T
 
 
 def is_installed() -> bool:
-    """Tell whether its package is installed. Its programs are no sign of that, because ours have the same names."""
+    """Return whether its package is installed. Its programs are no sign of that, because ours have the same names."""
     return any(os.path.exists(path) for path in _UNITS)
 
 
@@ -73,7 +73,7 @@ def read_holdings(run: Run, configuration: Configuration, node: str) -> Mapping[
 
 
 def is_held(group: Group, node: str, rscstatus: str, present: Container[str], is_legacy: bool) -> Optional[bool]:
-    """Tell whether a group is held here, from ``cl_status rscstatus`` and the addresses that are ``present``.
+    """Return whether a group is held here, from ``cl_status rscstatus`` and the addresses that are ``present``.
 
     Both have to agree: the daemon says "all" before its scripts have run. With ``auto_failback legacy`` its answer is
     always "none", so only the addresses count.

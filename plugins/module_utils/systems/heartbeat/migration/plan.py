@@ -30,7 +30,7 @@ class TurnArguments(TypedDict):
 
 
 def is_migration(cluster: HeartbeatCluster) -> bool:
-    """Tell whether this run is a migration. Once both nodes run our daemon, "forward" is an ordinary run."""
+    """Return whether this run is a migration. Once both nodes run our daemon, "forward" is an ordinary run."""
     direction = cluster.shared_params["migration"]
     if direction == "forward":
         return not all(node["is_done"] for node in _get_nodes(cluster).values())

@@ -60,7 +60,7 @@ def render_files(manager: str, networks: Sequence[Network], texts: Mapping[str, 
 
 
 def has_stanza(device: str, texts: Mapping[str, str]) -> bool:
-    """Tell whether the operator has configured an interface for ifupdown."""
+    """Return whether the operator has configured an interface for ifupdown."""
     lines = [line for text in select_files("ifupdown", texts).values() for line in remove_block(text)]
     return any(line.split()[:2] == ["iface", device] for line in lines)
 

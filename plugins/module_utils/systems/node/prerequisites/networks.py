@@ -56,7 +56,9 @@ def choose_manager(requested: str, state: State) -> str:
     running = [name for name, unit in managers.UNITS.items() if unit in state["active"]]
     earlier = get_recorded(state).get("network", {}).get("manager", "")
     if earlier and requested not in ("auto", earlier):
-        raise ValidationError(f"node_network_manager: the networks were made with {earlier}. Remove them first")
+        raise ValidationError(
+            f"node_network_manager: the networks were made with {earlier}. Remove them before you use another"
+        )
     if earlier or requested != "auto":
         return earlier or requested
     if not running:

@@ -23,7 +23,7 @@ ENTRIES = st.builds(
     to=st.none() | NAMES,
     standby=st.booleans(),
     asked=st.booleans(),
-    unable=st.booleans(),
+    cannot_serve=st.booleans(),
 )
 IDS = st.from_regex(r"[0-9a-f]{8}", fullmatch=True)
 

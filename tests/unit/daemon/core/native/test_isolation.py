@@ -124,15 +124,15 @@ def test_each_interruption_doubles_the_wait() -> None:
     harness, needed = Harness(), []
     for _ in range(8):
         harness.carrier(False)
-        assert not harness.harness.is_steady()
+        assert not harness.harness.are_links_stable()
         harness.carrier(True)
         harness.asked_again.clear()
-        assert not harness.harness.is_steady()
+        assert not harness.harness.are_links_stable()
         needed.append((harness.asked_again[0] - harness.context.now) // SECOND)
         harness.context.now += SECOND // 2
     assert needed == [1, 2, 4, 8, 16, 30, 30, 30]
     harness.context.now += MAX_STABLE_WAIT_NS
-    assert harness.harness.is_steady()
+    assert harness.harness.are_links_stable()
 
 
 @pytest.mark.parametrize("how", ["carrier", "woke"])

@@ -27,7 +27,7 @@ N = WireState
 
 def candidate(name: str, state: WireState = N.IDLE, claim: int = 0, **options: Any) -> Candidate:
     """A node; options of the entry (to, standby, asked, unable) and of the candidate may be mixed."""
-    flags = {name: options.pop(name) for name in ("to", "standby", "asked", "unable") if name in options}
+    flags = {name: options.pop(name) for name in ("to", "standby", "asked", "cannot_serve") if name in options}
     options.setdefault("preferred", name == "n1")
     options.setdefault("held_ms", claim)
     return Candidate(name, int(name[1:]), Entry(state, claim, **flags), **options)
@@ -44,8 +44,8 @@ def decide_as_tuple(me: Candidate, *others: Candidate, **conditions: Any) -> tup
 @pytest.mark.parametrize(
     ("better", "worse"),
     [
-        ({"deaf": True, "standby": True}, {}),  # it will take whatever we think
-        ({"standby": True}, {"unable": True}),
+        ({"cannot_hear_us": True, "standby": True}, {}),  # it will take whatever we think
+        ({"standby": True}, {"cannot_serve": True}),
         ({}, {"standby": True, "asked": True}),
         ({"asked": True}, {"pings": 3}),
         ({"pings": 2}, {"pings": 1, "preferred": True}),
@@ -71,7 +71,7 @@ def test_ineligible_nodes_are_not_chosen(unfit: dict[str, Any]) -> None:
     assert choose_target([candidate("n1", **unfit)], skip_standby=False) is None
 
 
-@pytest.mark.parametrize("unfit", [{"deaf": True}, {"unable": True}, {"state": N.HELD}])
+@pytest.mark.parametrize("unfit", [{"cannot_hear_us": True}, {"cannot_serve": True}, {"state": N.HELD}])
 def test_unfit_peers_are_not_targets(unfit: dict[str, Any]) -> None:
     assert choose_target([candidate("n1", **unfit)], skip_standby=False) is None
 
@@ -97,7 +97,7 @@ def test_the_longer_holder_stays_and_then_the_first_name() -> None:
     assert outranks(first, second)
     assert not outranks(second, first)
     assert outranks(replace(second, held_ms=4), first)
-    assert outranks(replace(second, held_ms=1, deaf=True), first)
+    assert outranks(replace(second, held_ms=1, cannot_hear_us=True), first)
     assert choose_winner([second, first]) is first
 
 
@@ -107,7 +107,7 @@ def test_no_holder_yields_before_both_hold_times_are_known() -> None:
     assert not outranks(second, first)
 
 
-@pytest.mark.parametrize("weak", [{"leaving": True}, {"steady": False}, {"state": N.STUCK}])
+@pytest.mark.parametrize("weak", [{"leaving": True}, {"links_stable": False}, {"state": N.STUCK}])
 def test_a_weak_holder_yields_despite_its_hold_time(weak: dict[str, Any]) -> None:
     first, second = candidate("n1", **{"state": N.HELD, "held_ms": 9, **weak}), candidate("n2", N.HELD, held_ms=None)
     assert outranks(second, first)
@@ -123,7 +123,7 @@ def test_a_node_of_the_last_version_is_judged_by_its_own_rules() -> None:
 
 
 def test_leftovers_go_before_claims() -> None:
-    assert has_claim_priority(candidate("n2", N.FOUND), candidate("n1", N.CLAIMING, 9))
+    assert has_claim_priority(candidate("n2", N.LEFTOVER), candidate("n1", N.CLAIMING, 9))
     assert has_claim_priority(candidate("n1", N.CLAIMING, 1), candidate("n2", N.CLAIMING, 1))
 
 
@@ -137,7 +137,12 @@ def test_leftovers_go_before_claims() -> None:
         (candidate("n1"), (), {}, (Action.TAKE, "nobody-holds", None)),
         (candidate("n1"), (), {"code": "peer-silent", "origin": "n2"}, (Action.TAKE, "peer-silent", "n2")),
         (candidate("n1"), (candidate("n2"),), {}, (Action.CLAIM, "claimed", None)),
-        (candidate("n1"), (candidate("n2", deaf=True, active=False),), {}, (Action.TAKE, "nobody-holds", None)),
+        (
+            candidate("n1"),
+            (candidate("n2", cannot_hear_us=True, active=False),),
+            {},
+            (Action.TAKE, "nobody-holds", None),
+        ),
         (candidate("n2"), (candidate("n1"),), {}, (Action.NOTHING, "", None)),
         (candidate("n2"), (candidate("n1"),), {"claim_timeout": True}, (Action.CLAIM, "claimed", None)),
         (candidate("n2"), (candidate("n1", active=False),), {}, (Action.CLAIM, "claimed", None)),
@@ -157,7 +162,7 @@ def test_leftovers_go_before_claims() -> None:
             {"relayed_holder": "n3"},
             (Action.WITHDRAW, "claim-withdrawn", "n3"),
         ),
-        (candidate("n1", N.FOUND), (candidate("n2"),), {"relayed_holder": "n3"}, (Action.RELEASE, "swept", "n3")),
+        (candidate("n1", N.LEFTOVER), (candidate("n2"),), {"relayed_holder": "n3"}, (Action.RELEASE, "swept", "n3")),
         # a peer holds
         (candidate("n2"), (candidate("n1", N.HELD, 1),), {}, (Action.NOTHING, "", None)),
         (candidate("n2"), (candidate("n1", N.OFFERED, 1, to="n2"),), {}, (Action.TAKE, "handed", "n1")),
@@ -188,7 +193,7 @@ def test_leftovers_go_before_claims() -> None:
         (candidate("n1", N.CLAIMING, 1), (candidate("n2", echoed=False),), {}, (Action.NOTHING, "", None)),
         (
             candidate("n1", N.CLAIMING, 1),
-            (candidate("n2", echoed=False, deaf=True),),
+            (candidate("n2", echoed=False, cannot_hear_us=True),),
             {},
             (Action.TAKE, "nobody-holds", None),
         ),
@@ -209,12 +214,12 @@ def test_leftovers_go_before_claims() -> None:
         ),
         (candidate("n1", N.CLAIMING, 1, leaving=True), (), {}, (Action.WITHDRAW, "claim-withdrawn", "n1")),
         # leftovers
-        (candidate("n1", N.FOUND), (), {}, (Action.NOTHING, "", None)),
-        (candidate("n1", N.FOUND), (), {"adopt_due": True}, (Action.TAKE, "adopted", None)),
-        (candidate("n1", N.FOUND), (candidate("n2", N.HELD, 1),), {}, (Action.RELEASE, "swept", "n2")),
-        (candidate("n2", N.FOUND), (candidate("n1", N.FOUND),), {"adopt_due": True}, (Action.NOTHING, "", None)),
-        (candidate("n1", N.FOUND), (candidate("n2", N.RELEASING),), {"adopt_due": True}, (Action.NOTHING, "", None)),
-        (candidate("n1", N.FOUND, leaving=True), (), {}, (Action.RELEASE, "shutdown-alone", None)),
+        (candidate("n1", N.LEFTOVER), (), {}, (Action.NOTHING, "", None)),
+        (candidate("n1", N.LEFTOVER), (), {"adopt_due": True}, (Action.TAKE, "adopted", None)),
+        (candidate("n1", N.LEFTOVER), (candidate("n2", N.HELD, 1),), {}, (Action.RELEASE, "swept", "n2")),
+        (candidate("n2", N.LEFTOVER), (candidate("n1", N.LEFTOVER),), {"adopt_due": True}, (Action.NOTHING, "", None)),
+        (candidate("n1", N.LEFTOVER), (candidate("n2", N.RELEASING),), {"adopt_due": True}, (Action.NOTHING, "", None)),
+        (candidate("n1", N.LEFTOVER, leaving=True), (), {}, (Action.RELEASE, "shutdown-alone", None)),
         # coming up
         (candidate("n1", N.TAKING, 1), (candidate("n2", N.TAKING, 2),), {}, (Action.RELEASE, "conflict-lost", "n2")),
         (candidate("n1", N.ANNOUNCED, 1), (candidate("n2", N.TAKING, 2),), {}, (Action.NOTHING, "", None)),
@@ -243,7 +248,12 @@ def test_leftovers_go_before_claims() -> None:
         (candidate("n1", N.HELD, 1), (candidate("n2"),), {}, (Action.NOTHING, "", None)),
         (candidate("n1", N.HELD, 1), (candidate("n2", N.HELD, 2),), {}, (Action.RELEASE, "conflict-lost", "n2")),
         (candidate("n1", N.HELD, 3), (candidate("n2", N.HELD, 2),), {}, (Action.NOTHING, "", None)),
-        (candidate("n1", N.HELD, 3), (candidate("n2", N.HELD, 2, deaf=True),), {}, (Action.RELEASE, "deaf-peer", "n2")),
+        (
+            candidate("n1", N.HELD, 3),
+            (candidate("n2", N.HELD, 2, cannot_hear_us=True),),
+            {},
+            (Action.RELEASE, "deaf-peer", "n2"),
+        ),
         (candidate("n1", N.HELD, 1, leaving=True), (candidate("n2"),), {}, (Action.GIVE, "shutdown", "n2")),
         (
             candidate("n1", N.HELD, 1, leaving=True),
@@ -266,16 +276,31 @@ def test_leftovers_go_before_claims() -> None:
             (Action.GIVE, "standby", "n2"),
         ),
         (candidate("n1", N.HELD, 1, standby=True), (), {}, (Action.NOTHING, "", None)),
-        (candidate("n1", N.HELD, 1, unable=True), (candidate("n2"),), {}, (Action.GIVE, "carrier-lost", "n2")),
+        (candidate("n1", N.HELD, 1, cannot_serve=True), (candidate("n2"),), {}, (Action.GIVE, "carrier-lost", "n2")),
         (
-            candidate("n1", N.HELD, 1, unable=True),
+            candidate("n1", N.HELD, 1, cannot_serve=True),
             (candidate("n2"),),
             {"address_flapping": True},
             (Action.GIVE, "addresses-removed", "n2"),
         ),
-        (candidate("n1", N.HELD, 1, unable=True), (candidate("n2", unable=True),), {}, (Action.NOTHING, "", None)),
-        (candidate("n1", N.HELD, 1, unable=True), (candidate("n2", steady=False),), {}, (Action.NOTHING, "", None)),
-        (candidate("n1", N.HELD, 1, unable=True), (candidate("n2", reachable=False),), {}, (Action.NOTHING, "", None)),
+        (
+            candidate("n1", N.HELD, 1, cannot_serve=True),
+            (candidate("n2", cannot_serve=True),),
+            {},
+            (Action.NOTHING, "", None),
+        ),
+        (
+            candidate("n1", N.HELD, 1, cannot_serve=True),
+            (candidate("n2", links_stable=False),),
+            {},
+            (Action.NOTHING, "", None),
+        ),
+        (
+            candidate("n1", N.HELD, 1, cannot_serve=True),
+            (candidate("n2", reachable=False),),
+            {},
+            (Action.NOTHING, "", None),
+        ),
         (candidate("n1", N.HELD, 1), (candidate("n2", pings=1),), {}, (Action.NOTHING, "", None)),
         (
             candidate("n1", N.HELD, 1),
@@ -303,7 +328,12 @@ def test_leftovers_go_before_claims() -> None:
             {"failback": True},
             (Action.NOTHING, "", None),
         ),
-        (candidate("n2", N.HELD, 1), (candidate("n1", steady=False),), {"failback": True}, (Action.NOTHING, "", None)),
+        (
+            candidate("n2", N.HELD, 1),
+            (candidate("n1", links_stable=False),),
+            {"failback": True},
+            (Action.NOTHING, "", None),
+        ),
         (candidate("n2", N.HELD, 1, pings=1), (candidate("n1"),), {"failback": True}, (Action.NOTHING, "", None)),
         (candidate("n2", N.HELD, 1), (candidate("n1", standby=True),), {"failback": True}, (Action.NOTHING, "", None)),
         # giving

@@ -49,10 +49,10 @@ def worlds(draw: st.DrawFn, hearing: bool = False) -> tuple[Candidate, ...]:
             leaving=draw(flags),
             preferred=name == "n1",
             pings=draw(st.integers(0, 2)),
-            deaf=False if hearing else draw(flags),
+            cannot_hear_us=False if hearing else draw(flags),
             echoed=draw(flags),
             failback_ready=draw(flags),
-            steady=draw(flags),
+            links_stable=draw(flags),
             held_ms=draw(st.integers(0, 2)),
         )
         for index, name in enumerate(NAMES[: draw(st.integers(1, 3))])
@@ -81,7 +81,7 @@ TABLE_INPUTS = {
 }
 STATES = {
     N.IDLE: State.IDLE,
-    N.FOUND: State.FOUND,
+    N.LEFTOVER: State.LEFTOVER,
     N.CLAIMING: State.CLAIMING,
     N.TAKING: State.TAKING,
     N.ANNOUNCED: State.TAKING,
@@ -124,7 +124,7 @@ def test_no_take_before_the_claim_is_acknowledged(world: tuple[Candidate, ...], 
     assume(me.entry.state in (N.IDLE, N.CLAIMING))
     decision = decide(me, others, conditions)
     if decision.action is Action.TAKE and decision.code != "handed":
-        assert all(peer.deaf or (me.entry.state is N.CLAIMING and peer.echoed) for peer in others)
+        assert all(peer.cannot_hear_us or (me.entry.state is N.CLAIMING and peer.echoed) for peer in others)
 
 
 @settings(max_examples=200)

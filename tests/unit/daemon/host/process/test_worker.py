@@ -130,13 +130,13 @@ def test_configurations_are_loaded_in_the_worker_errors_included(loop: Loop, wor
 
 
 def test_a_name_service_that_is_down_does_not_hold_up_scripts(loop: Loop, worker: WorkerClient, tmp_path: Path) -> None:
-    mended, loaded = tmp_path / "mended", list[object]()
-    worker.load((str(mended),), loaded.append)
+    repaired, loaded = tmp_path / "repaired", list[object]()
+    worker.load((str(repaired),), loaded.append)
     assert run(loop, worker, shell("echo meanwhile")).output == "meanwhile\n"
     assert loaded == []
-    mended.touch()
+    repaired.touch()
     run_until(loop, lambda: loaded)
-    assert loaded == [str(mended).upper()]
+    assert loaded == [str(repaired).upper()]
 
 
 def test_the_daemon_s_signals_do_not_end_the_worker(loop: Loop, worker: WorkerClient) -> None:

@@ -4,7 +4,7 @@
 
 # recorded.json: the state that was read in the virtual machine of molecule/node (Debian 12).
 # facts.json: family, SELinux, host name and first interface of real machines, as FacterDB 4.5.0 (Vox Pupuli, Apache-2.0, Debian's package
-#   facterdb) has recorded them. To take them anew: collection/tools/node_platforms.py PATH/facts/5.6
+#   facterdb) has recorded them. To take them again: collection/tools/node_platforms.py PATH/facts/5.6
 # Facts name no services and no files. `assumed` has those of a default installation, written by hand. All else is as in recorded.json.
 # `make docs` renders the .txt files; read their diff.
 platforms:

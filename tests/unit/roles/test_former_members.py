@@ -32,7 +32,7 @@ def test_a_node_that_cannot_be_reached(tmp_path: Path, state: str) -> None:
     (tmp_path / "inventory.json").write_text(json.dumps({"all": {"hosts": {"stays": here, "gone": gone}}}))
     play = [{"hosts": "stays", "gather_facts": False, "tasks": [{"ansible.builtin.include_tasks": str(TASKS)}]}]
     (tmp_path / "play.json").write_text(json.dumps(play))
-    done = conftest.ansible_playbook("--inventory", tmp_path / "inventory.json", tmp_path / "play.json", cwd=tmp_path)
-    output = " ".join((done.stdout + done.stderr).split())
-    assert (done.returncode == 0) is (state == "dead"), output
+    result = conftest.ansible_playbook("--inventory", tmp_path / "inventory.json", tmp_path / "play.json", cwd=tmp_path)
+    output = " ".join((result.stdout + result.stderr).split())
+    assert (result.returncode == 0) is (state == "dead"), output
     assert ("gone: no longer a member, but heartbeat runs there" in output) is (state == "active")

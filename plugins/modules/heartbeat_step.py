@@ -1,0 +1,108 @@
+#!/usr/bin/python
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Module heartbeat_step: the steps of the role heartbeat that run on a node."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: heartbeat_step
+short_description: Run a step of the role heartbeat on a node
+version_added: 0.2.0
+description:
+  - Internal. The role C(heartbeat) uses it.
+author: the steadfast.ha authors (@steadfast-ha)
+attributes:
+  check_mode:
+    description: Reports what would change.
+    support: full
+  diff_mode:
+    description: The plan shows the differences.
+    support: none
+options:
+  step:
+    description:
+      - V(validate) checks the rendered files as C(hbctl check) does, and compares the node with them.
+      - V(tools) installs or removes C(cl_status) and the other commands of Linux-HA.
+    type: str
+    choices: [validate, tools]
+    default: validate
+  config:
+    description: The result of M(steadfast.ha.cluster_render) for this node. For V(tools), only its key C(tools).
+    type: dict
+    required: true
+  runtime_dir:
+    description: Directory of the daemon's control socket.
+    type: path
+    default: /run/heartbeat
+notes:
+  - Needs root. In check mode, services and programs need not be installed yet.
+"""
+
+EXAMPLES = r"""
+- name: Validate the rendered files on the node
+  steadfast.ha.heartbeat_step:
+    config: "{{ __heartbeat_render.config }}"
+"""
+
+RETURN = r"""
+validation:
+  description: See C(Validation) in C(plugins/module_utils/systems/heartbeat/types.py).
+  type: dict
+  returned: for the step validate
+"""
+
+import os
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.daemon.control.client import send_request
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
+from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.tools import Tools
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.validate import validate_node
+
+
+def _validate_files(module: AnsibleModule) -> None:
+    validation = validate_node(
+        lambda command: module.run_command(list(command), expand_user_and_vars=False),
+        lambda request: send_request(request, module.params["runtime_dir"]),
+        module.params["config"],
+        is_installed=not module.check_mode,
+    )
+    module.exit_json(changed=False, validation=validation)
+
+
+def _change_linux_ha_tools(module: AnsibleModule) -> None:
+    os.umask(0o022)  # every user may call cl_status
+    try:
+        tools = Tools(module.run_command, module.params["config"])
+        paths = tools.list_pending()
+        if paths and not module.check_mode:
+            tools.apply()
+    except (OSError, HostError) as error:
+        module.fail_json(msg=f"The tools of heartbeat could not be changed: {error}")
+    else:
+        module.exit_json(changed=bool(paths), paths=paths)
+
+
+_STEPS = {"validate": _validate_files, "tools": _change_linux_ha_tools}
+
+
+def main() -> None:
+    """Run the module."""
+    module = AnsibleModule(
+        argument_spec={
+            "step": {"type": "str", "choices": list(_STEPS), "default": "validate"},
+            "config": {"type": "dict", "required": True},
+            "runtime_dir": {"type": "path", "default": "/run/heartbeat"},
+        },
+        supports_check_mode=True,
+    )
+    if os.geteuid():
+        module.fail_json(msg=NEEDS_ROOT)
+    _STEPS[module.params["step"]](module)
+
+
+if __name__ == "__main__":
+    main()
