@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The modules redis_cluster_step and elasticsearch_step in check mode."""
+"""The modules SYSTEM_step in check mode."""
 
 from __future__ import annotations
 
@@ -20,5 +20,13 @@ def test_a_step_that_changes_the_node_is_skipped_in_check_mode(module: str, step
     # With an empty config, a step that runs would crash.
     ports = {"ports": [7000]} if module == "redis_cluster_step" else {}
     result = run_module(module, {"step": step, "config": {}, "_ansible_check_mode": True, **ports})
+    assert result.get("skipped")
+    assert not result.get("changed")
+
+
+@pytest.mark.parametrize("step", ["load_apache", "wait_members", "restart", "remove"])
+def test_check_mode_skips_each_step_that_changes_tomcat(step: str) -> None:
+    arguments = {"step": step, "config": {}, "peers": {}, "restart": {}, "remove": {}, "_ansible_check_mode": True}
+    result = run_module("tomcat_step", arguments)
     assert result.get("skipped")
     assert not result.get("changed")
