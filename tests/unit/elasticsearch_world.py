@@ -91,22 +91,22 @@ class FakeCluster:
 
     def check(self) -> AnyCluster:
         """Return the cluster after the rules. Rendering is slow, so equal input is rendered once."""
-        for_render = [(state["interfaces"], state["settings"], state["memory"]) for state in self.states.values()]
-        key = repr((self.variables, for_render, self.directory))
-        if key not in _RENDERED or self.directory.exists():
-            _RENDERED[key] = self.start_run().render()
-        cluster = dataclasses.replace(_RENDERED[key], states=self.states, validations=self.validations)
+        render_inputs = [(state["interfaces"], state["settings"], state["memory"]) for state in self.states.values()]
+        cache_key = repr((self.variables, render_inputs, self.directory))
+        if cache_key not in _RENDERED or self.directory.exists():
+            _RENDERED[cache_key] = self.start_run().render()
+        cluster = dataclasses.replace(_RENDERED[cache_key], states=self.states, validations=self.validations)
         findings = ELASTICSEARCH.check_configs(cluster)
         raise_errors(findings.errors)
         self.warnings = list(findings.warnings)
         return cluster
 
-    def file(self, name: str) -> str:
+    def render_file(self, name: str) -> str:
         return str(next(text for path, text in self.check().configs["es1"]["files"].items() if path.endswith(name)))
 
-    def settings(self) -> Data:
-        assert parse_settings(self.file("elasticsearch.yml")) == self.check().configs["es1"]["settings"]
-        return dict(yaml.safe_load(self.file("elasticsearch.yml")))
+    def render_settings(self) -> Data:
+        assert parse_settings(self.render_file("elasticsearch.yml")) == self.check().configs["es1"]["settings"]
+        return dict(yaml.safe_load(self.render_file("elasticsearch.yml")))
 
     def plan(self) -> Plan:
         return ELASTICSEARCH.plan_change(self.check())

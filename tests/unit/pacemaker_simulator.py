@@ -53,7 +53,7 @@ def _compile(name: str) -> jinja2.Template:
 
 @dataclass
 class Machine:
-    """``loaded`` is empty while the daemons are stopped, and ``cib`` while there is none."""
+    """One node. ``loaded`` is empty while its daemons are stopped. ``cib`` is empty while it has no CIB."""
 
     name: str
     addresses: list[str]
@@ -85,7 +85,7 @@ class Simulator:
         return [other for other in self.machines if machine.loaded and (other.loaded, other.key) == settings]
 
     def read_state(self, machine: Machine) -> dict[str, Any]:
-        """Return what pacemaker_info reads."""
+        """Return the state of a machine, as pacemaker_info reads it."""
         nodes, online = index_nodes(machine.loaded), [peer.node_id for peer in self.list_peers(machine)]
         is_quorate = len(online) * 2 + ("quorum.two_node" in machine.loaded) > len(nodes)
         flags = dict.fromkeys(("standby", "maintenance", "pending", "unclean"), False)
@@ -197,7 +197,7 @@ class Simulator:
         machine.loaded = keys
 
     def _start(self, machine: Machine) -> None:
-        """The CIB with the highest version wins."""
+        """Start the daemons of a machine. The CIB with the highest version wins."""
         machine.loaded = parse_config(machine.conf).keys
         nodes = index_nodes(machine.loaded)
         (machine.node_id,) = [node_id for node_id, node in nodes.items() if node.addresses[0] == machine.addresses[0]]

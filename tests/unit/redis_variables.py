@@ -25,7 +25,7 @@ TOPOLOGY = [
     ("cluster_network_enabled", {"cluster_network_enabled": True}, "refused.*redis_cluster_address must be an IP"),
 ]
 SOURCE = {"url": "https://example.org/redis.tgz", "checksum": f"sha256:{'0' * 64}", "version": "8.0.2"}
-#: variable, the change, and a word in what is installed or started then. Another program takes a rolling restart.
+#: variable, the change, and a part of the new package name or program path. Another program needs a rolling restart.
 INSTALLATION = [
     ("packages", {"packages": ["my-redis"]}, "my-redis"),
     ("version", {"version": "5:8.0.2-3"}, "redis-server=5:8.0.2-3"),

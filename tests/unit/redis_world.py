@@ -53,8 +53,8 @@ def make_run(
     for host in HOSTS if absent_n3 is None else HOSTS[:2]:
         address = f"192.0.2.{host[1]}"
         defaults = {"address": address, "bind": [address], "instances": [{"port": int(port)} for port in PORTS]}
-        own = {**defaults, **variables, **(n2 if host == "n2" and n2 else {})}
-        hosts[host] = {f"redis_cluster_{name}": value for name, value in own.items()}
+        host_variables = {**defaults, **variables, **(n2 if host == "n2" and n2 else {})}
+        hosts[host] = {f"redis_cluster_{name}": value for name, value in host_variables.items()}
     return PipelineRun(
         REDIS_CLUSTER,
         hosts,

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""For each variable of the role: what a change of it does to a cluster that serves, and what the plan says."""
+"""For each variable of the role: what a change of it does to a cluster that serves, and what the plan shows."""
 
 from __future__ import annotations
 
@@ -111,7 +111,7 @@ CHANGES: list[tuple[str, object, str]] = [
     ("allow_unsafe_change", True, "no service until the nodes are back"),
 ]
 #: variable -> the test of its change. A template has the effect of what it renders.
-OTHERS = {
+TESTED_ELSEWHERE = {
     "certificate_names": "test_a_name_that_leaves_the_certificate_is_named",
     "firewall_openings": "test_the_firewall_does_not_close_a_port_that_still_serves",
     "client_sources": "test_a_source_that_the_firewall_no_longer_lets_in_is_named",
@@ -119,7 +119,7 @@ OTHERS = {
     "config_template": "test_a_template_has_the_effect_of_what_it_renders",
     "jvm_options_template": "test_a_template_has_the_effect_of_what_it_renders",
     "unit_template": "test_a_template_has_the_effect_of_what_it_renders",
-    **dict.fromkeys(("user", "password"), "test_a_wrong_password_does_not_pass_for_a_cluster_that_is_down"),
+    **dict.fromkeys(("user", "password"), "test_a_wrong_password_is_not_mistaken_for_a_cluster_that_is_down"),
     **dict.fromkeys(("service_name", "unit_dir"), "test_another_unit_name_is_refused_while_the_old_unit_exists"),
     **dict.fromkeys(("service_user", "service_group"), "test_another_user_needs_a_stopped_node_and_its_data"),
 }
@@ -132,36 +132,36 @@ def render_before() -> Mapping[str, Config]:
 
 def list_object_changes(old: Config, new: Config) -> list[str]:
     """Return phrases as ``objects.apply_objects`` does."""
-    present = {(row["kind"], row["name"]): row["body"] for row in old["objects"]}
-    changed = [((row["kind"], row["name"]), row["body"]) for row in new["objects"]]
+    old_bodies = {(row["kind"], row["name"]): row["body"] for row in old["objects"]}
+    new_bodies = [((row["kind"], row["name"]), row["body"]) for row in new["objects"]]
     return [
-        f"{kind.replace('_', ' ')} {name} ({'other' if (kind, name) in present else 'create'})"
-        for (kind, name), body in changed
-        if present.get((kind, name)) != body
+        f"{kind.replace('_', ' ')} {name} ({'other' if (kind, name) in old_bodies else 'create'})"
+        for (kind, name), body in new_bodies
+        if old_bodies.get((kind, name)) != body
     ]
 
 
 def describe_change(changes: Values) -> str:
-    """Return what the plan says that clients will notice, without the election that each rolling change has."""
-    world = FakeCluster(**{**BEFORE, **changes})
+    """Return the effects on clients that the plan shows, without the election that each rolling change has."""
+    cluster = FakeCluster(**{**BEFORE, **changes})
     for host, old in render_before().items():
-        world.variables[host].update(
+        cluster.variables[host].update(
             {name: value.replace("HOST", host) for name, value in changes.items() if isinstance(value, str)}
         )
         settings = {name: value for name, value in old["settings"].items() if name in (*SHARED, *FOR_CLIENTS)}
-        world.update_states(host, settings=settings)
+        cluster.update_states(host, settings=settings)
     try:
-        for host, new in world.check().configs.items():
+        for host, new in cluster.check().configs.items():
             old = render_before()[host]
             names = sorted({*old["settings"], *new["settings"]})
-            world.update_validations(
+            cluster.update_validations(
                 host,
                 changed_settings=[name for name in names if old["settings"].get(name) != new["settings"].get(name)],
                 removed_plugins=sorted(old["plugins"].keys() - new["plugins"].keys()),
                 objects=list_object_changes(old, new),
                 install=new["renewal"],
             )
-        plan = world.plan()
+        plan = cluster.plan()
     except ValidationError as error:
         return f"refused: {' '.join(error.messages)}"
     effects = {effect for step in (*plan.install_steps, *plan.steps) for effect in step.clients.split("; ")}
@@ -170,10 +170,10 @@ def describe_change(changes: Values) -> str:
 
 def test_each_variable_has_a_case() -> None:
     options = role_docs.read_entry_points(role_docs.ROOT / "roles/elasticsearch")["main"]["options"]
-    cases = {*HARMLESS, *(name for name, _value, _effect in CHANGES), *OTHERS}
+    cases = {*HARMLESS, *(name for name, _value, _effect in CHANGES), *TESTED_ELSEWHERE}
     assert {f"elasticsearch_{name}" for name in cases} == set(options)
     tests = "".join(path.read_text() for path in Path(__file__).parents[1].rglob("test_*.py"))
-    assert [test for test in OTHERS.values() if f"def {test}(" not in tests] == []
+    assert [test for test in TESTED_ELSEWHERE.values() if f"def {test}(" not in tests] == []
 
 
 def test_clients_notice_nothing_of_the_harmless_variables() -> None:

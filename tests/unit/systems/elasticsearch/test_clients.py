@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What clients notice of a change, and what health says of a green cluster that does not serve or cannot fail over."""
+"""The effects of a change on clients, and the health of a green cluster that does not serve or cannot fail over."""
 
 from __future__ import annotations
 
@@ -15,13 +15,13 @@ from module_utils.systems.elasticsearch.clients import list_node_effects
 from module_utils.systems.elasticsearch.settings import FOR_CLIENTS, SHARED
 
 
-def change(before: dict[str, Any], after: dict[str, Any]) -> str:
+def describe_effect(before: dict[str, Any], after: dict[str, Any]) -> str:
     """Return what clients notice at es2, which is not the master."""
-    world = FakeCluster(**{**before, **after})
+    cluster = FakeCluster(**{**before, **after})
     for host, config in FakeCluster(**before, allow_unsafe_change=True).check().configs.items():
         settings = {name: value for name, value in config["settings"].items() if name in (*SHARED, *FOR_CLIENTS)}
-        world.update_states(host, settings=settings)
-    return next(step.clients for step in world.plan().steps if step.node == "es2")
+        cluster.update_states(host, settings=settings)
+    return next(step.clients for step in cluster.plan().steps if step.node == "es2")
 
 
 @pytest.mark.parametrize(
@@ -36,7 +36,7 @@ def change(before: dict[str, Any], after: dict[str, Any]) -> str:
     ],
 )
 def test_the_plan_names_what_clients_have_to_change(before: dict[str, Any], after: dict[str, Any], effect: str) -> None:
-    assert change(before, after) == effect
+    assert describe_effect(before, after) == effect
 
 
 @pytest.mark.parametrize(
@@ -56,7 +56,7 @@ def test_the_plan_names_what_clients_have_to_change(before: dict[str, Any], afte
         ({"cluster_settings": {ALLOCATION: "none"}}, "", "lost copies are not replaced"),
     ],
 )
-def test_green_is_not_enough(view: dict[str, Any], problem: str, warning: str) -> None:
+def test_problems_of_a_green_cluster_are_reported(view: dict[str, Any], problem: str, warning: str) -> None:
     verdict = health.check_health({host: make_state(host, **view) for host in HOSTS})
     assert [problem in message for message in verdict.problems] == [True] * bool(problem)
     assert [warning in message for message in verdict.warnings] == [True] * bool(warning)
@@ -75,31 +75,31 @@ def test_no_node_restarts_that_could_not_connect_again() -> None:
 
 
 def test_no_shards_are_sent_to_a_node_that_was_stopped_by_hand() -> None:
-    world = (
+    cluster = (
         FakeCluster(leaving=["es2"], allow_data_move=True)
         .update_validations(action="none")
         .update_states(copies={"orders": 2})
     )
-    world.plan()
+    cluster.plan()
     with pytest.raises(ValidationError, match="Start or undrain es3 first"):
-        world.update_states("es3", **STOPPED, manual_stop="stopped by hand").plan()
+        cluster.update_states("es3", **STOPPED, manual_stop="stopped by hand").plan()
 
 
 def test_two_data_nodes_on_one_machine_share_no_shard_by_default() -> None:
     name = "cluster.routing.allocation.same_shard.host"
-    assert name not in FakeCluster().settings()
+    assert name not in FakeCluster().render_settings()
     for config, count in (({}, 0), ({name: True}, 0), ({name: False}, 1)):
-        world = FakeCluster(config=config)
-        world.variables["es2"].update(address="10.0.0.1", transport_port=9301, http_port=9201)
-        world.update_states("es2", interfaces=world.states["es1"]["interfaces"], members=["es2"]).check()
-        assert sum("one machine can have all copies" in warning for warning in world.warnings) == count
+        cluster = FakeCluster(config=config)
+        cluster.variables["es2"].update(address="10.0.0.1", transport_port=9301, http_port=9201)
+        cluster.update_states("es2", interfaces=cluster.states["es1"]["interfaces"], members=["es2"]).check()
+        assert sum("one machine can have all copies" in warning for warning in cluster.warnings) == count
 
 
 def test_a_cluster_on_a_single_machine_keeps_its_replicas() -> None:
-    world = FakeCluster(HOSTS[:2])
-    world.variables["es2"].update(address="10.0.0.1", transport_port=9301, http_port=9201)
-    world.update_states("es2", interfaces=world.states["es1"]["interfaces"], members=["es2"])
-    assert "cluster.routing.allocation.same_shard.host" not in world.settings()
+    cluster = FakeCluster(HOSTS[:2])
+    cluster.variables["es2"].update(address="10.0.0.1", transport_port=9301, http_port=9201)
+    cluster.update_states("es2", interfaces=cluster.states["es1"]["interfaces"], members=["es2"])
+    assert "cluster.routing.allocation.same_shard.host" not in cluster.render_settings()
 
 
 @pytest.mark.parametrize("name", ["indices.breaker.request.limit", "thread_pool.write.queue_size", "some.plugin.limit"])

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Users, allocation and the restore drill, against a server that answers as the vendor's documentation says."""
+"""Users, allocation and the restore drill, against a server that answers as the vendor's documentation describes."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from module_utils.systems.elasticsearch.allocation import ALLOCATION, EXCLUDED, 
 from module_utils.systems.elasticsearch.api import Client, Credentials
 
 
-class Server:
+class FakeServer:
     def __init__(self) -> None:
         self.client = Client("127.0.0.1", 0, Credentials())
         self.settings: dict[str, str] = {}
@@ -40,13 +40,13 @@ class Server:
 
 
 @pytest.fixture
-def server() -> Iterator[Server]:
-    fake_server = Server()
+def server() -> Iterator[FakeServer]:
+    fake_server = FakeServer()
     with serve_http(fake_server.answer) as fake_server.client.port:
         yield fake_server
 
 
-def test_a_user_is_changed_only_where_it_differs(server: Server) -> None:
+def test_a_user_is_changed_only_where_it_differs(server: FakeServer) -> None:
     user = {"password": "one", "roles": ["a"]}
     steps = {"create": user, "roles": {**user, "roles": []}, "password": {"password": "two"}, "remove": {}}
     for key, body in steps.items():
@@ -55,14 +55,16 @@ def test_a_user_is_changed_only_where_it_differs(server: Server) -> None:
         assert differences == [[f"user shop ({key})"]] * 2 + [[]]
 
 
-def test_of_a_built_in_user_only_the_password_is_set(server: Server) -> None:
+def test_of_a_built_in_user_only_the_password_is_set(server: FakeServer) -> None:
     server.responses["/_security/user/kibana"] = {"kibana": {"roles": ["x"], "password": "old"}}
     objects.apply_objects(server.client, objects.list_objects({"users": {"kibana": {"password": "new"}}}), False)
     assert server.changes == ["PUT /_security/user/kibana/_password"]
 
 
 @pytest.mark.parametrize("before", [{}, {ALLOCATION: "primaries"}])
-def test_only_the_own_limit_is_set_and_taken_back(server: Server, before: dict[str, str]) -> None:
+def test_the_allocation_limit_of_an_operator_stays_and_that_of_the_role_is_removed(
+    server: FakeServer, before: dict[str, str]
+) -> None:
     server.settings = before
     allocation.limit_allocation(server.client)
     assert server.settings == (before or {ALLOCATION: LIMIT})
@@ -70,7 +72,7 @@ def test_only_the_own_limit_is_set_and_taken_back(server: Server, before: dict[s
     assert server.settings == before
 
 
-def test_a_node_loses_its_shards_before_its_vote(server: Server) -> None:
+def test_a_node_loses_its_shards_before_its_vote(server: FakeServer) -> None:
     server.settings = {EXCLUDED: "es9"}
     server.responses["/_cat/shards"] = [
         {"index": "a", "node": "es2 -> 192.0.2.1 AbC es1"},
@@ -86,7 +88,7 @@ def test_a_node_loses_its_shards_before_its_vote(server: Server) -> None:
     assert server.changes == [f"{method} /_cluster/voting_config_exclusions" for method in ("POST", "DELETE")]
 
 
-def test_a_restore_drill_removes_only_what_drills_have_restored(server: Server) -> None:
+def test_a_restore_drill_removes_only_what_drills_have_restored(server: FakeServer) -> None:
     prefix = snapshots.PREFIX
     server.responses["/_cat/indices"] = [{"index": "logs"}, {"index": f"{prefix}old"}]
     server.responses[f"/_data_stream/{prefix}*"] = {"data_streams": [{"name": f"{prefix}s"}]}
@@ -94,10 +96,10 @@ def test_a_restore_drill_removes_only_what_drills_have_restored(server: Server) 
     assert server.changes == [f"DELETE /_data_stream/{prefix}s", f"DELETE /{prefix}old"]
 
 
-def test_the_exclusions_of_an_operator_outlast_the_removal_of_a_node(server: Server) -> None:
-    entries = [{"node_name": name} for name in ("es2", "es3")]
+def test_the_exclusions_of_an_operator_outlast_the_removal_of_a_node(server: FakeServer) -> None:
+    exclusions = [{"node_name": name} for name in ("es2", "es3")]
     server.responses["/_cluster/state/metadata"] = {
-        "metadata": {"cluster_coordination": {"voting_config_exclusions": entries}}
+        "metadata": {"cluster_coordination": {"voting_config_exclusions": exclusions}}
     }
     server.settings[EXCLUDED] = "es2,es3"
     allocation.clear_exclusions(server.client, ["es3"], ["es3"])

@@ -20,7 +20,7 @@ def run_checked(*command: str) -> str:
     return "" if command[0] == "sync" else subprocess.check_output(command, text=True)
 
 
-def fill(directory: Path, shard: int = 0, commit: bytes = MEMBER) -> str:
+def write_data_dir(directory: Path, shard: int = 0, commit: bytes = MEMBER) -> str:
     for name, data in (("_state/segments_1", commit), (f"indices/x/{shard}/docs", b"%d" % shard)):
         (directory / "nodes/0" / name).parent.mkdir(parents=True)
         (directory / "nodes/0" / name).write_bytes(data)
@@ -38,34 +38,34 @@ def test_every_move_and_its_reversal_keep_each_shard_once(tmp_path: Path) -> Non
     layouts = [names for size in (1, 2) for names in itertools.combinations(("a", "b", "a/inner"), size)]
     for number, (before, after) in enumerate(itertools.product(layouts, repeat=2)):
         root = tmp_path / str(number)
-        old = [fill(root / name, shard) for shard, name in enumerate(before)]
+        old = [write_data_dir(root / name, shard) for shard, name in enumerate(before)]
         new = [str(root / name) for name in after]
-        for present, wanted in ((old, new), (new, old)):
-            with disk.move_data(disk.plan_moves(present, wanted)[0], run_checked):
+        for sources, targets in ((old, new), (new, old)):
+            with disk.move_data(disk.plan_moves(sources, targets)[0], run_checked):
                 pass
             paths = list(root.rglob("docs"))
             assert sorted(int(path.read_text()) for path in paths) == list(range(len(old))), (before, after)
-            assert {str(path.parents[5]) for path in paths} <= set(disk.read_identities(wanted))
+            assert {str(path.parents[5]) for path in paths} <= set(disk.read_identities(targets))
         assert all(Path(directory, "notes").exists() for directory in old)
 
 
-def test_a_copy_that_fails_leaves_all_as_it_was(tmp_path: Path) -> None:
-    def full(*command: str) -> str:
+def test_a_failed_copy_leaves_the_data_in_the_old_directory(tmp_path: Path) -> None:
+    def run_with_full_disk(*command: str) -> str:
         run_checked(*command)
         raise ValidationError("No space left on device")
 
-    old = fill(tmp_path / "a")
-    with pytest.raises(ValidationError), disk.move_data({old: str(tmp_path / "b")}, full):
+    old = write_data_dir(tmp_path / "a")
+    with pytest.raises(ValidationError), disk.move_data({old: str(tmp_path / "b")}, run_with_full_disk):
         pass
     assert [path.parents[5].name for path in tmp_path.rglob("docs")] == ["a"]
 
 
 def test_data_in_the_new_directory_is_never_overwritten(tmp_path: Path) -> None:
-    def commit(node: bytes, accepted: bytes) -> bytes:
+    def make_commit(node: bytes, accepted: bytes) -> bytes:
         return b"\x07node_id\x01" + node + b"\x15last_accepted_version\x01" + accepted
 
-    kinds = {"used": commit(b"a", b"7"), "stale": commit(b"a", b"5"), "other": commit(b"b", b"5")}
-    used, stale, other = (fill(tmp_path / name, commit=data) for name, data in kinds.items())
+    kinds = {"used": make_commit(b"a", b"7"), "stale": make_commit(b"a", b"5"), "other": make_commit(b"b", b"5")}
+    used, stale, other = (write_data_dir(tmp_path / name, commit=data) for name, data in kinds.items())
     (tmp_path / "link").symlink_to(used)
     assert disk.plan_moves([used], [str(tmp_path / "link")]) == ({}, [])
     assert disk.plan_moves([used], [other]) == ({}, [used])

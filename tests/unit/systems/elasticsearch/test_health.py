@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Health and gates, from answers that a real cluster of 7.17 gave."""
+"""The health check and the checks between steps, with recorded responses of a cluster of 7.17."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ def read_recorded_view(answers: dict[str, Any]) -> dict[str, Any]:
 
 
 @pytest.mark.parametrize(
-    ("case", "kind", "words"),
+    ("case", "kind", "message"),
     [
         ("too many replicas", NO_PLACE, "more replicas"),
         ("filter", BLOCKED, "index.routing.allocation.require"),
@@ -50,9 +50,9 @@ def read_recorded_view(answers: dict[str, Any]) -> dict[str, Any]:
         ("disk", STUCK, "low watermark"),
     ],
 )
-def test_each_yellow_has_its_reason(case: str, kind: str, words: str) -> None:
-    actual_kind, why = classify_unassigned(YELLOW["explained"][case])
-    assert (actual_kind, words in why) == (kind, True)
+def test_each_unassigned_shard_has_its_reason(case: str, kind: str, message: str) -> None:
+    actual_kind, reason = classify_unassigned(YELLOW["explained"][case])
+    assert (actual_kind, message in reason) == (kind, True)
 
 
 def test_a_view_names_shards_and_reasons() -> None:
@@ -61,7 +61,7 @@ def test_a_view_names_shards_and_reasons() -> None:
     assert kinds == {"big[0]": NO_PLACE, "pinned[0]": BLOCKED, "late[0]": MOVING}
     assert (state["status"], state["voting"]) == ("yellow", ["node1", "node2", "node3"])
     assert "pinned" in state["only_copies"]["node1"]
-    assert [sentence.partition(":")[0] for sentence in state["problems"]] == ["shard late[0]", "shard pinned[0]"]
+    assert [problem.partition(":")[0] for problem in state["problems"]] == ["shard late[0]", "shard pinned[0]"]
     assert "shard big[0]" in health.describe_cluster({"node1": state})
 
 
@@ -73,18 +73,18 @@ def test_a_node_that_waits_for_a_cluster_has_no_master() -> None:
     )
 
 
-def test_gates_close_only_if_the_step_makes_something_worse() -> None:
+def test_a_step_is_blocked_only_if_it_makes_something_worse() -> None:
     for kind, count, size in itertools.product((MOVING, NO_PLACE, STUCK, VERSION), range(4), (3, 4)):
-        seen = make_state(unassigned=[{"shard": "a[0]", "holders": HOSTS[:count], "kind": kind, "why": ""}])
+        state = make_state(unassigned=[{"shard": "a[0]", "holders": HOSTS[:count], "kind": kind, "why": ""}])
         # the last copy stays up, unless a complete cluster has no second one either
         protected = ["es1"] if count == 1 and (kind, size) != (NO_PLACE, 3) else []
-        assert [host for host in HOSTS if health.check_stop(seen, host, size)] == protected
-        assert bool(health.check_no_worse(seen, ["a[0]"])) == (kind == MOVING)
-        assert bool(health.check_no_worse(seen, [])) == (kind in (MOVING, STUCK))
+        assert [host for host in HOSTS if health.check_stop(state, host, size)] == protected
+        assert bool(health.check_no_worse(state, ["a[0]"])) == (kind == MOVING)
+        assert bool(health.check_no_worse(state, [])) == (kind in (MOVING, STUCK))
 
 
 @pytest.mark.parametrize(
-    ("seen", "words"),
+    ("state", "message"),
     [
         ({"master": "es3"}, "follow different masters"),
         ({"cluster_uuid": "u2"}, "different clusters"),
@@ -95,10 +95,10 @@ def test_gates_close_only_if_the_step_makes_something_worse() -> None:
         ({"certificate_error": "expired"}, "cannot trust its certificate"),
     ],
 )
-def test_cluster_problems_are_reported(seen: dict[str, Any], words: str) -> None:
+def test_cluster_problems_are_reported(state: dict[str, Any], message: str) -> None:
     assert health.check_health(FakeCluster().states).problems == []
     assert [
-        words in item for item in health.check_health(FakeCluster().update_states("es3", **seen).states).problems
+        message in item for item in health.check_health(FakeCluster().update_states("es3", **state).states).problems
     ] == [True]
 
 
@@ -130,7 +130,7 @@ def test_a_node_that_was_stopped_by_hand_is_a_warning_while_clients_are_served()
     assert "clients are not served" in health.check_health({"es3": states["es3"]}).problems[0]
 
 
-def test_a_vote_that_an_operator_has_taken_is_a_warning() -> None:
+def test_a_voting_exclusion_of_an_operator_is_a_warning() -> None:
     verdict = health.check_health(FakeCluster().update_states(voting=["es1"], excluded_voters=["es3"]).states)
     assert (verdict.problems, "es3 may not vote" in str(verdict.warnings)) == ([], True)
 
@@ -148,7 +148,7 @@ DRAINED = {"filter": 'node matches cluster setting [cluster.routing.allocation.e
         ({"same_shard": "has a copy"}, {"awareness": "no"}, 2, False),
     ],
 )
-def test_a_rule_that_leaves_one_copy_fails_verify_and_closes_no_gate(
+def test_a_rule_that_leaves_one_copy_fails_verify_and_blocks_no_change(
     es2: dict[str, str], es3: dict[str, str], copies: int, is_failure: bool
 ) -> None:
     decisions = [
@@ -162,9 +162,9 @@ def test_a_rule_that_leaves_one_copy_fails_verify_and_closes_no_gate(
         "routing_table": {"indices": {"logs": {"shards": {"0": table}}}},
     }
     explanation = {"can_allocate": "no", "node_allocation_decisions": decisions}
-    world = FakeCluster().update_states(**summarize_shards(cluster_state, lambda _shard: explanation, {}))
-    problems = health.check_health(world.states).problems
+    cluster = FakeCluster().update_states(**summarize_shards(cluster_state, lambda _shard: explanation, {}))
+    problems = health.check_health(cluster.states).problems
     assert ["logs[0]" in problem for problem in problems] == [True] * is_failure
-    assert health.check_node(world.states["es1"], has_absent=True) == []
-    assert health.check_stop(world.states["es1"], "es1", 3) == health.check_no_worse(world.states["es1"], []) == []
-    assert len(world.plan().turns) == 3
+    assert health.check_node(cluster.states["es1"], has_absent=True) == []
+    assert health.check_stop(cluster.states["es1"], "es1", 3) == health.check_no_worse(cluster.states["es1"], []) == []
+    assert len(cluster.plan().turns) == 3

@@ -34,7 +34,7 @@ esac""",
 }
 
 
-class Machine:
+class FakeMachine:
     def __init__(self, root: Path) -> None:
         self.root = root
         self.service = Service(unit_dir=str(root), work_dir=str(root / "work"), runtime_dir=str(root / "run"))
@@ -49,57 +49,57 @@ class Machine:
             output = f"Id={self.service.unit_name}\n{self.properties}\nEnvironment={(self.root / UNIT).read_text()}"
             return 0, output, ""
         command = command[6:] if command[0] == "runuser" else command
-        done = subprocess.run(command, input=data or "", cwd=cwd, capture_output=True, text=True, check=False)
-        return done.returncode, done.stdout, done.stderr
+        process = subprocess.run(command, input=data or "", cwd=cwd, capture_output=True, text=True, check=False)
+        return process.returncode, process.stdout, process.stderr
 
-    def config(self, **variables: Any) -> dict[str, Any]:
+    def make_config(self, **variables: Any) -> dict[str, Any]:
         """Return the config of es1, with all paths below the test's directory, and an archive of its version."""
-        errors = dict(FakeCluster(**variables).start_run().render().configs["es1"])
-        version, root = errors["version"], self.root
-        errors.update(home=f"{root}/opt/{version}", config_dir=f"{root}{errors['config_dir']}", ports=[])
-        errors.update(data_dir=[f"{root}{item}" for item in errors["data_dir"]], download=f"{root}/scratch/archive")
-        errors["files"] = {f"{root}{path}": text.replace('"/', f'"{root}/') for path, text in errors["files"].items()}
-        errors["files"].popitem()
-        errors["settings"] = parse_settings(errors["files"][f"{errors['config_dir']}/elasticsearch.yml"])
-        unit = f"ES_HOME={errors['home']} ES_PATH_CONF={errors['config_dir']}\n# role steadfast.ha"
-        errors["files"][f"{root}/{UNIT}"] = unit
+        config = dict(FakeCluster(**variables).start_run().render().configs["es1"])
+        version, root = config["version"], self.root
+        config.update(home=f"{root}/opt/{version}", config_dir=f"{root}{config['config_dir']}", ports=[])
+        config.update(data_dir=[f"{root}{item}" for item in config["data_dir"]], download=f"{root}/scratch/archive")
+        config["files"] = {f"{root}{path}": text.replace('"/', f'"{root}/') for path, text in config["files"].items()}
+        config["files"].popitem()
+        config["settings"] = parse_settings(config["files"][f"{config['config_dir']}/elasticsearch.yml"])
+        unit = f"ES_HOME={config['home']} ES_PATH_CONF={config['config_dir']}\n# role steadfast.ha"
+        config["files"][f"{root}/{UNIT}"] = unit
         tree = root / "scratch" / version
         for name in ("bin", "plugins", f"lib/elasticsearch-{version}.jar"):
             (tree / name).mkdir(parents=True, exist_ok=True)
         for name, text in TOOLS.items():
             (tree / f"bin/elasticsearch-{name}").write_text(f"#!/bin/sh\n{text}\n")
             (tree / f"bin/elasticsearch-{name}").chmod(0o755)
-        with tarfile.open(errors["download"], "w") as archive:
+        with tarfile.open(config["download"], "w") as archive:
             archive.add(tree, "top")
-        return errors
+        return config
 
-    def change(self, **variables: Any) -> None:
-        wanted = self.config(**variables)
-        before = self.in_use()
-        apply.stage_files(self.read_node(), wanted)
-        assert self.in_use() == before
+    def apply_change(self, **variables: Any) -> None:
+        config = self.make_config(**variables)
+        before = self.read_active_files()
+        apply.stage_files(self.read_node(), config)
+        assert self.read_active_files() == before
         apply.back_up_and_stop(self.read_node())
-        apply.install_files(self.read_node(), wanted, "", False)
-        assert not validate.validate_config(self.read_node(), wanted)["is_different"]
+        apply.install_files(self.read_node(), config, "", False)
+        assert not validate.validate_config(self.read_node(), config)["is_different"]
 
-    def in_use(self) -> dict[Path, bytes]:
+    def read_active_files(self) -> dict[Path, bytes]:
         node = self.read_node()
         directories = map(Path, (node.home, node.config_dir, *node.data_dirs))
         return {path: path.read_bytes() for directory in directories for path in directory.rglob("*") if path.is_file()}
 
 
 COMMIT = b"\x15last_accepted_version\x017\x0cnode_version\x07"
-FIRST = {"plugins": ["icu"], "keystore": {"a": "horse"}}
+BASE_VARIABLES = {"plugins": ["icu"], "keystore": {"a": "horse"}}
 
 
 @pytest.fixture
-def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Machine:
+def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> FakeMachine:
     monkeypatch.setattr(apply, "_describe_problems", lambda *_arguments: "")
     monkeypatch.setattr(systemd, "STOP_MARK", f"{tmp_path}/stopped-")
     monkeypatch.setattr(shutil, "chown", lambda *_arguments, **_keywords: None)
     (tmp_path / UNIT).write_text(f"ES_HOME={tmp_path}/none ES_PATH_CONF={tmp_path}/none")
-    new_machine = Machine(tmp_path)
-    new_machine.change(**FIRST)
+    new_machine = FakeMachine(tmp_path)
+    new_machine.apply_change(**BASE_VARIABLES)
     (tmp_path / "var/lib/elasticsearch/_state").mkdir(parents=True)
     (tmp_path / "var/lib/elasticsearch/_state/segments_1").write_bytes(COMMIT + b"7172899")
     return new_machine
@@ -114,38 +114,40 @@ def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Machine:
     ],
     ids=str,
 )  # fmt: skip
-def test_every_kind_of_change_is_detected_applied_and_rolled_back(machine: Machine, variables: dict[str, Any]) -> None:
-    before = machine.in_use()
-    validation = validate.validate_config(machine.read_node(), machine.config(**{**FIRST, **variables}))
+def test_every_kind_of_change_is_detected_applied_and_rolled_back(
+    machine: FakeMachine, variables: dict[str, Any]
+) -> None:
+    before = machine.read_active_files()
+    validation = validate.validate_config(machine.read_node(), machine.make_config(**{**BASE_VARIABLES, **variables}))
     assert validation["is_different"]
     assert "horse" not in str(validation)
-    machine.change(**{**FIRST, **variables})
-    assert machine.in_use() != before
+    machine.apply_change(**{**BASE_VARIABLES, **variables})
+    assert machine.read_active_files() != before
     assert "previous files back" in apply.restore_files(machine.read_node(), 0)
-    assert machine.in_use() == before
+    assert machine.read_active_files() == before
 
 
-def test_upgraded_data_does_not_go_back(machine: Machine) -> None:
-    machine.change(**FIRST, version="7.17.29")
+def test_upgraded_data_is_not_rolled_back(machine: FakeMachine) -> None:
+    machine.apply_change(**BASE_VARIABLES, version="7.17.29")
     assert (machine.root / "opt/7.17.29/plugins/icu").is_dir()
     (machine.root / "var/lib/elasticsearch/_state/segments_1").write_bytes(COMMIT + b"7172999")
     assert "cannot go back to 7.17.28" in apply.restore_files(machine.read_node(), 0)
-    assert "cannot go back" in validate.validate_config(machine.read_node(), machine.config())["errors"][0]
+    assert "cannot go back" in validate.validate_config(machine.read_node(), machine.make_config())["errors"][0]
 
 
-def test_additions_of_an_operator_are_kept_or_named(machine: Machine) -> None:
+def test_additions_of_an_operator_are_kept_or_named(machine: FakeMachine) -> None:
     (machine.root / "opt/7.17.28/plugins/own").mkdir()
-    machine.change()
+    machine.apply_change()
     assert [path.name for path in (machine.root / "opt/7.17.28/plugins").iterdir()] == ["own"]
     (machine.root / "etc/elasticsearch/jvm.options.d/z.options").write_text("-Xmx9g\n")
-    with socket.create_server(("127.0.0.1", 0)) as other:
-        wanted = {**machine.config(version="7.17.29"), "ports": [other.getsockname()[1]]}
-        errors = " ".join(validate.validate_config(machine.read_node(), wanted)["errors"])
-    assert all(words in errors for words in ("another program", "sets the heap", "own was installed by hand"))
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        config = {**machine.make_config(version="7.17.29"), "ports": [listener.getsockname()[1]]}
+        errors = " ".join(validate.validate_config(machine.read_node(), config)["errors"])
+    assert all(message in errors for message in ("another program", "sets the heap", "own was installed by hand"))
 
 
-def test_another_unit_name_is_refused_while_the_old_unit_exists(machine: Machine) -> None:
-    config = machine.config(**FIRST)
+def test_another_unit_name_is_refused_while_the_old_unit_exists(machine: FakeMachine) -> None:
+    config = machine.make_config(**BASE_VARIABLES)
     assert validate.validate_config(machine.read_node(), config)["errors"] == []
     machine.service = replace(machine.service, service_name="search")
     (error,) = validate.validate_config(machine.read_node(), config)["errors"]
@@ -156,50 +158,50 @@ def test_another_unit_name_is_refused_while_the_old_unit_exists(machine: Machine
     ("state", "owns_data", "is_refused"), [("active", True, True), ("inactive", False, True), ("inactive", True, False)]
 )
 def test_another_user_needs_a_stopped_node_and_its_data(
-    machine: Machine, state: str, owns_data: bool, is_refused: bool
+    machine: FakeMachine, state: str, owns_data: bool, is_refused: bool
 ) -> None:
     machine.properties = f"ActiveState={state}\nMainPID=1\nUser=old"
     machine.service = replace(machine.service, service_user=machine.root.owner() if owns_data else "new")
-    errors = validate.validate_config(machine.read_node(), machine.config())["errors"]
+    errors = validate.validate_config(machine.read_node(), machine.make_config())["errors"]
     assert ["belongs to old:old" in error for error in errors] == [True] * is_refused
 
 
-def test_an_archive_of_another_version_is_not_installed(machine: Machine) -> None:
-    wanted = {**machine.config(version="7.17.29"), "version": "7.17.30"}
+def test_an_archive_of_another_version_is_not_installed(machine: FakeMachine) -> None:
+    config = {**machine.make_config(version="7.17.29"), "version": "7.17.30"}
     with pytest.raises(ValidationError, match=r"has version 7\.17\.29"):
-        install.unpack_program(machine.read_node(), wanted, "")
-    assert not Path(wanted["home"]).exists()
+        install.unpack_program(machine.read_node(), config, "")
+    assert not Path(config["home"]).exists()
 
 
-def test_a_node_that_was_stopped_by_hand_needs_only_files_that_differ(machine: Machine) -> None:
-    config = machine.config(**FIRST)
+def test_a_node_that_was_stopped_by_hand_needs_only_files_that_differ(machine: FakeMachine) -> None:
+    config = machine.make_config(**BASE_VARIABLES)
     assert validate.validate_config(machine.read_node(), config)["reasons"] == ["it does not run"]
     machine.properties += "\nUnitFileState=disabled"
     assert validate.validate_config(machine.read_node(), {**config, "is_stopped_by_hand": True})["action"] == "none"
 
 
-def test_a_stop_of_the_role_is_not_one_by_hand(machine: Machine) -> None:
+def test_a_stop_by_the_role_does_not_count_as_manual(machine: FakeMachine) -> None:
     Path(machine.service.joined_file).touch()
-    stopped = (
+    stopped_properties = (
         "LoadState=loaded\nActiveState=inactive\nResult=success\nInactiveExitTimestamp=Wed 2020-01-01 00:00:00 UTC"
     )
-    machine.properties = stopped
+    machine.properties = stopped_properties
     assert "systemctl start" in machine.read_node().describe_manual_stop()
     assert apply.restore_files(machine.read_node(), 0) == "It has no previous files"
-    machine.change(**FIRST, heap="1g")
+    machine.apply_change(**BASE_VARIABLES, heap="1g")
     assert apply.restore_files(machine.read_node(), 0).endswith("stays stopped")
     machine.properties = "ActiveState=active"
     apply.back_up_and_stop(machine.read_node())
-    machine.properties = stopped
+    machine.properties = stopped_properties
     assert machine.read_node().describe_manual_stop() == ""
 
 
 @pytest.mark.parametrize(("days", "is_own", "count"), [(29, False, 1), (31, False, 0), (29, True, 0)])
 def test_a_run_warns_of_a_users_certificate_that_expires_soon(
-    machine: Machine, days: int, is_own: bool, count: int
+    machine: FakeMachine, days: int, is_own: bool, count: int
 ) -> None:
     certificate.issue_certificate(str(machine.root / "ca"), "a", "es1", ["es1"], days)
-    config, path = machine.config(**FIRST), str(machine.root / "ca/es1.crt")
+    config, path = machine.make_config(**BASE_VARIABLES), str(machine.root / "ca/es1.crt")
     config["settings"]["xpack.security.http.ssl.certificate"] = path
     config["certificates"] = [{"dest": path, "sum": ""}] if is_own else []
     warnings = validate.validate_config(machine.read_node(), config)["warnings"]

@@ -10,7 +10,7 @@ import pytest
 from module_utils.systems.elasticsearch.objects import diff_object, find_object, get_path, list_objects, normalize_body
 from module_utils.systems.elasticsearch.security import check_users
 
-WANTED = {
+TEMPLATE = {
     "index_patterns": ["logs-*"],
     "priority": 200,
     "template": {
@@ -18,7 +18,7 @@ WANTED = {
         "mappings": {"properties": {"at": {"type": "date"}, "ok": {"type": "boolean", "index": False}}},
     },
 }
-ANSWER = {
+TEMPLATE_RESPONSE = {
     "index_templates": [
         {
             "name": "logs",
@@ -41,7 +41,7 @@ ROLE = {
     "cluster": ["monitor", "manage_ilm"],
     "indices": [{"names": "logs-*", "privileges": ["write", "create_index"]}],
 }
-ROLE_ANSWER = {
+ROLE_RESPONSE = {
     "log_writer": {
         "cluster": ["manage_ilm", "monitor"],
         "indices": [
@@ -57,7 +57,7 @@ USER = {"roles": ["log_writer"], "full_name": "Shipper"}
 
 
 def test_a_template_in_the_form_of_the_server_is_equal() -> None:
-    assert diff_object(WANTED, find_object("index_template", "logs", ANSWER)) == {}
+    assert diff_object(TEMPLATE, find_object("index_template", "logs", TEMPLATE_RESPONSE)) == {}
 
 
 @pytest.mark.parametrize(
@@ -69,24 +69,26 @@ def test_a_template_in_the_form_of_the_server_is_equal() -> None:
     ],
 )
 def test_differences_are_listed_by_key(change: dict[str, Any], expected: dict[str, tuple[str, str]]) -> None:
-    assert diff_object({**WANTED, **change}, find_object("index_template", "logs", ANSWER)) == expected
+    assert diff_object({**TEMPLATE, **change}, find_object("index_template", "logs", TEMPLATE_RESPONSE)) == expected
 
 
 def test_a_removed_key_is_a_difference() -> None:
-    less = {key: value for key, value in WANTED.items() if key != "priority"}
-    assert diff_object(less, find_object("index_template", "logs", ANSWER)) == {"priority": ("200", "")}
+    without_priority = {key: value for key, value in TEMPLATE.items() if key != "priority"}
+    assert diff_object(without_priority, find_object("index_template", "logs", TEMPLATE_RESPONSE)) == {
+        "priority": ("200", "")
+    }
 
 
 def test_an_empty_data_stream_equals_its_defaults() -> None:
-    present = {"index_patterns": ["a"], "data_stream": {"hidden": False, "allow_custom_routing": False}}
-    assert diff_object({"index_patterns": ["a"], "data_stream": {}}, present) == {}
-    assert diff_object({"index_patterns": ["a"]}, present) != {}
+    live_template = {"index_patterns": ["a"], "data_stream": {"hidden": False, "allow_custom_routing": False}}
+    assert diff_object({"index_patterns": ["a"], "data_stream": {}}, live_template) == {}
+    assert diff_object({"index_patterns": ["a"]}, live_template) != {}
 
 
 def test_a_repository_and_a_policy_are_found_by_name() -> None:
     answer = {"disk": {"type": "fs", "uuid": "x", "settings": {"location": "/srv", "compress": "true"}}}
-    wanted = {"type": "fs", "settings": {"location": "/srv", "compress": True}}
-    assert diff_object(wanted, find_object("snapshot_repository", "disk", answer)) == {}
+    body = {"type": "fs", "settings": {"location": "/srv", "compress": True}}
+    assert diff_object(body, find_object("snapshot_repository", "disk", answer)) == {}
     policy = {"schedule": "0 30 1 * * ?", "name": "<n-{now/d}>", "repository": "disk", "retention": {"min_count": 5}}
     response = {"nightly": {"version": 1, "policy": policy, "next_execution_millis": 1}}
     assert diff_object(policy, find_object("snapshot_policy", "nightly", response)) == {}
@@ -113,12 +115,12 @@ def test_objects_are_written_after_their_dependencies_and_removed_before_them() 
     ]
 
 
-def role_difference(wanted: dict[str, Any]) -> dict[str, tuple[str, str]]:
-    return diff_object(normalize_body("security_role", wanted), find_object("security_role", "log_writer", ROLE_ANSWER))
+def diff_role(body: dict[str, Any]) -> dict[str, tuple[str, str]]:
+    return diff_object(normalize_body("security_role", body), find_object("security_role", "log_writer", ROLE_RESPONSE))
 
 
 def test_a_role_in_the_form_of_the_server_is_equal() -> None:
-    assert role_difference(ROLE) == {}
+    assert diff_role(ROLE) == {}
     assert get_path("security_role", "log_writer") == "/_security/role/log_writer"
 
 
@@ -133,10 +135,10 @@ def test_a_role_in_the_form_of_the_server_is_equal() -> None:
     ],
 )
 def test_a_role_with_other_privileges_differs(change: dict[str, Any]) -> None:
-    assert role_difference({**ROLE, **change}) != {}
+    assert diff_role({**ROLE, **change}) != {}
 
 
-def test_roles_are_written_before_users() -> None:
+def test_templates_are_written_before_roles() -> None:
     rows = list_objects(
         {"security_roles": {"log_writer": ROLE}, "index_templates": {"logs": {"index_patterns": ["l"]}}}
     )
@@ -159,9 +161,9 @@ def test_roles_are_written_before_users() -> None:
         ({"kibana_system": {}}, "cannot be removed"),
     ],
 )
-def test_mistakes_are_named_without_a_password(users: dict[str, Any], expected: str) -> None:
+def test_errors_in_users_do_not_show_a_password(users: dict[str, Any], expected: str) -> None:
     errors = check_users(users, "elastic")
-    assert any(expected in sentence for sentence in errors), errors
+    assert any(expected in error for error in errors), errors
     assert "hunte" not in " ".join(errors)
 
 

@@ -24,10 +24,10 @@ def make_empty_nodes(hosts: list[str] = HOSTS, **variables: Any) -> FakeCluster:
     )
 
 
-def read_refusal(world: FakeCluster) -> str:
-    with pytest.raises(ValidationError) as caught:
-        world.plan()
-    return str(caught.value)
+def read_refusal(cluster: FakeCluster) -> str:
+    with pytest.raises(ValidationError) as error_info:
+        cluster.plan()
+    return str(error_info.value)
 
 
 def test_every_node_is_tested_first_and_the_master_restarts_last() -> None:
@@ -36,7 +36,7 @@ def test_every_node_is_tested_first_and_the_master_restarts_last() -> None:
     assert (plan.details["tested"], list_turns(plan)) == (HOSTS, ["es2", "es3", "es1"])
 
 
-def test_only_the_roles_own_limit_is_taken_back() -> None:
+def test_only_the_allocation_limit_of_the_role_is_removed() -> None:
     for value, tasks in ((LIMIT, ["allow_allocation"]), ("primaries", [])):
         assert (
             FakeCluster()
@@ -54,41 +54,41 @@ def test_only_the_roles_own_limit_is_taken_back() -> None:
 def test_a_broken_node_can_be_changed_with_any_cluster_status() -> None:
     """Every mix of broken nodes, with every reason for a missing copy."""
     faults = [{}, STOPPED, NO_VIEW, {**NO_VIEW, "error": "does not listen", "is_listening": False}]
-    for kinds in itertools.product(faults, repeat=3):
-        healthy_hosts = [host for host, kind in zip(HOSTS, kinds) if not kind]
+    for node_faults in itertools.product(faults, repeat=3):
+        healthy_hosts = [host for host, fault in zip(HOSTS, node_faults) if not fault]
         for reason, count in itertools.product((MOVING, NO_PLACE, STUCK, VERSION), range(3)):
             shard = {"shard": "a[0]", "holders": healthy_hosts[:count], "kind": reason, "why": ""}
-            world = FakeCluster().update_states(members=healthy_hosts, unassigned=[shard])
-            for host, kind in zip(HOSTS, kinds):
-                world.update_states(host, **kind)
-            plan = world.plan()
+            cluster = FakeCluster().update_states(members=healthy_hosts, unassigned=[shard])
+            for host, fault in zip(HOSTS, node_faults):
+                cluster.update_states(host, **fault)
+            plan = cluster.plan()
             assert sorted(list_turns(plan)) == healthy_hosts
             assert plan.details["together"] == [host for host in HOSTS if host not in healthy_hosts]
 
 
-def test_a_member_that_does_not_answer_is_judged_by_another() -> None:
+def test_a_member_that_does_not_answer_is_checked_through_another() -> None:
     details = FakeCluster().update_states("es1", **{**NO_VIEW, "error": "timed out"}).plan().details
     assert (details["together"], details["via"]["es1"]) == ([], "es2")
 
 
-def test_a_wrong_password_does_not_pass_for_a_cluster_that_is_down() -> None:
+def test_a_wrong_password_is_not_mistaken_for_a_cluster_that_is_down() -> None:
     assert "Check elasticsearch_password" in read_refusal(
         FakeCluster().update_states(**{**NO_VIEW, "error": "GET /: 401 security"})
     )
 
 
 @pytest.mark.parametrize("size", [1, 2, 3])
-def test_a_cluster_that_is_yellow_by_nature_is_healthy_and_can_be_changed(size: int) -> None:
+def test_a_cluster_with_more_replicas_than_nodes_is_healthy_and_can_be_changed(size: int) -> None:
     shard = {"shard": "a[0]", "holders": HOSTS[:size], "kind": NO_PLACE, "why": ""}
-    world = FakeCluster(HOSTS[:size]).update_states(unassigned=[shard], copies={"a": size})
-    assert len(list_turns(world.plan())) == size
-    assert (world.plan().steps[0].clients == "no service until it is back") == (size < 3)
-    assert world.update_validations(action="none").plan().tasks == []
+    cluster = FakeCluster(HOSTS[:size]).update_states(unassigned=[shard], copies={"a": size})
+    assert len(list_turns(cluster.plan())) == size
+    assert (cluster.plan().steps[0].clients == "no service until it is back") == (size < 3)
+    assert cluster.update_validations(action="none").plan().tasks == []
 
 
-def test_the_last_vote_that_is_needed_is_not_stopped() -> None:
-    world = FakeCluster(HOSTS[:2], members=HOSTS, absent_members=["es3"]).update_states(voting=["es1", "es2", "id"])
-    assert "too few master-eligible nodes" in read_refusal(world)
+def test_a_node_that_the_quorum_needs_is_not_stopped() -> None:
+    cluster = FakeCluster(HOSTS[:2], members=HOSTS, absent_members=["es3"]).update_states(voting=["es1", "es2", "id"])
+    assert "too few master-eligible nodes" in read_refusal(cluster)
 
 
 @pytest.mark.parametrize("variables", [{"cluster_name": "search-prod"}, {"transport_port": 9301}, SECURED])
@@ -104,16 +104,18 @@ def test_a_node_with_a_new_address_finds_the_others_at_their_old_ones() -> None:
 
 
 def test_a_cluster_is_formed_only_if_no_node_shows_a_trace_of_one() -> None:
-    for identity, elsewhere, joined in itertools.product((None, -1, 0, 7), (None, -1, 0, 7), ("", "/joined")):
-        world = make_empty_nodes().update_validations(
+    for identity, other_data, joined in itertools.product((None, -1, 0, 7), (None, -1, 0, 7), ("", "/joined")):
+        cluster = make_empty_nodes().update_validations(
             "es2", identity={} if identity is None else {"node_id": "x", "accepted": identity}
         )
-        world.update_states("es3", joined=joined, data={} if elsewhere is None else {"/old": {"accepted": elsewhere}})
-        if not identity and (elsewhere or joined):
-            assert "elasticsearch_data_dir" in read_refusal(world)
+        cluster.update_states(
+            "es3", joined=joined, data={} if other_data is None else {"/old": {"accepted": other_data}}
+        )
+        if not identity and (other_data or joined):
+            assert "elasticsearch_data_dir" in read_refusal(cluster)
         else:
-            founders = "" if identity else "-Ecluster.initial_master_nodes=es1,es2,es3"
-            assert world.plan().details["arguments"] == founders
+            arguments = "" if identity else "-Ecluster.initial_master_nodes=es1,es2,es3"
+            assert cluster.plan().details["arguments"] == arguments
 
 
 def test_a_new_cluster_needs_all_its_voters_and_its_first_password() -> None:
@@ -122,24 +124,24 @@ def test_a_new_cluster_needs_all_its_voters_and_its_first_password() -> None:
 
 
 def test_data_is_removed_only_from_the_named_copy() -> None:
-    def make_clone(words: str) -> FakeCluster:
-        world = FakeCluster(wipe_data=words).update_states(members=HOSTS[:2]).update_states("es3", **NO_VIEW)
-        return world.update_validations("es3", identity=world.validations["es1"]["identity"])
+    def make_clone(consent: str) -> FakeCluster:
+        cluster = FakeCluster(wipe_data=consent).update_states(members=HOSTS[:2]).update_states("es3", **NO_VIEW)
+        return cluster.update_validations("es3", identity=cluster.validations["es1"]["identity"])
 
-    for words in ("", "lose the data of es1, id-es1", "lose the data of es3, other"):
-        assert "es1 and es3 have the same node id" in read_refusal(make_clone(words))
+    for consent in ("", "lose the data of es1, id-es1", "lose the data of es3, other"):
+        assert "es1 and es3 have the same node id" in read_refusal(make_clone(consent))
     assert "'lose the data of es3, id-es1'" in read_refusal(make_clone("lose the data of es3"))
     assert make_clone("lose the data of es3, id-es1").plan().details["wiped"] == "es3"
-    elected = make_clone("lose the data of es3, id-es1").update_states(
+    with_own_master = make_clone("lose the data of es3, id-es1").update_states(
         "es3", name="es3", master="es3", cluster_uuid="u1"
     )
-    assert elected.plan().details["wiped"] == "es3"
+    assert with_own_master.plan().details["wiped"] == "es3"
 
 
 def test_clusters_are_not_merged() -> None:
     assert "es3 (id id-es3) in u2" in read_refusal(FakeCluster().update_states("es3", cluster_uuid="u2"))
-    world = FakeCluster(wipe_data="lose the data of es3, id-es3").update_states("es3", cluster_uuid="u2")
-    assert world.plan().details["together"] == ["es3"]
+    cluster = FakeCluster(wipe_data="lose the data of es3, id-es3").update_states("es3", cluster_uuid="u2")
+    assert cluster.plan().details["together"] == ["es3"]
 
 
 def test_nodes_leave_if_the_others_can_hold_all_copies() -> None:
@@ -166,13 +168,13 @@ def test_a_possible_loss_is_named() -> None:
     )
 
 
-def test_warnings() -> None:
+def test_two_nodes_and_overriding_cluster_settings_get_warnings() -> None:
     pair = FakeCluster(HOSTS[:2])
     pair.check()
     warnings = pair.warnings
     assert "the loss of one" in warnings[0]
-    world = FakeCluster(config={"search.max_buckets": 1}).update_states(cluster_settings={"search.max_buckets": "2"})
-    assert "has no effect" in world.plan().warnings[0]
+    cluster = FakeCluster(config={"search.max_buckets": 1}).update_states(cluster_settings={"search.max_buckets": "2"})
+    assert "has no effect" in cluster.plan().warnings[0]
     assert "es2 gets no shards" in FakeCluster().update_states(cluster_settings={EXCLUDED: "es2"}).plan().warnings[0]
 
 
@@ -182,19 +184,19 @@ def test_an_interrupted_upgrade_goes_on_with_a_node_that_is_not_upgraded() -> No
 
 
 def test_new_roles_must_not_prevent_a_quorum_or_a_rollback() -> None:
-    world = FakeCluster()
-    world.variables["es3"]["node_roles"] = ["data"]
-    assert world.plan().tasks
-    world.variables["es2"]["node_roles"] = ["data"]
-    assert "too few votes" in read_refusal(world)
+    cluster = FakeCluster()
+    cluster.variables["es3"]["node_roles"] = ["data"]
+    assert cluster.plan().tasks
+    cluster.variables["es2"]["node_roles"] = ["data"]
+    assert "too few votes" in read_refusal(cluster)
     assert "two runs" in read_refusal(
         FakeCluster(version="7.17.29", node_roles=["master"]).update_validations(reasons=["node.roles changes"])
     )
 
 
-def test_data_is_not_given_up_while_no_cluster_shows_that_it_is_spare() -> None:
-    for world in (FakeCluster().update_states(**STOPPED), FakeCluster(allow_unsafe_change=True)):
-        assert "other data in the new directory" in read_refusal(world.update_validations(left_behind=["/a"]))
+def test_data_is_not_discarded_unless_the_cluster_has_another_copy() -> None:
+    for cluster in (FakeCluster().update_states(**STOPPED), FakeCluster(allow_unsafe_change=True)):
+        assert "other data in the new directory" in read_refusal(cluster.update_validations(left_behind=["/a"]))
     assert "may be needed" in read_refusal(
         FakeCluster(wipe_data="lose the data of es3, id-es3").update_states(**STOPPED)
     )
@@ -204,14 +206,18 @@ def test_data_is_not_given_up_while_no_cluster_shows_that_it_is_spare() -> None:
 
 def test_a_users_template_is_not_checked_where_no_test_node_starts() -> None:
     template = str(ROOT / "roles/elasticsearch/templates/elasticsearch.yml.j2")
-    worlds = (make_empty_nodes(config_template=template), make_empty_nodes(), FakeCluster(config_template=template))
-    assert ["its start is the first test" in "".join(world.plan().warnings) for world in worlds] == [True, False, False]
+    clusters = (make_empty_nodes(config_template=template), make_empty_nodes(), FakeCluster(config_template=template))
+    assert ["its start is the first test" in "".join(cluster.plan().warnings) for cluster in clusters] == [
+        True,
+        False,
+        False,
+    ]
 
 
 def test_a_node_that_was_stopped_by_hand_gets_its_files_and_stays_stopped() -> None:
-    world = FakeCluster().update_states(members=HOSTS[:2]).update_states("es3", **STOPPED, manual_stop="by hand")
-    assert "Start the others first" in read_refusal(world)
-    assert "es3: by hand" in read_refusal(world)
-    plan = world.update_validations("es1", "es2", action="none").plan()
+    cluster = FakeCluster().update_states(members=HOSTS[:2]).update_states("es3", **STOPPED, manual_stop="by hand")
+    assert "Start the others first" in read_refusal(cluster)
+    assert "es3: by hand" in read_refusal(cluster)
+    plan = cluster.update_validations("es1", "es2", action="none").plan()
     assert [(step.node, step.action) for step in plan.steps] == [("es3", "write files, leave stopped")]
     assert (plan.details["stopped"], plan.details["tested"], plan.warnings[0]) == (["es3"], ["es3"], "es3: by hand")

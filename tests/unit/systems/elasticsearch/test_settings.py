@@ -34,8 +34,8 @@ def make_new_cluster(**variables: Any) -> FakeCluster:
 
 @pytest.mark.parametrize("version", VERSIONS)
 def test_each_version_gets_its_own_setting_names(version: str) -> None:
-    world = make_new_cluster(version=version, config={"node.attr.rack": "a: b #c"})
-    rendered_settings = world.settings()
+    cluster = make_new_cluster(version=version, config={"node.attr.rack": "a: b #c"})
+    rendered_settings = cluster.render_settings()
     assert "cluster.initial_master_nodes" not in rendered_settings
     assert rendered_settings["node.attr.rack"] == "a: b #c"
     if version < "7":
@@ -49,7 +49,7 @@ def test_each_version_gets_its_own_setting_names(version: str) -> None:
             PEERS,
             ["master", "data", "ingest"],
         )
-    assert ('Environment="ES_JAVA_OPTS=-Xms4096m -Xmx4096m"' in world.file(".service")) == (version < "7")
+    assert ('Environment="ES_JAVA_OPTS=-Xms4096m -Xmx4096m"' in cluster.render_file(".service")) == (version < "7")
     assert [value for key, value in rendered_settings.items() if "xpack" in key] == [False] * (
         3 if version > "8" else 0
     )
@@ -62,11 +62,14 @@ def test_a_test_node_shares_no_port_peer_or_data_with_the_real_one(version: str)
 
 
 def test_an_absent_member_changes_no_file() -> None:
-    assert FakeCluster(HOSTS[:2], members=HOSTS, absent_members=["es3"]).settings() == FakeCluster().settings()
+    assert (
+        FakeCluster(HOSTS[:2], members=HOSTS, absent_members=["es3"]).render_settings()
+        == FakeCluster().render_settings()
+    )
 
 
 @pytest.mark.parametrize(
-    ("variables", "words"),
+    ("variables", "message"),
     [
         ({"version": "7.x"}, "has to be exact"),
         ({"version": "5.6.16"}, "versions 6 to 9"),
@@ -107,15 +110,15 @@ def test_an_absent_member_changes_no_file() -> None:
         ({"jvm_options": ["-XX:MaxRAMPercentage=90"]}, "set elasticsearch_memory_percent"),
     ],
 )
-def test_invalid_variables_are_refused(variables: dict[str, Any], words: str) -> None:
-    with pytest.raises(ValidationError, match=words):
+def test_invalid_variables_are_refused(variables: dict[str, Any], message: str) -> None:
+    with pytest.raises(ValidationError, match=message):
         make_new_cluster(**variables).check()
 
 
 @pytest.mark.parametrize("versions", ["", "17-:"])
 @pytest.mark.parametrize("option", ["-Xmx", "-Xms", "-XX:MaxHeapSize=", "-XX:InitialHeapSize=", "-XX:MinHeapSize="])
 def test_the_heap_is_set_in_one_place(versions: str, option: str) -> None:
-    assert FakeCluster(jvm_options=[f"{versions}{option}300m"]).file(".options").splitlines()[2:] == [
+    assert FakeCluster(jvm_options=[f"{versions}{option}300m"]).render_file(".options").splitlines()[2:] == [
         "-Xms300m",
         "-Xmx300m",
     ]
@@ -126,39 +129,44 @@ def test_the_heap_is_set_in_one_place(versions: str, option: str) -> None:
 
 
 @pytest.mark.parametrize("version", VERSIONS)
-def test_no_setting_of_the_role_can_be_overruled_in_silence(version: str) -> None:
+def test_no_setting_of_the_role_can_be_overridden_silently(version: str) -> None:
     variables = {**SECURED, "http_tls": TLS, "zone": "a", "repository_paths": ["/r"], "transport_address": "_eth1_"}
-    accepted = {}
-    for key in make_new_cluster(version=version, **variables).settings():
+    accepted_settings = {}
+    for key in make_new_cluster(version=version, **variables).render_settings():
         try:
-            accepted[key] = make_new_cluster(version=version, config={key: "other"}, **variables).settings()[key]
+            accepted_settings[key] = make_new_cluster(
+                version=version, config={key: "other"}, **variables
+            ).render_settings()[key]
         except ValidationError:
             continue
-    assert accepted == {"cluster.routing.allocation.awareness.attributes": "zone,other"}
+    assert accepted_settings == {"cluster.routing.allocation.awareness.attributes": "zone,other"}
 
 
 @pytest.mark.parametrize("key", ["address", "transport_address"])
 @pytest.mark.parametrize(
-    ("word", "expected"),
+    ("address", "expected"),
     [
-        *((word, "10.0.0.1") for word in ("_site_", "_eth0_", "_eth0:ipv4_", "_site:ipv4_", "0.0.0.0", "0", "::", "")),
-        *((word, "198.51.100.1") for word in ("_global_", "_eth1_")),
+        *(
+            (address, "10.0.0.1")
+            for address in ("_site_", "_eth0_", "_eth0:ipv4_", "_site:ipv4_", "0.0.0.0", "0", "::", "")
+        ),
+        *((address, "198.51.100.1") for address in ("_global_", "_eth1_")),
         ("_eth0:ipv6_", "fd00::1"),
     ],
 )
-def test_no_special_address_is_taken_literally(key: str, word: str, expected: str) -> None:
-    rendered_settings = FakeCluster(**{key: word}).settings()
+def test_no_special_address_is_taken_literally(key: str, address: str, expected: str) -> None:
+    rendered_settings = FakeCluster(**{key: address}).render_settings()
     assert rendered_settings.get("transport.publish_host", rendered_settings["network.publish_host"]) == expected
     assert ipaddress.ip_address(rendered_settings["network.publish_host"])
     assert rendered_settings["discovery.seed_hosts"][0] == (
         f"[{expected}]:9300" if ":" in expected else f"{expected}:9300"
     )
     bind_addresses = rendered_settings.get("transport.bind_host", rendered_settings["network.host"])
-    assert expected in bind_addresses or bind_addresses == [word]
+    assert expected in bind_addresses or bind_addresses == [address]
 
 
 def test_every_list_refuses_an_entry_that_it_has_twice() -> None:
-    # a second pattern, option or source takes nothing from the first
+    # A duplicate pattern, option or source does no harm.
     harmless = {"client_sources", "firewall_openings", "jvm_options", "snapshot_indices"}
     for key in {"members", "data_dir", *(key for key, value in DEFAULTS.items() if isinstance(value, list))} - harmless:
         with pytest.raises(ValidationError, match=f"elasticsearch_{key}: es2 is listed twice"):
@@ -166,7 +174,7 @@ def test_every_list_refuses_an_entry_that_it_has_twice() -> None:
 
 
 def test_every_variable_of_a_node_reaches_its_files(tmp_path: Path) -> None:
-    """What is not rendered is never compared with what runs."""
+    """A change of a variable is detected only if it changes the rendered config."""
     run_variables = (
         "group members absent_members wipe_data repository_url client_sources snapshot_name snapshot_indices "
         "snapshot_timeout certificate_days user password sysctl replace_config drain_timeout firewall_openings "
@@ -178,7 +186,7 @@ def test_every_variable_of_a_node_reaches_its_files(tmp_path: Path) -> None:
     ).split()
     source = {"url": "u", "checksum": "md5:0"}
     variables = {**SECURED, "ca_dir": str(tmp_path), "install": "archive", "source": source, "transport_tls": {}}
-    other = {
+    new_values = {
         "source": {**source, "url": "v"}, "heap": "1g", "config": {"node.attr.a": 1}, "keystore": {"a": "b"},
         "node_roles": ["master"], "transport_tls": TLS, "http_tls": TLS, "repository_paths": ["/r"], "bind": ["::"],
         "install": "package", "enabled": False, "memory_lock_enabled": True,
@@ -186,37 +194,39 @@ def test_every_variable_of_a_node_reaches_its_files(tmp_path: Path) -> None:
     }  # fmt: skip
     resolved = {"node_name": "es1", "transport_address": "10.0.0.1", "java_home": ""}
 
-    def render(world: FakeCluster) -> object:
-        cluster = world.start_run().render()
-        return cluster.configs["es1"], cluster.values["es1"]["names"]
+    def render(cluster: FakeCluster) -> object:
+        plan_input = cluster.start_run().render()
+        return plan_input.configs["es1"], plan_input.values["es1"]["names"]
 
     before = render(make_new_cluster(**variables))
     for key in set(DEFAULTS) - {*run_variables, *VARIABLES}:
-        world = make_new_cluster(**variables)
-        old = {**DEFAULTS, **resolved, **world.variables["es1"]}[key]
-        world.variables["es1"][key] = other[key] if key in other else old + {str: "x", list: ["x"]}.get(type(old), 1)
-        assert render(world) != before, key
+        cluster = make_new_cluster(**variables)
+        old = {**DEFAULTS, **resolved, **cluster.variables["es1"]}[key]
+        cluster.variables["es1"][key] = (
+            new_values[key] if key in new_values else old + {str: "x", list: ["x"]}.get(type(old), 1)
+        )
+        assert render(cluster) != before, key
 
 
 def test_members_agree_on_the_cluster_name() -> None:
-    world = make_new_cluster()
-    world.variables["es2"]["cluster_name"] = "other"
+    cluster = make_new_cluster()
+    cluster.variables["es2"]["cluster_name"] = "other"
     with pytest.raises(
         ValidationError, match=r"es2: elasticsearch.yml:1 .*cluster.name is other, but steadfast on es1"
     ):
-        world.check()
+        cluster.check()
 
 
 @pytest.mark.parametrize("directories", [["/mnt/d1", "/mnt/d2/"], "/mnt/d1,/mnt/d2"])
 def test_the_node_may_write_to_each_data_directory(directories: Any) -> None:
-    assert FakeCluster(data_dir=directories).settings()["path.data"] == ["/mnt/d1", "/mnt/d2"]
-    assert " /mnt/d1 /mnt/d2 /var/log/elasticsearch" in FakeCluster(data_dir=directories).file(".service")
+    assert FakeCluster(data_dir=directories).render_settings()["path.data"] == ["/mnt/d1", "/mnt/d2"]
+    assert " /mnt/d1 /mnt/d2 /var/log/elasticsearch" in FakeCluster(data_dir=directories).render_file(".service")
 
 
 def test_a_secret_may_be_a_number() -> None:
-    world = make_new_cluster(**{**SECURED, "password": 123456, "keystore": {"bootstrap.password": 123456}})
-    assert world.plan().tasks
-    assert world.check().configs["es1"]["keystore"] == {"bootstrap.password": "123456"}
+    cluster = make_new_cluster(**{**SECURED, "password": 123456, "keystore": {"bootstrap.password": 123456}})
+    assert cluster.plan().tasks
+    assert cluster.check().configs["es1"]["keystore"] == {"bootstrap.password": "123456"}
 
 
 def test_the_longest_election_follows_from_the_settings() -> None:
@@ -228,7 +238,7 @@ def test_the_longest_election_follows_from_the_settings() -> None:
 
 
 @pytest.mark.parametrize(
-    ("version", "now", "words"),
+    ("version", "current_version", "message"),
     [
         ("8.15.3", "7.17.0", ""),
         ("7.17.29", "", ""),
@@ -237,8 +247,8 @@ def test_the_longest_election_follows_from_the_settings() -> None:
         ("7.17.27", "7.17.28", "cannot go back"),
     ],
 )
-def test_only_the_vendors_upgrade_paths_are_taken(version: str, now: str, words: str) -> None:
-    assert [words in sentence for sentence in check_upgrade_path(version, now)] == [True] * bool(words)
+def test_only_the_vendors_upgrade_paths_are_taken(version: str, current_version: str, message: str) -> None:
+    assert [message in error for error in check_upgrade_path(version, current_version)] == [True] * bool(message)
 
 
 def test_a_file_written_by_hand_is_read() -> None:
@@ -256,7 +266,7 @@ def test_a_node_is_found_although_its_file_is_broken() -> None:
     assert parse_settings(text) == {"http.port": "9201", "path.data": "/a"}
 
 
-def test_java_writes_where_the_node_may() -> None:
+def test_relative_jvm_paths_point_to_the_data_and_log_directories() -> None:
     text = "# -Xloggc:logs/a\n-XX:HeapDumpPath={}\n-Da=database\n8:-Xloggc:{}/gc.log\n-Xlog:file=/srv/logs/gc.log\n"
     assert relocate_jvm_paths(text.format("data", "logs"), "/d", "/l") == text.format("/d", "/l")
 
@@ -266,13 +276,13 @@ def test_half_of_the_memory_is_the_heap_and_31_gib_at_most() -> None:
     assert compute_heap_bytes("", 50, 256 * GIB, "x") == 31 * GIB
 
 
-def test_the_smallest_heap_is_one_that_may_be_asked_for() -> None:
+def test_the_smallest_heap_is_128_mib() -> None:
     assert compute_heap_bytes("128m", 50, 8 * GIB, "x") == compute_heap_bytes("", 50, GIB // 8, "x") == GIB // 8
 
 
 @pytest.mark.parametrize(
-    ("wanted", "words"), [("5g", "4096 MiB"), ("5 apples", "has to be a size"), ("64m", "128 MiB at least")]
+    ("heap", "message"), [("5g", "4096 MiB"), ("5 apples", "has to be a size"), ("64m", "128 MiB at least")]
 )
-def test_a_heap_that_does_not_fit_is_refused(wanted: str, words: str) -> None:
-    with pytest.raises(ValidationError, match=words):
-        compute_heap_bytes(wanted, 50, 8 * GIB, "/sys/fs/cgroup/memory.max")
+def test_a_heap_that_does_not_fit_is_refused(heap: str, message: str) -> None:
+    with pytest.raises(ValidationError, match=message):
+        compute_heap_bytes(heap, 50, 8 * GIB, "/sys/fs/cgroup/memory.max")

@@ -32,15 +32,17 @@ def use_template(directory: Path, text: str, variable: str = "config_template", 
 
 
 def test_unit_and_plan_follow_the_rendered_file(tmp_path: Path) -> None:
-    world = use_template(tmp_path, NESTED.replace("name: {{", "name: my-{{") + "bootstrap.memory_lock: true\n")
-    assert all(text in world.file(".service") for text in ("RequiresMountsFor=/srv/a\n", " /srv/log", "LimitMEMLOCK"))
-    world.update_states(master="", members=[], running=False, joined="").update_validations(identity={})
-    assert world.plan().details["arguments"] == "-Ecluster.initial_master_nodes=my-es1,my-es2,my-es3"
-    assert world.warnings == []
+    cluster = use_template(tmp_path, NESTED.replace("name: {{", "name: my-{{") + "bootstrap.memory_lock: true\n")
+    assert all(
+        text in cluster.render_file(".service") for text in ("RequiresMountsFor=/srv/a\n", " /srv/log", "LimitMEMLOCK")
+    )
+    cluster.update_states(master="", members=[], running=False, joined="").update_validations(identity={})
+    assert cluster.plan().details["arguments"] == "-Ecluster.initial_master_nodes=my-es1,my-es2,my-es3"
+    assert cluster.warnings == []
 
 
 @pytest.mark.parametrize(
-    ("line", "words"),
+    ("line", "message"),
     [
         ("cluster.initial_master_nodes: [es1]", "remove cluster.initial_master_nodes"),
         ("discovery.type: single-node", "never joins"),
@@ -61,15 +63,15 @@ def test_unit_and_plan_follow_the_rendered_file(tmp_path: Path) -> None:
         ("transport.publish_host: 10.0.0.1", "es1 and es2 both have 10.0.0.1:9300"),
     ],
 )
-def test_a_wrong_line_is_refused_with_host_file_and_line(tmp_path: Path, line: str, words: str) -> None:
+def test_a_wrong_line_is_refused_with_host_file_and_line(tmp_path: Path, line: str, message: str) -> None:
     place = r"es1[^;]*: elasticsearch.yml:11 \(rendered from my.j2\): "
-    with pytest.raises(ValidationError, match=f"{place}[^;]*{words}|{place}[^:]*; {words}") as caught:
+    with pytest.raises(ValidationError, match=f"{place}[^;]*{message}|{place}[^:]*; {message}") as error_info:
         use_template(tmp_path, f"{NESTED}{line}\n", node_manage_firewall=True).check()
-    assert "hunter2" not in str(caught.value)
+    assert "hunter2" not in str(error_info.value)
 
 
 @pytest.mark.parametrize(
-    ("old", "new", "words"),
+    ("old", "new", "message"),
     [
         ("{{ inventory_hostname }}", "same", "yml:3 .*both have same"),
         ("steadfast", "c-{{ inventory_hostname }}", "yml:1 .*is c-es2, but c-es1 on es1"),
@@ -79,8 +81,8 @@ def test_a_wrong_line_is_refused_with_host_file_and_line(tmp_path: Path, line: s
         ("steadfast", "{{ missing }}", "my.j2, line 1"),
     ],
 )
-def test_the_files_of_all_hosts_have_to_form_one_cluster(tmp_path: Path, old: str, new: str, words: str) -> None:
-    with pytest.raises(ValidationError, match=words):
+def test_the_files_of_all_hosts_have_to_form_one_cluster(tmp_path: Path, old: str, new: str, message: str) -> None:
+    with pytest.raises(ValidationError, match=message):
         use_template(tmp_path, NESTED.replace(old, new)).check()
 
 
@@ -90,14 +92,16 @@ def test_version_6_needs_its_quorum(tmp_path: Path) -> None:
 
 
 def test_unknown_values_are_reported_as_not_checked(tmp_path: Path) -> None:
-    more = "node.attr.${KIND}: a\nnode.attr.row: [${ROW}]\n"
-    world = use_template(tmp_path, NESTED.replace("10.0.0.3", "es3.example.net") + "node.attr.rack: ${RACK}\n" + more)
-    world.check()
-    assert ["not checked" in warning for warning in world.warnings] == [True] * 4
+    extra_lines = "node.attr.${KIND}: a\nnode.attr.row: [${ROW}]\n"
+    cluster = use_template(
+        tmp_path, NESTED.replace("10.0.0.3", "es3.example.net") + "node.attr.rack: ${RACK}\n" + extra_lines
+    )
+    cluster.check()
+    assert ["not checked" in warning for warning in cluster.warnings] == [True] * 4
 
 
 @pytest.mark.parametrize(
-    ("variable", "text", "words"),
+    ("variable", "text", "message"),
     [
         ("jvm_options_template", "-Xms1g\n-Xmx2g\n", "options:2 .*also set to 1g"),
         ("jvm_options_template", "-Xmx9g\n", "options:1 .*50 % of the 8192 MiB"),
@@ -121,8 +125,8 @@ def test_unknown_values_are_reported_as_not_checked(tmp_path: Path) -> None:
         "heap in the unit",
     ],
 )
-def test_options_and_unit_are_checked(tmp_path: Path, variable: str, text: str, words: str) -> None:
-    with pytest.raises(ValidationError, match=words):
+def test_options_and_unit_are_checked(tmp_path: Path, variable: str, text: str, message: str) -> None:
+    with pytest.raises(ValidationError, match=message):
         use_template(tmp_path, text, variable).check()
 
 
@@ -137,7 +141,7 @@ def test_names_users_and_directories_follow_the_variables() -> None:
 
 
 @pytest.mark.parametrize(
-    ("name", "value", "words"),
+    ("name", "value", "message"),
     [
         ("service_user", "search", "set elasticsearch_install=archive"),
         ("service_user", "root", "does not run as root"),
@@ -149,12 +153,14 @@ def test_names_users_and_directories_follow_the_variables() -> None:
         ("unit_extra", "User=search", "set elasticsearch_service_user"),
     ],
 )
-def test_a_service_that_cannot_work_is_refused(name: str, value: str, words: str) -> None:
-    with pytest.raises(ValidationError, match=words):
+def test_a_service_that_cannot_work_is_refused(name: str, value: str, message: str) -> None:
+    with pytest.raises(ValidationError, match=message):
         FakeCluster(**{name: value}).check()
 
 
 def test_java_may_call_chown_to_attach_the_entitlement_agent() -> None:
-    filters = [line for line in FakeCluster().file(".service").splitlines() if line.startswith("SystemCallFilter=")]
+    filters = [
+        line for line in FakeCluster().render_file(".service").splitlines() if line.startswith("SystemCallFilter=")
+    ]
     # Later lines win, and @privileged contains @chown.
     assert filters[-2:] == ["SystemCallFilter=~@privileged", "SystemCallFilter=@chown"]

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A declared configuration with a bit of everything, metadata as real agents print it, and Pacemaker's own programs."""
+"""Fixtures: a configuration with every kind of object, recorded agent metadata, and Pacemaker's programs."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from pacemaker_variables import compose_variables
 
 RECORDED = Path(__file__).parent / "recorded"
 
-EVERYTHING: dict[str, Any] = {
+FULL_CONFIGURATION: dict[str, Any] = {
     "properties": {"no-quorum-policy": "stop", "enable-acl": True},
     "resource_defaults": {"resource-stickiness": 100},
     "operation_defaults": {"timeout": "30s"},
@@ -113,13 +113,13 @@ def read_recorded(name: str) -> str:
 
 
 @pytest.fixture
-def everything() -> dict[str, Any]:
-    return copy.deepcopy(EVERYTHING)
+def full_configuration() -> dict[str, Any]:
+    return copy.deepcopy(FULL_CONFIGURATION)
 
 
 @pytest.fixture(scope="session")
 def metadata() -> dict[str, agents.Agent]:
-    """Metadata as the agents of Debian 12 and 13 print it (Debian 13: the fence agent)."""
+    """Return metadata as the agents of Debian 12 and 13 print it (Debian 13: the fence agent)."""
     names = {
         "ocf:heartbeat:IPaddr2": "IPaddr2.xml",
         "ocf:heartbeat:Filesystem": "Filesystem.xml",
@@ -133,12 +133,12 @@ def metadata() -> dict[str, agents.Agent]:
 
 @pytest.fixture
 def new_cib() -> Element:
-    """A cluster of two nodes that has just been started."""
+    """Return the CIB of a cluster of two nodes that has just been started."""
     root = elements.make_empty_cib()
     crm_config = elements.ensure_section(root, "crm_config")
-    own = SubElement(crm_config, "cluster_property_set", {"id": "cib-bootstrap-options"})
+    property_set = SubElement(crm_config, "cluster_property_set", {"id": "cib-bootstrap-options"})
     for name, value in (("have-watchdog", "false"), ("cluster-name", "test")):
-        SubElement(own, "nvpair", {"id": f"cib-bootstrap-options-{name}", "name": name, "value": value})
+        SubElement(property_set, "nvpair", {"id": f"cib-bootstrap-options-{name}", "name": name, "value": value})
     for number in ("1", "2"):
         SubElement(elements.ensure_section(root, "nodes"), "node", {"id": number, "uname": f"node{number}"})
     return root
@@ -168,7 +168,7 @@ class CibBuilder:
 
     @staticmethod
     def find(root: Element, path: str) -> Element:
-        """Return what a path leads to in a CIB's configuration."""
+        """Return the element at a path in a CIB's configuration."""
         element = root.find(f"configuration/{path}")
         assert element is not None, path
         return element
@@ -180,14 +180,14 @@ def builder(metadata: dict[str, agents.Agent]) -> CibBuilder:
 
 
 @pytest.fixture
-def live(everything: dict[str, Any], new_cib: Element, builder: CibBuilder) -> Element:
-    """A cluster that has what is declared."""
-    return builder.merge(everything, new_cib).cib
+def live(full_configuration: dict[str, Any], new_cib: Element, builder: CibBuilder) -> Element:
+    """Return the CIB of a cluster that has the full configuration."""
+    return builder.merge(full_configuration, new_cib).cib
 
 
 @pytest.fixture
 def programs(tmp_path: Path) -> Cli:
-    """Pacemaker's programs of this machine."""
+    """Return a Cli that runs the Pacemaker programs of this machine."""
 
     def run(arguments: Sequence[str], stdin: Optional[str]) -> tuple[int, str, str]:
         process = subprocess.run(list(arguments), input=stdin, capture_output=True, text=True, check=False, timeout=60)

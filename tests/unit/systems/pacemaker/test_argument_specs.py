@@ -18,7 +18,7 @@ OPTIONS = load_options(["pacemaker"])
 
 
 def assert_typed(option: Any, hint: Any) -> None:
-    """Each sub-option is a key of its TypedDict, so none is silently dropped."""
+    """Assert that each sub-option is a key of its TypedDict, so none is silently dropped."""
     while typing.get_origin(hint) in (list, typing.Union):
         hint = typing.get_args(hint)[0]
     for name, nested in option.get("options", {}).items():

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""For each variable of the role: what the plan says when it changes while the cluster serves."""
+"""For each variable of the role: the effect that the plan shows when it changes while the cluster serves."""
 
 from __future__ import annotations
 
@@ -112,7 +112,7 @@ NODE_EFFECTS: dict[str, tuple[str, str]] = {
     "certificate_reason": ("qnetd_ca qnetd_database_dir", "get a certificate"),
 }
 #: variable -> why it needs no case here
-OTHERS = {
+WITHOUT_CASE = {
     "group": "the default of members and cluster_name",
     "cluster_network_enabled": "the default of addresses",
     "config_template": "test_plan.py: the action follows the rendered text",
@@ -130,16 +130,16 @@ OTHERS = {
 def test_every_variable_has_a_case() -> None:
     specs = yaml.safe_load((ROOT / "roles/pacemaker/meta/argument_specs.yml").read_text(encoding="utf-8"))
     variables = {name.removeprefix("pacemaker_") for name in specs["argument_specs"]["main"]["options"]}
-    found_by_nodes = [name for names, _plan in NODE_EFFECTS.values() for name in names.split()]
-    assert sorted([*CIB_EFFECTS, *COROSYNC_EFFECTS, *found_by_nodes, *OTHERS]) == sorted(variables)
+    node_variables = [name for names, _plan in NODE_EFFECTS.values() for name in names.split()]
+    assert sorted([*CIB_EFFECTS, *COROSYNC_EFFECTS, *node_variables, *WITHOUT_CASE]) == sorted(variables)
     assert set(CONFIGURATION_KEYS) <= set(CIB_EFFECTS)
 
 
 def describe_plan(cluster: Simulator, **validation: Any) -> str:
     try:
-        checked = cluster.check()
+        plan_input = cluster.check()
         plan = PACEMAKER.plan_change(
-            replace(checked, validations={host: {**NOTHING_PENDING, **validation} for host in checked.params})
+            replace(plan_input, validations={host: {**NOTHING_PENDING, **validation} for host in plan_input.params})
         )
     except ValidationError as error:
         return f"refused: {error}"
@@ -172,14 +172,14 @@ def test_a_unit_that_starts_at_boot_or_runs_twice_is_in_the_plan() -> None:
 
 
 @pytest.fixture
-def serving(new_cib: Element, programs: Cli, settle: Any, pacemaker_programs: None) -> Element:
-    """A pair in which db1 runs everything."""
+def running_cib(new_cib: Element, programs: Cli, settle: Any, pacemaker_programs: None) -> Element:
+    """Return the CIB of a pair in which db1 runs everything."""
     for node in new_cib.iter("node"):
         node.set("uname", f"db{node.get('id')}")
     config = Simulator(2, **RUNNING).check().configs["db1"]
     cib = CibPatcher(programs, config["configuration"], {}, Scope.ADDITIVE, ["db1", "db2"]).merge(new_cib).cib
-    by_hand = {"id": "by-hand", "class": "ocf", "provider": "pacemaker", "type": "Dummy"}
-    operations = SubElement(SubElement(cib.find("configuration/resources"), "primitive", by_hand), "operations")
+    manual_resource = {"id": "by-hand", "class": "ocf", "provider": "pacemaker", "type": "Dummy"}
+    operations = SubElement(SubElement(cib.find("configuration/resources"), "primitive", manual_resource), "operations")
     SubElement(operations, "op", id="by-hand-monitor", name="monitor", interval="10s")
     return settle(settle(cib, "--node-up=db1"), "--node-up=db2")
 
@@ -207,9 +207,9 @@ def describe_effect(cli: Cli, live: Element, cluster: Simulator, **variables: An
 
 
 @pytest.mark.parametrize("variable", CIB_EFFECTS)
-def test_a_change_of_the_cib(variable: str, serving: Element, programs: Cli) -> None:
+def test_a_change_of_the_cib(variable: str, running_cib: Element, programs: Cli) -> None:
     value, expected = CIB_EFFECTS[variable]
-    assert re.search(expected, describe_effect(programs, serving, Simulator(2, **RUNNING), **{variable: value}))
+    assert re.search(expected, describe_effect(programs, running_cib, Simulator(2, **RUNNING), **{variable: value}))
 
 
 @pytest.mark.parametrize(
@@ -220,17 +220,17 @@ def test_a_change_of_the_cib(variable: str, serving: Element, programs: Cli) -> 
     ],
 )
 def test_an_effect_that_a_maintenance_delays_is_named(
-    path: str, name: str, value: str, serving: Element, programs: Cli
+    path: str, name: str, value: str, running_cib: Element, programs: Cli
 ) -> None:
-    SubElement(serving.find(f"configuration/{path}"), "nvpair", id="switch", name=name, value=value)
-    effect = describe_effect(programs, serving, Simulator(2, **RUNNING), web_servers=CIB_EFFECTS["web_servers"][0])
+    SubElement(running_cib.find(f"configuration/{path}"), "nvpair", id="switch", name=name, value=value)
+    effect = describe_effect(programs, running_cib, Simulator(2, **RUNNING), web_servers=CIB_EFFECTS["web_servers"][0])
     assert "web-server would restart on db1 when the maintenance ends" in effect
 
 
-def test_a_resource_that_moves_to_a_node_that_starts_is_named(serving: Element, programs: Cli, settle: Any) -> None:
+def test_a_resource_that_moves_to_a_node_that_starts_is_named(running_cib: Element, programs: Cli, settle: Any) -> None:
     cluster = Simulator(2, **RUNNING)
     cluster.machines[1].loaded = {}
-    live = settle(serving, "--node-fail=db2")
+    live = settle(running_cib, "--node-fail=db2")
     effect = describe_effect(programs, live, cluster, locations=[{"resource": "web", "node": "db2"}])
     assert "web-vip would move from db1 to db2" in effect
     assert re.search(f"db2 +start +{effect}", describe_plan(cluster, join_moves=[effect]))
@@ -246,15 +246,18 @@ def test_the_address_of_another_machine_is_noticed() -> None:
     ("cause", "is_error"),
     [("capacity", True), ("ping", True), ("ban", False), ("cli-ban-app", True), ("standby", False)],
 )
-def test_a_missing_standby_is_an_error_unless_it_was_given_up(
-    cause: str, is_error: bool, serving: Element, programs: Cli, monkeypatch: pytest.MonkeyPatch
+def test_a_missing_failover_target_is_an_error_unless_it_is_intended(
+    cause: str, is_error: bool, running_cib: Element, programs: Cli, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     cluster = Simulator(2)
     state = cluster.read_state(cluster.machines[0])
     state["resources"]["app"] = {"nodes": ["db1"], "cloned": False, "managed": True}
-    monkeypatch.setattr(Cli, "query_cib", lambda _cli: serving)
+    monkeypatch.setattr(Cli, "query_cib", lambda _cli: running_cib)
     assert check_failover(programs, state) == Findings()
-    constraints, db2 = serving.find("configuration/constraints"), serving.find("configuration/nodes/node[@id='2']")
+    constraints, db2 = (
+        running_cib.find("configuration/constraints"),
+        running_cib.find("configuration/nodes/node[@id='2']"),
+    )
     if cause == "capacity":
         db2.find("utilization/nvpair").set("value", "0")
     elif cause == "standby":

@@ -19,8 +19,8 @@ CIB = """<cib><configuration><resources><primitive id="power" class="stonith" ty
 </primitive></resources></configuration></cib>"""
 
 
-def check(
-    nodes: int, exit_code: int, agent: str = "fence_apc", password: str = "secret", rule: str = ""
+def run_fence_check(
+    node_count: int, exit_code: int, agent: str = "fence_apc", password: str = "secret", rule: str = ""
 ) -> tuple[FenceCheck, list[tuple[Sequence[str], Optional[str]]]]:
     """Return the findings of db1, and each call of an agent with its input."""
     calls = []
@@ -31,25 +31,28 @@ def check(
         calls.append((arguments, stdin))
         return exit_code, "", ""
 
-    cluster = Simulator(nodes)
+    cluster = Simulator(node_count)
     state = cluster.read_state(cluster.machines[0])
     state["fencing"]["enabled"] = True
     return check_fence_devices(Cli(run, ""), state), calls
 
 
 def test_the_agent_runs_once_and_gets_its_password_on_standard_input() -> None:
-    findings, calls = check(3, 0)
+    findings, calls = run_fence_check(3, 0)
     assert findings == ({}, [])
     assert calls == [(["timeout", "20", "/usr/sbin/fence_apc"], "password=secret\naction=monitor\n")]
 
 
 @pytest.mark.parametrize(
-    ("nodes", "failing", "errors", "warnings"), [(2, ["db1"], 1, 0), (3, ["db1"], 0, 1), (3, ["db1", "db3"], 2, 0)]
+    ("node_count", "failing_hosts", "errors", "warnings"),
+    [(2, ["db1"], 1, 0), (3, ["db1"], 0, 1), (3, ["db1", "db3"], 2, 0)],
 )
-def test_a_node_that_no_peer_can_fence_is_an_error(nodes: int, failing: list[str], errors: int, warnings: int) -> None:
-    states = Simulator(nodes).check().states
-    for host in failing:
-        states[host]["fence_failures"] = {"db2": check(nodes, 1)[0].failures["db2"]}
+def test_a_node_that_no_peer_can_fence_is_an_error(
+    node_count: int, failing_hosts: list[str], errors: int, warnings: int
+) -> None:
+    states = Simulator(node_count).check().states
+    for host in failing_hosts:
+        states[host]["fence_failures"] = {"db2": run_fence_check(node_count, 1)[0].failures["db2"]}
     health = check_health(states)
     assert (len(health.problems), len(health.warnings)) == (errors, warnings)
     assert "db1: this node cannot fence db2: it gets no answer from power" in [*health.problems, *health.warnings][0]
@@ -57,6 +60,6 @@ def test_a_node_that_no_peer_can_fence_is_an_error(nodes: int, failing: list[str
 
 @pytest.mark.parametrize("device", [{"agent": "external/ipmi"}, {"password": "lrm://"}, {"rule": '<rule id="r"/>'}])
 def test_a_device_that_only_the_fencer_can_run_is_named_as_not_checked(device: dict[str, str]) -> None:
-    findings, calls = check(2, 1, **device)
+    findings, calls = run_fence_check(2, 1, **device)
     assert (list(findings.failures), calls) == ([], [])
     assert findings.warnings == ["db1: not checked whether this node can fence db2 with power"]

@@ -13,7 +13,7 @@ from module_utils.pipeline.plan import Plan
 from module_utils.systems.pacemaker.system import PACEMAKER
 from pacemaker_simulator import NOTHING_PENDING, Simulator
 
-STOP = "corosync.service was stopped by hand"
+STOP_MESSAGE = "corosync.service was stopped by hand"
 UNCLEAN = {"online": False, "unclean": True, "standby": False, "maintenance": False, "pending": False}
 
 
@@ -21,22 +21,22 @@ def stop_nodes(count: int, stopped: int = 1, **changes: Any) -> Simulator:
     """Return a cluster whose last nodes were stopped by hand."""
     cluster = Simulator(count)
     for machine in cluster.machines[-stopped:]:
-        machine.loaded, machine.manual_stop = {}, STOP
+        machine.loaded, machine.manual_stop = {}, STOP_MESSAGE
     cluster.variables.update(changes)
     return cluster
 
 
-def plan_with(cluster: Simulator, **validation: Any) -> Plan:
-    checked = cluster.check()
-    validations = {host: {**NOTHING_PENDING, **validation} for host in checked.params}
-    return PACEMAKER.plan_change(replace(checked, validations=validations))
+def plan_with_validation(cluster: Simulator, **validation: Any) -> Plan:
+    plan_input = cluster.check()
+    validations = {host: {**NOTHING_PENDING, **validation} for host in plan_input.params}
+    return PACEMAKER.plan_change(replace(plan_input, validations=validations))
 
 
 def test_a_stopped_node_is_a_warning_unless_it_is_unclean() -> None:
     cluster = stop_nodes(3)
     plan, states = cluster.plan(), cluster.check().states
     assert (plan.steps, plan.expected["db1"]) == ([], {"expected_nodes": ["db1", "db2"]})
-    assert f"db3: {STOP}" in set(plan.warnings) & set(PACEMAKER.check_health(states).warnings)
+    assert f"db3: {STOP_MESSAGE}" in set(plan.warnings) & set(PACEMAKER.check_health(states).warnings)
     assert "db3" not in "".join(PACEMAKER.check_health(states).problems)
     assert "db3 is unclean" in "".join(PACEMAKER.check_health(cluster.check({"nodes/db3": UNCLEAN}).states).problems)
 
@@ -46,7 +46,7 @@ def test_a_stopped_node_gets_its_files_and_no_start() -> None:
     assert [step.action for step in cluster.run().steps if step.node == "db3"] == ["write corosync.conf"]
     assert (cluster.machines[2].conf, cluster.machines[2].loaded) == (cluster.machines[0].conf, {})
     assert cluster.check().configs["db3"]["change"]["services"] == []
-    assert [turn.name for turn in plan_with(cluster, upgrades=["pacemaker"]).turns] == ["db2", "db1"]
+    assert [turn.name for turn in plan_with_validation(cluster, upgrades=["pacemaker"]).turns] == ["db2", "db1"]
 
 
 @pytest.mark.parametrize(
@@ -54,23 +54,25 @@ def test_a_stopped_node_gets_its_files_and_no_start() -> None:
 )
 def test_a_cluster_that_would_fence_a_stopped_node_does_not_start(count: int, changes: Any, validation: Any) -> None:
     with pytest.raises(ValidationError, match=f"would fence db{count} or wait for it"):
-        plan_with(stop_nodes(count, **changes), **validation)
+        plan_with_validation(stop_nodes(count, **changes), **validation)
 
 
 def test_a_cluster_that_was_stopped_as_a_whole_serves_no_client() -> None:
     cluster = stop_nodes(2, stopped=2)
-    assert plan_with(cluster, cib_changes=["adds resource web"]).tasks == []
+    assert plan_with_validation(cluster, cib_changes=["adds resource web"]).tasks == []
     assert "no node runs, so no client is served" in PACEMAKER.check_health(cluster.check().states).problems
 
 
 @pytest.mark.parametrize("service", ["pcsd", "qdevice"])
 def test_a_helper_that_was_stopped_alone_stays_stopped(service: str) -> None:
     cluster = Simulator(2, qdevice={"host": "10.9.9.9", "algorithm": "ffsplit", "tls": "off"})
-    checked = cluster.check({"stopped_helpers": {service: STOP}, "corosync/device": "Connected" * (service == "pcsd")})
-    config, health = checked.configs["db1"], PACEMAKER.check_health(checked.states)
+    plan_input = cluster.check(
+        {"stopped_helpers": {service: STOP_MESSAGE}, "corosync/device": "Connected" * (service == "pcsd")}
+    )
+    config, health = plan_input.configs["db1"], PACEMAKER.check_health(plan_input.states)
     assert ("qdevice" in config["change"]["services"], bool(config["pcs_hosts"])) == (
         service == "pcsd",
         service != "pcsd",
     )
-    assert f"db1: {STOP}" in health.warnings
+    assert f"db1: {STOP_MESSAGE}" in health.warnings
     assert "quorum device" not in "".join(health.problems)

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""From variables and states to the plan. Each kind of fault has a test that searches for more of its kind."""
+"""From variables and states to the plan. Property tests try many combinations of changes and faults."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from module_utils.systems.pacemaker.validate import check_certificate
 from module_utils.systems.pacemaker.verbs import Request, plan_request
 from pacemaker_simulator import Machine, Simulator
 
-KEY = base64.b64encode(b"k" * 128).decode()
+AUTHKEY = base64.b64encode(b"k" * 128).decode()
 VIP = {
     **dict.fromkeys(("failed", "blocked", "orphaned", "cloned"), False),
     "agent": "ocf:heartbeat:IPaddr2",
@@ -34,27 +34,27 @@ VIP = {
     "target_role": "",
     "parent": "",
 }
-SETTINGS = {"cluster_name": "other", "authkey": KEY, "totem": {"token": 5000}, "crypto_cipher": "aes128"}
+SETTINGS = {"cluster_name": "other", "authkey": AUTHKEY, "totem": {"token": 5000}, "crypto_cipher": "aes128"}
 
 
-def edit(cluster: Simulator, what: str, place: int) -> None:
-    machine = cluster.machines[place % len(cluster.machines)]
-    if what == "rename":
+def edit_inventory(cluster: Simulator, edit_kind: str, index: int) -> None:
+    machine = cluster.machines[index % len(cluster.machines)]
+    if edit_kind == "rename":
         machine.name += "new"
-    elif what == "address":
-        machine.addresses[place % len(machine.addresses)] += "0"
-    elif what == "links":
-        for each in cluster.machines:
-            each.addresses = each.addresses[:1]
-    elif what == "order":
+    elif edit_kind == "address":
+        machine.addresses[index % len(machine.addresses)] += "0"
+    elif edit_kind == "links":
+        for member in cluster.machines:
+            member.addresses = member.addresses[:1]
+    elif edit_kind == "order":
         cluster.machines.reverse()
-    elif what == "add":
+    elif edit_kind == "add":
         number = len(cluster.machines) + 1
         cluster.machines.append(
             Machine(f"db{number}", [f"10.0.0.{number}", f"10.0.1.{number}"][: len(machine.addresses)])
         )
     else:
-        cluster.variables[what] = SETTINGS[what]
+        cluster.variables[edit_kind] = SETTINGS[edit_kind]
 
 
 EDITS = st.tuples(st.sampled_from(["rename", "address", "links", "order", "add", *SETTINGS]), st.integers(0, 3))
@@ -65,49 +65,49 @@ EDITS = st.tuples(st.sampled_from(["rename", "address", "links", "order", "add",
 @example(3, [("authkey", 0), ("cluster_name", 0)], 5)
 @example(2, [("authkey", 0), ("rename", 0), ("address", 1)], 4)
 @example(3, [("address", 1), ("totem", 0)], 0)
-def test_any_change_is_done_wherever_its_first_run_ends(count: int, edits: list[tuple[str, int]], steps: int) -> None:
+def test_the_next_run_completes_any_interrupted_change(count: int, edits: list[tuple[str, int]], steps: int) -> None:
     cluster = Simulator(count)
-    numbers = [(machine, machine.node_id) for machine in cluster.machines]
-    for what, place in edits:
-        edit(cluster, what, place)
+    node_ids = [(machine, machine.node_id) for machine in cluster.machines]
+    for edit_kind, index in edits:
+        edit_inventory(cluster, edit_kind, index)
     cluster.run(steps)
     cluster.run()
     assert cluster.plan().tasks == []
-    assert all(machine.node_id == number and machine.cib["resources"] == ["web0"] for machine, number in numbers)
+    assert all(machine.node_id == number and machine.cib["resources"] == ["web0"] for machine, number in node_ids)
 
 
-@pytest.mark.parametrize("what", ["links", "order", "add", "totem"])
-def test_what_a_reload_can_do_restarts_nothing(what: str) -> None:
+@pytest.mark.parametrize("edit_kind", ["links", "order", "add", "totem"])
+def test_a_reloadable_change_restarts_nothing(edit_kind: str) -> None:
     cluster = Simulator(2)
-    edit(cluster, what, 0)
+    edit_inventory(cluster, edit_kind, 0)
     assert "maintenance_on" not in cluster.run().tasks
 
 
-def test_a_reload_that_takes_the_quorum_for_a_moment_is_done_in_maintenance_mode() -> None:
+def test_a_reload_that_briefly_loses_the_quorum_runs_in_maintenance_mode() -> None:
     cluster = Simulator(2)
     for _ in range(2):
-        edit(cluster, "add", 0)
+        edit_inventory(cluster, "add", 0)
     assert cluster.run().tasks[0] == "maintenance_on"
 
 
 @settings(max_examples=150)
 @given(st.data())
 def test_no_leftover_of_an_old_cluster_replaces_the_cluster(data: st.DataObject) -> None:
-    def one_of(*values: Any) -> Any:
+    def draw_one(*values: Any) -> Any:
         return data.draw(st.sampled_from(values))
 
-    cluster = Simulator(one_of(2, 3), authkey=KEY)
-    former = Simulator(
-        one_of(1, 2, 3), one_of("x", "db"), 9, cluster_name=one_of("lab", "former"), authkey=one_of("", KEY)
+    cluster = Simulator(draw_one(2, 3), authkey=AUTHKEY)
+    former_cluster = Simulator(
+        draw_one(1, 2, 3), draw_one("x", "db"), 9, cluster_name=draw_one("lab", "former"), authkey=draw_one("", AUTHKEY)
     )
-    new = one_of(*former.machines)
-    new.name, new.cib["version"] = "db7", one_of([0, 1], [0, 10], [0, 5000], [1, 0])
-    new.cib["checksum"] = "other"
-    for name, nothing in [("loaded", {}), ("conf", ""), ("key", "")][: one_of(0, 1, 2, 3)]:
-        setattr(new, name, nothing)
-    for machine in cluster.machines[: one_of(0, 1, 3)]:
+    new_machine = draw_one(*former_cluster.machines)
+    new_machine.name, new_machine.cib["version"] = "db7", draw_one([0, 1], [0, 10], [0, 5000], [1, 0])
+    new_machine.cib["checksum"] = "other"
+    for name, empty_value in [("loaded", {}), ("conf", ""), ("key", "")][: draw_one(0, 1, 2, 3)]:
+        setattr(new_machine, name, empty_value)
+    for machine in cluster.machines[: draw_one(0, 1, 3)]:
         machine.loaded = {}
-    cluster.machines.insert(one_of(0, 3), new)
+    cluster.machines.insert(draw_one(0, 3), new_machine)
     try:
         cluster.run()
     except ValidationError as error:
@@ -121,7 +121,7 @@ def test_no_leftover_of_an_old_cluster_replaces_the_cluster(data: st.DataObject)
     assert cluster.plan().tasks == []
 
 
-def test_a_new_cluster_does_not_take_over_what_one_machine_brings() -> None:
+def test_a_new_cluster_does_not_adopt_the_old_cib_of_one_machine() -> None:
     cluster = Simulator(2, "x", cluster_name="former")
     cluster.machines[:1] = [Machine(f"db{n}", [f"10.1.0.{n}", f"10.1.1.{n}"]) for n in (1, 2)]
     cluster.variables["cluster_name"] = "lab"
@@ -131,7 +131,7 @@ def test_a_new_cluster_does_not_take_over_what_one_machine_brings() -> None:
         cluster.plan()
 
 
-def test_stopped_machines_with_new_names_and_addresses_are_known_by_their_old_address_or_asked_about() -> None:
+def test_stopped_machines_with_new_names_and_addresses_are_identified_only_by_their_old_address() -> None:
     cluster = Simulator()
     for machine in cluster.machines:
         machine.name, machine.addresses = f"{machine.name}new", [f"{address}0" for address in machine.addresses]
@@ -163,7 +163,7 @@ def test_a_run_recovers_from_every_outage() -> None:
 
 def test_a_member_that_has_missed_a_new_key_restarts_alone() -> None:
     cluster = Simulator()
-    cluster.machines[0].key = KEY
+    cluster.machines[0].key = AUTHKEY
     assert {step.node for step in cluster.run().steps} == {"db1"}
 
 
@@ -176,50 +176,65 @@ def test_the_newest_cib_of_a_member_wins_only_while_the_cluster_is_down() -> Non
     assert "reset" not in cluster.run().tasks
 
 
-TWO = {"members": ["db1", "db2"], "inventory": {"db3": {}}, "removed_members": ["db3"]}
-ONE = {"members": ["db1"], "inventory": {"db2": {}, "db3": {}}, "removed_members": ["db2", "db3"]}
+WITHOUT_DB3 = {"members": ["db1", "db2"], "inventory": {"db3": {}}, "removed_members": ["db3"]}
+ONLY_DB1 = {"members": ["db1"], "inventory": {"db2": {}, "db3": {}}, "removed_members": ["db2", "db3"]}
 ABSENT = {"absent_members": ["db3"]}
 FOREIGN = {"corosync/file/is_managed": False}
 DLM = {**VIP, "agent": "ocf:pacemaker:controld"}
-#: words of the refusal -> variables and states that close the gate, then those that open it as the words say
+#: part of the refusal -> variables and states that are refused, then those that follow its advice
 PRECONDITIONS: dict[str, tuple[dict[str, Any], ...]] = {
     "would fence db1": ({"cluster_name": "other"}, {"manual_stop": "stopped"}, {"cluster_name": "other"}, {}),
     "but not as corosync.service": ({}, {"units/corosync/pid": 0}, {}, {}),
-    "Add the address": ({"authkey": KEY}, {"interfaces": {}}, {"authkey": KEY}, {}),
+    "Add the address": ({"authkey": AUTHKEY}, {"interfaces": {}}, {"authkey": AUTHKEY}, {}),
     "Correct the host name": ({}, {"host_name": "db2"}, {}, {}),
     "pacemaker_replace_config": ({}, FOREIGN, {"replace_config": True}, FOREIGN),
-    "add it to pacemaker_removed_members": ({**TWO, "removed_members": []}, {}, TWO, {}),
-    "stonith_admin --confirm db3": (TWO, {"nodes/db3/unclean": True}, TWO, {"nodes/db3/online": False}),
-    "not in the inventory": ({**TWO, "inventory": {}}, {}, {**TWO, "inventory": {}}, {"nodes/db3/online": False}),
-    "End the maintenance": (TWO, {"resources/vip": VIP, "maintenance_mode": True}, TWO, {"resources/vip": VIP}),
-    "Start pacemaker": (TWO, {"running": False, "nodes": {}}, TWO, {}),
+    "add it to pacemaker_removed_members": ({**WITHOUT_DB3, "removed_members": []}, {}, WITHOUT_DB3, {}),
+    "stonith_admin --confirm db3": (WITHOUT_DB3, {"nodes/db3/unclean": True}, WITHOUT_DB3, {"nodes/db3/online": False}),
+    "not in the inventory": (
+        {**WITHOUT_DB3, "inventory": {}},
+        {},
+        {**WITHOUT_DB3, "inventory": {}},
+        {"nodes/db3/online": False},
+    ),
+    "End the maintenance": (
+        WITHOUT_DB3,
+        {"resources/vip": VIP, "maintenance_mode": True},
+        WITHOUT_DB3,
+        {"resources/vip": VIP},
+    ),
+    "Start pacemaker": (WITHOUT_DB3, {"running": False, "nodes": {}}, WITHOUT_DB3, {}),
     "db3 is online": (ABSENT, {}, ABSENT, {"nodes/db3/online": False}),
-    "remove fewer": (ONE, {}, TWO, {}),
+    "remove fewer": (ONLY_DB1, {}, WITHOUT_DB3, {}),
     "Start these nodes first": (
         {"absent_members": ["db3"], "quorum": {"wait_for_all": True}},
         {},
-        {**TWO, "quorum": {"wait_for_all": True}},
+        {**WITHOUT_DB3, "quorum": {"wait_for_all": True}},
         {},
     ),
     "Repair the other link": ({}, {"corosync/links_down": [[0, 2]]}, {}, {"corosync/links_down": [[1, 2]]}),
-    "DLM": ({"authkey": KEY}, {"resources/dlm": DLM}, {"authkey": KEY}, {"resources/dlm": {**DLM, "active": False}}),
+    "DLM": (
+        {"authkey": AUTHKEY},
+        {"resources/dlm": DLM},
+        {"authkey": AUTHKEY},
+        {"resources/dlm": {**DLM, "active": False}},
+    ),
 }
 
 
-@pytest.mark.parametrize("words", PRECONDITIONS)
-def test_each_precondition_passes_when_its_advice_is_followed(words: str) -> None:
-    closing, overrides, opening, later_overrides = PRECONDITIONS[words]
+@pytest.mark.parametrize("message", PRECONDITIONS)
+def test_each_precondition_passes_when_its_advice_is_followed(message: str) -> None:
+    refused_variables, overrides, accepted_variables, later_overrides = PRECONDITIONS[message]
     cluster = Simulator()
-    usual = cluster.variables
-    edit(cluster, "links" if "link" in words else "totem", 0)
-    cluster.variables = {**usual, **closing}
-    with pytest.raises(ValidationError, match=words):
+    base_variables = cluster.variables
+    edit_inventory(cluster, "links" if "link" in message else "totem", 0)
+    cluster.variables = {**base_variables, **refused_variables}
+    with pytest.raises(ValidationError, match=message):
         cluster.plan(overrides)
-    cluster.variables = {**usual, **opening}
+    cluster.variables = {**base_variables, **accepted_variables}
     assert cluster.plan(later_overrides).steps
 
 
-#: words of the refusal -> what the members see
+#: part of the refusal -> the state that the members report
 REPLACEMENTS = {
     "which is online. Switch the old machine off": {"nodes": {"db3": {"online": True, "unclean": False}}},
     "stonith_admin --confirm db3": {"nodes": {"db3": {"online": False, "unclean": True}}},
@@ -227,14 +242,14 @@ REPLACEMENTS = {
 }
 
 
-@pytest.mark.parametrize("words", REPLACEMENTS)
-def test_a_new_machine_replaces_a_node_only_when_the_old_one_is_off(words: str) -> None:
+@pytest.mark.parametrize("message", REPLACEMENTS)
+def test_a_new_machine_replaces_a_node_only_when_the_old_one_is_off(message: str) -> None:
     cluster = Simulator()
     cluster.machines[2] = Machine("db3", cluster.machines[2].addresses)
-    overrides = copy.deepcopy(REPLACEMENTS[words])
+    overrides = copy.deepcopy(REPLACEMENTS[message])
     for node in overrides["nodes"].values():
         node.update(pending=False, standby=False, maintenance=False)
-    with pytest.raises(ValidationError, match=f"db3 has no files of this cluster.*{words}"):
+    with pytest.raises(ValidationError, match=f"db3 has no files of this cluster.*{message}"):
         cluster.plan(overrides)
     assert {step.node for step in cluster.run().steps} == {"db3"}
     assert (cluster.machines[2].node_id, cluster.machines[2].key) == (3, cluster.machines[0].key)
@@ -244,7 +259,7 @@ def test_an_offline_machine_is_touched_only_with_consent() -> None:
     cluster = Simulator()
     cluster.machines[2].loaded = {}
     for consent in ([], ["db3"]):
-        cluster.variables.update(TWO, removed_members=consent)
+        cluster.variables.update(WITHOUT_DB3, removed_members=consent)
         plan = cluster.plan()
         assert plan.details["hosts"]["remove"] == consent
         assert "remove db3 from the CIB" in [step.action for step in plan.steps]
@@ -255,12 +270,12 @@ def test_node_ids_stay_and_a_new_node_gets_one_that_no_node_has_or_had() -> None
     cluster.machines[1] = Machine("db4", ["10.0.0.4", "10.0.1.4"])
     cluster.machines.reverse()
     assert cluster.check().configs["db1"]["node_names"] == {"3": "db3", "4": "db4", "1": "db1"}
-    for old, new, words in (
+    for old, new, message in (
         ("nodeid: 3", "nodeid: 7", "the cluster knows it as 3. To change an id"),
         ("nodeid: 4", "nodeid: 2", "the nodeid 2 of db4 belongs to db2"),
     ):
         cluster.edit_text = lambda text, old=old, new=new: text.replace(old, new)
-        with pytest.raises(ValidationError, match=words):
+        with pytest.raises(ValidationError, match=message):
             cluster.plan()
 
 
@@ -282,7 +297,7 @@ def test_the_action_follows_the_rendered_text(old: str, new: str, action: str) -
     assert {config["change"]["action"] for config in cluster.check().configs.values()} == {action}
 
 
-def test_a_file_that_cannot_be_parsed_is_never_fine() -> None:
+def test_a_corosync_conf_that_cannot_be_parsed_is_always_reported() -> None:
     cluster = Simulator()
     for machine in cluster.machines:
         machine.conf += "}\n"
@@ -317,8 +332,8 @@ def test_packages_of_each_distribution(release: tuple[str, str], variables: dict
     )
     family = "RedHat" if release[0] == "Rocky" else "Debian"
     platform = choose_platform(params, family, release, has_qdevice=release[0] == "Ubuntu")
-    words = [*platform["packages"], *platform["agent_packages"], platform["repository"], platform["environment_file"]]
-    assert " ".join(words) == f"corosync pacemaker {expected}"
+    names = [*platform["packages"], *platform["agent_packages"], platform["repository"], platform["environment_file"]]
+    assert " ".join(names) == f"corosync pacemaker {expected}"
 
 
 def test_every_precondition_has_a_case() -> None:
@@ -326,7 +341,7 @@ def test_every_precondition_has_a_case() -> None:
         assert file.read().count(" yield ") - 1 == len(PRECONDITIONS) + len(REPLACEMENTS)
 
 
-#: what is wrong -> the cause that the message has to name
+#: the cause that the message has to name -> the state with that fault
 FAULTS = {
     "no quorum": {"quorate": False},
     "db3 is unclean": {"nodes/db3/unclean": True},
@@ -343,15 +358,17 @@ FAULTS = {
 }
 
 
-def test_no_run_is_green_while_something_is_wrong_and_no_fault_blocks_a_change() -> None:
+def test_every_fault_fails_the_health_check_and_none_blocks_a_change() -> None:
     cluster = Simulator()
-    for (fault, overrides), (other, more) in itertools.combinations_with_replacement(FAULTS.items(), 2):
-        errors = "\n".join(health.check_health(cluster.check({**overrides, **more}).states).problems)
+    for (fault, overrides), (other_fault, other_overrides) in itertools.combinations_with_replacement(
+        FAULTS.items(), 2
+    ):
+        errors = "\n".join(health.check_health(cluster.check({**overrides, **other_overrides}).states).problems)
         assert fault in errors
-        assert other in errors or "unclean" in fault
-        plan = cluster.plan({**overrides, **more})
+        assert other_fault in errors or "unclean" in fault
+        plan = cluster.plan({**overrides, **other_overrides})
         assert (plan.tasks, plan.ends_with_health) == ([], True)
-    edit(cluster, "address", 0)
+    edit_inventory(cluster, "address", 0)
     assert all("corosync" in cluster.plan(overrides).tasks for overrides in FAULTS.values())
 
 
@@ -374,20 +391,20 @@ def test_links_that_are_down_are_read() -> None:
 def test_a_move_by_hand_blocks_only_a_move_that_contradicts_it() -> None:
     zones = ("", "Z", " +01:00", " -08:00")
     for year, zone, node, score in itertools.product((2001, 2999), zones, ("db1", "db2"), ("INFINITY", "-INFINITY")):
-        entry = fromstring(
+        constraint = fromstring(
             f'<rsc_location id="cli-x"><rule score="{score}"><expression attribute="#uname" value="{node}"/>'
             f'<date_expression operation="lt" end="{year}-01-01 10:00:00{zone}"/></rule></rsc_location>'
         )
-        is_against = (node, score) in (("db1", "INFINITY"), ("db2", "-INFINITY"))
-        assert moves.blocks_move(entry, "db2") == (is_against and year == 2999)
+        contradicts_move = (node, score) in (("db1", "INFINITY"), ("db2", "-INFINITY"))
+        assert moves.blocks_move(constraint, "db2") == (contradicts_move and year == 2999)
 
 
 @pytest.mark.parametrize("names", [("one", "node2"), ("one", "two"), ("node2", "node1")])
 def test_a_renamed_node_keeps_its_constraints_and_its_plug(names: tuple[str, str], request: Any) -> None:
     cib: Element = request.getfixturevalue("live")
-    places = [(machine, key) for machine in cib.iter() for key, value in machine.items() if value == "node1"]
+    references = [(element, key) for element in cib.iter() for key, value in element.items() if value == "node1"]
     assert rename_nodes(cib, dict(zip("12", names)))
-    assert {machine.get(key) for machine, key in places} == {names[0]}
+    assert {element.get(key) for element, key in references} == {names[0]}
     power, spare = cib.findall(".//primitive[@class='stonith']")
     assert fencing.read_targets(power) == fencing.read_targets(spare) == set(names)
     assert f"{names[0]}:1" in elements.to_text(power)
@@ -397,14 +414,14 @@ def test_a_renamed_node_keeps_its_constraints_and_its_plug(names: tuple[str, str
 
 
 @pytest.mark.parametrize(
-    ("nodes", "words"), [([], "not found"), (["node2"], "not found"), (["node1", "node2"], "twice")]
+    ("nodes", "message"), [([], "not found"), (["node2"], "not found"), (["node1", "node2"], "twice")]
 )
-def test_maintenance_stays_unless_a_resource_is_where_it_was(nodes: list[str], words: str, new_cib: Element) -> None:
+def test_maintenance_stays_unless_a_resource_is_where_it_was(nodes: list[str], message: str, new_cib: Element) -> None:
     status = Simulator(2, "node").check({"resources/vip": {**VIP, "nodes": ["node1"]}}).states["node1"]
     before = operations.read_placement(status, new_cib)
     operations.check_placement(before, status, new_cib)
     status["resources"]["vip"]["nodes"] = nodes
-    with pytest.raises(ValidationError, match=words):
+    with pytest.raises(ValidationError, match=message):
         operations.check_placement(before, status, new_cib)
 
 
@@ -423,6 +440,6 @@ def test_a_node_that_may_still_run_is_not_removed(flag: str, new_cib: Element) -
     ("signer", "name", "is_renewed"),
     [("words\nA\nB", "pair", False), ("A\nB", "other", True), ("A\nC", "pair", True), ("", "pair", False)],
 )
-def test_a_certificate_that_qnetd_would_not_take_is_renewed(signer: str, name: str, is_renewed: bool) -> None:
-    tools = Cli(lambda arguments, _stdin: (0, "A\r\nB" if "-a" in arguments else 'Subject: "CN=pair"', ""), "")
-    assert bool(check_certificate(tools, "nssdb", base64.b64encode(signer.encode()).decode(), name)) == is_renewed
+def test_a_certificate_that_qnetd_would_reject_is_renewed(signer: str, name: str, is_renewed: bool) -> None:
+    cli = Cli(lambda arguments, _stdin: (0, "A\r\nB" if "-a" in arguments else 'Subject: "CN=pair"', ""), "")
+    assert bool(check_certificate(cli, "nssdb", base64.b64encode(signer.encode()).decode(), name)) == is_renewed

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The role's tasks as a play, with a real plan and stand-ins for what would touch a machine."""
+"""The role's tasks as a play, with a real plan and fakes for the modules that would touch a machine."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from module_utils.systems.pacemaker.layout import DEFAULT_LAYOUT
 from pacemaker_simulator import NOTHING_PENDING, Simulator
 from play_sandbox import FAILS, ROOT, UNREACHABLE, PlaySandbox
 
-VARIABLES = [str(ROOT / "roles/pacemaker" / name / "main.yml") for name in ("defaults", "vars")]
+VARIABLE_FILES = [str(ROOT / "roles/pacemaker" / name / "main.yml") for name in ("defaults", "vars")]
 #: the calls of a restart of all nodes, in their order
 CALLS = (
     "__pacemaker_maintenance",
@@ -30,14 +30,14 @@ CALLS = (
 
 
 def make_results(cluster: Simulator, tasks: Sequence[str]) -> dict[str, Any]:
-    """What plan.yml registers. All hosts get the config of the first."""
-    checked = cluster.check()
+    """Return the results that plan.yml registers. All hosts get the config of the first."""
+    plan_input = cluster.check()
     return {
-        "__pacemaker_params": {"params": checked.params["db1"]},
+        "__pacemaker_params": {"params": plan_input.params["db1"]},
         "__pacemaker_values": {
-            "by_host": {host: {**values, "authkey": "KEY"} for host, values in checked.values.items()}
+            "by_host": {host: {**values, "authkey": "KEY"} for host, values in plan_input.values.items()}
         },
-        "__pacemaker_render": {"config": checked.configs["db1"]},
+        "__pacemaker_render": {"config": plan_input.configs["db1"]},
         "__pacemaker_validation": {"validation": NOTHING_PENDING},
         "__pacemaker_plan": {"details": cluster.plan().details, "tasks": tasks, "logs": "the journal"},
     }
@@ -52,7 +52,7 @@ def make_sandbox(directory: Path) -> PlaySandbox:
 
 
 @pytest.mark.parametrize(
-    ("last", "answer"),
+    ("last_call", "answer"),
     [
         (0, {"db1": FAILS}),
         (2, {"db2": UNREACHABLE}),
@@ -60,34 +60,36 @@ def make_sandbox(directory: Path) -> PlaySandbox:
         (6, {}),
     ],
 )
-def test_a_restart_of_all_nodes_stops_when_one_node_fails(last: int, answer: dict[str, Any], tmp_path: Path) -> None:
+def test_a_restart_of_all_nodes_stops_when_one_node_fails(
+    last_call: int, answer: dict[str, Any], tmp_path: Path
+) -> None:
     sandbox, cluster = make_sandbox(tmp_path), Simulator(2)
     cluster.variables["cluster_name"] = "other"
     play = {
         "hosts": "pacemaker",
         "gather_facts": False,
-        "vars_files": VARIABLES,
+        "vars_files": VARIABLE_FILES,
         "tasks": [{"include_role": {"name": "cluster"}}],
     }
     sandbox.write(yaml.safe_dump([play]), "play.yml")
     plan = cluster.plan()
     code, output, calls = sandbox.play(
         "play.yml",
-        {CALLS[0]: {"*": {"placement": {}}}, CALLS[5]: {"*": {"problems": []}}, CALLS[last]: answer},
+        {CALLS[0]: {"*": {"placement": {}}}, CALLS[5]: {"*": {"problems": []}}, CALLS[last_call]: answer},
         "db1 db2",
         cluster_system="pacemaker",
         **make_results(cluster, plan.tasks[: plan.tasks.index("cib")]),
     )
-    positions = [place for line in calls for place, call in enumerate(CALLS) if f": {call}" in line]
+    positions = [index for line in calls for index, call in enumerate(CALLS) if f": {call}" in line]
     assert positions == sorted(positions)
-    assert (set(positions), bool(code)) == (set(range(last + 1)), bool(answer)), output
+    assert (set(positions), bool(code)) == (set(range(last_call + 1)), bool(answer)), output
 
 
 def test_a_rescue_keeps_all_hosts_when_a_resource_does_not_start(tmp_path: Path) -> None:
-    sandbox, play = make_sandbox(tmp_path), {"hosts": "all", "gather_facts": False, "vars_files": VARIABLES}
-    rescued = {"block": [{"include_role": {"name": "cluster"}}], "rescue": [{"debug": {}}]}
-    later = {"debug": {"msg": "{{ ansible_play_hosts | join('+') }}"}}
-    sandbox.write(json.dumps([{**play, "tasks": [task]} for task in (rescued, later)]), "play.yml")
+    sandbox, play = make_sandbox(tmp_path), {"hosts": "all", "gather_facts": False, "vars_files": VARIABLE_FILES}
+    rescue_block = {"block": [{"include_role": {"name": "cluster"}}], "rescue": [{"debug": {}}]}
+    next_task = {"debug": {"msg": "{{ ansible_play_hosts | join('+') }}"}}
+    sandbox.write(json.dumps([{**play, "tasks": [task]} for task in (rescue_block, next_task)]), "play.yml")
     _code, output, _calls = sandbox.play(
         "play.yml",
         {"__pacemaker_cib": {"*": {"not_started": ["web does not run"]}}},
@@ -102,7 +104,12 @@ def test_a_rescue_keeps_all_hosts_when_a_resource_does_not_start(tmp_path: Path)
 def test_a_removed_quorum_device_leaves_no_failed_unit(tmp_path: Path) -> None:
     sandbox = PlaySandbox(tmp_path)
     sandbox.write((ROOT / "roles/pacemaker/tasks/services.yml").read_text(), "services.yml")
-    play = {"hosts": "all", "gather_facts": False, "vars_files": VARIABLES, "tasks": [{"import_tasks": "services.yml"}]}
+    play = {
+        "hosts": "all",
+        "gather_facts": False,
+        "vars_files": VARIABLE_FILES,
+        "tasks": [{"import_tasks": "services.yml"}],
+    }
     sandbox.write(yaml.safe_dump([play]), "play.yml")
     results = {**make_results(Simulator(1), []), "__pacemaker_change": {"removes_qdevice": True, "services": []}}
     _code, output, calls = sandbox.play("play.yml", {}, "db1", **results)
@@ -118,7 +125,7 @@ def test_ports_of_the_links(tmp_path: Path) -> None:
     ]
     sandbox = PlaySandbox(tmp_path)
     sandbox.write(
-        json.dumps([{"hosts": "all", "gather_facts": False, "vars_files": VARIABLES, "tasks": tasks}]), "play.yml"
+        json.dumps([{"hosts": "all", "gather_facts": False, "vars_files": VARIABLE_FILES, "tasks": tasks}]), "play.yml"
     )
     _code, output, _calls = sandbox.play("play.yml", {}, "db1")
     assert "udp tcp 5404-5412." in output

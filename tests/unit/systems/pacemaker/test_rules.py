@@ -78,20 +78,20 @@ def test_exactly_one_node_survives_a_split(count: int, variables: dict[str, Any]
     assert find_violations(setup) == []
 
 
-def test_the_default_delay_comes_and_goes_without_drift() -> None:
+def test_the_default_delay_is_added_and_removed_without_drift() -> None:
     without_delay = make_setup(fence_delay=0).cib
     with_delay = make_setup(2, without_delay, "refuse_on_drift")
     assert list_delays(with_delay)
     assert not list_delays(make_setup(3, with_delay.cib, "refuse_on_drift"))
 
 
-def test_a_delay_of_a_device_that_is_left_alone_counts() -> None:
+def test_the_delay_of_an_undeclared_device_counts() -> None:
     live = make_setup(fence_devices=[make_device("by-hand", "db2", pcmk_delay_base="10s"), BOARDS[0]]).cib
     assert ("board1", "db1") not in list_delays(make_setup(2, live, fence_devices=BOARDS[:1]))
 
 
 #: rule -> the number of nodes, and variables that break it
-BROKEN: list[tuple[str, int, dict[str, Any]]] = [
+VIOLATIONS: list[tuple[str, int, dict[str, Any]]] = [
     ("fence-race", 2, {"fence_delay": 0}),
     ("fence-race", 2, {"fence_devices": [make_device("power", pcmk_delay_base="5s")]}),
     ("fence-race", 2, {"properties": {"priority-fencing-delay": "15s"}}),
@@ -120,13 +120,13 @@ BROKEN: list[tuple[str, int, dict[str, Any]]] = [
 ]
 
 
-@pytest.mark.parametrize(("rule", "count", "variables"), BROKEN)
+@pytest.mark.parametrize(("rule", "count", "variables"), VIOLATIONS)
 def test_a_new_danger_is_refused_and_the_rest_is_a_warning(rule: str, count: int, variables: dict[str, Any]) -> None:
     setup = make_setup(count, **variables)
     assert [violation.rule for violation in find_violations(setup)] == [rule]
     errors, warnings = check_change(Setup(elements.make_empty_cib(), {}), setup)
     assert (len(errors), len(warnings)) == ((1, 0) if RULES[rule][1] else (0, 1))
-    # a cluster that has it already can still be changed
+    # a cluster that already breaks the rule can still be changed
     assert check_change(setup, setup) == ([], errors + warnings)
 
 
@@ -159,12 +159,12 @@ COROSYNC_WARNINGS: dict[str, dict[str, Any]] = {
 @pytest.mark.parametrize("rule", [*COROSYNC_WARNINGS, None])
 def test_warnings_about_corosync(rule: str | None) -> None:
     config = parse_config(render_text(2, **COROSYNC_WARNINGS.get(rule or "", {})))
-    broken = [name for name, check in corosync_rules.WARNING_RULES.items() if list(check(config))]
-    assert broken == ([rule] if rule else [])
+    broken_rules = [name for name, check in corosync_rules.WARNING_RULES.items() if list(check(config))]
+    assert broken_rules == ([rule] if rule else [])
 
 
 def test_every_rule_is_tested_and_documented(project: Path) -> None:
-    assert set(RULES) == {rule for rule, *_rest in BROKEN} | {"fencing-disabled", "node-without-fence-device"}
+    assert set(RULES) == {rule for rule, *_rest in VIOLATIONS} | {"fencing-disabled", "node-without-fence-device"}
     assert set(corosync_rules.WARNING_RULES) == {*COROSYNC_WARNINGS, "unknown-option"}
     page = (project / "docs/systems/pacemaker-safety.md").read_text(encoding="utf-8")
     assert [rule for rule in (*RULES, *corosync_rules.WARNING_RULES) if f"`{rule}`" not in page] == []

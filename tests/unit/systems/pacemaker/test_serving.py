@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Health compares what a node really has with what Pacemaker believes, and names causes."""
+"""The health check compares the real state of a node with Pacemaker's status, and names causes."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ EXPECTED = {"web-vip": "192.0.2.100", "web-server": ""}
 
 @pytest.fixture
 def check_host(new_cib: Element, builder: Any, monkeypatch: pytest.MonkeyPatch) -> Any:
-    """Return a function that judges a node of a pair in which db1 runs everything."""
+    """Return a function that checks the health of a node in a pair in which db1 runs everything."""
     monkeypatch.setattr(local.os.path, "exists", lambda _path: True)
     primitives = list_primitives(builder.merge(VARIABLES, new_cib, secrets={}).cib.findall("configuration/resources/*"))
 
@@ -75,7 +75,9 @@ def check_host(new_cib: Element, builder: Any, monkeypatch: pytest.MonkeyPatch) 
         ("db2", {"cib": {"stops_all": True}}, "stop-all-resources is on"),
     ],
 )
-def test_a_difference_is_the_only_problem(host: str, facts: dict[str, Any], message: str, check_host: Any) -> None:
+def test_each_difference_between_node_and_pacemaker_gives_one_problem(
+    host: str, facts: dict[str, Any], message: str, check_host: Any
+) -> None:
     assert check_host(host, {})["problems"] == []
     (problem,) = check_host(host, facts)["problems"]
     assert message in problem
@@ -89,20 +91,20 @@ def test_a_difference_is_the_only_problem(host: str, facts: dict[str, Any], mess
         {"flags": [], "state": {"bans": [{"id": "no", "resource": "web", "node": "db2", "promoted_only": False}]}},
     ],
 )
-def test_what_an_operator_has_arranged_is_no_problem(facts: dict[str, Any], check_host: Any) -> None:
+def test_an_intended_state_of_a_node_is_no_problem(facts: dict[str, Any], check_host: Any) -> None:
     assert check_host("db2", facts)["problems"] == []
 
 
-def test_what_is_declared_has_to_run(check_host: Any) -> None:
+def test_a_declared_resource_has_to_run(check_host: Any) -> None:
     assert "does not have it" in check_host("db2", {}, expected_resources={"shop-vip": ""})["problems"][0]
     assert (
         "but 192.0.2.7 is declared" in check_host("db2", {}, expected_resources={"web-vip": "192.0.2.7"})["problems"][0]
     )
-    stopped = {"status": {"active": False, "nodes": [], "target_role": "Stopped"}}
-    assert "an operator has stopped it" in check_host("db2", stopped)["problems"][0]
-    assert "web-vip is stopped" in str(health.check_health({"db2": check_host("db2", stopped)}).warnings)
-    declared = Simulator(1, web_servers=[{**VARIABLES["web_servers"][0], "meta": {"target-role": "Stopped"}}])
-    assert declared.check().params["db1"]["expected_resources"] == {}
+    stopped_facts = {"status": {"active": False, "nodes": [], "target_role": "Stopped"}}
+    assert "an operator has stopped it" in check_host("db2", stopped_facts)["problems"][0]
+    assert "web-vip is stopped" in str(health.check_health({"db2": check_host("db2", stopped_facts)}).warnings)
+    cluster = Simulator(1, web_servers=[{**VARIABLES["web_servers"][0], "meta": {"target-role": "Stopped"}}])
+    assert cluster.check().params["db1"]["expected_resources"] == {}
 
 
 def test_an_address_that_a_crash_has_left_is_named(check_host: Any) -> None:
@@ -129,15 +131,15 @@ def test_one_node_is_a_warning() -> None:
 
 
 def test_wait_for_all_is_named_in_place_of_its_symptoms(check_host: Any) -> None:
-    alone = {
+    lone_node_facts = {
         "state": {"quorate": False},
         "db2": {"online": False, "unclean": True},
         "status": {"active": False, "nodes": []},
     }
-    (problem,) = check_host("db1", {**alone, "corosync": {"waits_for_all": True}}, absent=["db2"])["problems"]
+    (problem,) = check_host("db1", {**lone_node_facts, "corosync": {"waits_for_all": True}}, absent=["db2"])["problems"]
     assert "wait_for_all" in problem
     assert "'stonith_admin --confirm db2; corosync-cmapctl -s quorum.cancel_wait_for_all u8 1'" in problem
-    assert "no quorum without db2" in check_host("db1", alone, absent=["db2"])["problems"][0]
+    assert "no quorum without db2" in check_host("db1", lone_node_facts, absent=["db2"])["problems"][0]
 
 
 def test_wait_for_all_is_not_the_cause_in_a_minority() -> None:

@@ -17,8 +17,8 @@ from module_utils.systems.pacemaker.status import make_stopped_status, parse_sta
 RELEASES = ("bookworm", "trixie")
 
 
-def list_problems(status: dict[str, Any], *expected: list[str], **wants: bool) -> list[str]:
-    return [message for _kind, message in check_status(status, *expected, **wants)]
+def list_problems(status: dict[str, Any], *expected: list[str], **options: bool) -> list[str]:
+    return [message for _kind, message in check_status(status, *expected, **options)]
 
 
 def load_status(name: str) -> dict[str, Any]:
@@ -76,10 +76,10 @@ def test_a_failed_start_is_reported_with_the_reason_and_the_next_step() -> None:
 
 def change_status(path: list[str], value: Any) -> dict[str, Any]:
     status = copy.deepcopy(load_status("trixie-healthy"))
-    place = status
-    for step in path[:-1]:
-        place = place[step]
-    place[path[-1]] = value
+    parent = status
+    for key in path[:-1]:
+        parent = parent[key]
+    parent[path[-1]] = value
     return status
 
 
@@ -122,17 +122,17 @@ def test_clones_that_run_wherever_they_may_are_healthy() -> None:
     assert list_problems(status) == []
 
 
-def test_a_clone_that_does_not_run_where_it_may_is_a_problem_and_so_is_a_group_that_runs_twice() -> None:
+def test_missing_clone_instances_and_a_group_that_runs_twice_are_problems() -> None:
     status = load_status("clones-failed")
-    twice = "resource web-vip runs on node1 and node3 at once"
+    duplicate_problem = "resource web-vip runs on node1 and node3 at once"
     assert list_problems(status) == [
-        twice,
+        duplicate_problem,
         "clone ping-clone runs on 2 of the 3 nodes that it may run on, not on node3",
         "clone state-clone has no promoted instance",
     ]
     status["maintenance_mode"] = True
-    # what is left alone may have stopped; what runs twice is never right
-    assert list_problems(status) == [twice]
+    # In maintenance mode a stopped resource is no problem, but one that runs twice still is.
+    assert list_problems(status) == [duplicate_problem]
 
 
 @pytest.mark.parametrize(
@@ -156,7 +156,7 @@ def test_an_intended_state_of_a_clone_is_no_problem(clone: str, changes: dict[st
 
 
 @pytest.mark.parametrize("release", RELEASES)
-def test_fencing_that_is_wanted_and_switched_off_is_a_problem(release: str) -> None:
+def test_fencing_that_is_declared_but_disabled_is_a_problem(release: str) -> None:
     status = load_status(f"{release}-healthy")
     assert list_problems(status, wants_fencing=True) == [
         "fencing is switched off (stonith-enabled): a node that fails is not fenced. "
@@ -182,7 +182,7 @@ def test_a_missing_node_is_a_problem() -> None:
     assert list_problems(load_status("trixie-healthy"), ["node1", "node2", "node3"]) == ["node node3 is not a member"]
 
 
-def test_what_is_stopped_on_purpose_is_no_problem() -> None:
+def test_a_resource_that_is_stopped_on_purpose_is_no_problem() -> None:
     status = change_status(["resources", "vip", "active"], False)
     status["resources"]["vip"]["target_role"] = "Stopped"
     assert list_problems(status) == []
@@ -204,7 +204,7 @@ def test_a_fence_device_has_to_run() -> None:
     assert list_problems(status) == []
 
 
-def test_a_daemon_that_pacemakerd_has_given_up_is_a_problem(tmp_path: Path) -> None:
+def test_missing_daemons_are_found_in_the_process_list(tmp_path: Path) -> None:
     for number, command in enumerate(["/usr/sbin/pacemakerd", "/bin/sh\0/usr/lib/pacemaker/pacemaker-attrd", ""]):
         (tmp_path / str(number)).mkdir()
         (tmp_path / str(number) / "cmdline").write_text(command + "\0" if command else "")
@@ -218,7 +218,7 @@ def test_a_daemon_that_pacemakerd_has_given_up_is_a_problem(tmp_path: Path) -> N
     ]
 
 
-def test_nothing_runs() -> None:
+def test_a_stopped_pacemaker_is_a_problem() -> None:
     assert check_node({**make_stopped_status(), "local": {}, "manual_stop": ""})["problems"] == [
         "pacemaker does not run here"
     ]

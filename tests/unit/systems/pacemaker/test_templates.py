@@ -17,7 +17,7 @@ from pacemaker_simulator import Simulator
 from pacemaker_variables import make_bare_state, make_run, render_text
 from pipeline_run import ROOT, PipelineRun
 
-#: what the role wrote before it had a template
+#: the file that the role wrote before it had a template
 EXPECTED = """\
 # Ansible managed: role steadfast.ha.pacemaker
 totem {
@@ -151,22 +151,22 @@ def test_a_number_is_accepted_where_text_is_meant() -> None:
 def test_the_example_inventories_pass_the_rules(name: str) -> None:
     directory = ROOT / "inventories" / name
     hosts = yaml.safe_load((directory / "hosts.yml").read_text())["all"]["children"]["pacemaker"]["hosts"]
-    shared = yaml.safe_load((directory / "group_vars" / "pacemaker.yml").read_text())
-    variables = {host: {**shared, **own} for host, own in hosts.items()}
+    group_variables = yaml.safe_load((directory / "group_vars" / "pacemaker.yml").read_text())
+    variables = {host: {**group_variables, **host_variables} for host, host_variables in hosts.items()}
     run = PipelineRun(PACEMAKER, variables, {host: make_bare_state() for host in hosts})
     for config in run.check().configs.values():
         assert len(index_nodes(parse_config(config["corosync_conf"]["text"]).keys)) == len(hosts)
     assert run.warnings == []
 
 
-def make_own_run(directory: Path, text: str, **variables: Any) -> PipelineRun:
+def make_run_with_template(directory: Path, text: str, **variables: Any) -> PipelineRun:
     (directory / "templates").mkdir()
     (directory / "templates" / "mine.j2").write_text(text)
     return make_run(playbook_dir=directory, **{"config_template": "mine.j2", **variables})
 
 
 def test_a_plain_file_decides_the_node_ids(tmp_path: Path) -> None:
-    run = make_own_run(tmp_path, PLAIN_FILE.replace("nodeid: 2", "nodeid: 9"))
+    run = make_run_with_template(tmp_path, PLAIN_FILE.replace("nodeid: 2", "nodeid: 9"))
     assert [config["change"]["node_id"] for config in run.check().configs.values()] == [1, 9]
     assert run.warnings == []
 
@@ -194,19 +194,19 @@ def test_a_wrong_file_is_refused_with_host_file_and_line(
     old: str, new: str, line: int, message: str, tmp_path: Path
 ) -> None:
     with pytest.raises(ValidationError) as error:
-        make_own_run(tmp_path, PLAIN_FILE.replace(old, new)).check()
+        make_run_with_template(tmp_path, PLAIN_FILE.replace(old, new)).check()
     assert f"node1, node2: corosync.conf:{line} (rendered from mine.j2): {message}" in str(error.value)
     assert "horse" not in str(error.value)
 
 
 def test_texts_that_differ_between_hosts_are_refused(tmp_path: Path) -> None:
-    run = make_own_run(tmp_path, PLAIN_FILE.replace("1500", "150{{ inventory_hostname[-1] }}"))
+    run = make_run_with_template(tmp_path, PLAIN_FILE.replace("1500", "150{{ inventory_hostname[-1] }}"))
     with pytest.raises(ValidationError, match=r"^node2: corosync.conf:8 .*differs from the file of node1"):
         run.check()
 
 
 def test_a_port_that_the_managed_firewall_would_block_is_refused(tmp_path: Path) -> None:
-    run = make_own_run(tmp_path, PLAIN_FILE.replace("knet_link_priority: 5", "mcastport: 6000"))
+    run = make_run_with_template(tmp_path, PLAIN_FILE.replace("knet_link_priority: 5", "mcastport: 6000"))
     run.check()
     for variables in run.hosts.values():
         variables["node_manage_firewall"] = True
@@ -217,8 +217,8 @@ def test_a_port_that_the_managed_firewall_would_block_is_refused(tmp_path: Path)
     run.check()
 
 
-def test_what_the_rules_do_not_know_is_not_checked(tmp_path: Path) -> None:
-    run = make_own_run(tmp_path, PLAIN_FILE.replace("10.0.0.12", "10.0.0.99") + "nozzle {\n name: tap0\n}\n")
+def test_an_unknown_section_and_other_addresses_get_warnings(tmp_path: Path) -> None:
+    run = make_run_with_template(tmp_path, PLAIN_FILE.replace("10.0.0.12", "10.0.0.99") + "nozzle {\n name: tap0\n}\n")
     run.check()
     assert "corosync.conf:38 (rendered from mine.j2): not checked" in run.warnings[0]
     assert run.warnings[1].startswith("node2: corosync.conf:22 (rendered from mine.j2): the addresses of node2 differ")
@@ -227,7 +227,7 @@ def test_what_the_rules_do_not_know_is_not_checked(tmp_path: Path) -> None:
 def test_the_environment_has_a_template_too(tmp_path: Path) -> None:
     assert make_run().check().configs["node1"]["environment"]["text"] == ""
     assert make_run(environment={"B": 1, "A": "x"}).check().configs["node1"]["environment"]["text"] == "A=x\nB=1\n"
-    run = make_own_run(
+    run = make_run_with_template(
         tmp_path, "A=1\nexport B=2\n", config_template="corosync.conf.j2", environment_template="mine.j2"
     )
     with pytest.raises(ValidationError, match=r"pacemaker:2 \(rendered from mine.j2\): expected NAME=value"):

@@ -17,7 +17,7 @@ from redis_world import TLS, render_node
 OPENSSL = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=test".split()
 
 
-def run(command: Sequence[str]) -> tuple[int, str, str]:
+def run_command(command: Sequence[str]) -> tuple[int, str, str]:
     result = subprocess.run(command, capture_output=True, text=True, check=False)
     return result.returncode, result.stdout, result.stderr
 
@@ -25,13 +25,13 @@ def run(command: Sequence[str]) -> tuple[int, str, str]:
 @pytest.mark.parametrize(("variable", "days", "count"), [("cert", 29, 1), ("ca", 29, 1), ("cert", 31, 0)])
 def test_a_certificate_that_expires_soon_gets_a_warning(tmp_path: Path, variable: str, days: int, count: int) -> None:
     path = str(tmp_path / "cert.pem")
-    run([*OPENSSL, "-days", str(days), "-keyout", str(tmp_path / "key.pem"), "-out", path])
+    run_command([*OPENSSL, "-days", str(days), "-keyout", str(tmp_path / "key.pem"), "-out", path])
     config = {**render_node(**{**TLS, f"tls_{variable}_file": path}), "is_coordinator": False}
     with mock.patch.multiple(validate, _validate_node_files=mock.DEFAULT, _validate_instances=mock.DEFAULT):
-        warnings = validate.validate_node(run, config)["warnings"]
+        warnings = validate.validate_node(run_command, config)["warnings"]
     assert [warning.startswith(f"{path} has expired, or expires") for warning in warnings] == [True] * count
 
 
-def test_a_certificate_that_cannot_be_read_is_not_taken_for_valid(tmp_path: Path) -> None:
+def test_an_unreadable_certificate_is_reported_as_not_checked(tmp_path: Path) -> None:
     (tmp_path / "cert.pem").write_text("no certificate")
-    assert "not checked when cert.pem expires" in check_expiry(run, ["cert.pem"], str(tmp_path))[0]
+    assert "not checked when cert.pem expires" in check_expiry(run_command, ["cert.pem"], str(tmp_path))[0]

@@ -125,7 +125,7 @@ def test_a_new_host_does_not_coordinate() -> None:
         ({"family": "RedHat", "flavour": "valkey", "version": "8.0"}, ["valkey-8.0"], "valkey.service"),
     ],
 )
-def test_platforms(variables: dict[str, Any], packages: list[str], unit: str) -> None:
+def test_packages_and_unit_of_each_platform(variables: dict[str, Any], packages: list[str], unit: str) -> None:
     server = render_node(**variables)["server"]
     assert (server["packages"], server["package_unit"]) == (packages, unit)
 

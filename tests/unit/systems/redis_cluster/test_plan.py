@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The plan of the role: its order, its gates, and which instances it stops."""
+"""The plan of the role: its order, its refusals, and which instances it stops."""
 
 from __future__ import annotations
 
@@ -34,8 +34,8 @@ def render_cluster() -> Any:
     return make_run().check()
 
 
-def plan(
-    each: Any = (),
+def make_plan(
+    instance_changes: Any = (),
     target: str = "redis 7.0.15",
     *,
     preview: Any = (),
@@ -44,11 +44,21 @@ def plan(
     data: Any = (),
     **params: Any,
 ) -> Plan:
-    """Three machines with a master at 7000. ``each`` changes state and validation of every instance."""
+    """Return the plan for three machines with a master at 7000.
+
+    ``instance_changes`` applies to the state and the validation of every instance.
+    """
     states, validations = {}, {}
     for host in HOSTS:
         instances = {
-            port: {**RUNNING, **UNCHANGED, "id": host + port, "is_master": port == "7000", "slots": 1, **dict(each)}
+            port: {
+                **RUNNING,
+                **UNCHANGED,
+                "id": host + port,
+                "is_master": port == "7000",
+                "slots": 1,
+                **dict(instance_changes),
+            }
             for port in PORTS
         }
         for port, instance in instances.items():
@@ -63,48 +73,48 @@ def plan(
         states[host].update(node)
         validations[host].update(node)
     cluster = render_cluster()
-    changed = {host: {**host_params, **params} for host, host_params in cluster.params.items()}
-    return plan_change(dataclasses.replace(cluster, params=changed, states=states, validations=validations))
+    params_by_host = {host: {**host_params, **params} for host, host_params in cluster.params.items()}
+    return plan_change(dataclasses.replace(cluster, params=params_by_host, states=states, validations=validations))
 
 
 def test_only_a_healthy_cluster_without_a_change_has_no_tasks() -> None:
-    assert plan().tasks == []
+    assert make_plan().tasks == []
     for reason in ({"preview": {"cluster_problems": ["x"]}}, {"preview": {"steps": ["x"]}}, {"problems": ["x"]}):
-        assert plan(**reason).tasks == ["change_topology"]
-    assert plan({"action": "reload"}).tasks == ["apply", "change_topology"]
+        assert make_plan(**reason).tasks == ["change_topology"]
+    assert make_plan({"action": "reload"}).tasks == ["apply", "change_topology"]
 
 
-def test_no_gate_stands_before_starts_and_repairs_in_an_outage() -> None:
-    result = plan({"action": "start"}, preview={"errors": ["no copy"]}, problems=["down"])
+def test_starts_and_repairs_are_not_refused_in_an_outage() -> None:
+    result = make_plan({"action": "start"}, preview={"errors": ["no copy"]}, problems=["down"])
     assert result.tasks == ["apply", "change_topology"]
     assert "no copy" in result.possible_refusals[0]
     assert "no copy" not in str(result.warnings)
     with pytest.raises(ValidationError, match="not declared"):
-        plan({"action": "start"}, preview={"errors": ["not declared"]})
+        make_plan({"action": "start"}, preview={"errors": ["not declared"]})
 
 
 def test_a_restart_has_one_turn_for_each_instance_and_replicas_come_first() -> None:
-    result = plan(RESTART)
+    result = make_plan(RESTART)
     assert result.tasks == ["apply", "change_topology", "rolling"]
     assert [turn.name for turn in result.turns] == [f"{host}:{port}" for port in ("7001", "7000") for host in HOSTS]
     assert {tuple(turn.tasks) for turn in result.turns} == {("fail_over", "restart", "wait_healthy", "fail_back")}
 
 
 def test_another_flavour_starts_with_snapshots() -> None:
-    result = plan(RESTART, "valkey", node={"is_installed": False})
+    result = make_plan(RESTART, "valkey", node={"is_installed": False})
     assert (result.install_tasks, result.tasks[0]) == (["install", "replan"], "snapshot")
     assert "redis_cluster_data_dir=/var/lib/steadfast-redis/before-" in str(result.details["rollback"])
-    assert "snapshot" not in plan(RESTART, "redis 7.0.16").tasks
+    assert "snapshot" not in make_plan(RESTART, "redis 7.0.16").tasks
 
 
 def test_the_tag_install_does_not_change_the_password() -> None:
-    result = plan(node={"writes_password": True})
+    result = make_plan(node={"writes_password": True})
     assert (result.install_tasks, result.tasks[0]) == ([], "write_password")
 
 
 def test_a_replaced_machine_gets_its_share_of_masters() -> None:
-    assert plan({"action": "start", "id": ""}).tasks[-1] == "spread"
-    assert "spread" not in plan({"action": "start", "id": "", "slots": 0}).tasks
+    assert make_plan({"action": "start", "id": ""}).tasks[-1] == "spread"
+    assert "spread" not in make_plan({"action": "start", "id": "", "slots": 0}).tasks
 
 
 @pytest.mark.parametrize(
@@ -121,7 +131,7 @@ def test_a_replaced_machine_gets_its_share_of_masters() -> None:
     ],
 )
 def test_only_former_members_are_stopped(instance: Any, params: Any, is_stopped: bool) -> None:
-    result = plan({"peers": ["member"]}, node={"other_instances": {"7002": {**RUNNING, **instance}}}, **params)
+    result = make_plan({"peers": ["member"]}, node={"other_instances": {"7002": {**RUNNING, **instance}}}, **params)
     assert result.tasks[-1:] == (["retire"] if is_stopped else [])
 
 
@@ -138,11 +148,11 @@ def test_only_former_members_are_stopped(instance: Any, params: Any, is_stopped:
 )
 def test_a_server_that_cannot_read_the_data_is_refused(server: str, target: str) -> None:
     with pytest.raises(ValidationError, match="neither load nor replicate"):
-        plan({**RESTART, "server": server}, target, **UNSAFE)
+        make_plan({**RESTART, "server": server}, target, **UNSAFE)
 
 
 @pytest.mark.parametrize(
-    ("each", "params", "consent"),
+    ("instance_changes", "params", "consent"),
     [
         ({"unsafe": ["x"]}, {}, UNSAFE),
         ({"tls_switch": {"locked_out": ["192.0.2.9"], "closed_ports": ["7000"]}}, {}, UNSAFE),
@@ -151,25 +161,27 @@ def test_a_server_that_cannot_read_the_data_is_refused(server: str, target: str)
         ({"action": "start", "id": "same"}, {}, {"allowed_repairs": ["reset_copy"]}),
     ],
 )
-def test_a_gate_names_the_variable_that_opens_it(each: Any, params: Any, consent: Any) -> None:
+def test_a_refusal_names_the_variable_that_allows_the_change(instance_changes: Any, params: Any, consent: Any) -> None:
     with pytest.raises(ValidationError, match=f"redis_cluster_{next(iter(consent))}"):
-        plan(each, **params)
-    plan(each, **params, **consent)
+        make_plan(instance_changes, **params)
+    make_plan(instance_changes, **params, **consent)
 
 
 @pytest.mark.parametrize("empty", [{"id": ""}, {"data_format": 0}, {"data_format": 10}])
 def test_no_master_starts_empty_while_its_replica_waits_for_it(empty: Any) -> None:
     stopped = {"action": "start", "is_master": False}
     outage = {"preview": {"awaited_masters": ["n2:7000"]}, "problems": ["down"]}
-    for allowed in ([], ["lose_data"]):
+    for repairs in ([], ["lose_data"]):
         with pytest.raises(ValidationError, match="n2:7000 would start empty"):
-            plan({**stopped, **empty}, **outage, allowed_repairs=allowed)
-    plan({**stopped, "has_aof": True}, **outage)
+            make_plan({**stopped, **empty}, **outage, allowed_repairs=repairs)
+    make_plan({**stopped, "has_aof": True}, **outage)
 
 
-@pytest.mark.parametrize(("each", "losses"), [({}, ["n1:7000"]), ({"action": "start", "data_format": 10}, [])])
-def test_the_topology_may_lose_only_what_the_plan_shows(each: Any, losses: list[str]) -> None:
-    result = plan(each, preview={"steps": ["discard 3 keys of n1:7000"], "losses": ["n1:7000"]})
+@pytest.mark.parametrize(
+    ("instance_changes", "losses"), [({}, ["n1:7000"]), ({"action": "start", "data_format": 10}, [])]
+)
+def test_the_topology_may_lose_only_what_the_plan_shows(instance_changes: Any, losses: list[str]) -> None:
+    result = make_plan(instance_changes, preview={"steps": ["discard 3 keys of n1:7000"], "losses": ["n1:7000"]})
     details: Any = result.details
     assert details["planned_losses"] == losses
     assert any("discard 3 keys" in step.reason for step in result.steps) == bool(losses)
@@ -181,16 +193,16 @@ def test_a_replica_with_better_data_takes_over_before_its_master_starts() -> Non
         "n1:7000": {**shard, "id": "m", "error": "Bad file format", "is_damaged": True},
         "n2:7001": {**shard, "id": "r", "master_id": "m", "keys": format_keys(map(str, range(305)))},
     }
-    each = {"action": "start", "has_aof": True}
+    instance_changes = {"action": "start", "has_aof": True}
     with pytest.raises(ValidationError, match=r"n1:7000 cannot load its data.*lose 305 of its 305 keys.*\[takeover\]"):
-        plan(each, data=data)
-    result = plan(each, data=data, allowed_repairs=["takeover"])
+        make_plan(instance_changes, data=data)
+    result = make_plan(instance_changes, data=data, allowed_repairs=["takeover"])
     details: Any = result.details
     assert result.tasks[:5] == ["check_consent", "copy_data", "apply", "take_over", "change_topology"]
     assert (details["backed_up"]["n1"], details["promoted"]["n2"]) == ([7000], [7001])
     assert (details["actions"]["n1"], details["deferred_actions"]["n1"]) == ({"7001": "start"}, {"7000": "start"})
     assert details["preparations"]["n1"]["7000"] == ["remove_data"]
-    steps = plan(each, data=data, allowed_repairs=["lose_data"]).steps
+    steps = make_plan(instance_changes, data=data, allowed_repairs=["lose_data"]).steps
     assert ("n2:7001", "discard 305 keys, keep a copy") in [(step.node, step.action) for step in steps]
 
 
@@ -204,13 +216,13 @@ def test_a_replica_with_better_data_takes_over_before_its_master_starts() -> Non
     ],
 )
 def test_the_plan_names_the_effect_on_clients(action: str, reason: str, effect: str) -> None:
-    steps = plan({"action": action, "reasons": [reason]}).steps
+    steps = make_plan({"action": action, "reasons": [reason]}).steps
     assert [effect in step.clients for step in steps if step.reason == reason] == [True] * 6
 
 
 def test_consent_that_is_not_needed_gets_a_warning() -> None:
-    assert "redis_cluster_allow_data_move is set, but" in plan(allow_data_move=True).warnings[0]
-    assert plan(allow_data_move=True, preview={"steps": ["move slot 1"]}).warnings == []
+    assert "redis_cluster_allow_data_move is set, but" in make_plan(allow_data_move=True).warnings[0]
+    assert make_plan(allow_data_move=True, preview={"steps": ["move slot 1"]}).warnings == []
 
 
 def test_a_problem_of_the_cluster_is_listed_once() -> None:
@@ -228,30 +240,32 @@ def stop_by_hand(**variables: Any) -> Any:
 
 
 def test_an_instance_that_was_stopped_by_hand_counts_as_down_until_the_operator_starts_it() -> None:
-    for allowed, ports in (([], [7001]), (["start_stopped"], [])):
-        cluster = stop_by_hand(allowed_repairs=allowed)
-        down = [node["port"] for node in cluster.values["n1"]["connection"]["nodes"] if node["is_down"]]
-        assert (cluster.configs["n2"]["left_stopped"], down) == (ports, ports)
+    for repairs, ports in (([], [7001]), (["start_stopped"], [])):
+        cluster = stop_by_hand(allowed_repairs=repairs)
+        down_ports = [node["port"] for node in cluster.values["n1"]["connection"]["nodes"] if node["is_down"]]
+        assert (cluster.configs["n2"]["left_stopped"], down_ports) == (ports, ports)
         assert cluster.values["n1"]["goal"]["allowed_repairs"] == []
 
 
 def test_a_master_is_not_restarted_while_its_replica_is_stopped_by_hand() -> None:
     with mock.patch.dict(globals(), render_cluster=stop_by_hand):
-        assert "n2:7001 was stopped by hand and stays stopped" in plan().warnings[0]
+        assert "n2:7001 was stopped by hand and stays stopped" in make_plan().warnings[0]
         with pytest.raises(ValidationError, match=r"no replica can take over.*allow_unsafe_change"):
-            plan({**RESTART, "replicas": 0})
+            make_plan({**RESTART, "replicas": 0})
         with pytest.raises(ValidationError, match=r"(?s)n2:7001 was stopped by hand.*no copy"):
-            plan(preview={"errors": ["no copy"]}, problems=["down"])
+            make_plan(preview={"errors": ["no copy"]}, problems=["down"])
 
 
 @pytest.mark.parametrize(
-    ("silent_id", "remaining", "problems"),
+    ("silent_id", "remaining_problems", "problems"),
     [("stopped", [], []), ("crashed", [], ["refused"]), ("stopped", ["no master"], ["no master"])],
 )
-def test_a_stop_by_hand_is_a_warning_while_clients_are_served(silent_id: str, remaining: Any, problems: Any) -> None:
+def test_a_stop_by_hand_is_a_warning_while_clients_are_served(
+    silent_id: str, remaining_problems: Any, problems: Any
+) -> None:
     states = stop_by_hand().states
     report = {"problems": ["refused"], "warnings": [], "nodes": {"x": {"id": silent_id, "reachable": False}}}
-    states["n1"].update(cluster=report, problems=["refused"], problems_of_reachable=remaining)
+    states["n1"].update(cluster=report, problems=["refused"], problems_of_reachable=remaining_problems)
     health = check_health(states)
     first, *others = health.problems if problems else health.warnings
     assert first.startswith("n2:7001 was stopped by hand")
@@ -264,20 +278,20 @@ def test_a_cluster_that_was_stopped_by_hand_is_not_healthy() -> None:
 
 @pytest.mark.parametrize("action", ["restart", "start"])
 def test_a_restart_without_persistence_counts_and_copies_the_keys(action: str) -> None:
-    each = {"action": action, "is_volatile": True, "key_count": 42}
+    instance_changes = {"action": action, "is_volatile": True, "key_count": 42}
     with pytest.raises(ValidationError, match="42 keys"):
-        plan(each, replicas=0)
-    result = plan(each, replicas=0, **UNSAFE)
+        make_plan(instance_changes, replicas=0)
+    result = make_plan(instance_changes, replicas=0, **UNSAFE)
     assert result.tasks[0] == "check_restart_consent"
     assert [step.node for step in result.steps if "42 keys" in step.action] == [f"{host}:7000" for host in HOSTS]
     if action == "restart":
         assert result.turns[-1].tasks[:2] == ["snapshot_before_restart", "restart"]
-        assert "snapshot_before_restart" not in plan(each).turns[-1].tasks
+        assert "snapshot_before_restart" not in make_plan(instance_changes).turns[-1].tasks
     else:
         assert result.tasks[1:3] == ["copy_data", "apply"]
 
 
 def test_the_source_of_lose_data_is_checked_before_any_change() -> None:
-    assert plan(RESTART, allowed_repairs=["lose_data"]).tasks[0] == "check_consent"
-    assert plan(RESTART, allowed_repairs=["takeover"]).tasks[0] == "check_consent"
-    assert plan(allowed_repairs=["lose_data"]).tasks == []
+    assert make_plan(RESTART, allowed_repairs=["lose_data"]).tasks[0] == "check_consent"
+    assert make_plan(RESTART, allowed_repairs=["takeover"]).tasks[0] == "check_consent"
+    assert make_plan(allowed_repairs=["lose_data"]).tasks == []

@@ -37,10 +37,10 @@ def use_template(directory: Path, kind: str, text: str) -> dict[str, str]:
 
 
 def list_errors(**variables: Any) -> list[str]:
-    with pytest.raises(ValidationError) as caught:
+    with pytest.raises(ValidationError) as error_info:
         render_node(password=PASSWORD, n2=variables)
-    assert PASSWORD not in str(caught.value)
-    return caught.value.messages
+    assert PASSWORD not in str(error_info.value)
+    return error_info.value.messages
 
 
 def test_any_layout_that_the_server_reads_is_accepted(tmp_path: Path) -> None:

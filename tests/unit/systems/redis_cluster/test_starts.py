@@ -16,7 +16,7 @@ from module_utils.systems.redis_cluster.instance.snapshot import LoadError
 from module_utils.systems.redis_cluster.keys import MAX_LISTED_KEYS, format_keys
 from module_utils.systems.redis_cluster.starts import DataHolder, plan_starts
 
-RUNS_LONG = {"is_stopped": False, "uptime": 900}
+LONG_RUNNING = {"is_stopped": False, "uptime": 900}
 
 
 def make_holder(name: str, numbers: Iterable[int], **changes: Any) -> DataHolder:
@@ -29,7 +29,7 @@ def make_holder(name: str, numbers: Iterable[int], **changes: Any) -> DataHolder
     return DataHolder(name, f"{name}:7000", data)
 
 
-def test_the_same_number_of_keys_is_not_the_same_keys() -> None:
+def test_keys_are_compared_by_name_and_not_by_count() -> None:
     holders = [make_holder("m", [1, 2, 5, 6]), make_holder("r", [1, 2, 3])]
     assert "r has 1 keys that m lacks" in plan_starts(holders, []).errors[0]
     starts = plan_starts(holders, ["lose_data"])
@@ -43,19 +43,19 @@ def test_a_slot_with_too_many_keys_is_compared_as_a_whole() -> None:
     assert plan_starts([make_holder("m", numbers), make_holder("r", reversed(numbers))], []).errors == []
     (error,) = plan_starts([make_holder("m", [*numbers[1:], -1, -2]), make_holder("r", numbers)], []).errors
     assert f"r has up to {len(numbers)} keys that m lacks" in error
-    assert plan_starts([make_holder("m", numbers[1:], **RUNS_LONG), make_holder("r", numbers)], []).errors == []
+    assert plan_starts([make_holder("m", numbers[1:], **LONG_RUNNING), make_holder("r", numbers)], []).errors == []
 
 
 def test_a_former_master_gives_up_keys_only_with_consent() -> None:
-    holders = [make_holder("m", [1, 2]), make_holder("r", [1], master_id="", epoch=2, **RUNS_LONG)]
+    holders = [make_holder("m", [1, 2]), make_holder("r", [1], master_id="", epoch=2, **LONG_RUNNING)]
     assert "m has 1 keys that r lacks" in plan_starts(holders, []).errors[0]
     assert plan_starts(holders, ["lose_data"]).backed_up == {"m"}
 
 
 def test_keys_that_cannot_be_read_need_consent() -> None:
-    unread = make_holder("r", [], error="No space left on device")
-    assert "its own keys cannot be read" in plan_starts([make_holder("m", [1]), unread], []).errors[0]
-    assert plan_starts([make_holder("m", [1], **RUNS_LONG), unread], []).errors == []
+    unreadable_replica = make_holder("r", [], error="No space left on device")
+    assert "its own keys cannot be read" in plan_starts([make_holder("m", [1]), unreadable_replica], []).errors[0]
+    assert plan_starts([make_holder("m", [1], **LONG_RUNNING), unreadable_replica], []).errors == []
 
 
 @pytest.mark.parametrize(
@@ -69,15 +69,15 @@ def test_a_master_that_has_lost_writes_does_not_start_before_its_replica(
     assert plan_starts([make_holder("m", [1]), *replicas], []).errors == []
 
 
-def test_a_replica_without_its_nodes_conf_is_not_taken_for_absent() -> None:
-    outside = make_holder("r", [1], id="", master_id="", shard_ids=[], ranges="", has_damaged_nodes_conf=True)
-    starts = plan_starts([make_holder("m", [], has_lost_writes=True), outside], [])
+def test_a_replica_without_its_nodes_conf_does_not_count_as_absent() -> None:
+    replica = make_holder("r", [1], id="", master_id="", shard_ids=[], ranges="", has_damaged_nodes_conf=True)
+    starts = plan_starts([make_holder("m", [], has_lost_writes=True), replica], [])
     assert (starts.errors, starts.steps[0].reason) == ([], "it is damaged. Its 1 keys need merge_keys or lose_data")
 
 
 @pytest.mark.parametrize(
     ("master", "replica", "backed_up"),
-    [({}, RUNS_LONG, {"r"}), ({}, {}, {"r"}), (RUNS_LONG, {}, set()), ({}, {"master_id": "", "epoch": 2}, {"m"})],
+    [({}, LONG_RUNNING, {"r"}), ({}, {}, {"r"}), (LONG_RUNNING, {}, set()), ({}, {"master_id": "", "epoch": 2}, {"m"})],
 )
 def test_values_that_may_be_newer_are_copied(master: Any, replica: Any, backed_up: set[str]) -> None:
     starts = plan_starts([make_holder("m", [1, 2], **master), make_holder("r", [1, 2], **replica)], [])

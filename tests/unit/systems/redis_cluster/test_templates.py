@@ -63,8 +63,8 @@ def test_variables_reach_their_directives(variables: dict[str, Any], expected: d
 
 
 def test_more_directives_are_written_as_the_server_reads_them() -> None:
-    more = {"activedefrag": False, "loadmodule": ["/a", "/b 1"], "hz": 0, "syslog-ident": "", "unused": None}
-    text = render_node(config=more)["instances"][0]["config"]["text"]
+    directives = {"activedefrag": False, "loadmodule": ["/a", "/b 1"], "hz": 0, "syslog-ident": "", "unused": None}
+    text = render_node(config=directives)["instances"][0]["config"]["text"]
     assert text.endswith('\nactivedefrag no\nloadmodule /a\nloadmodule /b 1\nhz 0\nsyslog-ident ""\n')
 
 
@@ -103,6 +103,6 @@ def test_a_build_from_source_has_its_own_program() -> None:
     assert render_node(source=source)["server"]["binary"] == "/opt/redis-8.0.2/bin/redis-server"
 
 
-def test_addresses_that_are_listened_on() -> None:
+def test_bind_addresses_are_parsed() -> None:
     assert parse_config("bind 192.0.2.1 127.0.0.1 -::1\n").bind_addresses == ["192.0.2.1", "127.0.0.1", "::1"]
     assert parse_config('bind "* -::*"\n').bind_addresses == parse_config("").bind_addresses == ["0.0.0.0", "::"]

@@ -41,17 +41,17 @@ def test_a_vip_becomes_an_address_with_its_operations(metadata: Any) -> None:
     (vip,) = desired.resources
     assert (vip.get("class"), vip.get("provider"), vip.get("type")) == ("ocf", "heartbeat", "IPaddr2")
     assert elements.read_pairs(vip, "instance_attributes") == {"ip": "192.0.2.1", "cidr_netmask": "24", "nic": "eth0"}
-    # monitor is the helper's, start and stop are what the agent recommends
+    # The shortcut sets the monitor. The agent recommends start and stop.
     assert read_operations(vip) == {"monitor": ("5s", "20s"), "start": ("0s", "20s"), "stop": ("0s", "20s")}
 
 
 def test_a_declared_operation_replaces_only_its_action(metadata: Any) -> None:
-    entry = {
+    resource = {
         "name": "vip",
         "vip": {"address": "192.0.2.1"},
         "operations": [{"action": "monitor", "interval": "2s", "timeout": "4s", "on_fail": "restart"}],
     }
-    (vip,) = compose({"resources": [entry]}, metadata).resources
+    (vip,) = compose({"resources": [resource]}, metadata).resources
     assert read_operations(vip) == {"monitor": ("2s", "4s"), "start": ("0s", "20s"), "stop": ("0s", "20s")}
 
 
@@ -73,8 +73,8 @@ def test_a_web_server_is_a_group_of_address_and_service() -> None:
 @pytest.mark.parametrize("action", ["start", "stop"])
 def test_start_and_stop_of_a_web_server_may_be_given_less_time(action: str) -> None:
     web = {"name": "web", "address": "192.0.2.1/24", "unit": "nginx.service"}
-    for given, timeout in ({}, "100s"), ({f"{action}_timeout": "8s"}, "8s"):
-        (group,) = compose({"web_servers": [{**web, **given}]}).resources
+    for options, timeout in ({}, "100s"), ({f"{action}_timeout": "8s"}, "8s"):
+        (group,) = compose({"web_servers": [{**web, **options}]}).resources
         address, server = group.findall("primitive")
         other = {"start": "stop", "stop": "start"}[action]
         assert read_operations(server)[action] == ("0s", timeout)
@@ -93,7 +93,7 @@ def test_fencing_is_on_with_a_device_and_off_only_with_consent() -> None:
         compose_variables({}, {}, {}, ExistingObjects())
     with pytest.raises(ValidationError, match="must be one of"):
         compose_variables({"without_fencing": "yes"}, {}, {}, ExistingObjects())
-    # a device that is not declared here is a device
+    # an undeclared device in the CIB counts, too
     existing = ExistingObjects(fence_devices={"old": None})
     assert compose_variables({}, {}, {}, existing).properties.declared["stonith-enabled"] == "true"
     with pytest.raises(ValidationError, match="Without fencing"):
@@ -112,7 +112,7 @@ def test_ports_become_a_map_and_secrets_are_merged() -> None:
 VIP = {"name": "vip", "vip": {"address": "192.0.2.1"}}
 
 
-def with_expression(expression: dict[str, Any]) -> dict[str, Any]:
+def make_rule_configuration(expression: dict[str, Any]) -> dict[str, Any]:
     return {"resources": [VIP], "locations": [{"resource": "vip", "rule": {"score": 1, "expressions": [expression]}}]}
 
 
@@ -261,12 +261,15 @@ def with_expression(expression: dict[str, Any]) -> dict[str, Any]:
             {"resources": [VIP], "groups": [{"name": "vip", "members": ["vip"]}]},
             "pacemaker_groups[vip]: another resource has the same name",
         ),
-        (with_expression({"atribute": "a"}), "rule.expressions[0]: atribute. Supported parameters"),
-        (with_expression({"attribute": "a", "operation": "is"}), "rule.expressions[0]: value of operation must be"),
-        (with_expression({"attribute": "a"}), "rule.expressions[0].value: is required by the operation eq"),
-        (with_expression({"date": {"start": "2030"}}), "missing required arguments: operation"),
+        (make_rule_configuration({"atribute": "a"}), "rule.expressions[0]: atribute. Supported parameters"),
         (
-            with_expression({"rule": {"expressions": [{"dat": {}}]}}),
+            make_rule_configuration({"attribute": "a", "operation": "is"}),
+            "rule.expressions[0]: value of operation must be",
+        ),
+        (make_rule_configuration({"attribute": "a"}), "rule.expressions[0].value: is required by the operation eq"),
+        (make_rule_configuration({"date": {"start": "2030"}}), "missing required arguments: operation"),
+        (
+            make_rule_configuration({"rule": {"expressions": [{"dat": {}}]}}),
             "expressions[0].rule.expressions[0]: dat. Supported",
         ),
         ({"resources": "vip"}, "pacemaker_resources: "),
@@ -284,38 +287,38 @@ def test_an_invalid_variable_is_refused_with_its_path(
 
 
 def test_a_node_that_is_about_to_join_can_be_referenced() -> None:
-    more = {
+    configuration = {
         "resources": [VIP],
         "locations": [{"resource": "vip", "node": "node3"}],
         "node_attributes": {"node3": {"site": "b"}},
     }
-    known = ExistingObjects(nodes=("node1", "node2"))
+    existing = ExistingObjects(nodes=("node1", "node2"))
     with pytest.raises(ValidationError, match="unknown node 'node3'"):
-        compose_variables({**BASE, **more}, {}, {}, known)
-    assert known.with_members(["node2", "node3"]).nodes == ("node1", "node2", "node3")
-    compose_variables({**BASE, **more}, {}, {}, known.with_members(["node2", "node3"]))
+        compose_variables({**BASE, **configuration}, {}, {}, existing)
+    assert existing.with_members(["node2", "node3"]).nodes == ("node1", "node2", "node3")
+    compose_variables({**BASE, **configuration}, {}, {}, existing.with_members(["node2", "node3"]))
     # while the cluster has no nodes, the declared ones count
     with pytest.raises(ValidationError, match=r"pacemaker_locations.*unknown node 'node3'; did you mean 'node2"):
-        compose_variables({**BASE, **more}, {}, {}, ExistingObjects().with_members(["node1", "node2"]))
+        compose_variables({**BASE, **configuration}, {}, {}, ExistingObjects().with_members(["node1", "node2"]))
 
 
 @pytest.mark.parametrize(
-    "remote_resources",
+    "remote_resource",
     [
         {"name": "far", "agent": "ocf:pacemaker:remote"},
         {"name": "machine", "agent": "ocf:heartbeat:VirtualDomain", "meta": {"remote-node": "far"}},
     ],
 )
-def test_a_remote_node_can_be_referenced(remote_resources: dict[str, Any]) -> None:
-    more = {
-        "resources": [VIP, remote_resources],
+def test_a_remote_node_can_be_referenced(remote_resource: dict[str, Any]) -> None:
+    configuration = {
+        "resources": [VIP, remote_resource],
         "locations": [{"resource": "vip", "node": "far"}],
         "fence_devices": [{"name": "power", "agent": "fence_x", "nodes": ["node1", "far"]}],
     }
-    compose_variables(more, {}, {}, ExistingObjects().with_members(["node1"]))
+    compose_variables(configuration, {}, {}, ExistingObjects().with_members(["node1"]))
     root = elements.make_empty_cib()
     SubElement(elements.ensure_section(root, "nodes"), "node", {"id": "1", "uname": "node1"})
-    elements.ensure_section(root, "resources").append(compose({"resources": [remote_resources]}).resources[0])
+    elements.ensure_section(root, "resources").append(compose({"resources": [remote_resource]}).resources[0])
     assert find_existing_objects(root).nodes == ("node1", "far")
 
 
@@ -359,9 +362,9 @@ def test_a_fence_agent_accepts_parameter_aliases(metadata: Any) -> None:
 
 
 def test_every_constraint_has_its_declared_attributes(
-    everything: dict[str, Any], new_cib: Element, builder: Any
+    full_configuration: dict[str, Any], new_cib: Element, builder: Any
 ) -> None:
-    objects = describe.describe_objects(builder.merge(everything, new_cib).cib)
+    objects = describe.describe_objects(builder.merge(full_configuration, new_cib).cib)
     assert objects["location constraint location-web-node1"] == {"rsc": "web", "node": "node1", "score": "50"}
     assert objects["colocation constraint colocation-stack-state-clone"] == {
         "rsc": "stack",

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What was exported and declared again changes nothing but what the export names."""
+"""A run with exported variables changes only the objects that the export lists as not expressible."""
 
 from __future__ import annotations
 
@@ -17,14 +17,14 @@ SCOPES = ("additive", "full", "refuse_on_drift")
 @pytest.mark.parametrize("secrets", [None, {}], ids=["with", "without"])
 @pytest.mark.parametrize("scope", SCOPES)
 def test_an_export_declared_again_changes_nothing(scope: str, secrets: Any, live: Element, builder: Any) -> None:
-    exported = Export(live)
-    assert exported.not_expressible == []
-    assert exported.secrets == {"power": ["password"]}
-    variables = {name[len("pacemaker_") :]: value for name, value in exported.to_variables().items()}
-    again = builder.merge(variables, live, scope, secrets=secrets)
-    assert again.changes == ()
-    assert again.kept_secrets == ({} if secrets is None else {"power": ("password",)})
-    assert elements.to_text(again.cib) == elements.to_text(live)
+    export = Export(live)
+    assert export.not_expressible == []
+    assert export.secrets == {"power": ["password"]}
+    variables = {name[len("pacemaker_") :]: value for name, value in export.to_variables().items()}
+    result = builder.merge(variables, live, scope, secrets=secrets)
+    assert result.changes == ()
+    assert result.kept_secrets == ({} if secrets is None else {"power": ("password",)})
+    assert elements.to_text(result.cib) == elements.to_text(live)
 
 
 NOT_EXPRESSIBLE = (
@@ -54,21 +54,21 @@ NOT_EXPRESSIBLE = (
 
 
 @pytest.mark.parametrize("scope", ["additive", "full"])
-def test_what_an_export_cannot_express_is_reported_and_nothing_else_changes(
+def test_an_export_reports_inexpressible_objects_and_nothing_else_changes(
     scope: str, live: Element, builder: Any
 ) -> None:
     builder.find(live, "resources//op[@id='app-monitor-interval-10s']").set("record-pending", "true")
-    for place, text, _message in NOT_EXPRESSIBLE:
-        builder.find(live, place).append(fromstring(text))
-    exported = Export(live)
-    for _place, _text, message in NOT_EXPRESSIBLE:
-        assert [line for line in exported.not_expressible if message in line], (message, exported.not_expressible)
-    assert "record-pending=true" in " ".join(exported.not_expressible)
-    variables = {key[len("pacemaker_") :]: value for key, value in exported.to_variables().items()}
-    again = builder.merge(variables, live, scope, secrets={})
-    message = " ".join(exported.not_expressible)
-    assert again.changes
-    for change in again.changes:
+    for path, text, _message in NOT_EXPRESSIBLE:
+        builder.find(live, path).append(fromstring(text))
+    export = Export(live)
+    for _path, _text, message in NOT_EXPRESSIBLE:
+        assert [line for line in export.not_expressible if message in line], (message, export.not_expressible)
+    assert "record-pending=true" in " ".join(export.not_expressible)
+    variables = {key[len("pacemaker_") :]: value for key, value in export.to_variables().items()}
+    result = builder.merge(variables, live, scope, secrets={})
+    message = " ".join(export.not_expressible)
+    assert result.changes
+    for change in result.changes:
         kind, _space, rest = change.partition(" ")
         assert (rest if kind == "changes" else rest.rpartition(" ")[2]) in message, change
 
@@ -86,13 +86,13 @@ def test_an_export_reports_that_it_would_be_refused(live: Element, builder: Any)
 @pytest.mark.parametrize("name", ["pcs.xml", "crmsh.xml"])
 @pytest.mark.parametrize("scope", SCOPES)
 def test_a_cluster_built_with_another_tool_can_be_adopted(name: str, scope: str, builder: Any) -> None:
-    live = strip_blanks(FOREIGN[name]())
-    exported = Export(live)
-    assert exported.not_expressible == []
-    variables = {key[len("pacemaker_") :]: value for key, value in exported.to_variables().items()}
-    again = builder.merge(variables, live, scope, secrets={})
-    assert again.changes == ()
-    assert elements.to_text(again.cib) == elements.to_text(live)
+    live = strip_blanks(FOREIGN_CIBS[name]())
+    export = Export(live)
+    assert export.not_expressible == []
+    variables = {key[len("pacemaker_") :]: value for key, value in export.to_variables().items()}
+    result = builder.merge(variables, live, scope, secrets={})
+    assert result.changes == ()
+    assert elements.to_text(result.cib) == elements.to_text(live)
 
 
 def strip_blanks(root: Element) -> Element:
@@ -102,7 +102,7 @@ def strip_blanks(root: Element) -> Element:
 
 
 def make_pcs_cib() -> Element:
-    """As pcs 0.11 leaves it: own ids, legacy roles, several constraints."""
+    """Return a CIB as pcs 0.11 writes it: its own ids, old role names, several constraints."""
     return fromstring(
         """<cib admin_epoch="0" epoch="9" num_updates="0" validate-with="pacemaker-3.7"><configuration>
         <crm_config><cluster_property_set id="cib-bootstrap-options">
@@ -138,7 +138,7 @@ def make_pcs_cib() -> Element:
 
 
 def make_crmsh_cib() -> Element:
-    """As crmsh leaves it: other ids, a set, an empty order kind."""
+    """Return a CIB as crmsh writes it: other ids, a set, an empty order kind."""
     return fromstring(
         """<cib admin_epoch="0" epoch="3" num_updates="1" validate-with="pacemaker-3.7"><configuration>
         <crm_config><cluster_property_set id="cib-bootstrap-options">
@@ -158,4 +158,4 @@ def make_crmsh_cib() -> Element:
     )
 
 
-FOREIGN = {"pcs.xml": make_pcs_cib, "crmsh.xml": make_crmsh_cib}
+FOREIGN_CIBS = {"pcs.xml": make_pcs_cib, "crmsh.xml": make_crmsh_cib}

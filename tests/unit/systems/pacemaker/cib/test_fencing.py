@@ -18,14 +18,14 @@ from module_utils.systems.pacemaker.cib.existing import (
 from pacemaker_variables import compose_variables
 
 
-def make_device(meta: str = "", **parameters: str) -> Element:
-    """A device as it stands in a CIB."""
+def make_device(target_role: str = "", **parameters: str) -> Element:
+    """Return the CIB element of a fence device."""
     element = elements.make_element("primitive", id="power", type="fence_x")
     element.set("class", "stonith")
     return elements.append_children(
         element,
         elements.make_set("instance_attributes", "power", parameters),
-        elements.make_set("meta_attributes", "power", {"target-role": meta} if meta else {}),
+        elements.make_set("meta_attributes", "power", {"target-role": target_role} if target_role else {}),
     )
 
 
@@ -41,8 +41,8 @@ def make_device(meta: str = "", **parameters: str) -> Element:
         (make_device(pcmk_host_check="static-list"), set()),
         (make_device(pcmk_host_check="dynamic-list", pcmk_host_map="node1:1"), None),
         (make_device(pcmk_host_check="none"), None),
-        (make_device(meta="Stopped"), set()),
-        (make_device(meta="Started"), None),
+        (make_device(target_role="Stopped"), set()),
+        (make_device(target_role="Started"), None),
     ],
 )
 def test_the_targets_of_a_device(device: Element, nodes: Optional[set[str]]) -> None:
@@ -60,7 +60,7 @@ def make_level(node: str, *devices: str) -> Element:
         ({"a": {"node1"}}, [], ["Node2"]),
         ({"a": None}, [], []),
         ({}, [], ["node1", "Node2"]),
-        # one level that works is enough, and where there is none that does, other devices are not asked
+        # One working level is enough. If no level works, devices outside the levels are not used.
         (
             {"a": {"node1"}, "b": None},
             [make_level("node1", "a"), make_level("node2", "a"), make_level("node2", "b")],
@@ -83,7 +83,7 @@ def test_nodes_that_reset_themselves_need_no_device_unless_it_is_limited() -> No
 
 
 POWER = {"name": "power", "agent": "fence_x", "nodes": ["node1", "node2"]}
-THREE = ["node1", "node2", "node3"]
+THREE_NODES = ["node1", "node2", "node3"]
 
 
 def compose(configuration: dict[str, Any], members: list[str], **existing: Any) -> DesiredCib:
@@ -91,45 +91,39 @@ def compose(configuration: dict[str, Any], members: list[str], **existing: Any) 
 
 
 def test_a_member_that_no_device_fences_is_refused() -> None:
-    compose({"fence_devices": [POWER]}, THREE[:2])
+    compose({"fence_devices": [POWER]}, THREE_NODES[:2])
     with pytest.raises(ValidationError, match=r"^pacemaker_fence_devices: none of power fences node3, "):
-        compose({"fence_devices": [POWER]}, THREE)
+        compose({"fence_devices": [POWER]}, THREE_NODES)
     with pytest.raises(ValidationError, match="none of power fences node1, node2, "):
-        compose({"fence_devices": [{**POWER, "meta": {"target-role": "Stopped"}}]}, THREE[:2])
-    # a second one for the rest, one that is asked, and one that is not declared
-    compose({"fence_devices": [POWER, {**POWER, "name": "more", "nodes": ["node3"]}]}, THREE)
-    compose({"fence_devices": [POWER, {"name": "any", "agent": "fence_x"}]}, THREE)
-    compose({"fence_devices": [POWER]}, THREE, fence_devices={"by-hand": {"node3"}})
+        compose({"fence_devices": [{**POWER, "meta": {"target-role": "Stopped"}}]}, THREE_NODES[:2])
+    # node3 is covered by a second device, by one without a list of nodes, or by an undeclared one.
+    compose({"fence_devices": [POWER, {**POWER, "name": "more", "nodes": ["node3"]}]}, THREE_NODES)
+    compose({"fence_devices": [POWER, {"name": "any", "agent": "fence_x"}]}, THREE_NODES)
+    compose({"fence_devices": [POWER]}, THREE_NODES, fence_devices={"by-hand": {"node3"}})
     with pytest.raises(ValidationError, match="fences node3"):
-        compose({"fence_devices": [POWER], "absent": ["by-hand"]}, THREE, fence_devices={"by-hand": {"node3"}})
+        compose({"fence_devices": [POWER], "absent": ["by-hand"]}, THREE_NODES, fence_devices={"by-hand": {"node3"}})
     # with consent to run without fencing
-    compose({"fence_devices": [POWER], "without_fencing": WITHOUT_FENCING}, THREE)
-    compose({"fence_devices": [POWER], "properties": {"stonith-watchdog-timeout": "10s"}}, THREE)
+    compose({"fence_devices": [POWER], "without_fencing": WITHOUT_FENCING}, THREE_NODES)
+    compose({"fence_devices": [POWER], "properties": {"stonith-watchdog-timeout": "10s"}}, THREE_NODES)
 
 
 def test_a_node_that_leaves_needs_no_device_any_more() -> None:
-    existing = {"nodes": THREE, "fence_devices": {}}
-    compose({"fence_devices": [POWER]}, THREE[:2], **existing)
-    # as long as it is there, a device may still name it
-    compose({"fence_devices": [{**POWER, "nodes": THREE}]}, THREE[:2], **existing)
+    existing = {"nodes": THREE_NODES, "fence_devices": {}}
+    compose({"fence_devices": [POWER]}, THREE_NODES[:2], **existing)
+    # while the node is in the CIB, a device may still name it
+    compose({"fence_devices": [{**POWER, "nodes": THREE_NODES}]}, THREE_NODES[:2], **existing)
 
 
 def test_the_full_scope_counts_only_declared_devices() -> None:
-    existing = ExistingObjects(fence_devices={"by-hand": None}).with_members(THREE).for_full_scope()
+    existing = ExistingObjects(fence_devices={"by-hand": None}).with_members(THREE_NODES).for_full_scope()
     with pytest.raises(ValidationError, match="none of power fences node3"):
         compose_variables({"fence_devices": [POWER]}, {}, {}, existing)
 
 
-def test_a_running_cluster_reports_the_nodes_that_it_cannot_fence(live_cib: Element) -> None:
-    assert find_unfenced_members(live_cib) == []
-    nodes = live_cib.find("configuration/nodes")
+def test_a_running_cluster_reports_the_nodes_that_it_cannot_fence(live: Element) -> None:
+    assert find_unfenced_members(live) == []
+    nodes = live.find("configuration/nodes")
     assert nodes is not None
     nodes.append(fromstring('<node id="3" uname="node3"/>'))
     nodes.append(fromstring('<node id="far" uname="far" type="remote"/>'))
-    assert find_unfenced_members(live_cib) == ["node3"]
-
-
-@pytest.fixture
-def live_cib(live: Element) -> Element:
-    """The cluster that has a bit of everything, by a name that the module of the same name leaves free."""
-    return live
+    assert find_unfenced_members(live) == ["node3"]

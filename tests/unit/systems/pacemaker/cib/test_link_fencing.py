@@ -21,8 +21,8 @@ from pacemaker_simulator import Simulator
 from pacemaker_variables import compose_variables
 
 WEB = {"name": "web", "address": "10.0.0.100/24", "unit": "nginx"}
-LINK = {"eth0": [{"address": "10.0.0.1", "prefix": 24, "scope": "global"}]}
-BOTH = {**LINK, "eth1": [{"address": "10.9.0.1", "prefix": 24, "scope": "global"}]}
+ONE_INTERFACE = {"eth0": [{"address": "10.0.0.1", "prefix": 24, "scope": "global"}]}
+TWO_INTERFACES = {**ONE_INTERFACE, "eth1": [{"address": "10.9.0.1", "prefix": 24, "scope": "global"}]}
 
 
 def make_boards(network: str = "10.9.0") -> list[dict[str, Any]]:
@@ -32,7 +32,9 @@ def make_boards(network: str = "10.9.0") -> list[dict[str, Any]]:
     ]
 
 
-def build_cib(live: Element | None = None, interfaces: Any = BOTH, links: int = 1, **variables: Any) -> Element:
+def build_cib(
+    live: Element | None = None, interfaces: Any = TWO_INTERFACES, links: int = 1, **variables: Any
+) -> Element:
     live = elements.make_empty_cib() if live is None else live
     cluster = Simulator(2)
     cluster.variables.update({"fence_devices": make_boards(), "web_servers": [WEB], **variables})
@@ -66,7 +68,7 @@ def test_each_level_begins_with_the_device_and_the_real_one_keeps_its_delay() ->
     "change",
     [
         {"links": 2},
-        {"interfaces": LINK},
+        {"interfaces": ONE_INTERFACE},
         {"fence_devices": make_boards("10.0.0")},
         {"link_monitor_enabled": False},
         {"fence_levels": [{"node": "db1", "level": 1, "devices": ["board1"]}]},

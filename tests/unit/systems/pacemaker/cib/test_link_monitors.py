@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""An address of a shortcut leaves a node without a carrier: the agent, and what the scheduler makes of it."""
+"""A VIP leaves a node without a carrier. Tests the link agent and the decisions of the scheduler."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ BASE = {"without_fencing": "I accept that data may be lost", "resource_defaults"
 VIP = {"name": "vip", "vip": {"address": "192.0.2.9", "device": "eth1"}}
 APP = {"name": "app", "agent": "ocf:pacemaker:Dummy"}
 WEB = {"name": "web", "address": "192.0.2.100/24", "unit": "nginx"}
-ON = {"link_monitor_enabled": True}
+WITH_MONITOR = {"link_monitor_enabled": True}
 #: the variables, and the resources that have to follow the address
 FORMS: dict[str, tuple[dict[str, Any], set[str]]] = {
     "web server": ({"web_servers": [WEB]}, {"web-vip", "web-server"}),
@@ -55,12 +55,12 @@ def test_a_new_monitor_moves_nothing_until_the_carrier_is_lost(
     variables, followers = {**BASE, **FORMS[form][0]}, FORMS[form][1]
     # everything runs on node1, as an earlier version of the role has built it
     cib = settle(settle(builder.merge(variables, new_cib, secrets={}).cib, "--node-up=node1"), "--node-up=node2")
-    cib = builder.merge({**variables, **ON}, cib, "refuse_on_drift", {}).cib
+    cib = builder.merge({**variables, **WITH_MONITOR}, cib, "refuse_on_drift", {}).cib
     assert programs.verify_cib(cib) == []
     moves = programs.simulate(cib)
     assert sorted((move["action"], move["target"]) for move in moves) == [("start", "node1"), ("start", "node2")]
     cib = settle(cib)
-    assert builder.merge({**variables, **ON}, cib, "refuse_on_drift", {}).changes == ()
+    assert builder.merge({**variables, **WITH_MONITOR}, cib, "refuse_on_drift", {}).changes == ()
 
     attribute = builder.find(cib, "constraints//expression[@value='1']").get("attribute")
     node_state = cib.find("status/node_state[@uname='node1']")
@@ -73,34 +73,36 @@ def test_a_new_monitor_moves_nothing_until_the_carrier_is_lost(
 
 @pytest.mark.parametrize("scope", ["additive", "full", "refuse_on_drift"])
 @pytest.mark.parametrize("change", [{"web_servers": [], "absent": ["web"]}, {"link_monitor_enabled": False}])
-def test_a_monitor_goes_with_its_last_address(
+def test_a_monitor_is_removed_with_its_last_address(
     change: dict[str, Any], scope: str, new_cib: Element, builder: Any
 ) -> None:
-    variables = {**BASE, **ON, "web_servers": [WEB]}
+    variables = {**BASE, **WITH_MONITOR, "web_servers": [WEB]}
     cib = builder.merge(variables, new_cib, secrets={}).cib
     change = {**change, "absent": ["web", "web-vip", "web-server"]} if "absent" in change else change
     assert list_link_ids(cib)
     assert list_link_ids(builder.merge({**variables, **change}, cib, scope, {}).cib) == []
 
 
-def test_an_address_that_is_left_alone_keeps_its_monitor(new_cib: Element, builder: Any) -> None:
-    cib = builder.merge({**BASE, **ON, "web_servers": [WEB], "resources": [VIP]}, new_cib, secrets={}).cib
-    assert builder.merge({**BASE, **ON, "resources": [VIP]}, cib, secrets={}).changes == ()
-    exported = Export(cib)
-    assert exported.not_expressible == []
-    variables = {name.removeprefix("pacemaker_"): value for name, value in exported.to_variables().items()}
-    assert builder.merge({**variables, **ON}, cib, "refuse_on_drift", {}).changes == ()
+def test_an_undeclared_address_keeps_its_monitor(new_cib: Element, builder: Any) -> None:
+    cib = builder.merge({**BASE, **WITH_MONITOR, "web_servers": [WEB], "resources": [VIP]}, new_cib, secrets={}).cib
+    assert builder.merge({**BASE, **WITH_MONITOR, "resources": [VIP]}, cib, secrets={}).changes == ()
+    export = Export(cib)
+    assert export.not_expressible == []
+    variables = {name.removeprefix("pacemaker_"): value for name, value in export.to_variables().items()}
+    assert builder.merge({**variables, **WITH_MONITOR}, cib, "refuse_on_drift", {}).changes == ()
 
 
 def test_addresses_of_one_network_share_a_monitor_that_remote_nodes_do_not_run(new_cib: Element, builder: Any) -> None:
     servers = [WEB, {**WEB, "name": "shop", "address": "192.0.2.101", "prefix": 24}]
     remote = {"name": "far", "agent": "ocf:pacemaker:remote"}
-    cib = builder.merge({**BASE, **ON, "web_servers": servers, "resources": [remote]}, new_cib, secrets={}).cib
+    cib = builder.merge(
+        {**BASE, **WITH_MONITOR, "web_servers": servers, "resources": [remote]}, new_cib, secrets={}
+    ).cib
     suffixes = ("clone", "not-remote", "for-web", "for-shop")
     assert list_link_ids(cib) == [f"steadfast-link-192.0.2.0-24-{suffix}" for suffix in suffixes]
 
 
-STAND_INS = {
+FAKE_PROGRAMS = {
     "ip": 'case $2 in route) echo "$ROUTE" ;; link) case " $UP " in *" $5 "*) echo LOWER_UP ;; esac ;; esac',
     "attrd_updater": r"""case $* in
         *--all) [ -n "$OCF_RESKEY_CRM_meta_on_node" ] || echo "value=\"$PEER\"" ;;
@@ -127,7 +129,10 @@ def test_the_agent_bans_its_node_only_if_another_has_a_carrier(
     route: str, up: str, peer: str, expected: str, tmp_path: Path
 ) -> None:
     script = Simulator(1).check().configs["db1"]["link_agent"]["content"].replace("/run/", f"{tmp_path}/")
-    for name, text in {**{name: f"#!/bin/sh\n{text}\n" for name, text in STAND_INS.items()}, "link": script}.items():
+    for name, text in {
+        **{name: f"#!/bin/sh\n{text}\n" for name, text in FAKE_PROGRAMS.items()},
+        "link": script,
+    }.items():
         (tmp_path / name).write_text(text, encoding="utf-8")
         (tmp_path / name).chmod(0o755)
 

@@ -17,17 +17,17 @@ pytestmark = pytest.mark.usefixtures("pacemaker_programs")
 
 
 @pytest.fixture
-def on_disk(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+def cib_file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """Let Pacemaker's programs work on a file as if it were the cluster's CIB."""
     path = tmp_path / "cib.xml"
     monkeypatch.setenv("CIB_file", str(path))
     return path
 
 
-def test_a_cib_with_everything_fits_the_schema(
-    everything: dict[str, Any], new_cib: Element, builder: Any, programs: Cli
+def test_the_full_configuration_fits_the_schema(
+    full_configuration: dict[str, Any], new_cib: Element, builder: Any, programs: Cli
 ) -> None:
-    assert programs.verify_cib(builder.merge(everything, new_cib).cib) == []
+    assert programs.verify_cib(builder.merge(full_configuration, new_cib).cib) == []
 
 
 def test_a_schema_error_names_the_element(new_cib: Element, programs: Cli) -> None:
@@ -41,12 +41,12 @@ def test_a_schema_error_names_the_element(new_cib: Element, programs: Cli) -> No
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="Pacemaker wants to own the file")
 def test_a_changed_default_gives_a_valid_patch(
-    everything: dict[str, Any], new_cib: Element, builder: Any, programs: Cli, on_disk: Path
+    full_configuration: dict[str, Any], new_cib: Element, builder: Any, programs: Cli, cib_file: Path
 ) -> None:
-    on_disk.write_text(elements.to_text(new_cib), encoding="utf-8")
+    cib_file.write_text(elements.to_text(new_cib), encoding="utf-8")
     for delay in ("217ms", "412ms"):
-        everything["default_properties"] = {"transition-delay": delay}
-        root = builder.merge(everything, programs.query_cib()).cib
+        full_configuration["default_properties"] = {"transition-delay": delay}
+        root = builder.merge(full_configuration, programs.query_cib()).cib
         assert programs.verify_cib(root) == []
         assert programs.apply_patch(programs.make_patch(programs.query_cib(), root))
         pairs = programs.query_cib().findall("configuration/crm_config//nvpair[@name='transition-delay']")
@@ -54,16 +54,16 @@ def test_a_changed_default_gives_a_valid_patch(
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="Pacemaker wants to own the file")
-def test_the_patch_makes_the_live_cib_the_wanted_one_and_only_once(
-    everything: dict[str, Any], new_cib: Element, builder: Any, programs: Cli, on_disk: Path
+def test_a_patch_gives_the_desired_cib_and_applies_only_once(
+    full_configuration: dict[str, Any], new_cib: Element, builder: Any, programs: Cli, cib_file: Path
 ) -> None:
-    on_disk.write_text(elements.to_text(new_cib), encoding="utf-8")
-    merged = builder.merge(everything, programs.query_cib())
+    cib_file.write_text(elements.to_text(new_cib), encoding="utf-8")
+    merged = builder.merge(full_configuration, programs.query_cib())
     patch = programs.make_patch(programs.query_cib(), merged.cib)
     assert programs.apply_patch(patch)
     live = programs.query_cib()
     assert describe.describe_objects(live) == describe.describe_objects(merged.cib)
-    assert builder.merge(everything, live, "refuse_on_drift").changes == ()
+    assert builder.merge(full_configuration, live, "refuse_on_drift").changes == ()
     # the CIB has a newer version now
     assert not programs.apply_patch(patch)
     assert describe.describe_objects(programs.query_cib()) == describe.describe_objects(live)
@@ -71,34 +71,34 @@ def test_the_patch_makes_the_live_cib_the_wanted_one_and_only_once(
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="Pacemaker wants to own the file")
 def test_a_small_change_is_a_small_patch(
-    everything: dict[str, Any], new_cib: Element, builder: Any, programs: Cli, on_disk: Path
+    full_configuration: dict[str, Any], new_cib: Element, builder: Any, programs: Cli, cib_file: Path
 ) -> None:
-    live = builder.merge(everything, new_cib).cib
-    on_disk.write_text(elements.to_text(live), encoding="utf-8")
-    everything["web_servers"][0]["address"] = "192.0.2.101/24"
-    patch = fromstring(programs.make_patch(live, builder.merge(everything, live).cib))
+    live = builder.merge(full_configuration, new_cib).cib
+    cib_file.write_text(elements.to_text(live), encoding="utf-8")
+    full_configuration["web_servers"][0]["address"] = "192.0.2.101/24"
+    patch = fromstring(programs.make_patch(live, builder.merge(full_configuration, live).cib))
     paths = [str(change.get("path")) for change in patch.findall("change")]
     assert len(paths) == 2  # the version, and the address
     assert paths[1].endswith("nvpair[@id='web-vip-instance_attributes-ip']")
 
 
 def test_a_simulation_predicts_the_moves(programs: Cli) -> None:
-    running = fromstring((Path(__file__).parents[1] / "recorded" / "running.xml").read_text(encoding="utf-8"))
-    assert programs.simulate(running) == []
+    running_cib = fromstring((Path(__file__).parents[1] / "recorded" / "running.xml").read_text(encoding="utf-8"))
+    assert programs.simulate(running_cib) == []
     standby = fromstring(
         '<instance_attributes id="n1"><nvpair id="n1-s" name="standby" value="on"/></instance_attributes>'
     )
-    node = running.find("configuration/nodes/node[@uname='node1']")
+    node = running_cib.find("configuration/nodes/node[@uname='node1']")
     assert node is not None
     node.append(standby)
-    messages = [move["message"] for move in programs.simulate(running)]
+    messages = [move["message"] for move in programs.simulate(running_cib)]
     assert "vip would move from node1 to node2" in messages
 
 
 def test_running_instances_of_a_removed_clone_are_no_error(
-    everything: dict[str, Any], new_cib: Element, builder: Any, programs: Cli
+    full_configuration: dict[str, Any], new_cib: Element, builder: Any, programs: Cli
 ) -> None:
-    root = builder.merge(everything, new_cib).cib
+    root = builder.merge(full_configuration, new_cib).cib
     status = root.find("status")
     assert status is not None
     for number, node in enumerate(("node1", "node2", "node3"), 1):

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a change of corosync.conf or of Pacemaker's environment takes, and corosync's timers."""
+"""Tests whether a change of corosync.conf or of Pacemaker's environment needs a restart, and corosync's timers."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from module_utils.systems.pacemaker.rules import find_warnings
 from module_utils.systems.pacemaker.validate import run_corosync_test
 from pacemaker_variables import render_text
 
-#: what `corosync-cmapctl` of corosync 3.1.9 prints for render_keys(), as far as the file says it, and what it adds
+#: output of `corosync-cmapctl` 3.1.9 for render_keys(): the keys of the file, and some that corosync adds
 CMAP = """\
 logging.timestamp (str) = on
 logging.to_logfile (str) = no
@@ -75,7 +75,9 @@ def test_a_corosync_that_has_read_the_file_needs_nothing() -> None:
         ({"quorum": {"wait_for_all": False}}, "restart", "quorum.wait_for_all is not set, will be 0"),
     ],
 )
-def test_a_change_takes_no_more_than_it_needs(variables: dict[str, Any], action: str, reason: str) -> None:
+def test_a_change_restarts_corosync_only_if_a_reload_is_not_enough(
+    variables: dict[str, Any], action: str, reason: str
+) -> None:
     differences = compare_keys(parse_cmap(CMAP), render_keys(**variables))
     assert any(map(needs_restart, differences)) == (action == "restart")
     assert any(reason in message for message in differences.values()), differences
@@ -83,9 +85,9 @@ def test_a_change_takes_no_more_than_it_needs(variables: dict[str, Any], action:
 
 def test_a_default_of_corosync_is_no_difference() -> None:
     keys = render_keys()
-    without = {key: value for key, value in keys.items() if key != "totem.link_mode"}
-    assert compare_keys(without, keys) == compare_keys(keys, without) == {}
-    assert list(compare_keys(without, {**keys, "totem.link_mode": "active"})) == ["totem.link_mode"]
+    keys_without_default = {key: value for key, value in keys.items() if key != "totem.link_mode"}
+    assert compare_keys(keys_without_default, keys) == compare_keys(keys, keys_without_default) == {}
+    assert list(compare_keys(keys_without_default, {**keys, "totem.link_mode": "active"})) == ["totem.link_mode"]
 
 
 @pytest.mark.parametrize(
@@ -111,7 +113,7 @@ def test_only_the_block_of_the_role_is_read_and_quotes_are_removed() -> None:
     assert daemons.extract_environment_block("PCMK_other=1\n") == ""
 
 
-#: what corosync-qdevice-tool -s -v says on Debian 12, shortened
+#: output of `corosync-qdevice-tool -s -v` on Debian 12, shortened
 QDEVICE_STATUS = """Qdevice information
 -------------------
 Model:			Net
@@ -133,7 +135,7 @@ Tie-breaker:		Node with lowest node ID
 
 
 @pytest.mark.parametrize(
-    ("differs", "is_outdated"),
+    ("changes", "is_outdated"),
     [
         ({}, False),
         ({"timeout": 2000}, True),
@@ -148,8 +150,8 @@ Tie-breaker:		Node with lowest node ID
         ({"tie_breaker": "lowest", "port": 5403, "sync_timeout": 30000}, False),
     ],
 )
-def test_a_qdevice_client_that_was_not_restarted_is_found(differs: dict[str, Any], is_outdated: bool) -> None:
-    keys = render_keys(qdevice={"host": "10.0.0.9", "timeout": 3000, **differs})
+def test_a_qdevice_client_that_was_not_restarted_is_found(changes: dict[str, Any], is_outdated: bool) -> None:
+    keys = render_keys(qdevice={"host": "10.0.0.9", "timeout": 3000, **changes})
     assert qdevice.is_client_outdated(QDEVICE_STATUS, keys) == is_outdated
     # a stopped client is started anyway, and that of a removed device is stopped
     assert not qdevice.is_client_outdated("", keys)
@@ -173,12 +175,12 @@ def test_times_follow_from_the_timers() -> None:
     )
 
 
-def list_unknown(text: str) -> list[tuple[int, str]]:
+def list_unknown_options(text: str) -> list[tuple[int, str]]:
     findings = find_warnings(parse_config(text))
     return [(finding.line, finding.message) for finding in findings if "has no option" in finding.message]
 
 
-def test_each_misspelt_option_is_not_checked() -> None:
+def test_each_misspelt_option_gets_a_warning_with_a_suggestion() -> None:
     link = {
         "number": 1,
         "priority": 5,
@@ -188,15 +190,15 @@ def test_each_misspelt_option_is_not_checked() -> None:
         "mcastport": 5407,
     }
     text = render_text(links=[link], qdevice={"host": "10.0.0.9", "port": 5403, "heuristics": {"ping": "/bin/true"}})
-    assert list_unknown(text) == []
+    assert list_unknown_options(text) == []
     lines = text.split("\n")
     for number, line in enumerate(lines):
         name, colon, value = line.partition(":")
         if colon and name.strip() not in ("linknumber", "exec_ping"):
-            [(found_line, message)] = list_unknown(
+            [(reported_line, message)] = list_unknown_options(
                 "\n".join([*lines[:number], f"{name}x:{value}", *lines[number + 1 :]])
             )
-            assert (found_line, message.endswith(f"Did you mean {name.strip()}?")) == (number + 1, True), message
+            assert (reported_line, message.endswith(f"Did you mean {name.strip()}?")) == (number + 1, True), message
 
 
 def test_an_error_in_the_log_of_corosync_gets_its_line() -> None:

@@ -86,20 +86,21 @@ FILES = {
 }
 
 
-def write_variant(entries: list[Any], chance: random.Random) -> str:
-    """The same settings in a random order, with random blanks, comments and line ends."""
+def format_variant(entries: list[Any], rng: random.Random) -> str:
+    """Return the settings as text in a random order, with random blanks, comments and line ends."""
 
-    def blanks() -> str:
-        return chance.choice(["", " ", "\t", "  \t "])
+    def choose_blanks() -> str:
+        return rng.choice(["", " ", "\t", "  \t "])
 
     text = ""
-    for entry in chance.sample(entries, len(entries)):
-        end = blanks() + chance.choice(["\n", "\r\n", "\n\n", "\n # comment { a: b }\n"])
+    for entry in rng.sample(entries, len(entries)):
+        end = choose_blanks() + rng.choice(["\n", "\r\n", "\n\n", "\n # comment { a: b }\n"])
         if isinstance(entry, str):
             name, value = entry.split("=", 1)
-            text += f"{blanks()}{name}{blanks()}:{blanks()}{value}{end}"
+            text += f"{choose_blanks()}{name}{choose_blanks()}:{choose_blanks()}{value}{end}"
         else:
-            text += f"{blanks()}{entry[0]}{blanks()}{{{end}{write_variant(entry[1], chance)}{blanks()}}}{end}"
+            text += f"{choose_blanks()}{entry[0]}{choose_blanks()}{{{end}"
+            text += f"{format_variant(entry[1], rng)}{choose_blanks()}}}{end}"
     return text
 
 
@@ -107,18 +108,18 @@ def write_variant(entries: list[Any], chance: random.Random) -> str:
 @pytest.mark.usefixtures("pacemaker_programs")
 @pytest.mark.parametrize(("name", "seed"), list(itertools.product(FILES, range(4))))
 def test_the_keys_are_those_of_the_running_corosync(name: str, seed: int, tmp_path: Path) -> None:
-    text = write_variant([*FILES[name], SYSTEM, QUORUM, LOGGING], random.Random(seed))
+    text = format_variant([*FILES[name], SYSTEM, QUORUM, LOGGING], random.Random(seed))
     (tmp_path / "corosync.conf").write_bytes(text.encode())
     command = ["unshare", "--net", "--mount", "--pid", "--fork", "--kill-child", "sh", "-ec", DUMP_KEYS]
     result = subprocess.run(
         [*command, tmp_path / "corosync.conf"], capture_output=True, text=True, timeout=60, check=False
     )
     assert result.returncode == 0, result.stderr
-    running = {key: value for key, value in parse_cmap(result.stdout).items() if key.startswith(COMPARED_SECTIONS)}
+    running_keys = {key: value for key, value in parse_cmap(result.stdout).items() if key.startswith(COMPARED_SECTIONS)}
     keys = parse_config(text).keys
-    assert compare_keys(running, keys) == {}
-    assert len(index_nodes(running)) == 2
-    assert index_nodes(running) == index_nodes(keys)
+    assert compare_keys(running_keys, keys) == {}
+    assert len(index_nodes(running_keys)) == 2
+    assert index_nodes(running_keys) == index_nodes(keys)
 
 
 @pytest.mark.usefixtures("pacemaker_programs")
@@ -135,7 +136,7 @@ def test_the_keys_are_those_of_the_running_corosync(name: str, seed: int, tmp_pa
         ("totem {\n} # comment\n", 2),
     ],
 )
-def test_what_corosync_cannot_parse_is_refused_with_its_line(text: str, line: int, programs: Any) -> None:
+def test_a_syntax_error_is_refused_with_its_line(text: str, line: int, programs: Any) -> None:
     with pytest.raises(ParseError) as error:
         parse_config(text)
     assert error.value.line == line
@@ -147,7 +148,7 @@ def test_what_corosync_cannot_parse_is_refused_with_its_line(text: str, line: in
 
 @pytest.mark.usefixtures("pacemaker_programs")
 def test_corosync_tests_any_layout_before_the_key_exists(programs: Any, tmp_path: Path) -> None:
-    text = write_variant(
+    text = format_variant(
         [*FILES["knet"], ("totem", ["secauth=on"]), ("system", [f"state_dir={tmp_path}"]), QUORUM], random.Random(0)
     )
     file = {"path": "/etc/corosync/corosync.conf", "template": "mine.j2", "text": text}

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The plan of the migration from heartbeat, played on nodes that fail, lie or disappear at any step."""
+"""The plan of the migration from heartbeat, run on nodes that fail, leave mounts or become unreachable at any step."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ class FakeCluster:
     steps: list[str] = field(default_factory=list)
 
     def play(self, goal: str, absent: tuple[str, ...] = (), *, is_check_mode: bool = False) -> str:
-        """Return the error."""
+        """Run the migration to a goal. Return its error, or an empty string."""
         decision: Optional[Decision] = None
         reports: dict[str, NodeReport] = {}
         while self.reachable:
@@ -53,7 +53,7 @@ class FakeCluster:
         if fault.startswith("lost"):
             self.reachable.remove(node)
         if not (error or fault == "lost" or is_check_mode):
-            error = self._change(node, step, leaves=fault == "leaves")
+            error = self._change(node, step, leaves_mount=fault == "leaves")
         return NodeReport(
             units={
                 "heartbeat": "active" if node in self.heartbeat else "inactive",
@@ -67,21 +67,21 @@ class FakeCluster:
             error=error,
         )
 
-    def _change(self, node: str, step: str, *, leaves: bool) -> str:
+    def _change(self, node: str, step: str, *, leaves_mount: bool) -> str:
         if step in ("stop_standby", "hand_over"):
             self.heartbeat.discard(node)
-            self.mounted = self.mounted | {node} if leaves else self.mounted - {node}
-        if step == "hand_over" and leaves:
+            self.mounted = self.mounted | {node} if leaves_mount else self.mounted - {node}
+        if step == "hand_over" and leaves_mount:
             return "left behind"
         if step == "hand_over":
             assert (self.heartbeat, self.mounted) == (set(), set()), "Pacemaker starts what is still there"
             self.is_in_maintenance, self.mounted = False, {"beta"}
         if step == "stop_resources":
             assert not self.heartbeat, "the maintenance ends beside heartbeat"
-            self.is_in_maintenance, self.mounted = True, self.mounted if leaves else set()
+            self.is_in_maintenance, self.mounted = True, self.mounted if leaves_mount else set()
         if step == "stop_cluster":
             self.pacemaker.discard(node)
-            self.mounted -= set() if leaves or self.is_in_maintenance else {node}
+            self.mounted -= set() if leaves_mount or self.is_in_maintenance else {node}
         if step == "start_heartbeat":
             assert self.is_in_maintenance or not self.pacemaker, "heartbeat starts beside Pacemaker"
             assert self.heartbeat or not self.mounted or "hand_over" not in self.steps, "a second mount"
@@ -91,7 +91,7 @@ class FakeCluster:
         return ""
 
 
-def make_switched(**changes: object) -> FakeCluster:
+def make_switched_cluster(**changes: object) -> FakeCluster:
     cluster = FakeCluster()
     assert cluster.play("switch") == ""
     vars(cluster).update(changes, steps=["hand_over"])
@@ -104,10 +104,10 @@ def test_the_holder_stops_last_and_pacemaker_takes_over() -> None:
 
 
 def test_no_two_faults_let_both_managers_have_a_resource() -> None:
-    """The cluster asserts it."""
+    """The assertions are in FakeCluster._change."""
     cases = list(itertools.product(itertools.product((*STEPS, *ROLLBACK_STEPS), NODES), FAULTS))
     errors = {FakeCluster(dict(pair)).play("switch") for pair in itertools.combinations(cases, 2)}
-    errors |= {make_switched(faults=dict(pair)).play("back") for pair in itertools.combinations(cases[75:], 2)}
+    errors |= {make_switched_cluster(faults=dict(pair)).play("back") for pair in itertools.combinations(cases[75:], 2)}
     for message in (
         "may still run on",
         "has left addresses or mounts",
@@ -141,13 +141,13 @@ def test_a_cluster_that_runs_everything_is_not_rolled_back_for_its_probes() -> N
 
 
 def test_a_rollback_stops_the_resources_before_the_cluster() -> None:
-    cluster = make_switched()
+    cluster = make_switched_cluster()
     assert (cluster.play("back"), tuple(cluster.steps[1:]), cluster.heartbeat) == ("", ROLLBACK_STEPS, set(NODES))
-    assert make_switched().play("back", is_check_mode=True) == ""
+    assert make_switched_cluster().play("back", is_check_mode=True) == ""
 
 
-def test_a_rollback_needs_every_member_unless_it_is_named_as_off() -> None:
-    cluster = make_switched(reachable=["alpha", "beta"])
+def test_a_rollback_needs_every_member_unless_it_is_declared_absent() -> None:
+    cluster = make_switched_cluster(reachable=["alpha", "beta"])
     assert """-e '{"pacemaker_absent_members": ["gamma"]}'""" in cluster.play("back")
     assert cluster.pacemaker == set(NODES)
     cluster.pacemaker.remove("gamma")
@@ -155,7 +155,7 @@ def test_a_rollback_needs_every_member_unless_it_is_named_as_off() -> None:
 
 
 def test_there_is_no_rollback_without_the_files() -> None:
-    assert "heartbeat's files are not on beta" in make_switched(files={"alpha", "gamma"}).play("back")
+    assert "heartbeat's files are not on beta" in make_switched_cluster(files={"alpha", "gamma"}).play("back")
 
 
 def test_nothing_is_built_unless_heartbeat_runs_on_all_nodes() -> None:
@@ -165,6 +165,6 @@ def test_nothing_is_built_unless_heartbeat_runs_on_all_nodes() -> None:
 
 @pytest.mark.parametrize("fault", ["", "lost", "error", "problem"])
 def test_the_files_are_removed_only_if_every_node_is_healthy(fault: str) -> None:
-    cluster = make_switched(faults={("check_finish", "beta"): fault})
+    cluster = make_switched_cluster(faults={("check_finish", "beta"): fault})
     assert (bool(cluster.play("finish")), cluster.files) == (bool(fault), set(NODES) if fault else set())
     assert "is in maintenance" in FakeCluster().play("finish")

@@ -31,7 +31,7 @@ def run_guard(data_dir: Path, event: str = "start") -> int:
 
 @pytest.fixture
 def data_dir(tmp_path: Path) -> Path:
-    """The directory of a master with a replica, after a stop."""
+    """Return the data directory of a master with a replica, after a stop."""
     directory = tmp_path / "7000"
     directory.mkdir()
     (tmp_path / "conf").write_text('appendonly yes\ncluster-announce-ip "127.0.0.1"\n')
@@ -118,7 +118,7 @@ def test_a_failed_copy_removes_no_older_copy(data_dir: Path, nodes: str, code: i
     assert (run_guard(data_dir), read_copies()) == (0, ["data 4", "data 5"])
 
 
-def test_it_runs_as_a_file_of_its_own(data_dir: Path) -> None:
+def test_the_guard_runs_as_a_standalone_script(data_dir: Path) -> None:
     write_aof(data_dir, 1)
     script = shutil.copy(guard.__file__, data_dir.parent)
     command = [sys.executable, "-IS", script, "start", str(data_dir), "/nonexistent"]

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A cluster made of dictionaries that carries out steps, and refuses what Redis would refuse."""
+"""A fake cluster that carries out steps, and refuses what Redis would refuse."""
 
 from __future__ import annotations
 
@@ -33,16 +33,16 @@ from module_utils.systems.redis_cluster.topology.steps import (
     Step,
 )
 
-ROUNDS = 6
+MAX_ROUNDS = 6
 
 
 @functools.lru_cache(maxsize=4096)
-def read(line: str) -> NodeLine:
+def parse_node_line(line: str) -> NodeLine:
     return parse_nodes(line)[0]
 
 
 @functools.lru_cache(maxsize=4096)
-def write(slots: frozenset[int]) -> str:
+def format_slots(slots: frozenset[int]) -> str:
     return format_ranges(slots)
 
 
@@ -54,7 +54,7 @@ class Node:
     master: str = ""
     slots: set[int] = field(default_factory=set)
     keys: dict[int, int] = field(default_factory=dict)
-    knows: set[str] = field(default_factory=set)
+    peer_ids: set[str] = field(default_factory=set)
     epoch: int = 0
     alive: bool = True
     failed: bool = False
@@ -66,14 +66,14 @@ class Node:
 
 
 class FakeCluster:
-    """Nodes by id. ``follows_last_slot``: a master whose last slot left it becomes a replica, as Redis 7 has it."""
+    """Nodes by id. ``follows_last_slot``: a master that loses its last slot becomes a replica, as in Redis 7."""
 
     def __init__(self, *, follows_last_slot: bool = True) -> None:
         self.nodes: dict[str, Node] = {}
         self.follows_last_slot = follows_last_slot
-        self.was_whole = False
+        self.had_all_slots = False
         self.forgotten: set[str] = set()
-        self.others: set[str] = set()
+        self.foreign_ids: set[str] = set()
         """Nodes of another cluster."""
         self.serial = 0
 
@@ -83,25 +83,25 @@ class FakeCluster:
         self.nodes[node.id] = node
         return node
 
-    def at(self, address: str) -> Node:
+    def get_node(self, address: str) -> Node:
         return next(node for node in self.nodes.values() if node.address == address and node.alive)
 
     def build(self, *shards: list[str]) -> None:
         """Make the instances at these addresses a whole cluster: each list is a master and its replicas."""
-        all_ids = {self.at(address).id for shard in shards for address in shard}
-        for at, shard in enumerate(shards):
-            master = self.at(shard[0])
-            master.slots = set(range(SLOTS * at // len(shards), SLOTS * (at + 1) // len(shards)))
+        all_ids = {self.get_node(address).id for shard in shards for address in shard}
+        for index, shard in enumerate(shards):
+            master = self.get_node(shard[0])
+            master.slots = set(range(SLOTS * index // len(shards), SLOTS * (index + 1) // len(shards)))
             master.keys = dict.fromkeys(list(master.slots)[:50], 1)
             for address in shard[1:]:
-                self.at(address).master, self.at(address).keys = master.id, dict(master.keys)
-        for at, node in enumerate(sorted(all_ids)):
-            self.nodes[node].knows, self.nodes[node].epoch = all_ids - {node}, at + 1
-        self.was_whole = True
+                self.get_node(address).master, self.get_node(address).keys = master.id, dict(master.keys)
+        for index, node in enumerate(sorted(all_ids)):
+            self.nodes[node].peer_ids, self.nodes[node].epoch = all_ids - {node}, index + 1
+        self.had_all_slots = True
 
     def kill(self, address: str, *, failed: bool = True) -> Node:
-        """A node dies; where it can, a replica takes over."""
-        node = self.at(address)
+        """Kill a node and return it. If it is marked as failed, a running replica takes over."""
+        node = self.get_node(address)
         node.alive, node.failed = False, failed
         successor = next((other for other in self.nodes.values() if other.master == node.id and other.alive), None)
         if successor is not None and failed:
@@ -116,29 +116,35 @@ class FakeCluster:
         old.master, old.slots = new.id, set()
         new.epoch = max(node.epoch for node in self.nodes.values()) + 1
 
-    def lines(self, of: Node) -> tuple[NodeLine, ...]:
-        return tuple(read(self.line(self.nodes[node], is_myself=node == of.id)) for node in [of.id, *sorted(of.knows)])
+    def make_node_lines(self, viewer: Node) -> tuple[NodeLine, ...]:
+        return tuple(
+            parse_node_line(self.make_node_line(self.nodes[node], is_myself=node == viewer.id))
+            for node in [viewer.id, *sorted(viewer.peer_ids)]
+        )
 
-    def line(self, node: Node, *, is_myself: bool) -> str:
+    def make_node_line(self, node: Node, *, is_myself: bool) -> str:
         flags = ["myself"] if is_myself else []
         flags += ["slave" if node.master else "master"] + (["fail"] if node.failed else ["fail?"] * node.suspected)
         words = [node.id, f"{node.address}@{int(node.address.rpartition(':')[2]) + 10000},", ",".join(flags)]
         words += [node.master or "-", "0", "0", str(node.epoch), "connected" if node.alive else "disconnected"]
         if node.slots:
-            words += write(frozenset(node.slots)).split(",")
+            words += format_slots(frozenset(node.slots)).split(",")
         if is_myself:
             words += [f"[{slot}->-{other}]" for slot, other in node.migrating.items()]
             words += [f"[{slot}-<-{other}]" for slot, other in node.importing.items()]
         return " ".join(words)
 
-    def views(self, desired: DesiredTopology) -> list[View]:
+    def read_views(self, desired: DesiredTopology) -> list[View]:
         by_address: dict[str, Instance] = {instance.address: instance for instance in desired.instances}
         alive = {node.address: node for node in self.nodes.values() if node.alive}
-        known = {
-            self.nodes[other].address for node in alive.values() if node.address in by_address for other in node.knows
+        known_addresses = {
+            self.nodes[other].address
+            for node in alive.values()
+            if node.address in by_address
+            for other in node.peer_ids
         }
         views = []
-        for address in [*by_address, *sorted(known - set(by_address))]:
+        for address in [*by_address, *sorted(known_addresses - set(by_address))]:
             instance = by_address.get(address)
             name = instance.name if instance else address
             if address not in alive:
@@ -151,11 +157,13 @@ class FakeCluster:
             keys = sum(node.keys.values())
             is_counted = not node.master or not self.nodes[node.master].slots
             misplaced = frozenset(set(node.keys) - node.slots if is_counted else ())
-            views.append(View(address, name, instance, "", False, info, cluster, self.lines(node), keys, {}, misplaced))
+            views.append(
+                View(address, name, instance, "", False, info, cluster, self.make_node_lines(node), keys, {}, misplaced)
+            )
         return views
 
-    def topology(self, desired: DesiredTopology) -> Topology:
-        return build_topology(self.views(desired))
+    def read_topology(self, desired: DesiredTopology) -> Topology:
+        return build_topology(self.read_views(desired))
 
     def populate(self, desired: DesiredTopology) -> None:
         for instance in desired.instances:
@@ -163,17 +171,17 @@ class FakeCluster:
 
     def reconcile(self, desired: DesiredTopology, *, may_lose: bool = False, is_exact: bool = False) -> None:
         """Plan and carry out until nothing is left to do, as the module does."""
-        for _round in range(ROUNDS):
-            plan = plan_present(desired, self.topology(desired), is_exact=is_exact)
+        for _round in range(MAX_ROUNDS):
+            plan = plan_present(desired, self.read_topology(desired), is_exact=is_exact)
             if not plan.steps:
                 break
             self.run(plan, may_lose=may_lose)
-        assert not plan_present(desired, self.topology(desired), is_exact=is_exact).steps
+        assert not plan_present(desired, self.read_topology(desired), is_exact=is_exact).steps
         self.assert_matches(desired)
 
     def assert_matches(self, desired: DesiredTopology) -> None:
         """Assert that the cluster is as declared."""
-        topology = self.topology(desired)
+        topology = self.read_topology(desired)
         masters = topology.list_serving_masters()
         assert len(masters) == desired.masters
         assert sum(len(master.slots) for master in masters) == SLOTS
@@ -192,17 +200,19 @@ class FakeCluster:
         for step in plan.steps[: plan.replan_after]:
             before = self.count_keys()
             self.apply(step)
-            self.check(may_lose or isinstance(step, (Reset, Promote)), before, self.count_keys())
+            self.assert_no_loss(may_lose or isinstance(step, (Reset, Promote)), before, self.count_keys())
 
     def count_keys(self) -> int:
         return sum(sum(node.keys.values()) for node in self.nodes.values() if node.alive and not node.master)
 
-    def check(self, may_lose: bool, before: int, after: int) -> None:
-        served = [node for node in self.nodes.values() if node.alive and node.knows and node.id not in self.others]
-        covered = [slot for node in served for slot in node.slots]
-        assert len(covered) == len(set(covered)), "a slot has two masters"
-        self.was_whole = self.was_whole or len(covered) == SLOTS
-        assert may_lose or not self.was_whole or len(covered) == SLOTS, "a slot is uncovered"
+    def assert_no_loss(self, may_lose: bool, before: int, after: int) -> None:
+        members = [
+            node for node in self.nodes.values() if node.alive and node.peer_ids and node.id not in self.foreign_ids
+        ]
+        covered_slots = [slot for node in members for slot in node.slots]
+        assert len(covered_slots) == len(set(covered_slots)), "a slot has two masters"
+        self.had_all_slots = self.had_all_slots or len(covered_slots) == SLOTS
+        assert may_lose or not self.had_all_slots or len(covered_slots) == SLOTS, "a slot is uncovered"
         assert may_lose or before == after, "keys were lost"
 
     def apply(self, step: Step) -> None:
@@ -211,9 +221,9 @@ class FakeCluster:
     def _reset(self, step: Reset) -> None:
         node = self.nodes[step.node]
         assert node.master or not sum(node.keys.values()) or step.flush, "a master with keys is not reset"
-        assert not node.slots or not node.knows or not self.was_whole, "slots go down with a reset"
-        assert not any(other.master == node.id and node.id in other.knows for other in self.nodes.values())
-        node.master, node.slots, node.keys, node.knows = "", set(), {}, set()
+        assert not node.slots or not node.peer_ids or not self.had_all_slots, "a reset would lose slots"
+        assert not any(other.master == node.id and node.id in other.peer_ids for other in self.nodes.values())
+        node.master, node.slots, node.keys, node.peer_ids = "", set(), {}, set()
         node.alive = not step.is_hard
 
     def _backup(self, step: BackUp) -> None:
@@ -230,22 +240,22 @@ class FakeCluster:
         group = set()
         for node in step.nodes + step.members:
             assert self.nodes[node].alive
-            group |= {node} | self.nodes[node].knows
-        # A node that was forgotten a moment ago is kept away.
+            group |= {node} | self.nodes[node].peer_ids
+        # A node that was forgotten a moment ago cannot join again yet.
         group = {node for node in group if node in self.nodes and node not in self.forgotten}
         for node in group:
-            self.nodes[node].knows = group - {node}
+            self.nodes[node].peer_ids = group - {node}
 
     def _assign(self, step: Assign) -> None:
         node = self.nodes[step.node]
         assert not node.master, "a replica takes no slots"
-        for other in node.knows:
+        for other in node.peer_ids:
             assert not self.nodes[other].slots & step.slots, "slot is already busy"
         node.slots |= step.slots
 
     def _replicate(self, step: Replicate) -> None:
         node, master = self.nodes[step.node], self.nodes[step.master]
-        assert master.id in node.knows, "unknown node"
+        assert master.id in node.peer_ids, "unknown node"
         assert not master.master, "I can only replicate a master"
         assert node.master or not (node.slots or sum(node.keys.values())), "the node must be empty and without slots"
         node.master, node.keys, node.link = master.id, dict(master.keys), "up"
@@ -254,7 +264,7 @@ class FakeCluster:
         node = self.nodes[step.node]
         assert node.master, "you should send CLUSTER FAILOVER to a replica"
         old = self.nodes[node.master]
-        assert step.is_forced or (old.alive and node.link == "up"), "master is down or link is"
+        assert step.is_forced or (old.alive and node.link == "up"), "the master or the replication link is down"
         node.keys = dict(old.keys)
         self.hand_over(old, node)
 
@@ -268,7 +278,7 @@ class FakeCluster:
                 node.migrating.pop(slot, None)
 
     def _merge(self, step: Merge) -> None:
-        cluster = [self.nodes[node] for node in {step.member} | self.nodes[step.member].knows]
+        cluster = [self.nodes[node] for node in {step.member} | self.nodes[step.member].peer_ids]
         assert sum(len(node.slots) for node in cluster if node.alive) == SLOTS, "the cluster is down"
         for slot, count in self.nodes[step.node].keys.items():
             next(node for node in cluster if slot in node.slots).keys.setdefault(slot, count)
@@ -279,7 +289,7 @@ class FakeCluster:
         assert target.alive
         assert step.slots <= source.slots, "not the owner of the slot"
         assert not target.master, "target node is not a master"
-        assert source.id in target.knows
+        assert source.id in target.peer_ids
         source.slots -= step.slots
         target.slots |= step.slots
         for slot in step.slots & set(source.keys):
@@ -295,35 +305,38 @@ class FakeCluster:
     def _forget(self, step: Forget) -> None:
         node = self.nodes[step.node]
         for other in self.nodes.values():
-            if other is not node and other.alive and node.id in other.knows:
+            if other is not node and other.alive and node.id in other.peer_ids:
                 assert other.master != node.id, "can't forget my master"
-                other.knows.discard(node.id)
+                other.peer_ids.discard(node.id)
         self.forgotten.add(node.id)
         if not node.alive:
             del self.nodes[node.id]
 
 
 @pytest.fixture
-def world() -> FakeCluster:
+def cluster() -> FakeCluster:
     return FakeCluster()
 
 
 @pytest.fixture
-def worlds() -> Callable[..., FakeCluster]:
+def make_cluster() -> Callable[..., FakeCluster]:
     return FakeCluster
 
 
 @pytest.fixture
-def desired() -> Callable[..., DesiredTopology]:
-    """``desired("aabbcc")``: one instance per letter, the letter is its machine; a capital is only a replica."""
+def declare_topology() -> Callable[..., DesiredTopology]:
+    """Return a function that builds a desired topology from letters such as "aabbcc".
 
-    def make(letters: str, **more: Any) -> DesiredTopology:
-        return build_desired_topology(rows(letters), **more)
+    Each letter is one instance, and names its machine. An instance with a capital letter may only be a replica.
+    """
+
+    def make(letters: str, **options: Any) -> DesiredTopology:
+        return build_desired_topology(make_nodes(letters), **options)
 
     return make
 
 
-def rows(letters: str) -> list[dict[str, Any]]:
+def make_nodes(letters: str) -> list[dict[str, Any]]:
     nodes: list[dict[str, Any]] = []
     for letter in letters:
         machine = letter.lower()

@@ -48,13 +48,13 @@ VALKEY_8 = f"""\
 
 
 def test_nodes_of_redis_7() -> None:
-    replica, myself, gone = parse_nodes(REDIS_7)
+    replica, myself, failed_node = parse_nodes(REDIS_7)
     assert (replica.is_replica, replica.master, replica.address) == (True, TWO, "127.0.0.1:30004")
     assert myself.is_myself
     assert (myself.bus_port, myself.epoch, myself.master) == (31002, 2, "")
     assert len(myself.slots) == 5463
     assert (myself.migrating, myself.importing) == (((93, ONE),), ((77, THREE),))
-    assert (gone.host, gone.is_failing, gone.is_connected) == ("", True, False)
+    assert (failed_node.host, failed_node.is_failing, failed_node.is_connected) == ("", True, False)
 
 
 def test_nodes_of_valkey_8() -> None:
@@ -89,7 +89,7 @@ def test_an_invalid_range_is_refused() -> None:
 
 
 @given(st.lists(st.floats(0.1, 10), min_size=1, max_size=12))
-def test_shares_give_out_every_slot_by_weight(weights: list[float]) -> None:
+def test_all_slots_are_divided_by_weight(weights: list[float]) -> None:
     counts = divide_slots(weights, {})
     assert sum(counts) == SLOTS
     for weight, share in zip(weights, counts):
@@ -110,7 +110,7 @@ def test_a_key_for_a_slot_is_found(slots: set[int]) -> None:
     assert binascii.crc_hqx(find_key_in_slots(slots, "x").encode(), 0) % SLOTS in slots
 
 
-ANSWERS = [
+REPLIES = [
     (b"+OK\r\n", "OK"),
     (b":-7\r\n", -7),
     (b"$5\r\nhe\r\no\r\n", "he\r\no"),
@@ -132,8 +132,8 @@ def fake_server() -> Iterator[Any]:
             connection, _peer = listener.accept()
             with connection:
                 connection.recv(4096)
-                for at in range(0, len(data), 3):
-                    connection.sendall(data[at : at + 3])
+                for index in range(0, len(data), 3):
+                    connection.sendall(data[index : index + 3])
 
         thread = threading.Thread(target=serve)
         thread.start()
@@ -147,17 +147,17 @@ def fake_server() -> Iterator[Any]:
     listener.close()
 
 
-@pytest.mark.parametrize(("data", "expected"), ANSWERS)
-def test_answers_in_small_pieces(fake_server: Any, data: bytes, expected: Any) -> None:
+@pytest.mark.parametrize(("data", "expected"), REPLIES)
+def test_replies_that_arrive_in_small_pieces_are_parsed(fake_server: Any, data: bytes, expected: Any) -> None:
     with Client("127.0.0.1", fake_server(data)) as client:
         assert client.call("ANY") == expected
 
 
 def test_error_replies_and_closed_connections(fake_server: Any) -> None:
     with Client("127.0.0.1", fake_server(b"-MOVED 1 10.0.0.1:7000\r\n")) as client:
-        with pytest.raises(CommandError) as caught:
+        with pytest.raises(CommandError) as error_info:
             client.call("GET", "x")
-        assert caught.value.code == "MOVED"
+        assert error_info.value.code == "MOVED"
     with Client("127.0.0.1", fake_server(b"$10\r\nabc")) as client, pytest.raises(Unreachable, match="was closed"):
         client.call("GET", "x")
     with Client("127.0.0.1", fake_server(b"HTTP/1.1 400\r\n")) as client, pytest.raises(Unreachable, match="protocol"):
@@ -167,115 +167,117 @@ def test_error_replies_and_closed_connections(fake_server: Any) -> None:
 def test_a_refused_connection_is_recognized(fake_server: Any) -> None:
     with socket.create_server(("127.0.0.1", 0)) as listener:
         port = listener.getsockname()[1]
-    with pytest.raises(Unreachable) as caught:
+    with pytest.raises(Unreachable) as error_info:
         Client("127.0.0.1", port, Credentials(timeout=1))
-    assert caught.value.is_refused
-    with pytest.raises(Unreachable) as caught:
+    assert error_info.value.is_refused
+    with pytest.raises(Unreachable) as error_info:
         Client(path="/nonexistent/redis.sock")
-    assert caught.value.is_refused
+    assert error_info.value.is_refused
 
 
-def build_cluster(world: Any, desired: Any, letters: str = "aabbcc") -> Any:
-    desired_topology = desired(letters)
-    for instance in desired_topology.instances:
-        world.add(instance.host, instance.port, instance.machine)
-    names = {instance.name: instance.address for instance in desired_topology.instances}
-    world.build(*([names[name] for name in shard] for shard in (["a0", "b1"], ["b0", "c1"], ["c0", "a1"])))
-    return desired_topology
+def build_cluster(cluster: Any, declare_topology: Any, letters: str = "aabbcc") -> Any:
+    desired = declare_topology(letters)
+    for instance in desired.instances:
+        cluster.add(instance.host, instance.port, instance.machine)
+    names = {instance.name: instance.address for instance in desired.instances}
+    cluster.build(*([names[name] for name in shard] for shard in (["a0", "b1"], ["b0", "c1"], ["c0", "a1"])))
+    return desired
 
 
-def list_problems(world: Any, desired: Any) -> list[str]:
-    views = world.views(desired)
+def list_problems(cluster: Any, desired: Any) -> list[str]:
+    views = cluster.read_views(desired)
     problems: list[str] = find_problems(desired, build_topology(views), views)
     return problems
 
 
-def test_a_whole_cluster_has_no_problems(world: Any, desired: Any) -> None:
-    desired_topology = build_cluster(world, desired)
-    assert list_problems(world, desired_topology) == []
-    assert find_warnings(desired_topology, world.topology(desired_topology)) == []
-    assert order_restarts(world.topology(desired_topology)) == ["a1", "b1", "c1", "a0", "b0", "c0"]
-    assert [(shard["master"], shard["replicas"]) for shard in list_shards(world.topology(desired_topology))] == [
+def test_a_healthy_cluster_has_no_problems(cluster: Any, declare_topology: Any) -> None:
+    desired = build_cluster(cluster, declare_topology)
+    assert list_problems(cluster, desired) == []
+    assert find_warnings(desired, cluster.read_topology(desired)) == []
+    assert order_restarts(cluster.read_topology(desired)) == ["a1", "b1", "c1", "a0", "b0", "c0"]
+    assert [(shard["master"], shard["replicas"]) for shard in list_shards(cluster.read_topology(desired))] == [
         ("a0", ["b1"]),
         ("b0", ["c1"]),
         ("c0", ["a1"]),
     ]
 
 
-def test_two_members_that_announce_one_address_are_a_problem(world: Any, desired: Any) -> None:
-    desired_topology = build_cluster(world, desired)
+def test_two_members_that_announce_one_address_are_a_problem(cluster: Any, declare_topology: Any) -> None:
+    desired = build_cluster(cluster, declare_topology)
     views = [
         replace(view, nodes=tuple(replace(line, port=7000) if line.is_myself else line for line in view.nodes))
-        for view in world.views(desired_topology)
+        for view in cluster.read_views(desired)
     ]
     assert (
-        "a0 and a1 announce the same address 10.0.0.1:7000"
-        in find_problems(desired_topology, build_topology(views), views)[0]
+        "a0 and a1 announce the same address 10.0.0.1:7000" in find_problems(desired, build_topology(views), views)[0]
     )
 
 
-def test_each_problem_is_named(world: Any, desired: Any) -> None:
-    desired_topology = build_cluster(world, desired)
-    a0, b1 = world.at("10.0.0.1:7000"), world.at("10.0.0.2:7001")
+def test_each_problem_is_named(cluster: Any, declare_topology: Any) -> None:
+    desired = build_cluster(cluster, declare_topology)
+    a0, b1 = cluster.get_node("10.0.0.1:7000"), cluster.get_node("10.0.0.2:7001")
     b1.link = "down"
-    assert list_problems(world, desired_topology) == [
+    assert list_problems(cluster, desired) == [
         "b1 is not in sync with its master a0",
         "a0 has 0 replica(s) on other machines, 1 are declared",
     ]
     b1.link = "up"
     a0.slots.discard(0)
     del a0.keys[0]
-    assert list_problems(world, desired_topology) == ["no master serves slot 0"]
+    assert list_problems(cluster, desired) == ["no master serves slot 0"]
     a0.slots.add(0)
     a0.migrating[5] = b1.id
-    assert list_problems(world, desired_topology) == ["the move of slot 5 is half done"]
+    assert list_problems(cluster, desired) == ["the move of slot 5 is half done"]
     a0.migrating.clear()
-    world.kill("10.0.0.1:7001")
-    problems = list_problems(world, desired_topology)
+    cluster.kill("10.0.0.1:7001")
+    problems = list_problems(cluster, desired)
     assert "a1 (10.0.0.1:7001): connection refused" not in problems
     assert "connection refused" in problems
     assert "c0 has 0 replica(s) on other machines, 1 are declared" in problems
 
 
-def test_a_member_that_is_declared_as_down_is_no_problem(world: Any, desired: Any) -> None:
-    desired_topology = build_cluster(world, desired)
-    world.kill("10.0.0.1:7001")
+def test_a_member_that_is_declared_as_down_is_no_problem(cluster: Any, declare_topology: Any) -> None:
+    desired = build_cluster(cluster, declare_topology)
+    cluster.kill("10.0.0.1:7001")
     instances = tuple(
-        replace(instance, is_down=True) if instance.name == "a1" else instance
-        for instance in desired_topology.instances
+        replace(instance, is_down=True) if instance.name == "a1" else instance for instance in desired.instances
     )
-    away = replace(desired_topology, instances=instances)
-    assert list_problems(world, away) == []
-    assert "a1 is declared as down" in find_warnings(away, world.topology(away))
-    world.at("10.0.0.2:7001").master = world.at("10.0.0.2:7000").id
-    assert "a0, c0 lack more replicas than the absence of a1 explains" in "".join(list_problems(world, away))
+    with_member_down = replace(desired, instances=instances)
+    assert list_problems(cluster, with_member_down) == []
+    assert "a1 is declared as down" in find_warnings(with_member_down, cluster.read_topology(with_member_down))
+    cluster.get_node("10.0.0.2:7001").master = cluster.get_node("10.0.0.2:7000").id
+    assert "a0, c0 lack more replicas than the absence of a1 explains" in "".join(
+        list_problems(cluster, with_member_down)
+    )
 
 
-def test_a_machine_with_half_of_the_masters_is_named_where_others_could_take_one(world: Any, desired: Any) -> None:
+def test_a_machine_with_half_of_the_masters_is_named_where_others_could_take_one(
+    cluster: Any, declare_topology: Any
+) -> None:
     """Two of four masters are no majority, so they could not elect the replicas of the other two."""
-    desired_topology = desired("aabbccdd")
-    world.populate(desired_topology)
-    world.reconcile(desired_topology)
-    assert find_majority_risk(desired_topology, world.topology(desired_topology)) == []
-    master = next(node for node in world.nodes.values() if node.slots)
-    world.hand_over(master, next(node for node in world.nodes.values() if node.master == master.id))
-    (risk,) = find_majority_risk(desired_topology, world.topology(desired_topology))
+    desired = declare_topology("aabbccdd")
+    cluster.populate(desired)
+    cluster.reconcile(desired)
+    assert find_majority_risk(desired, cluster.read_topology(desired)) == []
+    master = next(node for node in cluster.nodes.values() if node.slots)
+    cluster.hand_over(master, next(node for node in cluster.nodes.values() if node.master == master.id))
+    (risk,) = find_majority_risk(desired, cluster.read_topology(desired))
     assert "holds 2 of 4 masters: its loss would stop the cluster" in risk
 
 
-def test_a_machine_with_no_more_than_its_share_of_masters_is_not_named(world: Any, desired: Any) -> None:
-    desired_topology = desired("aaabbbcc")
-    world.populate(desired_topology)
-    world.reconcile(desired_topology)
-    assert max(world.topology(desired_topology).count_masters_by_machine().values()) == 2
-    assert find_majority_risk(desired_topology, world.topology(desired_topology)) == []
+def test_a_machine_with_no_more_than_its_share_of_masters_is_not_named(cluster: Any, declare_topology: Any) -> None:
+    desired = declare_topology("aaabbbcc")
+    cluster.populate(desired)
+    cluster.reconcile(desired)
+    assert max(cluster.read_topology(desired).count_masters_by_machine().values()) == 2
+    assert find_majority_risk(desired, cluster.read_topology(desired)) == []
 
 
-def test_a_machine_with_the_majority_of_masters_is_named(world: Any, desired: Any) -> None:
-    desired_topology = build_cluster(world, desired)
-    world.hand_over(world.at("10.0.0.1:7000"), world.at("10.0.0.2:7001"))
-    assert find_majority_machine(desired_topology, world.topology(desired_topology)) == "b"
-    assert list_problems(world, desired_topology) == []
-    assert find_majority_risk(desired_topology, world.topology(desired_topology)) == [
+def test_a_machine_with_the_majority_of_masters_is_named(cluster: Any, declare_topology: Any) -> None:
+    desired = build_cluster(cluster, declare_topology)
+    cluster.hand_over(cluster.get_node("10.0.0.1:7000"), cluster.get_node("10.0.0.2:7001"))
+    assert find_majority_machine(desired, cluster.read_topology(desired)) == "b"
+    assert list_problems(cluster, desired) == []
+    assert find_majority_risk(desired, cluster.read_topology(desired)) == [
         "b holds 2 of 3 masters: its loss would stop the cluster (run the playbook redis_cluster_spread)"
     ]

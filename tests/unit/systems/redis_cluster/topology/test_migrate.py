@@ -14,22 +14,22 @@ from module_utils.systems.redis_cluster.topology.migrate import MIGRATE_SECONDS,
 from module_utils.systems.redis_cluster.topology.model import View
 from module_utils.systems.redis_cluster.topology.reconcile import find_connection_errors
 
-NODE = ("CLUSTER", "SETSLOT", 7, "NODE", "b")
+SETSLOT_NODE = ("CLUSTER", "SETSLOT", 7, "NODE", "b")
 
 
-class Master:
-    """Answers like a master with some keys in the slot, and writes into a log that both ends share."""
+class FakeMaster:
+    """Answers like a master with some keys in the slot, and writes into a log that source and target share."""
 
     def __init__(self, name: str, log: list[tuple[Any, ...]], keys: Sequence[str] = (), error: str = "") -> None:
         self.name, self.log, self.keys, self.error = name, log, list(keys), error
         self.credentials, self.address = Credentials(), "192.0.2.2:7000"
 
-    def call(self, *words: Any, **_more: Any) -> Any:
-        self.log.append((self.name, *words))
-        if words[1] == "GETKEYSINSLOT":
-            batch, self.keys = self.keys[: words[3]], self.keys[words[3] :]
+    def call(self, *command: Any, **_options: Any) -> Any:
+        self.log.append((self.name, *command))
+        if command[1] == "GETKEYSINSLOT":
+            batch, self.keys = self.keys[: command[3]], self.keys[command[3] :]
             return batch
-        if self.error and words == NODE:
+        if self.error and command == SETSLOT_NODE:
             raise CommandError(self.error)
         return "OK"
 
@@ -37,10 +37,10 @@ class Master:
         assert seconds > 2 * MIGRATE_SECONDS
 
 
-def move(error: str = "", target_error: str = "") -> list[tuple[Any, ...]]:
+def run_move(error: str = "", target_error: str = "") -> list[tuple[Any, ...]]:
     log: list[tuple[Any, ...]] = []
-    source: Any = Master("a", log, ["k1", "k2", "k3"], error)
-    target: Any = Master("b", log, error=target_error)
+    source: Any = FakeMaster("a", log, ["k1", "k2", "k3"], error)
+    target: Any = FakeMaster("b", log, error=target_error)
     progress = Progress()
     move_slot(7, MoveEndpoint("a", source), MoveEndpoint("b", target), Pace(batch_keys=2), progress, keep_dir="")
     assert progress.keys == 3
@@ -48,30 +48,30 @@ def move(error: str = "", target_error: str = "") -> list[tuple[Any, ...]]:
 
 
 def test_a_slot_is_reassigned_when_it_is_empty_and_on_the_target_first() -> None:
-    log = [entry for entry in move() if entry[1] == "CLUSTER"]
+    log = [command for command in run_move() if command[1] == "CLUSTER"]
     assert log[:2] == [
         ("b", "CLUSTER", "SETSLOT", 7, "IMPORTING", "a"),
         ("a", "CLUSTER", "SETSLOT", 7, "MIGRATING", "b"),
     ]
-    assert {entry[2] for entry in log[2:-2]} == {"GETKEYSINSLOT"}
-    assert log[-2:] == [("b", *NODE), ("a", *NODE)]
+    assert {command[2] for command in log[2:-2]} == {"GETKEYSINSLOT"}
+    assert log[-2:] == [("b", *SETSLOT_NODE), ("a", *SETSLOT_NODE)]
 
 
 @pytest.mark.parametrize(
     "error", ["ERR Please use SETSLOT only with masters.", "UNBLOCKED force unblock from blocking"]
 )
 def test_a_source_that_has_become_a_replica_meanwhile_is_no_failure(error: str) -> None:
-    assert move(error)[-1] == ("a", *NODE)
+    assert run_move(error)[-1] == ("a", *SETSLOT_NODE)
 
 
 def test_any_other_error_of_the_source_fails_the_move() -> None:
-    for more in ({"error": "ERR Unknown node b"}, {"target_error": "UNBLOCKED force unblock from blocking"}):
+    for options in ({"error": "ERR Unknown node b"}, {"target_error": "UNBLOCKED force unblock from blocking"}):
         with pytest.raises(CommandError):
-            move(**more)
+            run_move(**options)
 
 
 def test_a_copy_that_an_interrupted_move_left_is_replaced() -> None:
-    assert ["REPLACE" in words for words in move() if words[1] == "MIGRATE"] == [True, True]
+    assert ["REPLACE" in command for command in run_move() if command[1] == "MIGRATE"] == [True, True]
 
 
 @pytest.mark.parametrize(
@@ -85,16 +85,16 @@ def test_a_copy_that_an_interrupted_move_left_is_replaced() -> None:
     ],
 )
 def test_an_unreachable_instance_stops_a_run_unless_that_is_expected(
-    desired: Any, is_down: bool, is_absent: bool, absent_is_fine: bool, stops: bool
+    declare_topology: Any, is_down: bool, is_absent: bool, absent_is_fine: bool, stops: bool
 ) -> None:
-    desired_topology: DesiredTopology = desired("aabbcc")
-    first = desired_topology.instances[0]
+    desired: DesiredTopology = declare_topology("aabbcc")
+    first = desired.instances[0]
     instance = Instance(**{**vars(first), "is_down": is_down})
 
-    def view(of: Optional[Instance]) -> View:
-        return View(first.address, first.name, of, error="connection refused", is_absent=is_absent)
+    def make_view(declared_instance: Optional[Instance]) -> View:
+        return View(first.address, first.name, declared_instance, error="connection refused", is_absent=is_absent)
 
-    assert find_connection_errors([view(instance)], absent_is_fine=absent_is_fine) == (
+    assert find_connection_errors([make_view(instance)], absent_is_fine=absent_is_fine) == (
         ["connection refused"] if stops else []
     )
-    assert find_connection_errors([view(None)], absent_is_fine=absent_is_fine) == []
+    assert find_connection_errors([make_view(None)], absent_is_fine=absent_is_fine) == []

@@ -18,7 +18,7 @@ from redis_variables import FIREWALL, INSTALLATION, KERNEL, SUPPORT_FILES, TOPOL
 from redis_world import HOSTS, make_run, render_node
 
 
-def declare(**changes: Any) -> Any:
+def build_topology_from_variables(**changes: Any) -> Any:
     run = make_run(**changes)
     if changes.get("cluster_network_enabled"):
         for variables in run.hosts.values():
@@ -28,16 +28,16 @@ def declare(**changes: Any) -> Any:
 
 
 @pytest.mark.parametrize(("name", "changes", "expected"), TOPOLOGY, ids=[row[0] for row in TOPOLOGY])
-def test_a_change_of_the_topology(world: Any, name: str, changes: Any, expected: str) -> None:
-    before = declare()
-    world.populate(before)
-    world.reconcile(before)
+def test_a_change_of_the_topology(cluster: Any, name: str, changes: Any, expected: str) -> None:
+    before = build_topology_from_variables()
+    cluster.populate(before)
+    cluster.reconcile(before)
     try:
-        after = declare(**changes)
+        after = build_topology_from_variables(**changes)
         for instance in after.instances:
-            if instance.address not in {known.address for known in before.instances}:
-                world.add(instance.host, instance.port, instance.machine)
-        plan = plan_present(after, world.topology(after))
+            if instance.address not in {old_instance.address for old_instance in before.instances}:
+                cluster.add(instance.host, instance.port, instance.machine)
+        plan = plan_present(after, cluster.read_topology(after))
         steps = [f"{step}: {describe_step_effect(step)}" for step in plan.descriptions]
         result = "; ".join([*steps, *(f"warning: {warning}" for warning in plan.warnings)])
     except ValidationError as error:
@@ -59,9 +59,9 @@ def test_a_change_of_the_program_leaves_the_settings_alone(name: str, changes: A
 @pytest.mark.parametrize(("name", "value"), [*SUPPORT_FILES, *KERNEL])
 def test_a_change_of_the_node_touches_no_instance(tmp_path: Path, name: str, value: Any) -> None:
     (tmp_path / "other.j2").write_text("d /run/other\n")
-    stored = dict.fromkeys(HOSTS, "the password of the members")
+    passwords = dict.fromkeys(HOSTS, "the password of the members")
     value = value.format(tmp_path=tmp_path) if isinstance(value, str) else value
-    before, after = render_node(stored=stored), render_node(stored=stored, **{name: value})
+    before, after = render_node(stored=passwords), render_node(stored=passwords, **{name: value})
     assert after["instances"] == before["instances"]
     assert (after["support_files"] != before["support_files"]) == (name in dict(SUPPORT_FILES))
 
