@@ -20,7 +20,7 @@ options:
     choices: [validate, stage, test, stop, install, restore, finish, leave, objects]
     default: validate
   config: {description: The result of the step render., type: dict, required: true}
-  arguments: {description: Arguments of the server until V(finish). For V(install)., type: str, default: ""}
+  arguments: {description: StepResult of the server until V(finish). For V(install)., type: str, default: ""}
   is_wiped: {description: Whether V(install) removes the data of the node., type: bool, default: false}
 """
 
@@ -39,69 +39,80 @@ differing: {description: The objects that differed., type: list, elements: str, 
 
 import os
 from collections.abc import Callable
+from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.types import Arguments
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch import apply
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.arguments import run_on_node
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.local import Node
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.objects import apply_objects
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.types import Validation
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.validate import validate_config
 
 
-def validate_files(module: AnsibleModule, node: Node) -> Arguments:
+class StepResult(TypedDict, total=False):
+    """The result of the module."""
+
+    changed: bool
+    msg: str
+    validation: Validation
+    #: the objects that had to be written
+    differing: list[str]
+
+
+def validate_files(module: AnsibleModule, node: Node) -> StepResult:
     """Compare the node with its rendered files."""
     return {"validation": validate_config(node, module.params["config"])}
 
 
-def stage_files(module: AnsibleModule, node: Node) -> Arguments:
+def stage_files(module: AnsibleModule, node: Node) -> StepResult:
     """Prepare program, configuration, keystore and plugins in the staging directory."""
     apply.stage_files(node, module.params["config"])
     return {"changed": True}
 
 
-def run_test_node(module: AnsibleModule, node: Node) -> Arguments:
+def run_test_node(module: AnsibleModule, node: Node) -> StepResult:
     """Test the staged files by starting a second, empty node with them."""
     apply.run_test_node(node, module.params["config"])
     return {"changed": False}
 
 
-def back_up_and_stop(_module: AnsibleModule, node: Node) -> Arguments:
+def back_up_and_stop(_module: AnsibleModule, node: Node) -> StepResult:
     """Copy the files of the node for a rollback, and stop it."""
     apply.back_up_and_stop(node)
     return {"changed": True}
 
 
-def install_files(module: AnsibleModule, node: Node) -> Arguments:
+def install_files(module: AnsibleModule, node: Node) -> StepResult:
     """Give the stopped node its staged files, and move its data if needed."""
     apply.install_files(node, module.params["config"], module.params["arguments"], module.params["is_wiped"])
     return {"changed": True}
 
 
-def restore_files(module: AnsibleModule, node: Node) -> Arguments:
+def restore_files(module: AnsibleModule, node: Node) -> StepResult:
     """Start the node with its previous files, after a change has failed."""
     return {"changed": True, "msg": apply.restore_files(node, module.params["config"]["settle_timeout"])}
 
 
-def finish_change(_module: AnsibleModule, node: Node) -> Arguments:
+def finish_change(_module: AnsibleModule, node: Node) -> StepResult:
     """Remove the staged files, the backup and the downloads."""
     apply.finish_change(node)
     return {"changed": True}
 
 
-def stop_leaving_node(_module: AnsibleModule, node: Node) -> Arguments:
+def stop_leaving_node(_module: AnsibleModule, node: Node) -> StepResult:
     """Stop a node that leaves the cluster. A later run may start it again."""
     node.stop()
     return {"changed": True}
 
 
-def write_objects(module: AnsibleModule, node: Node) -> Arguments:
+def write_objects(module: AnsibleModule, node: Node) -> StepResult:
     """Write the templates, snapshot repositories, policies, roles and users that differ."""
     differences = apply_objects(node.client, module.params["config"]["objects"], module.check_mode)
     return {"changed": bool(differences), "differing": differences}
 
 
-STEPS: dict[str, Callable[[AnsibleModule, Node], Arguments]] = {
+STEPS: dict[str, Callable[[AnsibleModule, Node], StepResult]] = {
     "validate": validate_files,
     "stage": stage_files,
     "test": run_test_node,

@@ -38,7 +38,7 @@ def make_samples(
     return samples
 
 
-def make_recording(lanes: dict[str, tuple[str, int, list[Sample]]]) -> Recording:
+def make_recording(probes: dict[str, tuple[str, int, list[Sample]]]) -> Recording:
     """A recording of these probes: name -> (kind, interval_us, samples)."""
     header: dict[str, Any] = {
         "format": 1,
@@ -52,11 +52,11 @@ def make_recording(lanes: dict[str, tuple[str, int, list[Sample]]]) -> Recording
         "boot_id": "b",
         "probes": [
             {"name": name, "kind": kind, "target": "192.0.2.100", "interval_ms": interval_us / 1000, "timeout_ms": 250}
-            for name, (kind, interval_us, _) in lanes.items()
+            for name, (kind, interval_us, _) in probes.items()
         ],
     }
     footer = {"t": "footer", "reason": "stopped", "mono_us": 10_000_000, "wall_ns": EPOCH_NS + 10_000_000_000}
-    return Recording(header, [samples for _, _, samples in lanes.values()], [], footer)
+    return Recording(header, [samples for _, _, samples in probes.values()], [], footer)
 
 
 @pytest.fixture
@@ -72,13 +72,13 @@ def make_run() -> Callable[..., dict[str, Any]]:
         **more: Any,
     ) -> dict[str, Any]:
         gaps = [(FAULT_US, FAULT_US + gap_us)] if gap_us else []
-        lanes = {
+        probes = {
             "vip-icmp": ("icmp", 5_000, make_samples(5_000, 10_000_000, gaps)),
             "vip-page": ("http", 20_000, make_samples(20_000, 10_000_000, gaps)),
         }
         fault = Fault("power_off", "node1", EPOCH_NS + FAULT_US * 1000)
         parsed = parse_budgets({"*": 650} if budgets is None else budgets)
-        return build_run(RunInput(run_id, title, fault, make_recording(lanes), events=events, budgets=parsed, **more))
+        return build_run(RunInput(run_id, title, fault, make_recording(probes), events=events, budgets=parsed, **more))
 
     return make
 

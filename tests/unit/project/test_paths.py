@@ -23,7 +23,7 @@ EXCEPTIONS = {
     "elasticsearch/local.py": "defaults for modules that run without the role, and the layout of the package",
     "elasticsearch/params.py": "names the default in a message",
     "keepalived/state.py": "default for drills, which run without the role",
-    "tomcat/record.py": "default for modules that run without the role",
+    "tomcat/state.py": "default for modules that run without the role",
     "tomcat/mod_jk/layout.py": "defaults of mod_jk_layout",
     "tomcat/mod_jk/drains.py": "the module mod_jk_worker shares this file with the role, and runs without it",
     "tomcat/catalina/params.py": "default of tomcat_home",

@@ -266,7 +266,7 @@ def test_a_table_shows_nested_options_and_survives_bars() -> None:
     )
     assert "| `web_sites` | list of dict | `[]` | One \\| site. Each with a name. |" in table
     assert "| `web_sites[].name` | str | *required* | Its name. One of `a`, `b`. |" in table
-    assert table.index("### Variables") < table.index("### Entry point `verify`")
+    assert table.index("## Variables") < table.index("## Entry point `verify`")
 
 
 def find_foreign_defaults(project: Path, play: dict[str, Any]) -> set[str]:

@@ -79,6 +79,7 @@ def test_time_before_the_fault_is_not_counted() -> None:
     assert (analyse_samples(rows, 10).two_holders_us, analyse_samples(rows, 10).stale_us) == (30, 30)
     since = analyse_samples(rows, 10, fault_us=20)
     assert (since.two_holders_us, since.stale_us) == (10, 10)
+    assert collect_measures(since)["two_holders_us"] == 10
 
 
 def test_lost_sessions_are_counted_for_session_probes() -> None:

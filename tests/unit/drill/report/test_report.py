@@ -288,3 +288,9 @@ def test_a_report_is_written_in_all_forms_and_read_again(tmp_path: Any, make_rep
         "report.txt",
         "report.xml",
     ]
+
+
+def test_the_picture_has_a_bar_for_the_outage_of_each_probe(make_run: Make) -> None:
+    bars = ElementTree.fromstring(render_picture(make_run())).findall(".//*[@class='lost']")
+    assert len(bars) == 2
+    assert all(float(bar.attrib["width"]) > 10 for bar in bars)
