@@ -38,3 +38,13 @@ def test_a_guest_of_hyper_v_knows_its_machine(tmp_path: Path, monkeypatch: pytes
     )
     monkeypatch.setattr(risks, "_HYPER_V_VALUES", str(tmp_path / "pool"))
     assert risks.read_machine_id() == "hv1"
+
+
+@pytest.mark.parametrize(("days", "timer_status", "expected"), [("1", 0, True), ("0", 0, False), ("1", 3, False)])
+def test_debian_installs_updates_if_the_setting_and_the_timer_are_on(
+    monkeypatch: pytest.MonkeyPatch, days: str, timer_status: int, expected: bool
+) -> None:
+    results = {"apt-config": (0, f"DAYS='{days}'\n", ""), "systemctl": (timer_status, "", "")}
+    with monkeypatch.context() as patch:
+        patch.setattr("os.path.exists", lambda path: path == "/usr/bin/unattended-upgrade")
+        assert risks.has_automatic_updates(lambda command: results[command[0]]) is expected
