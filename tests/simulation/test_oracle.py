@@ -47,14 +47,14 @@ def test_a_core_that_ignores_its_peers_is_caught(monkeypatch: pytest.MonkeyPatch
     replace_decide(monkeypatch, lambda me, others, conditions: decide(me, (), conditions))
     outcome = find_fault_violation()
     assert outcome is not None
-    assert "keep" in (outcome.violation or "")
+    assert "hold the group" in (outcome.violation or "")
 
 
 def test_a_core_that_never_yields_is_caught(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(reconcile, "outranks", lambda peer, me: False)
     outcome = find_fault_violation()
     assert outcome is not None
-    assert "keep" in (outcome.violation or "")
+    assert "hold the group" in (outcome.violation or "")
 
 
 def test_a_core_that_knows_groups_by_their_spelling_is_caught(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -62,7 +62,7 @@ def test_a_core_that_knows_groups_by_their_spelling_is_caught(monkeypatch: pytes
     monkeypatch.setattr(PeerConfigs, "_build_mapping", lambda self, _digest: compare(self, self.own.digest))
     outcome = find_fault_violation()
     assert outcome is not None
-    assert "keep" in (outcome.violation or "")
+    assert "hold the group" in (outcome.violation or "")
 
 
 def test_a_core_that_always_yields_is_caught(monkeypatch: pytest.MonkeyPatch, cluster: Any) -> None:
