@@ -84,7 +84,7 @@ def render_picture(run: Run) -> str:
             x = _to_x(window, event["at_us"])
             lines.append(f'<line class="hair" x1="{x:.1f}" x2="{x:.1f}" y1="{TOP - 12}" y2="{bottom}"/>')
             # Labels that would run into each other are left out: the report lists all events.
-            if x - last_label > 130 and x < WIDTH - 130:
+            if x - last_label > 190 and x < WIDTH - 130:
                 label = escape(f"{event['kind'].replace('_', ' ')} +{format_duration(event['at_us'])}")
                 lines.append(f'<text class="soft" x="{x:.1f}" y="{TOP - 18}" text-anchor="middle">{label}</text>')
                 last_label = x
