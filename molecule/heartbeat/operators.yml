@@ -104,7 +104,11 @@
         - name: End the pause, and mask the service on its standby
           at: node1
           shell: hbctl resume; systemctl enable heartbeat; mv /etc/systemd/system/steadfast-page.service /root; systemctl mask steadfast-page
-        - {name: Verify while masked, playbook: heartbeat_verify, with: *running, fails: true, prints: "node1: [a-z ]* steadfast-page, which is masked"}
+        - name: Verify while masked
+          playbook: heartbeat_verify
+          with: *running
+          fails: true
+          prints: "node1: this node cannot start steadfast-page, which is masked"
         - name: Unmask the service
           at: node1
           shell: systemctl unmask steadfast-page; mv /root/steadfast-page.service /etc/systemd/system; systemctl daemon-reload
