@@ -30,7 +30,7 @@
         dest: "{{ scenario_dir }}"
         include: ["elasticsearch-{{ item.version }}/lab-plugin.zip"]
         remote_src: true
-      loop: "{{ [scenario_archive, scenario_previous] if scenario_is_full | bool else [] }}"
+      loop: "{{ archive_builds.results | map(attribute='stdout') | map('from_json') if scenario_is_full | bool else [] }}"
 
 - name: Prepare the machines as every scenario does
   ansible.builtin.import_playbook: ../lab/prepare.yml

@@ -21,9 +21,8 @@
       elasticsearch_cluster_name: search-prod
       elasticsearch_security_enabled: true
       elasticsearch_ca_dir: "{{ scenario_proof }}/authority"
-      # This word is part of every path, and Ansible would mask it in results.
-      elasticsearch_password: elastic
-      elasticsearch_keystore: {bootstrap.password: elastic}
+      elasticsearch_password: "{{ scenario_weak_password }}"
+      elasticsearch_keystore: {bootstrap.password: "{{ scenario_weak_password }}"}
     elasticsearch_allow_unsafe_change: true
 
 - name: Add a name to the certificates
@@ -36,7 +35,11 @@
   hosts: node1
   gather_facts: false
   module_defaults:
-    ansible.builtin.uri: {ca_path: /etc/elasticsearch/certs/ca.crt, force_basic_auth: true, url_username: elastic, url_password: elastic}
+    ansible.builtin.uri: &login
+      ca_path: /etc/elasticsearch/certs/ca.crt
+      force_basic_auth: true
+      url_username: elastic
+      url_password: "{{ scenario_weak_password }}"
   tasks:
     - name: Add the name to /etc/hosts
       ansible.builtin.lineinfile:
@@ -72,9 +75,9 @@
   tasks:
     - name: Create the index with the default of one replica
       ansible.builtin.uri:
-        url: https://elastic:elastic@localhost:9200/orders
+        <<: *login
+        url: https://localhost:9200/orders
         method: PUT
-        ca_path: /etc/elasticsearch/certs/ca.crt
 
 - name: Give the yellow single node another heap
   ansible.builtin.import_playbook: steadfast.ha.elasticsearch

@@ -20,15 +20,15 @@
         fault: process_kill
         target: holder
         options: {unit: haproxy.service, processes: all}
-        budgets: {"*": 150, page: "{{ drill_room * drill_promised.balancer.check_fault }}", who: {outage_ms: 150, moves: 0}}
+        budgets: {"*": 150, page: "{{ drill_room | float * drill_promised.balancer.check_fault }}", who: {outage_ms: 150, moves: 0}}
       - title: HAProxy stopped on the master, and cannot start
         fault: service_stop
         target: holder
         options: {unit: haproxy.service, broken: true}
         budgets:
-          "*": "{{ drill_room * drill_promised.balancer.clean_stop }}"
-          page: "{{ drill_room * drill_promised.balancer.check_fault }}"
-          who: {outage_ms: "{{ drill_room * drill_promised.balancer.clean_stop }}", moves: 1}
+          "*": "{{ drill_room | float * drill_promised.balancer.clean_stop }}"
+          page: "{{ drill_room | float * drill_promised.balancer.check_fault }}"
+          who: {outage_ms: "{{ drill_room | float * drill_promised.balancer.clean_stop }}", moves: 1}
       # The node with the higher priority returns and takes the VIP.
       - title: HAProxy can start again
         fault: heal
@@ -38,5 +38,5 @@
       - title: Clean stop of the balancer's master
         fault: service_stop
         target: holder
-        budgets: {"*": "{{ drill_room * drill_promised.balancer.clean_stop }}"}
+        budgets: {"*": "{{ drill_room | float * drill_promised.balancer.clean_stop }}"}
       - {title: Start of the stopped balancer, fault: service_start, target: last, settled_command: *home, budgets: {"*": 300}}

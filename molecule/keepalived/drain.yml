@@ -33,7 +33,9 @@
     watch_id: drain
     watch_title: Drain of the master
     watch_text: The maintenance file made the master give up its addresses
-    watch_budgets: {"*": "{{ drill_room * drill_promised.web.clean_stop }}", page: {outage_ms: "{{ drill_room * drill_promised.web.clean_stop }}", moves: 1}}
+    watch_budgets:
+      "*": "{{ drill_room | float * drill_promised.web.clean_stop }}"
+      page: {outage_ms: "{{ drill_room | float * drill_promised.web.clean_stop }}", moves: 1}
 
 - name: Record the state after the drain
   ansible.builtin.import_playbook: record.yml

@@ -21,7 +21,9 @@
     watch_title: A change that needs restarts, node by node
     watch_text: The unit changed, each daemon restarted after a drain
     # One planned move before the master restarts, and none after it.
-    watch_budgets: {"*": "{{ drill_room * drill_promised.web.clean_stop }}", page: {outage_ms: "{{ drill_room * drill_promised.web.clean_stop }}", moves: 1}}
+    watch_budgets:
+      "*": "{{ drill_room | float * drill_promised.web.clean_stop }}"
+      page: {outage_ms: "{{ drill_room | float * drill_promised.web.clean_stop }}", moves: 1}
 
 - name: Simulate a run that was interrupted between writing and loading a unit
   hosts: localhost

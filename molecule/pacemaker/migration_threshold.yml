@@ -76,5 +76,5 @@
     watch_text: nginx was killed twice on the node that served; the first time it was started again, the second time it moved
     # each time until the next monitor, 10 s, and a stop and a start
     watch_budgets:
-      "*": "{{ drill_room * drill_promised.planned_move }}"
-      page: {outage_ms: "{{ drill_room * 2 * (10000 + drill_promised.planned_move) }}", moves: 1, blind_ms: "{{ drill_blind_ms }}"}
+      "*": "{{ drill_room | float * drill_promised.planned_move }}"
+      page: {outage_ms: "{{ drill_room | float * 2 * (10000 + drill_promised.planned_move) }}", moves: 1, blind_ms: "{{ drill_blind_ms }}"}

@@ -38,7 +38,7 @@ drill_probes:
 drill_promised:
   death: 5000
   silence: 9000
-drill_room: "{{ lookup('ansible.builtin.env', 'STEADFAST_ROOM') | default('3', true) | float }}"
+drill_room: "{{ lookup('ansible.builtin.env', 'STEADFAST_ROOM') | default('3', true) }}"
 
 drill_series:
   - title: The elected master killed
@@ -49,8 +49,8 @@ drill_series:
       python3 -c 'import urllib.request as web; web.urlopen("http://127.0.0.1:9200/_cluster/health?wait_for_nodes=3&wait_for_status=green")'
     budgets: &crash
       documents: {outage_ms: 0, blind_ms: 10000, lost_writes: 0}
-      writes: {outage_ms: "{{ drill_room * drill_promised.death }}", lost_writes: 0}
-      master: {outage_ms: "{{ drill_room * drill_promised.death }}"}
+      writes: {outage_ms: "{{ drill_room | float * drill_promised.death }}", lost_writes: 0}
+      master: {outage_ms: "{{ drill_room | float * drill_promised.death }}"}
       health: {wrong: 0}
   - {title: The elected master stopped in order, fault: service_stop, target: holder, heal: true, budgets: *crash}
   - title: Power loss of the elected master
@@ -58,8 +58,8 @@ drill_series:
     target: holder
     budgets: &silent
       documents: {outage_ms: 0, blind_ms: 10000, lost_writes: 0}
-      writes: {outage_ms: "{{ drill_room * drill_promised.silence }}", lost_writes: 0}
-      master: {outage_ms: "{{ drill_room * drill_promised.silence }}"}
+      writes: {outage_ms: "{{ drill_room | float * drill_promised.silence }}", lost_writes: 0}
+      master: {outage_ms: "{{ drill_room | float * drill_promised.silence }}"}
       health: {wrong: 0}
   - {title: Return of the lost node, fault: power_on, target: last, budgets: *crash}
   - title: The elected master cut off from the others, not from the client

@@ -17,8 +17,8 @@ drill_gameday:
         target: holder
         budgets: &crash
           documents: {outage_ms: 0, blind_ms: 10000, lost_writes: 0}
-          writes: {outage_ms: "{{ drill_room * drill_promised.death }}", lost_writes: 0}
-          master: {outage_ms: "{{ drill_room * drill_promised.death }}"}
+          writes: {outage_ms: "{{ drill_room | float * drill_promised.death }}", lost_writes: 0}
+          master: {outage_ms: "{{ drill_room | float * drill_promised.death }}"}
           health: {wrong: 0}
   - name: data-killed
     steps:
@@ -43,8 +43,8 @@ drill_gameday:
         target: holder
         budgets: &silent
           documents: {outage_ms: 0, blind_ms: 10000, lost_writes: 0}
-          writes: {outage_ms: "{{ drill_room * drill_promised.silence }}", lost_writes: 0}
-          master: {outage_ms: "{{ drill_room * drill_promised.silence }}"}
+          writes: {outage_ms: "{{ drill_room | float * drill_promised.silence }}", lost_writes: 0}
+          master: {outage_ms: "{{ drill_room | float * drill_promised.silence }}"}
           health: {wrong: 0}
       - title: The frozen node goes on
         fault: heal

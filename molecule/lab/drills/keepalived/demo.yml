@@ -41,7 +41,7 @@ drill_budgets:
 # stop: the skew + 100 ms. If a service fails, add the time of its check.
 # The budgets allow three times these values, for a busy machine. `make figures` does not.
 drill_promised: "{{ hostvars[groups.keepalived[0]] | steadfast.ha.keepalived_failover_bounds(groups.keepalived) }}"
-drill_room: "{{ lookup('ansible.builtin.env', 'STEADFAST_ROOM') | default('3', true) | float }}"
+drill_room: "{{ lookup('ansible.builtin.env', 'STEADFAST_ROOM') | default('3', true) }}"
 drill_series:
   - title: VRRP output of the master dropped
     fault: cut
@@ -52,6 +52,10 @@ drill_series:
     budgets: {"*": 300, page: 1500}
   # When one master steps down, the VIP is not announced. Its clients wait for the next refresh of the other master, at most 5 s.
   - {title: VRRP heard again, fault: heal, target: last, budgets: {"*": 6000}}
-  - {title: Clean stop of the master, fault: service_stop, target: holder, heal: true, budgets: {"*": "{{ drill_room * drill_promised.web.clean_stop }}"}}
-  - {title: Power loss of the master, fault: power_off, target: holder, budgets: {"*": "{{ drill_room * drill_promised.web.silent_loss }}"}}
+  - title: Clean stop of the master
+    fault: service_stop
+    target: holder
+    heal: true
+    budgets: {"*": "{{ drill_room | float * drill_promised.web.clean_stop }}"}
+  - {title: Power loss of the master, fault: power_off, target: holder, budgets: {"*": "{{ drill_room | float * drill_promised.web.silent_loss }}"}}
   - {title: Return of the lost node, fault: power_on, target: last, budgets: {"*": 150}}

@@ -18,29 +18,31 @@ drill_gameday:
         fault: process_kill
         target: holder
         options: {unit: nginx.service, processes: all}
-        budgets: {"*": 150, page: {outage_ms: "{{ drill_room * drill_promised.web.check_fault }}", moves: 0}}
+        budgets: {"*": 150, page: {outage_ms: "{{ drill_room | float * drill_promised.web.check_fault }}", moves: 0}}
   - name: service-stopped
     steps:
       - title: nginx stopped on the master
         fault: service_stop
         target: holder
         options: {unit: nginx.service}
-        budgets: {"*": 150, page: {outage_ms: "{{ drill_room * drill_promised.web.check_fault }}", moves: 0}}
+        budgets: {"*": 150, page: {outage_ms: "{{ drill_room | float * drill_promised.web.check_fault }}", moves: 0}}
   - name: service-broken
     steps:
       - title: nginx stopped on the master, and cannot start
         fault: service_stop
         target: holder
         options: {unit: nginx.service, broken: true}
-        budgets: {"*": "{{ drill_room * drill_promised.web.clean_stop }}", page: {outage_ms: "{{ drill_room * drill_promised.web.check_fault }}", moves: 1}}
+        budgets:
+          "*": "{{ drill_room | float * drill_promised.web.clean_stop }}"
+          page: {outage_ms: "{{ drill_room | float * drill_promised.web.check_fault }}", moves: 1}
       - {title: nginx can start again, fault: heal, target: last, budgets: {"*": 150}}
   - name: clean-stop
     steps:
-      - {title: Clean stop of the master, fault: service_stop, target: holder, budgets: {"*": "{{ drill_room * drill_promised.web.clean_stop }}"}}
+      - {title: Clean stop of the master, fault: service_stop, target: holder, budgets: {"*": "{{ drill_room | float * drill_promised.web.clean_stop }}"}}
       - {title: Start of the stopped node, fault: service_start, target: last, budgets: {"*": 150}}
   - name: crash
     steps:
-      - {title: Power loss of the master, fault: power_off, target: holder, budgets: {"*": "{{ drill_room * drill_promised.web.silent_loss }}"}}
+      - {title: Power loss of the master, fault: power_off, target: holder, budgets: {"*": "{{ drill_room | float * drill_promised.web.silent_loss }}"}}
       - {title: Return of the lost node, fault: power_on, target: last, budgets: {"*": 150}}
   - name: killed
     steps:
@@ -49,14 +51,14 @@ drill_gameday:
         fault: process_kill
         target: holder
         options: {processes: all}
-        budgets: {"*": "{{ drill_room * drill_promised.web.silent_loss }}"}
+        budgets: {"*": "{{ drill_room | float * drill_promised.web.silent_loss }}"}
   - name: nic
     steps:
       - title: Network card of the master down
         fault: nic_down
         target: holder
         options: {interface: eth0}
-        budgets: {"*": "{{ drill_room * drill_promised.web.silent_loss }}"}
+        budgets: {"*": "{{ drill_room | float * drill_promised.web.silent_loss }}"}
       - {title: Network card up again, fault: heal, target: last, budgets: {"*": 300}}
   - name: vrrp-output
     steps:

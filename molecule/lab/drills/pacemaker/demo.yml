@@ -34,19 +34,19 @@ drill_probes:
 drill_promised:
   silent_loss: "{{ hostvars[groups.pacemaker[0]].pacemaker_totem | steadfast.ha.pacemaker_detection_ms(groups.pacemaker | length) + 500 + 1500 }}"
   planned_move: 2700
-drill_room: "{{ lookup('ansible.builtin.env', 'STEADFAST_ROOM') | default('3', true) | float }}"
+drill_room: "{{ lookup('ansible.builtin.env', 'STEADFAST_ROOM') | default('3', true) }}"
 # Each action of Pacemaker on a running unit starts with a stop, which it checks after 1000 ms. A shorter gap in the probes hides nothing.
-drill_blind_ms: "{{ 300 * drill_room }}"
+drill_blind_ms: "{{ 300 * drill_room | float }}"
 drill_allowed:
   untouched:
     "*": {outage_ms: 150, blind_ms: "{{ drill_blind_ms }}"}
     page: {outage_ms: 150, moves: 0, blind_ms: "{{ drill_blind_ms }}"}
   moved:
-    "*": "{{ drill_room * drill_promised.planned_move }}"
-    page: {outage_ms: "{{ drill_room * drill_promised.planned_move }}", moves: 1, blind_ms: "{{ drill_blind_ms }}"}
+    "*": "{{ drill_room | float * drill_promised.planned_move }}"
+    page: {outage_ms: "{{ drill_room | float * drill_promised.planned_move }}", moves: 1, blind_ms: "{{ drill_blind_ms }}"}
   lost:
-    "*": "{{ drill_room * drill_promised.silent_loss }}"
-    page: {outage_ms: "{{ drill_room * drill_promised.silent_loss }}", moves: 1, blind_ms: "{{ drill_blind_ms }}"}
+    "*": "{{ drill_room | float * drill_promised.silent_loss | float }}"
+    page: {outage_ms: "{{ drill_room | float * drill_promised.silent_loss | float }}", moves: 1, blind_ms: "{{ drill_blind_ms }}"}
 drill_series:
   - {title: Clean stop of the serving node, fault: service_stop, target: holder, budgets: "{{ drill_allowed.moved }}"}
   - {title: Start of the stopped node, fault: service_start, target: last, budgets: "{{ drill_allowed.untouched }}"}

@@ -20,7 +20,7 @@ drill_gameday:
         options: {unit: nginx.service, processes: all}
         budgets:
           "*": "{{ drill_allowed.untouched['*'] }}"
-          page: {outage_ms: "{{ drill_room * (10000 + drill_promised.planned_move) }}", moves: 0, blind_ms: "{{ drill_blind_ms }}"}
+          page: {outage_ms: "{{ drill_room | float * (10000 + drill_promised.planned_move) }}", moves: 0, blind_ms: "{{ drill_blind_ms }}"}
   - name: clean-stop
     steps:
       - title: Clean stop of the serving node

@@ -72,32 +72,32 @@ drill_promised:
   apache: 3000
   address: "{{ hostvars[groups.keepalived[0]] | steadfast.ha.keepalived_failover_bounds(groups.keepalived) }}"
 # The budgets allow three times these values, for a busy machine. `make figures` does not.
-drill_room: "{{ lookup('ansible.builtin.env', 'STEADFAST_ROOM') | default('3', true) | float }}"
+drill_room: "{{ lookup('ansible.builtin.env', 'STEADFAST_ROOM') | default('3', true) }}"
 
 # No write that Tomcat has confirmed may be lost. A request that the probe could not send in time is not a loss.
-__drill_no_loss: &no_loss {wrong: 0, lost_writes: 0, lost_sessions: 0, blind_ms: "{{ drill_room * 100 }}"}
+__drill_no_loss: &no_loss {wrong: 0, lost_writes: 0, lost_sessions: 0, blind_ms: "{{ drill_room | float * 100 }}"}
 # The address answers all the time.
-__drill_vip_up: &vip_up {outage_ms: 150, blind_ms: "{{ drill_room * 100 }}"}
+__drill_vip_up: &vip_up {outage_ms: 150, blind_ms: "{{ drill_room | float * 100 }}"}
 drill_allowed:
-  gone: {"*": {<<: *no_loss, outage_ms: "{{ drill_room * drill_promised.gone }}", errors: "{{ drill_room * 5 }}"}, ping: *vip_up}
-  silence: {"*": {<<: *no_loss, outage_ms: "{{ drill_room * drill_promised.silence }}"}, ping: *vip_up}
+  gone: {"*": {<<: *no_loss, outage_ms: "{{ drill_room | float * drill_promised.gone }}", errors: "{{ drill_room | float * 5 }}"}, ping: *vip_up}
+  silence: {"*": {<<: *no_loss, outage_ms: "{{ drill_room | float * drill_promised.silence }}"}, ping: *vip_up}
   # the request in progress gets an error
   frozen:
-    "*": {outage_ms: "{{ drill_room * drill_promised.frozen }}", wrong: 1, lost_writes: 0, lost_sessions: 0, blind_ms: "{{ drill_room * 100 }}"}
+    "*": {outage_ms: "{{ drill_room | float * drill_promised.frozen }}", wrong: 1, lost_writes: 0, lost_sessions: 0, blind_ms: "{{ drill_room | float * 100 }}"}
     ping: *vip_up
-  retry: {"*": {<<: *no_loss, outage_ms: "{{ drill_room * drill_promised.retry }}"}, ping: *vip_up}
-  reunion: {"*": {<<: *no_loss, outage_ms: "{{ drill_room * drill_promised.reunion }}"}, ping: *vip_up}
-  lossy: {"*": {<<: *no_loss, longest_outage_ms: "{{ drill_room * drill_promised.lossy }}"}, ping: *vip_up}
-  apache: {"*": {<<: *no_loss, outage_ms: "{{ drill_room * drill_promised.apache }}"}, ping: *vip_up}
+  retry: {"*": {<<: *no_loss, outage_ms: "{{ drill_room | float * drill_promised.retry }}"}, ping: *vip_up}
+  reunion: {"*": {<<: *no_loss, outage_ms: "{{ drill_room | float * drill_promised.reunion }}"}, ping: *vip_up}
+  lossy: {"*": {<<: *no_loss, longest_outage_ms: "{{ drill_room | float * drill_promised.lossy }}"}, ping: *vip_up}
+  apache: {"*": {<<: *no_loss, outage_ms: "{{ drill_room | float * drill_promised.apache }}"}, ping: *vip_up}
   apache_broken:
-    "*": {<<: *no_loss, outage_ms: "{{ drill_room * drill_promised.address.web.check_fault }}"}
-    ping: "{{ drill_room * drill_promised.address.web.clean_stop }}"
+    "*": {<<: *no_loss, outage_ms: "{{ drill_room | float * drill_promised.address.web.check_fault }}"}
+    ping: "{{ drill_room | float * drill_promised.address.web.clean_stop }}"
   address:
-    "*": {<<: *no_loss, outage_ms: "{{ drill_room * drill_promised.retry }}"}
-    ping: "{{ drill_room * drill_promised.address.web.clean_stop }}"
+    "*": {<<: *no_loss, outage_ms: "{{ drill_room | float * drill_promised.retry }}"}
+    ping: "{{ drill_room | float * drill_promised.address.web.clean_stop }}"
   balancer:
-    "*": {<<: *no_loss, outage_ms: "{{ drill_room * drill_promised.balancer }}", errors: "{{ drill_room * 20 }}"}
-    ping: "{{ drill_room * drill_promised.address.web.silent_loss }}"
+    "*": {<<: *no_loss, outage_ms: "{{ drill_room | float * drill_promised.balancer }}", errors: "{{ drill_room | float * 20 }}"}
+    ping: "{{ drill_room | float * drill_promised.address.web.silent_loss }}"
 
 drill_series:
   - {title: Tomcat of the user killed, fault: process_kill, target: app1, budgets: "{{ drill_allowed.gone }}"}

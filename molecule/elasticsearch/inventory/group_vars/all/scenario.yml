@@ -64,6 +64,6 @@ scenario_write_script: |
 # The budgets of a planned change. A client that retries notices nothing. Other clients fail for the time of an election.
 scenario_planned:
   documents: {outage_ms: 0, blind_ms: 10000, lost_writes: 0}
-  writes: {outage_ms: "{{ drill_room * drill_promised.death }}", lost_writes: 0}
-  master: {outage_ms: "{{ drill_room * drill_promised.death }}"}
+  writes: {outage_ms: "{{ drill_room | float * drill_promised.death }}", lost_writes: 0}
+  master: {outage_ms: "{{ drill_room | float * drill_promised.death }}"}
   health: {wrong: 0}

@@ -7,6 +7,9 @@ scenario_password: hidden-elastic-1
 scenario_shop_password: hidden-shop-2
 scenario_kibana_password: hidden-kibana-3
 scenario_store_password: hidden-store-4
+# The word "elastic" is part of every path. Before 2.22, Ansible masks a password in the results of modules, which must not confuse the role.
+# Since then it masks it in the output, where lab/tests/test_output.py allows no mask.
+scenario_weak_password: "{{ 'elastic' if ansible_version.full is version('2.22', '<') else scenario_password }}"
 scenario_roles:
   order_writer:
     cluster: [monitor]
