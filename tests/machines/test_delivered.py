@@ -19,7 +19,7 @@ from contextlib import contextmanager
 import pytest
 import yaml
 from steadfast_examples import EXAMPLES, HERE, Example
-from steadfast_holders import check_handovers, find_overlaps
+from steadfast_holders import find_overlaps
 from steadfast_matrix.watch import read_holdings
 
 RESTART_MANAGER = "systemctl restart NetworkManager && nm-online --wait-for-startup --quiet"
@@ -106,9 +106,6 @@ def wait_until(condition: Callable[[], bool], what: str) -> None:
 
 def move_vips(example: Example, node: str) -> None:
     for holder in list_holders(example) - {node}:
-        if example.system == "heartbeat":
-            # For a while, it refuses a group whose addresses another program has removed again and again.
-            run(example, node, "systemctl restart heartbeat && until hbctl status; do sleep 1; done")
         run(example, holder, VIP_SYSTEMS[example.system].format(node=node))
     wait_until(lambda: list_holders(example) == {node} and is_served(example), f"{node} serves")
 
@@ -201,16 +198,14 @@ def test_no_reload_or_restart_gives_a_second_holder(example: Example) -> None:
     if example.system in VIP_SYSTEMS:
         for holder, (node, command) in itertools.product(profiles, commands):
             move_vips(example, holder)
-            began = time.time()
             with record_addresses(example) as logs:
                 run(example, node, command)
                 time.sleep(NOTICE_SECONDS)
                 wait_until(lambda: is_served(example), f"served after {command} on {node}")
             print(f"{holder} holds, {node}: {command}. Then {list_holders(example)} holds")
-            # Only heartbeat has hand-overs, in which both nodes have the address for a moment.
-            script = f"journalctl --unit=heartbeat --since=@{began:.3f} | grep 'event=handed '; true"
-            events = {name: run(example, name, script) for name in profiles if find_overlaps(logs)}
-            problems += [f"{command} on {node}: {problem}" for problem in check_handovers(logs, events)]
+            problems += [f"{command} on {node}: {overlap}" for overlap in find_overlaps(logs)]
+            if example.system == "heartbeat" and list_holders(example) != {holder}:
+                problems.append(f"{command} on {node}: the VIP has moved")
     else:
         for node, command in commands:
             run(example, node, command)

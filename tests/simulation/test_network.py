@@ -262,10 +262,11 @@ def test_any_node_with_carrier_is_better_than_a_holder_without(cluster: Build, v
     c = cluster(failback=OFF).up()
     n1, n2 = c.world.machines["n1"], c.world.machines["n2"]
     if trouble == "lost addresses":
-        for _ in range(3):
+        for _ in range(30):
             n1.addresses.discard(vip)
             c.world.deliver(n1, GroupReport(vip, Stage.ADDRESS_LOST, "by hand"))
-            c.run(500)
+            c.run(50)
+        c.run(500)
     else:
         for up in [False, True] * 6:
             c.world.deliver(n1, CarrierChanged("eth0", up))
@@ -290,7 +291,7 @@ def test_carrier_lost_everywhere_moves_nothing(cluster: Build, vip: str) -> None
 def test_a_removed_address_is_put_back(cluster: Build, vip: str) -> None:
     c = cluster().up()
     n1 = c.world.machines["n1"]
-    for _ in range(2):
+    for _ in range(29):
         n1.addresses.discard(vip)
         c.world.deliver(n1, GroupReport(vip, Stage.ADDRESS_LOST, "by hand"))
         c.run(50)
@@ -298,7 +299,7 @@ def test_a_removed_address_is_put_back(cluster: Build, vip: str) -> None:
     n1.addresses.discard(vip)
     c.world.deliver(n1, GroupReport(vip, Stage.ADDRESS_LOST, "by hand"))
     c.run(500)
-    assert c.holders(vip) == ("n2",)  # three times within a minute: this is no place for it
+    assert c.holders(vip) == ("n2",)  # more often than reloads of a network manager can explain
 
 
 # --- three nodes ---------------------------------------------------------------------------------------

@@ -48,7 +48,8 @@ DEAF_KEEPALIVES = 3
 #: Differences of ping nodes must last for so many keepalives (as ipfail's delay).
 PING_KEEPALIVES = 2
 #: So many addresses removed by another program within the window, and the group counts as unable to run here.
-MAX_ADDRESS_LOSSES = 3
+#: Reloads must not reach it: each ``netplan apply`` removes the addresses several times, and they are back at once.
+MAX_ADDRESS_LOSSES = 30
 LOSSES_WINDOW_NS = 60 * SECOND
 
 _MAY_TAKE = (WireState.IDLE, WireState.CLAIMING)
