@@ -11,3 +11,5 @@ __redis_cluster_packages:
 __redis_cluster_repositories: {}
 __redis_cluster_units: {redis: redis-server.service, valkey: valkey-server.service}
 __redis_cluster_build_packages: [build-essential, libssl-dev, libsystemd-dev, pkg-config]
+# The policy of Debian 12 lets the server make no socket file at all. That of EL has this rule.
+__redis_cluster_selinux_rules: ["redis_t:redis_runtime_t:sock_file:create,getattr,setattr,unlink,write"]

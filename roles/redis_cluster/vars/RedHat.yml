@@ -12,3 +12,4 @@ __redis_cluster_packages:
 __redis_cluster_repositories: {}
 __redis_cluster_units: {redis: redis.service, valkey: valkey.service}
 __redis_cluster_build_packages: [gcc, make, openssl-devel, systemd-devel, tar]
+__redis_cluster_selinux_rules: []

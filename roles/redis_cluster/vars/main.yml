@@ -17,6 +17,7 @@ __redis_cluster_needs:
     client_sources: "{{ redis_cluster_client_sources }}"
   selinux_ports: "{{ {'redis_port_t': redis_cluster_firewall_openings | map(attribute='port') | flatten} if redis_cluster_manage_selinux | bool else {} }}"
   selinux_contexts: "{{ __redis_cluster_labels if redis_cluster_manage_selinux | bool else {} }}"
+  selinux_rules: "{{ __redis_cluster_distribution.selinux_rules if redis_cluster_manage_selinux | bool else [] }}"
 # Not redis_conf_t: Debian's policy does not let the server enter a directory with that label.
 __redis_cluster_labels: >-
   {{ {redis_cluster_data_dir: 'redis_var_lib_t', redis_cluster_config_dir: 'redis_var_lib_t', redis_cluster_runtime_dir: 'redis_var_run_t'} }}

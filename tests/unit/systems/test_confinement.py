@@ -148,3 +148,17 @@ def test_debians_policy_has_other_names_than_that_of_el() -> None:
     params = build_params("a", manage_hosts=False, needs={"redis_cluster": needs})
     state["programs"].append("semanage")
     assert "semanage" not in str(plan_hosts(["a"], {"a": params}, {"a": state})[1]["a"]["changes"]["selinux"])
+
+
+def test_a_rule_is_installed_once_and_removed_when_no_system_needs_it() -> None:
+    setting = "rule redis_t:redis_runtime_t:sock_file:create,unlink"
+    module = selinux.name_module(setting)
+    state = {**build_state("EL 9"), "selinux": {"now": {}, "local": {}, "aliases": {}}}
+    state["programs"].append("semanage")
+    change = selinux.plan_selinux({setting: "on"}, state)
+    rule = "(allow redis_t redis_runtime_t (sock_file (create unlink)))"
+    assert [command[-2:] for command in change.commands] == [[module, f"(optional {module} {rule})"]]
+    state["selinux"].update(now={setting: "on"}, local={setting: "on"})
+    state["record"] = {"selinux": {"wanted": {setting: "on"}, "before": change.before}}
+    assert selinux.plan_selinux({setting: "on"}, state).commands == []
+    assert selinux.plan_selinux({}, state).commands == [["semodule", "--remove", module]]

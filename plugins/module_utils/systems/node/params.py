@@ -54,8 +54,8 @@ _FORMATS = {
 class PlayInput(TypedDict):
     """What the action node_needs has collected from the systems of the play. It arrives as the variable ``play``."""
 
-    #: system -> its ``__SYSTEM_needs``: sysctl, selinux_booleans, selinux_ports, selinux_contexts, time, watchdog, the
-    #: addresses that it sends from, and firewall (see ``_FirewallNeeds``)
+    #: system -> its ``__SYSTEM_needs``: sysctl, selinux_booleans, selinux_ports, selinux_contexts, selinux_rules, time,
+    #: watchdog, the addresses that it sends from, and firewall (see ``_FirewallNeeds``)
     needs: dict[str, Variables]
     openings: list[Opening]
     is_limited: bool
@@ -312,6 +312,8 @@ def _parse_role_needs(role: str, declared: Variables) -> Needs:
     for variable, directory, label in list_entries("selinux_contexts"):
         path = _check_format(variable, "directory", directory).rstrip("/")
         selinux[f"fcontext {path}"] = _check_format(variable, "name", label)
+    # Only systems have rules. No variable of the user does.
+    selinux.update({f"rule {rule}": "on" for rule in _to_list(declared.get("selinux_rules"))})
     needs: Needs = {}
     if sysctl:
         needs["sysctl"] = sysctl

@@ -258,6 +258,10 @@ def _read_selinux(run: Run, settings: Collection[str]) -> Selinux:
             booleans = re.findall(r"(\w+) --> (on|off)", run(["getsebool", "-a"])[1])
             local.update({f"boolean {name}": value for name, value in booleans})
             continue
+        if kind == "rule":
+            modules = run(["semodule", "--list-modules"])[1].split()
+            local.update({setting: "on" for setting in settings if selinux.name_module(setting) in modules})
+            continue
         local.update(selinux.parse_labels(run(["semanage", kind, "--list", "--locallist"])[1]))
         if any(setting.startswith(kind) and setting not in local for setting in names.values()):
             policy.update(selinux.parse_labels(run(["semanage", kind, "--list"])[1]))

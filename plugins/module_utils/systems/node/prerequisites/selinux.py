@@ -1,13 +1,15 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The prerequisite SELinux: booleans, labels of ports and of directories. The mode of SELinux is never changed.
+"""The prerequisite SELinux: booleans, labels of ports and directories, and rules. The mode is never changed.
 
 A setting is 'boolean NAME', 'port tcp/7000' or 'fcontext /directory'; its value is on, off or a type.
+'rule SOURCE:TARGET:CLASS:PERMISSION,…' is on while a policy module with this one rule is installed.
 Source: semanage(8). ``-a`` refuses what has an entry of its own, ``-m`` what has none; a range is no entry of a port.
 """
 
 from __future__ import annotations
 
+import hashlib
 import re
 from collections.abc import Mapping
 
@@ -24,6 +26,8 @@ from ..types import (
 )
 
 _SUBTREE_PATTERN = "(/.*)?"
+#: semodule takes the name of a module from the name of its file.
+_INSTALL_MODULE = 'cd "$(mktemp -d)" && trap \'rm -r "$PWD"\' EXIT && echo "$2" >"$1.cil" && semodule --install "$1.cil"'
 
 
 def parse_labels(output: str) -> dict[str, str]:
@@ -46,6 +50,12 @@ def resolve_alias(setting: str, aliases: Mapping[str, str]) -> str:
     return f"{kind} {aliases[alias]}{name.removeprefix(alias)}"
 
 
+def name_module(setting: str) -> str:
+    """Return the name of the policy module for a setting 'rule …'. Another rule gets another name."""
+    source = setting.split()[1].partition(":")[0]
+    return f"steadfast_{source}_{hashlib.sha256(setting.encode()).hexdigest()[:8]}"
+
+
 def plan_selinux(wanted: Mapping[str, str], state: State) -> Change:
     """Change the settings in one transaction. One that is no longer wanted gets its earlier value."""
     now, local = state["selinux"]["now"], state["selinux"]["local"]
@@ -59,8 +69,14 @@ def plan_selinux(wanted: Mapping[str, str], state: State) -> Change:
     differing = {name: value for name, value in earlier.items() if name not in wanted and local.get(name, "") != value}
     differing.update({name: value for name, value in wanted.items() if not _is_same(now.get(name, ""), value)})
     aliases = state["selinux"]["aliases"]
-    lines = [_format_import_line(resolve_alias(name, aliases), value, name in now) for name, value in differing.items()]
+    rules = {name: value for name, value in differing.items() if name.startswith("rule ")}
+    lines = [
+        _format_import_line(resolve_alias(name, aliases), value, name in now)
+        for name, value in differing.items()
+        if name not in rules
+    ]
     commands: list[Command] = [["sh", "-c", 'printf "%s\\n" "$@" | semanage import', "sh", *lines]] if lines else []
+    commands += [_build_rule_command(name, value) for name, value in rules.items()]
     for name in {**earlier, **wanted}:
         kind, directory = name.split()
         if kind == "fcontext":
@@ -69,7 +85,7 @@ def plan_selinux(wanted: Mapping[str, str], state: State) -> Change:
             commands.append([MAY_FAIL, "restorecon", "-R", directory])
     return Change(
         "set SELinux booleans and labels" if wanted else "restore SELinux booleans and labels",
-        [f"{name} is {now.get(name, 'unlabelled')}, not {value or 'the default'}" for name, value in differing.items()],
+        [f"{name} is {now.get(name, 'not set')}, not {value or 'the default'}" for name, value in differing.items()],
         packages=packages,
         commands=commands,
         before={} if packages else {name: earlier.get(name, local.get(name, "")) for name in wanted},
@@ -79,6 +95,16 @@ def plan_selinux(wanted: Mapping[str, str], state: State) -> Change:
 def _is_same(first: str, second: str) -> bool:
     """Compare two values. Debian's policy takes EL's NAME_var_run_t as an alias, and lists it as NAME_runtime_t."""
     return first.replace("_runtime_t", "_var_run_t") == second.replace("_runtime_t", "_var_run_t")
+
+
+def _build_rule_command(setting: str, value: str) -> Command:
+    """Install or remove the module of a rule. It is optional: a policy that lacks one of the types ignores it."""
+    module = name_module(setting)
+    if not value:
+        return ["semodule", "--remove", module]
+    source, target, object_class, permissions = setting.split()[1].split(":")
+    rule = f"(allow {source} {target} ({object_class} ({permissions.replace(',', ' ')})))"
+    return ["sh", "-c", _INSTALL_MODULE, "sh", module, f"(optional {module} {rule})"]
 
 
 def _format_import_line(setting: str, value: str, has_entry: bool) -> str:
