@@ -300,6 +300,9 @@ argument_specs:
           sites_dir:
             type: str
             description: Directory of the sites, relative to C(config_dir).
+          site_prefix:
+            type: str
+            description: What the file name of each site has before C(steadfast-). Apache reads the files in the order of their names.
           data_dir:
             type: str
             description: Directory of C(workers.properties) and of certificates, relative to C(config_dir).

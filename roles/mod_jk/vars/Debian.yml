@@ -18,6 +18,7 @@ __mod_jk_layout:
   load_file: mods-available/jk.load
   generated_file: mods-available/jk_steadfast.conf
   sites_dir: sites-available
+  site_prefix: ""
   data_dir: steadfast
   shm_file: ${APACHE_RUN_DIR}/jk-runtime-status
   modules_dir: /usr/lib/apache2/modules

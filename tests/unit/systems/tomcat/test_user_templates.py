@@ -201,7 +201,7 @@ def test_a_site_keeps_an_option_that_python_does_not_know() -> None:
         "extra": "",
         "verify": True,
     }
-    [site] = parse_sites([entry, {**entry, "name": "b", "server_admin": "me"}])
+    [site] = parse_sites([entry, {**entry, "name": "b", "server_admin": "me"}], "")
     assert site["server_admin"] == "me"
 
 

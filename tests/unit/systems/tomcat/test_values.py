@@ -237,6 +237,12 @@ def test_el_gets_its_own_layout() -> None:
     assert cluster.configs["app1"]["tomcat"]["installation"]["home"] == "/opt/steadfast-tomcat/a-abc"
 
 
+def test_the_prefix_of_the_sites_is_no_pattern() -> None:
+    run = first_examples.make_run("tomcat", first_examples.make_facts("Debian 13"), mod_jk_layout={"site_prefix": "*"})
+    with pytest.raises(ValidationError, match="site_prefix may have only"):
+        run.check()
+
+
 def test_two_versions_share_one_path() -> None:
     own = get_instance(render_cluster(applications=[make_application("shop##2"), make_application("shop##1")]))
     assert (list(own["contexts"]), own["pages"]) == (["shop##1", "shop##2"], {"/shop": ["/shop/"]})

@@ -5,9 +5,10 @@
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Mapping
 
-from ....pipeline.errors import raise_errors
+from ....pipeline.errors import ValidationError, raise_errors
 from ....pipeline.types import select_keys
 from .types import Layout
 
@@ -24,6 +25,9 @@ def build_layout(defaults: Mapping[str, str], overrides: Mapping[str, str]) -> L
     ]
     # The private Apache works in a copy of that directory. It would otherwise overwrite a live file.
     raise_errors(f"mod_jk_layout: {path} must be in {paths['config_dir']}" for path in outside)
+    # The role removes the files with this prefix that are not its sites.
+    if not re.fullmatch(r"[A-Za-z0-9_-]*", paths["site_prefix"]):
+        raise ValidationError("mod_jk_layout: site_prefix may have only letters, digits, - and _")
     return select_keys(Layout, paths)
 
 

@@ -52,7 +52,9 @@ def parse_balancer_params(
     status_worker = _check_worker_name("mod_jk_status_worker", variables["mod_jk_status_worker"])
     if balancer == status_worker:
         raise ValidationError(f"mod_jk_status_worker and mod_jk_balancer are both {balancer}. Rename one")
-    sites = parse_sites(variables["mod_jk_sites"])
+    distribution = variables["__mod_jk_distribution"]
+    layout = build_layout(distribution["layout"], variables["mod_jk_layout"])
+    sites = parse_sites(variables["mod_jk_sites"], layout["site_prefix"])
     uri_map = [parse_mount("mod_jk_uri_map", entry) for entry in variables["mod_jk_uri_map"]]
 
     properties = read_properties(split_text(variables["mod_jk_properties"], "mod_jk_properties, line "))
@@ -79,8 +81,6 @@ def parse_balancer_params(
     def resolve_directives(prefix: str) -> Directives:
         return build_worker("", resolve_references(sections[prefix], sections), "", warnings).directives
 
-    distribution = variables["__mod_jk_distribution"]
-    layout = build_layout(distribution["layout"], variables["mod_jk_layout"])
     if not (variables["mod_jk_source"] or variables["mod_jk_packages"] or "jk" in distribution["packages"]):
         raise ValidationError("this distribution has no package of mod_jk. Set mod_jk_source, or mod_jk_packages")
     params = BalancerParams(

@@ -70,7 +70,8 @@ class Apache:
         """Return all files but the content of the generated one. Former sites and certificates are removed."""
         layout, rendered = self._layout, self._rendered
         enabled_dir = layout["sites_dir"].replace("-available", "-enabled")
-        patterns = [f"{directory}/steadfast-*.conf" for directory in (layout["sites_dir"], enabled_dir)]
+        site_files = f"{layout['site_prefix']}steadfast-*.conf"
+        patterns = [f"{directory}/{site_files}" for directory in (layout["sites_dir"], enabled_dir)]
         patterns += [f"{layout['data_dir']}/*.{part}.pem" for part in ("certificate", "key")]
         files = {path: File() for pattern in patterns for path in glob.glob(pattern)}
         files.update({path: File() for path in self._list_disabled_files().values()})

@@ -101,7 +101,7 @@ def _merge_sites(first: Site, second: Site) -> Site:
     }
 
 
-def parse_sites(entries: Sequence[Site]) -> list[Site]:
+def parse_sites(entries: Sequence[Site], prefix: str) -> list[Site]:
     """Return the sites in the order of their files. Raises ValidationError.
 
     Apache answers from the first site that has a name. So entries with one name, address and port become one site.
@@ -115,5 +115,5 @@ def parse_sites(entries: Sequence[Site]) -> list[Site]:
         # The first site gets all unknown names. A wildcard must come after the names that it covers.
         names = list_names(site)
         rank = "000-" if not names else "zzz-" if "*" in "".join(names) else ""
-        site["file_name"] = f"steadfast-{rank if has_several else ''}{site['name']}.conf"
+        site["file_name"] = f"{prefix}steadfast-{rank if has_several else ''}{site['name']}.conf"
     return sorted(sites.values(), key=lambda site: site["file_name"])

@@ -33,6 +33,8 @@ class Layout(TypedDict):
     generated_file: str
     #: The directory of the sites.
     sites_dir: str
+    #: What the file name of each site has before ``steadfast-``.
+    site_prefix: str
     #: The directory of ``workers.properties``, ``uriworkermap.properties`` and certificates.
     data_dir: str
     #: The value for ``JkShmFile``.

@@ -9,10 +9,12 @@ import itertools
 from typing import Any
 
 import pytest
+import yaml
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.tomcat.mod_jk import drains, mounts, schema, status
 from module_utils.systems.tomcat.mod_jk.certificates import check_certificates
 from module_utils.systems.tomcat.mod_jk.service import Apache
+from pipeline_run import ROOT
 from tomcat_cluster import make_application, parse_balancer
 
 BOTH = {"app1", "app2"}
@@ -103,6 +105,29 @@ def test_an_application_goes_only_to_the_tomcats_that_have_it(local_apache: Any)
         {"app2"},
         {"app2"},
     ]
+
+
+def test_on_el_the_default_site_of_mod_ssl_hides_no_site(local_apache: Any, certificates: list[dict[str, str]]) -> None:
+    layout = yaml.safe_load((ROOT / "roles/mod_jk/vars/RedHat.yml").read_text(encoding="utf-8"))["__mod_jk_layout"]
+    local_apache.layout.update({key: layout[key] for key in layout if layout[key].startswith(("conf.", "site"))})
+    root, endpoint = local_apache.root, f"{local_apache.address}:18443"
+    with (root / "apache2.conf").open("a") as stream:
+        stream.write("IncludeOptional conf.modules.d/*.conf\nIncludeOptional conf.d/*.conf\n")
+    (root / "conf.d").mkdir()
+    (root / "localhost.pem").write_text("".join(certificates[1].values()))
+    default_site = f"<VirtualHost _default_:18443>\nSSLEngine on\nSSLCertificateFile {root}/localhost.pem\n"
+    (root / "conf.d/ssl.conf").write_text(f"Listen {endpoint} https\n{default_site}</VirtualHost>\n")
+    for name in ("shop", "jk"):
+        local_apache.serve({"name": name, "address": "*", "port": 18443, "tls": certificates[0]})
+        assert local_apache.routes("/shop/", base=f"https://{endpoint}") == BOTH
+    # A site may use a Define of jk.conf. The file of the former site is gone.
+    assert [path.name for path in sorted((root / "conf.d").iterdir())] == [
+        "jk_steadfast.conf",
+        "mod_jk_steadfast.conf",
+        "site-steadfast-jk.conf",
+        "ssl.conf",
+    ]
+    assert "Listen" not in (root / layout["generated_file"]).read_text()
 
 
 def test_https_comes_by_a_reload(local_apache: Any, certificates: list[dict[str, str]]) -> None:
