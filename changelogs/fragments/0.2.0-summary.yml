@@ -22,6 +22,8 @@ major_changes:
 minor_changes:
   - Runs on ansible-core 2.16 to 2.22. ``docs/tested.md`` says which system has run on which version and distribution.
 bugfixes:
+  - role mod_jk - on EL, the default site of ``mod_ssl`` no longer hides a site with TLS and without ``server_name``.
+  - role elasticsearch - on EL, installs ``tar``, and for the repository ``dnf-plugins-core`` and ``gnupg2``.
   - role drill - the values of ``drill_power_environment`` are no longer hidden in all later output.
   - role tomcat - compiled JSPs are removed when the version of Tomcat has changed.
 breaking_changes:

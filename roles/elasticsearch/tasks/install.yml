@@ -30,13 +30,13 @@
             mode: "0750"
           - {path: "{{ __elasticsearch_config.certificates[:1] | map(attribute='dest') | map('dirname') | list }}", state: directory}
 
-    - name: Install Java
+    - name: Install Java, and the tools that download and unpack Elasticsearch
       ansible.builtin.include_role:
         name: steadfast.ha.cluster
         tasks_from: install
       vars:
-        cluster_packages: "{{ elasticsearch_java_packages }}"
-      when: elasticsearch_java_packages | length > 0
+        cluster_packages: "{{ __elasticsearch_config.packages }}"
+      when: __elasticsearch_config.packages | length > 0
 
     - name: Add the package repository of Elastic
       ansible.builtin.include_tasks: "{{ __cluster_system_tasks }}/repository.yml"

@@ -2,6 +2,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
+# From the other files of this directory. See docs/distributions.md.
+__elasticsearch_distribution: "{{ ansible_facts | steadfast.ha.distribution_vars('elasticsearch') }}"
+
 # for the role node
 __elasticsearch_needs:
   sysctl: "{{ elasticsearch_sysctl }}"

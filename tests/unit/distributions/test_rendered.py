@@ -104,7 +104,9 @@ def check_redis_cluster(row: Rendered) -> None:
 
 
 def check_elasticsearch(row: Rendered) -> None:
-    assert row.packages == [f"elasticsearch{'-' if row.is_el else '='}{row.config['version']}"]
+    tools = ["tar", "dnf-plugins-core", "gnupg2"] if row.is_el else []
+    assert row.packages == [*tools, f"elasticsearch{'-' if row.is_el else '='}{row.config['version']}"]
+    assert row.config["packages"] == tools
     assert row.urls == [f"https://artifacts.elastic.co/packages/{row.version}.x/{'yum' if row.is_el else 'apt'}"]
     assert row.config["home"] == "/usr/share/elasticsearch"
     assert "User=elasticsearch" in json.dumps(row.config)

@@ -86,12 +86,22 @@ def test_pcs_and_the_quorum_device_are_installed_only_if_they_are_used() -> None
     ("variables", "packages"),
     [
         ({"redis_cluster_version": "8.0.7"}, ["valkey-8.0.7"]),
-        ({"redis_cluster_flavour": "redis", "redis_cluster_version": "7.2.14"}, ["redis-7.2.14", "@redis:7"]),
+        ({"redis_cluster_flavour": "redis", "redis_cluster_version": "7.2.14"}, ["redis-7.2.14", "@redis:7/common"]),
     ],
 )
 def test_el_9_has_valkey_and_a_module_stream_of_redis(variables: dict[str, str], packages: list[str]) -> None:
     run = make_run("redis_cluster", make_facts("Rocky 9"), **variables)
     assert run.render().configs["db1"]["server"]["packages"] == packages
+
+
+@pytest.mark.parametrize(("release", "packages"), [("Rocky 9", ["java", "tar"]), ("Debian 13", ["java"])])
+def test_an_archive_of_elasticsearch_gets_tar_on_el(release: str, packages: list[str]) -> None:
+    source = {"url": "https://example.org/a.tar.gz", "checksum": "sha256:" + "0" * 64}
+    variables = {"install": "archive", "source": source, "java_packages": ["java"]}
+    run = make_run(
+        "elasticsearch", make_facts(release), **{f"elasticsearch_{key}": variables[key] for key in variables}
+    )
+    assert run.render().configs["es1"]["packages"] == packages
 
 
 @pytest.mark.parametrize(

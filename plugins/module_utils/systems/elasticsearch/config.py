@@ -83,7 +83,7 @@ def render_config(host: ElasticsearchHost, render: Render) -> Config:
         "ports": [get_http_port(settings), get_transport_port(settings)],
         "heap": _parse_heap(options, host),
         "java_home": params["java_home"],
-        "java_packages": params["java_packages"],
+        "packages": [*params["java_packages"], *params["tool_packages"]],
         "download": download,
         "sources": sources,
         "plugins": {plugin["name"]: plugin.get("checksum", "") for plugin in params["plugins"]},

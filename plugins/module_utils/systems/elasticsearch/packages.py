@@ -10,10 +10,11 @@ from .types import Config, Params, Validation
 
 
 def list_packages(params: Params, config: Config, validation: Validation) -> list[PackageRequest]:
-    """Return Java, and Elasticsearch if it comes from the vendor's repository."""
+    """Return Java and tools, and Elasticsearch if it comes from the vendor's repository."""
     if not validation["install"]:
         return []
-    requests = [build_request((params["java_packages"], "elasticsearch_java_packages"))]
+    java = (params["java_packages"], "elasticsearch_java_packages")
+    requests = [build_request(java, (params["tool_packages"], "elasticsearch_install"))]
     if params["install"] == "repository" and not validation["is_installed"]:
         os_family: OsFamily = "Debian" if config["download"].endswith(".deb") else "RedHat"
         major, kind = params["version"].partition(".")[0], "apt" if os_family == "Debian" else "yum"

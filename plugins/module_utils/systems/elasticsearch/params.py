@@ -53,7 +53,8 @@ def parse_params(host_input: HostInput) -> Params:
     raise_errors(errors)
     size, options = heap.split_heap(variables["heap"], variables["jvm_options"])
     derived = {"objects": list_objects(variables), "open_ports": _list_open_ports(variables)}
-    return select_keys(Params, {**variables, **derived, "heap": size, "jvm_options": options})
+    tools = variables["__elasticsearch_distribution"]["tool_packages"][variables["install"]]
+    return select_keys(Params, {**variables, **derived, "heap": size, "jvm_options": options, "tool_packages": tools})
 
 
 def check_directory(path: str, unit_extra: str) -> list[str]:

@@ -76,6 +76,8 @@ class Params(CommonParams, ServiceOptions):
     source: Source
     prefix: str
     java_packages: list[str]
+    #: what the distribution needs to download and unpack Elasticsearch
+    tool_packages: list[str]
     repository_url: str
     java_home: str
     plugins: list[Source]
@@ -313,7 +315,8 @@ class Config(ServiceOptions):
     #: bytes
     heap: int
     java_home: str
-    java_packages: list[str]
+    #: Java, and the tools that download and unpack Elasticsearch
+    packages: list[str]
     #: where the archive or package is put
     download: str
     #: path on the node -> where it comes from

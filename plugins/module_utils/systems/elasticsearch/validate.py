@@ -124,9 +124,9 @@ def _list_restart_reasons(node: Node, config: Config) -> list[str]:
 
 
 def _list_missing_prerequisites(node: Node, config: Config, will_start: bool) -> list[str]:
-    """Return the directories to create or to give to the user, and the Java packages to install.
+    """Return the directories to create or to give to the user, and the packages to install.
 
-    Owners and Java are only checked before a start: a shared file system may always show another owner.
+    Owners and packages are only checked before a start: a shared file system may always show another owner.
     """
     steps, user = [], node.service.service_user
     for directory in config["directories"]:
@@ -134,7 +134,7 @@ def _list_missing_prerequisites(node: Node, config: Config, will_start: bool) ->
             steps.append(f"create {directory}")
         elif will_start and _read_owner(directory) != user:
             steps.append(f"give {directory} to the user {user}")
-    packages = config["java_packages"] if will_start else []
+    packages = config["packages"] if will_start else []
     return steps + [f"install {package}" for package in packages if not any(read_versions(node.run, package))]
 
 
