@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # Debian and Ubuntu: program -> its package. Sources: the archives of Debian 12 and 13, and Ubuntu's package index.
-# Units and paths are in plugins/module_utils/systems/node, because the module node_info reads them without the role.
+# Units and paths are in Python, with their sources, because the module node_info reads them without the role:
+# CHRONY in clock.py, TIMERS in updates.py and LOGIN in disks.py, in plugins/module_utils/systems/node/prerequisites.
 __node_package_names:
   chronyc: chrony
   iscsiadm: open-iscsi

@@ -7,7 +7,8 @@
 # docs/explanation/high-availability at github.com/canonical/ubuntu-server-documentation.
 # Ubuntu's package index has the names from Debian.yml. In universe: corosync-qdevice, corosync-qnetd,
 # resource-agents-extra, and on 22.04 pcs and fence-agents-extra.
-# Not checked: the path /etc/default/pacemaker, and that 24.04 has fence-agents-extra.
+# fence-agents-extra in 24.04: the release notes of 22.04 introduce it, and those of 24.10 still name it.
+# Not checked: the path /etc/default/pacemaker. It is that of Debian's package, from which Ubuntu's is derived.
 __pacemaker_agent_packages: [resource-agents-base, resource-agents-extra, fence-agents-base, fence-agents-extra]
 __pacemaker_agent_aliases:
   resource-agents: [resource-agents-base, resource-agents-extra]

@@ -21,7 +21,9 @@ from ..types import (
     TimeWanted,
 )
 
-#: family -> unit and configuration of chrony
+#: family -> unit and configuration of chrony. Sources: Debian's package; chrony-client.md at
+#: github.com/canonical/ubuntu-server-documentation; chrony.spec of EL 9 at github.com/openela-main/chrony;
+#: for EL 10 vars/RedHat_10.yml and tasks/main.yml at github.com/linux-system-roles/timesync.
 CHRONY = {"Debian": ("chrony.service", "/etc/chrony/chrony.conf"), "RedHat": ("chronyd.service", "/etc/chrony.conf")}
 #: On Debian their packages have these names too, and apt removes them for chrony.
 OTHER_DAEMONS = ("systemd-timesyncd.service", "ntpsec.service", "ntp.service", "ntpd.service", "openntpd.service")

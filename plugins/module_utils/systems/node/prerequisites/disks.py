@@ -27,7 +27,9 @@ from ..types import (
 )
 
 INITIATOR = "/etc/iscsi/initiatorname.iscsi"
-#: family -> the unit that logs in at boot
+#: family -> the unit that logs in at boot. Sources: Debian's package; iscsi-initiator-or-client.md at
+#: github.com/canonical/ubuntu-server-documentation; the spec files of EL 9 and 10 at
+#: github.com/openela-main/iscsi-initiator-utils.
 LOGIN = {"Debian": "open-iscsi.service", "RedHat": "iscsi.service"}
 RULES, NAMES = "/etc/udev/rules.d/99-steadfast-disks.rules", "/dev/disk/cluster"
 MULTIPATH, MULTIPATHD = "/etc/multipath.conf", "multipathd.service"

@@ -19,6 +19,9 @@ from ..types import (
     UpdatesWanted,
 )
 
+#: family -> the timers that install updates. Sources: Debian's package apt; automatic-updates.md at
+#: github.com/canonical/ubuntu-server-documentation; dnf.spec of EL 9 at github.com/openela-main/dnf.
+#: EL 10 has dnf-automatic too, and no dnf5 (github.com/minimization/content-resolver-input).
 TIMERS = {"Debian": ["apt-daily-upgrade.timer"], "RedHat": ["dnf-automatic.timer", "dnf-automatic-install.timer"]}
 DROP_IN = "/etc/systemd/system/{}.d/steadfast.conf"
 APT = "/etc/apt/apt.conf.d/99steadfast-node"
