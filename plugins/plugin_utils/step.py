@@ -112,7 +112,9 @@ class StepAction(ActionBase):
             return {}
         result = self.run_module("ansible.legacy.setup", {"gather_subset": ["!all", "!min", *self.system.facts]})
         if result.get("failed"):
-            raise AnsibleActionFail(f"cannot gather facts: {result.get('msg')}")
+            # The first module of a run. If sudo or Python is missing, only its standard error says so.
+            reason = " ".join(str(result[key]).strip() for key in ("module_stderr", "msg") if result.get(key))
+            raise AnsibleActionFail(f"cannot gather facts: {reason}")
         self._templar.available_variables = {**self.task_vars, **namespace_facts(result["ansible_facts"])}
         return {"ansible_facts": result["ansible_facts"]}
 

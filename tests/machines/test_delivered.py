@@ -236,4 +236,7 @@ def test_network_manager_does_not_adopt_a_vip_and_the_openings_outlive_a_boot(ex
         run(example, node, "python3 /usr/local/lib/steadfast/firewall check")
     if example.system == "pacemaker":
         example.check_playbook("steadfast.ha.pacemaker")
+    if example.system == "redis_cluster":
+        # The two failovers have put two masters on one machine.
+        example.check_playbook("steadfast.ha.redis_cluster_spread")
     example.check_playbook(f"steadfast.ha.{example.system}_verify")

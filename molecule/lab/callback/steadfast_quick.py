@@ -34,7 +34,7 @@ description: Caches the imports of modules and the compiled code of collections,
 """
 
 CACHE = Path(__file__).resolve().parents[3] / "build" / "bytecode" / "controller"
-_parse: Any = getattr(module_common, "_compile_module_ast", None)
+_parse: Any = getattr(module_common, "_compile_module_ast", lambda _name, source: ast.parse(source))
 
 
 def load_or_compute(name: str, source: str | bytes, make: Callable[[], bytes]) -> bytes:
@@ -78,6 +78,9 @@ class CallbackModule(CallbackBase):
         super().__init__()
         CACHE.mkdir(parents=True, exist_ok=True)
         module_common._compile_module_ast = _parse_imports_cached
+        if not hasattr(module_common, "_get_module_metadata"):
+            # Before 2.19 the file calls compile() itself, and only to find imports.
+            module_common.compile = lambda source, name, _mode, _flags: _parse_imports_cached(name, source)
         _collection_finder.compile = _compile_cached
         # What nearly every task loads: once, before the forks.
         loader.filter_loader.get("bool")

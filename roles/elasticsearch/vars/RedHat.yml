@@ -9,3 +9,4 @@ __elasticsearch_tool_packages:
   archive: [tar]
   package: [tar]
   repository: [tar, dnf-plugins-core, gnupg2]
+__elasticsearch_selinux_rules: []

@@ -8,6 +8,7 @@ __elasticsearch_distribution: "{{ ansible_facts | steadfast.ha.distribution_vars
 # for the role node
 __elasticsearch_needs:
   sysctl: "{{ elasticsearch_sysctl }}"
+  selinux_rules: "{{ __elasticsearch_distribution.selinux_rules }}"
   firewall:
     optional_openings: [elasticsearch http]
     client_ports: ["{{ elasticsearch_http_port }}"]

@@ -34,3 +34,4 @@ __mod_jk_layout:
   log_dir: /var/log/httpd
   binary: /usr/sbin/httpd
   service_name: httpd.service
+__mod_jk_selinux_rules: []

@@ -15,6 +15,7 @@ __mod_jk_site_ports: >-
      + mod_jk_sites | selectattr('tls', 'defined') | map(attribute='port', default=443) | list }}
 __mod_jk_selinux:
   selinux_booleans: {httpd_can_network_connect: true}
+  selinux_rules: "{{ __mod_jk_distribution.selinux_rules }}"
   selinux_ports:
     http_port_t: >-
       {{ ([mod_jk_status.port | default(8019)] + __mod_jk_site_ports + mod_jk_sites | map(attribute='tls.redirect_from_port', default=80) | list)

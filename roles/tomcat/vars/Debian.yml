@@ -12,3 +12,5 @@ __tomcat_converter_packages: [tomcat-jakartaee-migration]
 # In place of those, with tomcat_archive.
 __tomcat_archive_packages: [default-jre-headless]
 __tomcat_repositories: []
+# With NoNewPrivileges, Debian's policy keeps Java out of its own domain, and it cannot start in another. Both domains are unconfined.
+__tomcat_selinux_rules: ["initrc_t:unconfined_java_t:process2:nnp_transition"]

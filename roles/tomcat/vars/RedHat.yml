@@ -13,3 +13,4 @@ __tomcat_converter_packages: []
 # A minimal installation may lack tar.
 __tomcat_archive_packages: [java-21-openjdk-headless, tar]
 __tomcat_repositories: []
+__tomcat_selinux_rules: []

@@ -11,10 +11,11 @@ __tomcat_missing: "{{ __tomcat_validation.validation.missing }}"
 # All hosts need the result of the hosts that have restarted instances in this turn.
 __tomcat_restart_results: "{{ cluster_turn.tomcat_hosts | map('extract', hostvars, '__tomcat_turn_result') | list }}"
 __tomcat_restart_failure: "{{ __tomcat_restart_results | map(attribute='failure', default='The restart did not finish.') | select | join(' ') }}"
-__tomcat_needs: "{{ __mod_jk_needs | combine(__tomcat_own_needs if inventory_hostname in tomcat_members else {}, recursive=true) }}"
+__tomcat_needs: "{{ __mod_jk_needs | combine(__tomcat_own_needs if inventory_hostname in tomcat_members else {}, recursive=true, list_merge='append') }}"
 __tomcat_own_needs:
   # systemd reads the environment file of each instance there. The policy of EL does not let it read var_lib_t.
   selinux_contexts: "{{ {tomcat_base_dir: 'usr_t'} }}"
+  selinux_rules: "{{ __tomcat_distribution.selinux_rules }}"
   firewall:
     multicast: "{{ tomcat_membership == 'multicast' and tomcat_cluster_enabled | bool }}"
 
