@@ -16,6 +16,8 @@ major_changes:
   - role node - sets up networks, bonds, firewall, time, shared disks and SELinux.
   - role node - refuses a first start if a firewall would block the members or all clients.
   - roles redis_cluster, keepalived - labels and units fit the SELinux policy of EL.
+  - With SELinux on Debian, the roles add the rules that its policy lacks. The domains of corosync and Pacemaker become permissive.
+  - heartbeat daemon - a group moves after 30 removals of its addresses in a minute, not after 3. So ``netplan apply`` moves nothing.
   - heartbeat daemon - monitors services, fences, and supports IPv6, serial lines, hooks, metrics and the tools of Linux-HA.
   - The playbook ``heartbeat_migrate`` replaces a running Linux-HA pair. ``heartbeat_to_pacemaker`` moves a pair to Pacemaker.
   - role elasticsearch - runs the versions 8 and 9, takes PKCS#12 files, and refuses an upgrade that an old index would stop.

@@ -62,7 +62,8 @@ class Guest:
     def list_denials(self, domain: str) -> list[str]:
         """Return what a domain was denied, such as 'write var_run_t dir'."""
         log = self.run("journalctl --boot --no-pager --output=cat _TRANSPORT=audit + _TRANSPORT=kernel")
-        pattern = rf"denied +{{ (.*?) }}.* scontext=\w+:\w+:{domain}:.* tcontext=\w+:\w+:(\w+).* tclass=(\w+)"
+        contexts = rf"scontext=\w+:\w+:{domain}:.* tcontext=\w+:\w+:(\w+)"
+        pattern = rf"denied +{{ (.*?) }}.* {contexts}.* tclass=(\w+) permissive=0"
         return sorted({" ".join(denial) for denial in re.findall(pattern, log)})
 
 
@@ -137,8 +138,8 @@ def test_heartbeat_takes_over_an_address_and_a_service(guest: Guest) -> None:
     variables = {
         "heartbeat_links": [{"type": "ucast", "network": "192.0.2.0/24"}],
         "heartbeat_vip_groups": [{"node": "client", "addresses": [{"ip": VIP, "prefix": 24}], "services": ["nginx"]}],
-        "heartbeat_keepalive": "2s",
-        "heartbeat_deadtime": "30s",
+        "heartbeat_keepalive": "2",
+        "heartbeat_deadtime": "30",
     }
     guest.run_on_client("apt-get install --yes --quiet nginx-light && systemctl disable --now nginx")
     guest.provision("heartbeat", {"heartbeat": ["client", "guest"]}, **variables)

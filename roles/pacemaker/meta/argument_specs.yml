@@ -347,7 +347,9 @@ argument_specs:
       pacemaker_manage_selinux:
         type: bool
         default: true
-        description: Let confined daemons talk to the cluster where SELinux is enabled?
+        description:
+          - Let confined daemons talk to the cluster where SELinux is enabled?
+          - On Debian, it also makes the domains of corosync and Pacemaker permissive.
       pacemaker_environment:
         type: dict
         default: {}

@@ -23,6 +23,7 @@
     layout: "{{ __pacemaker_layout }}"
 
 - name: Reload corosync everywhere
-  ansible.builtin.command: corosync-cfgtool -R
+  ansible.builtin.command:
+    cmd: corosync-cfgtool -R
   changed_when: true
   when: inventory_hostname in __pacemaker_hosts.reload

@@ -11,3 +11,6 @@ __pacemaker_agent_packages: [resource-agents, fence-agents]
 __pacemaker_agent_aliases: {}
 __pacemaker_repositories: []
 __pacemaker_environment_file: /etc/default/pacemaker
+# Debian's policy does not let corosync start, nor an agent start a unit or announce an address. No list of rules covers all agents.
+# So these two domains get what they have on EL, where they are unconfined.
+__pacemaker_selinux_rules: ["corosync_t:permissive", "pacemaker_t:permissive"]

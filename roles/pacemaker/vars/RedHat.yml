@@ -15,3 +15,4 @@ __pacemaker_agent_aliases:
   fence-agents: [fence-agents-all]
 __pacemaker_repositories: [highavailability]
 __pacemaker_environment_file: /etc/sysconfig/pacemaker
+__pacemaker_selinux_rules: []

@@ -21,6 +21,7 @@ __pacemaker_needs:
     optional_openings: [pcsd]
     has_services: "{{ pacemaker_web_servers | length > 0 }}"
   time: "{{ pacemaker_manage_time_sync | bool }}"
+  selinux_rules: "{{ __pacemaker_distribution.selinux_rules if pacemaker_manage_selinux | bool else [] }}"
   selinux_booleans: "{{ {'daemons_enable_cluster_mode': true} if pacemaker_manage_selinux | bool else {} }}"
 
 # The ports of every cluster, and those of links that use SCTP.

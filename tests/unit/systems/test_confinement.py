@@ -162,3 +162,9 @@ def test_a_rule_is_installed_once_and_removed_when_no_system_needs_it() -> None:
     state["record"] = {"selinux": {"wanted": {setting: "on"}, "before": change.before}}
     assert selinux.plan_selinux({setting: "on"}, state).commands == []
     assert selinux.plan_selinux({}, state).commands == [["semodule", "--remove", module]]
+
+
+def test_a_permissive_domain_is_a_rule_too() -> None:
+    state = {**build_state("EL 9"), "selinux": {"now": {}, "local": {}, "aliases": {}}}
+    [command] = selinux.plan_selinux({"rule pacemaker_t:permissive": "on"}, state).commands
+    assert command[-1].endswith(" (typepermissive pacemaker_t))")

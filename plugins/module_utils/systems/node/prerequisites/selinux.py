@@ -4,6 +4,7 @@
 
 A setting is 'boolean NAME', 'port tcp/7000' or 'fcontext /directory'; its value is on, off or a type.
 'rule SOURCE:TARGET:CLASS:PERMISSION,…' is on while a policy module with this one rule is installed.
+'rule SOURCE:permissive' allows this one domain everything, and logs what the policy would have denied.
 Source: semanage(8). ``-a`` refuses what has an entry of its own, ``-m`` what has none; a range is no entry of a port.
 """
 
@@ -102,8 +103,12 @@ def _build_rule_command(setting: str, value: str) -> Command:
     module = name_module(setting)
     if not value:
         return ["semodule", "--remove", module]
-    source, target, object_class, permissions = setting.split()[1].split(":")
-    rule = f"(allow {source} {target} ({object_class} ({permissions.replace(',', ' ')})))"
+    source, *access = setting.split()[1].replace(",", " ").split(":")
+    if access == ["permissive"]:
+        rule = f"(typepermissive {source})"
+    else:
+        target, object_class, permissions = access
+        rule = f"(allow {source} {target} ({object_class} ({permissions})))"
     return ["sh", "-c", _INSTALL_MODULE, "sh", module, f"(optional {module} {rule})"]
 
 
