@@ -115,6 +115,9 @@ def main() -> None:
                 if module.check_mode or request["url"]:
                     manager.use_private_lists(directory, request["url"])
                 availability = check_availability(manager, request)
+            will_install = not module.check_mode and not availability["errors"]
+            if will_install and isinstance(manager, Apt) and (error := manager.wait_for_lock()):
+                availability["errors"].append(error)
         if module.params["prepare"] and availability["errors"]:
             module.fail_json(msg=" ".join(availability["errors"]))
         is_enabling = module.params["prepare"] and bool(availability["repository"])

@@ -144,6 +144,9 @@ def check_refusals(example: Example) -> None:
         f"{place} blocks .*? Set node_manage_firewall" for place in (f"firewalld on {first}", f"ufw on {second}")
     ]
     assert_refused(example, blocked, node_manage_firewall=False)
+    run(example, second, "ufw default deny outgoing")
+    assert_refused(example, [f"{second}: ufw on this node blocks outgoing"])
+    run(example, second, "ufw default allow outgoing")
     if "node_firewall_openings" in (example.directory / "inventory.yml").read_text(encoding="utf-8"):
         closed = [
             rf"{name} on \w+ (has no port|keeps clients out).*? to node_firewall_openings"
@@ -182,6 +185,14 @@ def test_the_example_works(example: Example) -> None:
     if example.system == "keepalived":
         run(example, "web1", "firewall-cmd --query-port=81/tcp")
     assert not re.search(r"changed=[1-9]", example.check_playbook(f"steadfast.ha.{example.system}"))
+
+
+def test_the_rules_in_ufw_move_above_a_denial(example: Example) -> None:
+    node, tool = example.nodes[1], "python3 /usr/local/lib/steadfast/firewall"
+    peer = example.lab.state.plan.node(example.nodes[0]).cables[0].ipv4
+    run(example, node, f"ufw insert 1 deny from {peer} && ! {tool} check && {tool} apply && {tool} check")
+    assert "steadfast" in run(example, node, f"ufw status | grep -F -m 1 {peer}")
+    run(example, node, f"ufw delete deny from {peer}")
 
 
 def test_only_the_members_are_let_in(example: Example) -> None:

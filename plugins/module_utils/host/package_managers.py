@@ -66,6 +66,14 @@ class Apt:
         failures = re.findall(r"(?m)^[WE]: (Failed to fetch .*)", error_output)
         return _summarize(failures[0] if failures else error_output) if code or failures else ""
 
+    def wait_for_lock(self, timeout_s: float = _LOCK_TIMEOUT_S) -> str:
+        """Wait until no other program installs packages. Return an error that names the one that still does, or ''."""
+        error_output = poll(
+            lambda: self._run(["apt-get", "check"])[2], lambda text: "Could not get lock" not in text, timeout_s, 2.0
+        )
+        lock = re.search(r"Could not get lock.*", error_output)
+        return f"apt is busy: {_summarize(lock[0])}. Run this again when that process has ended" if lock else ""
+
     def simulate(self, names: Sequence[str]) -> str:
         """Return why these packages cannot be installed together, or ''."""
         # The dependencies of a package at a URL are in other repositories.

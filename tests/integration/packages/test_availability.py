@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import fcntl
 import os
 import subprocess
 from collections.abc import Sequence
@@ -205,3 +206,10 @@ class TestDnf:
         dnf.use_private_lists(str(tmp_path), url)
         assert ask(dnf, "pacemaker-3.0", url=url) == ""
         assert f"pacemaker-3.1: No match. Repositories asked: {url}" in ask(dnf, "pacemaker-3.1", url=url)
+
+
+def test_apt_names_the_process_that_has_its_lock(apt: Apt, tmp_path: Path) -> None:
+    with (tmp_path / "lock-frontend").open("w") as lock:
+        fcntl.lockf(lock, fcntl.LOCK_EX)
+        assert f"It is held by process {os.getpid()}" in apt.wait_for_lock(0)
+    assert apt.wait_for_lock(0) == ""

@@ -48,7 +48,21 @@ class FirewallWanted(TypedDict, total=False):
     is_exclusive: bool
 
 
-class HostFirewall(TypedDict):
+class OutgoingRule(TypedDict):
+    """A rule of ufw that lets packets out. ``protocol`` and ``ports`` may be "any"."""
+
+    protocol: str
+    #: such as "80,443" or "5404:5412"
+    ports: str
+    destination: str
+
+
+class _Outgoing(TypedDict, total=False):
+    #: only if ufw blocks outgoing packets by default
+    outgoing_rules: list[OutgoingRule]
+
+
+class HostFirewall(_Outgoing):
     """The operator's firewall on a node."""
 
     #: firewalld, ufw, nftables, or '' if nothing drops packets by default

@@ -17,12 +17,13 @@ from concurrent.futures import ThreadPoolExecutor
 from ...host import systemd
 from ...host.files import read_text
 from ...host.process import Run
-from .firewall_types import HostFirewall, Probe
+from .firewall_types import HostFirewall, OutgoingRule, Probe
 
 #: the firewalls that store rules of their own kind
 MANAGERS = ("firewalld", "ufw")
 #: file -> the word by which nftables would name its IP version
 _UFW_RULES = {"before.rules": "ip", "user.rules": "ip", "before6.rules": "ip6", "user6.rules": "ip6"}
+_UFW_OUTGOING = re.compile(r"(?m)^### tuple ### (?:allow|limit)\S* (\S+) (\S+) (\S+) .* out(?:_\S+)?(?: comment=\w*)?$")
 _VRRP = re.compile(r"(-p|l4proto|protocol|nexthdr) (\{[^}]*)?\b(vrrp|112)\b")
 _VRRP_GROUP = re.compile(r"224\.0\.0\.(18\b|0/)|ff02::12\b|pkttype multicast")
 #: A kernel sends one such answer per second to each address.
@@ -38,7 +39,10 @@ def read_firewall(run: Run) -> HostFirewall:
         return parse_rules("firewalld", run(["nft", "--terse", "list", "ruleset"])[1])
     if "ENABLED=yes" in read_text("/etc/ufw/ufw.conf").split() and not run(["sh", "-c", "command -v ufw"])[0]:
         texts = [re.sub(r"(?m)^-A", f"{word} -A", read_text(f"/etc/ufw/{name}")) for name, word in _UFW_RULES.items()]
-        return parse_rules("ufw", "".join(texts))
+        firewall = parse_rules("ufw", "".join(texts))
+        if re.search(r'(?m)^DEFAULT_OUTPUT_POLICY="?(DROP|REJECT)', read_text("/etc/default/ufw")):
+            firewall["outgoing_rules"] = parse_outgoing_rules("".join(texts))
+        return firewall
     ruleset = run(["nft", "--terse", "list", "ruleset"])[1]
     return parse_rules("nftables", ruleset) if drops_by_default(ruleset) else parse_rules("", "")
 
@@ -67,6 +71,12 @@ def parse_rules(name: str, rules: str) -> HostFirewall:
         ],
         "names_vrrp_group": bool(_VRRP_GROUP.search(rules)),
     }
+
+
+def parse_outgoing_rules(rules: str) -> list[OutgoingRule]:
+    """Return the rules in ufw's user.rules that let packets out. ufw describes each in a comment "tuple"."""
+    matches = _UFW_OUTGOING.findall(rules)
+    return [OutgoingRule(protocol=protocol, ports=ports, destination=network) for protocol, ports, network in matches]
 
 
 def find_blocked(probes: Sequence[Probe]) -> list[str]:

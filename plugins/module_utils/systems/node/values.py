@@ -11,6 +11,7 @@ from ...pipeline.errors import ValidationError, group_by_message, raise_errors
 from . import probes
 from .change import get_recorded
 from .firewall_types import FirewallWanted, Probe
+from .outgoing import check_outgoing
 from .prerequisites import disks, hosts, members, networks, trust, updates
 from .prerequisites.managers import list_devices
 from .types import Needs, Network, NodeCluster, Params, SshWanted, State, UpdatesWanted, Values, Wanted
@@ -101,13 +102,22 @@ def _list_sources(cluster: NodeCluster, host: str) -> list[str]:
 
 
 def _list_probes(cluster: NodeCluster, host: str) -> list[Probe]:
-    """Return what this host sends to the other hosts of the play. The next host in the play stands for the clients."""
-    hosts, own_probes = list(cluster.members), list[Probe]()
-    for name in (name for name in hosts if name != host and cluster.states[name]["host_firewall"]["name"]):
+    """Return what this host sends to the other hosts of the play. The next host in the play stands for the clients.
+
+    Raises ValidationError if its own firewall would not let the cluster's traffic out.
+    """
+    hosts, own_probes, errors = list(cluster.members), list[Probe](), list[str]()
+    own_state = cluster.states[host]
+    for name in (name for name in hosts if name != host):
         params, state = cluster.params[name], cluster.states[name]
+        if not state["host_firewall"]["name"] and "outgoing_rules" not in own_state["host_firewall"]:
+            continue
         sources = {member: _list_sources(cluster, member) for member in _get_members(cluster, name)}
         target = probes.Target(params, state, sources, members.is_firewall_opened(params, state))
-        own_probes += probes.list_probes(_list_sources(cluster, host), target, hosts[hosts.index(host) - 1] == name)
+        addresses = _list_sources(cluster, host)
+        own_probes += probes.list_probes(addresses, target, hosts[hosts.index(host) - 1] == name)
+        errors += check_outgoing(cluster.params[host], own_state, addresses, target)
+    raise_errors(dict.fromkeys(errors))
     return own_probes
 
 

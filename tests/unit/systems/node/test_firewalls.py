@@ -6,9 +6,11 @@ from __future__ import annotations
 
 import json
 import socket
+from contextlib import nullcontext
 from typing import Any
 
 import pytest
+from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.types import Cluster
 from module_utils.systems.node import addresses, host_firewall, risks
 from module_utils.systems.node.prerequisites import members
@@ -162,3 +164,25 @@ def test_ipv6_sources_are_the_same_on_the_holder_of_a_vip() -> None:
     }
     facts = {"interfaces": list(interfaces), **interfaces}
     assert addresses.list_ipv6_sources(facts, ["192.0.2.10", "2001:DB8:0::10/64"]) == ["2001:db8::1", "fe80::1"]
+
+
+@pytest.mark.parametrize(
+    ("rule", "opening", "is_refused"),
+    [
+        ("allow udp 53 0.0.0.0/0 any 0.0.0.0/0 out", HEARTBEAT, True),
+        ("allow any any 198.51.100.1 any 0.0.0.0/0 out", HEARTBEAT, True),
+        ("allow udp 694 0.0.0.0/0 any 0.0.0.0/0 in", HEARTBEAT, True),
+        ("allow tcp 694 0.0.0.0/0 any 0.0.0.0/0 out", HEARTBEAT, True),
+        ("allow udp 694 0.0.0.0/0 any 0.0.0.0/0 out", VRRP, True),
+        ("allow udp 53,690:699 0.0.0.0/0 any 0.0.0.0/0 out_eth1", HEARTBEAT, False),
+        ("allow any any 192.0.2.0/24 any 0.0.0.0/0 out comment=6869", VRRP, False),
+        ("allow vrrp any 224.0.0.18 any 0.0.0.0/0 out", VRRP, False),
+    ],
+)
+def test_ufw_has_to_let_the_cluster_send(rule: str, opening: Any, is_refused: bool) -> None:
+    states = make_states(name="")
+    outgoing_rules = host_firewall.parse_outgoing_rules(f"### tuple ### {rule}\n")
+    states["b"]["host_firewall"] = {**host_firewall.parse_rules("ufw", ""), "outgoing_rules": outgoing_rules}
+    with pytest.raises(ValidationError, match="b: ufw on this node blocks outgoing") if is_refused else nullcontext():
+        render(states, openings=[opening])
+    render(states, openings=[opening], allow_unsafe_change=True)

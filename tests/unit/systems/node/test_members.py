@@ -298,6 +298,26 @@ def test_only_ufw_rules_that_differ_are_changed(tool: ModuleType) -> None:
     assert tool.build_ufw_commands(wanted, wanted) == []
 
 
+@pytest.mark.parametrize(
+    ("denial", "is_above", "moves"),
+    [
+        ("any any 0.0.0.0/0 any 10.0.0.0/24", True, True),
+        ("udp 694 0.0.0.0/0 any 0.0.0.0/0", True, True),
+        ("any any 0.0.0.0/0 any 10.0.0.0/24", False, False),
+        ("any any 0.0.0.0/0 any 10.0.0.9", True, False),
+        ("tcp 694 0.0.0.0/0 any 0.0.0.0/0", True, False),
+        ("any any ::/0 any ::/0", True, False),
+    ],
+)
+def test_a_ufw_rule_moves_above_a_denial(tool: ModuleType, denial: str, is_above: bool, moves: bool) -> None:
+    own = f"### tuple ### allow udp 694 0.0.0.0/0 any 10.0.0.1 in comment={b'steadfast: x'.hex()}\n"
+    lines = [f"### tuple ### deny {denial} in\n", own]
+    stored = "".join(lines if is_above else reversed(lines))
+    rules = tool.parse_ufw_rules(stored)
+    commands = tool.build_ufw_commands(rules, rules, tuple(tool.find_hidden_ufw_rules(stored)))
+    assert [command[0] for command in commands] == (["--force", "prepend"] if moves else [])
+
+
 def test_firewalld_gets_a_policy_of_its_own(tool: ModuleType) -> None:
     written = ElementTree.fromstring(
         tool.format_firewalld_policy(openings.resolve_openings([VRRP, HEARTBEAT], ADDRESSES))
