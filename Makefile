@@ -56,15 +56,17 @@ setup: prerequisites ## Make .venv with the pinned tools, link the checkout as s
 # QUICK is `make test`, fastest first. EVERYTHING is for CI. `~`: in the background, with idle processor time.
 # `=`: two at a time, the longest first. Redis runs alone: on a busy machine its probes see false outages.
 QUICK := setup build lint+unit ~ansible-lint simulation integration =scenario:heartbeat
-REST := $(addprefix =scenario:,tomcat_mod_jk elasticsearch@ansible=newest pacemaker pacemaker_pair tomcat_single_host keepalived \
-	heartbeat_interop) scenario:redis_cluster scenario:redis_single_host
-EVERYTHING := $(QUICK:integration=~sanity integration soak+fuzz plays@ansible=newest) $(REST) matrix-sample
+REST := $(addprefix =scenario:,tomcat_mod_jk elasticsearch@ansible=newest pacemaker keepalived tomcat_single_host \
+	heartbeat_interop) =matrix-sample scenario:redis_cluster scenario:redis_single_host
+# What needs only processor time, and has no timeout, fills the gaps of the stages that wait.
+BACKGROUND := ~ansible-lint ~sanity ~plays@ansible=newest ~simulation
+EVERYTHING := setup build lint+unit $(BACKGROUND) integration soak+fuzz =scenario:heartbeat $(REST)
 # Only in test-all.
 SYSTEMS := heartbeat keepalived pacemaker elasticsearch tomcat_mod_jk redis_cluster
 VERSIONS := plays plays@ansible=oldest rendered \
 	$(foreach line,oldest newest,$(SYSTEMS:%=scenario:%@ansible=$(line)@full=0@release=)) \
 	$(foreach major,7 8,scenario:elasticsearch@elasticsearch=$(major)@full=0@release=)
-SELDOM := workflows =scenario:heartbeat_devices =scenario:node =scenario:tutorials $(VERSIONS) examples machines selinux matrix
+SELDOM := workflows =scenario:pacemaker_pair =scenario:heartbeat_devices =scenario:node =scenario:tutorials $(VERSIONS) examples machines selinux matrix
 test: ## Run the checks that a change must pass, fastest first; CI=1 adds the rest of the scenarios, and checks that take long
 	@MINUTES=1 SEED=1 WITHOUT=lab python3 $(TOOLS)/stages.py $(if $(CI),$(EVERYTHING),$(QUICK))
 
