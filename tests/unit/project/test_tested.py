@@ -41,7 +41,20 @@ def test_a_role_names_only_distributions_that_have_run(project: Path) -> None:
         # The other roles take part in the scenarios of all systems.
         own_runs = [run for run in runs if run.system == role or role not in tested.SYSTEMS]
         platforms = yaml.safe_load(path.read_text())["galaxy_info"]["platforms"]
-        assert {platform["name"] for platform in platforms} <= {run.distribution.split()[0] for run in own_runs}, path
+        assert {platform["name"] for platform in platforms} == {"Debian"}, path
+        releases = {tested.DISTRIBUTIONS[version] for platform in platforms for version in platform["versions"]}
+        assert releases <= {run.distribution for run in own_runs}, path
+
+
+def test_each_system_has_run_on_the_oldest_and_the_newest_ansible() -> None:
+    oldest, *_others, newest = tested.list_ansible_lines()
+    missing = [
+        (system, line)
+        for system in tested.SYSTEMS
+        for line in (oldest, newest)
+        if not any(run.system == system and tested.is_within(run.ansible_core, line) for run in tested.read_runs())
+    ]
+    assert missing == [], "run: make molecule SCENARIO=NAME ANSIBLE=oldest|newest RECORD=1"
 
 
 def test_a_page_that_names_another_distribution_links_to_what_was_tested(project: Path) -> None:
