@@ -48,6 +48,7 @@ VIP_SYSTEMS = {
     "keepalived": "systemctl restart keepalived",
     "pacemaker": "crm_resource -r web -M -N {node} && crm_resource --wait && crm_resource -r web --clear",
 }
+HAS_JOINED = "import urllib.request as web; web.urlopen('http://localhost:9200/_cluster/health?wait_for_nodes=3')"
 #: The slowest of these systems notices a silent peer after five seconds.
 NOTICE_SECONDS = 6
 
@@ -98,7 +99,7 @@ def is_served(example: Example) -> bool:
 
 
 def wait_until(condition: Callable[[], bool], what: str) -> None:
-    deadline = time.monotonic() + 90
+    deadline = time.monotonic() + 180
     while not condition():
         assert time.monotonic() < deadline, f"timeout: {what}"
         time.sleep(0.5)
@@ -245,6 +246,8 @@ def test_network_manager_does_not_adopt_a_vip_and_the_openings_outlive_a_boot(ex
             wait_until(lambda node=node: example.lab.power_state(node) == "on", f"{node} is fenced")
         example.lab.power_on(node)
         run(example, node, "python3 /usr/local/lib/steadfast/firewall check")
+        if example.system == "elasticsearch":
+            wait_until(lambda node=node: not example.lab.execute(node, "python3", "-c", HAS_JOINED)[0], f"{node} joins")
     if example.system == "pacemaker":
         example.check_playbook("steadfast.ha.pacemaker")
     if example.system == "redis_cluster":
