@@ -129,7 +129,7 @@ class Node(Namespace):
 
     def command(self, *arguments: str) -> list[str]:
         """The command line of the program with this node's directories."""
-        return [sys.executable, "-m", "daemon", *arguments]
+        return [sys.executable, "-m", "daemon.hbctl", *arguments]
 
     def start(self, env: Mapping[str, str] | None = None, within: Sequence[str] = ()) -> None:
         """Start the daemon; its standard error goes to ``log_path``. ``within``: a program that starts it."""

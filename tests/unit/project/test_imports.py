@@ -32,7 +32,7 @@ MAY_IMPORT: dict[str, set[str]] = {
     "simulator": {"protocol", "config", "wire", "core"},
 }
 #: These connect the packages, and may import all of them.
-TOP_LEVEL = {"local_host.py", "daemon.py", "cli", "__main__.py", "__init__.py"}
+TOP_LEVEL = {"local_host.py", "daemon.py", "cli", "hbctl.py", "__init__.py"}
 
 LOAD = """
 import json, sys

@@ -45,7 +45,7 @@ def main(argv: list[str] | None = None) -> int:
     modules = [wanted] if wanted else list(dict.fromkeys(COMMANDS.values()))
     program = os.path.basename(sys.argv[0]) if sys.argv else "heartbeat"
     parser = argparse.ArgumentParser(
-        prog="hbctl" if program in ("__main__.py", "heartbeat.pyz") else program,
+        prog="hbctl" if program in ("__main__.py", "hbctl.py", "heartbeat.pyz") else program,
         description="A heartbeat and VIP-failover daemon that reads ha.cf, authkeys and haresources.",
         epilog="Exit codes: 0 ok, 1 degraded or refused, 2 usage, 3 not running, 4 conflict, 6 configuration error.",
     )

@@ -84,8 +84,8 @@ class Scripts:
             return
         tool = ("tool", *self._options, "--relayed", f"hb_{message.kind}", message.get("nodelist").replace("\0", ""))
         program = os.path.abspath(os.path.join(__file__, "..", "..", ".."))  # a directory, or the zipapp
-        package = __name__.partition(".")[0]  # "heartbeat" in the zipapp, "daemon" in a checkout
-        self._hooks.run(f"hb_{message.kind}", (sys.executable, "-m", package, *tool), {"PYTHONPATH": program})
+        module = f"{__name__.partition('.')[0]}.hbctl"  # "heartbeat" in the zipapp, "daemon" in a checkout
+        self._hooks.run(f"hb_{message.kind}", (sys.executable, "-m", module, *tool), {"PYTHONPATH": program})
 
     def notify_takeover(self, request: Request, get_dialect: Callable[[], object]) -> None:
         """Call ``rc.d/hb_takeover`` when an operator requests a takeover.

@@ -43,7 +43,7 @@ class Zipapp:
 def find_sources(module_utils: Path = Path(__file__).parents[2]) -> Path:
     """Return the directory of the daemon's package. Raises FileNotFoundError."""
     directory = module_utils / "daemon"
-    if not (directory / "__main__.py").is_file():
+    if not (directory / "hbctl.py").is_file():
         raise FileNotFoundError(
             f"{directory}: the sources of the heartbeat daemon are missing. Is the collection installed completely?"
         )
@@ -62,6 +62,7 @@ def build_zipapp(directory: Path) -> Zipapp:
     with zipfile.ZipFile(content, "w", zipfile.ZIP_STORED) as archive:
         for name, text in sources.items():
             _add_entry(archive, f"{_PACKAGE}/{name}", text)
+        _add_entry(archive, f"{_PACKAGE}/__main__.py", sources["hbctl.py"])
         _add_entry(archive, "__main__.py", _MAIN)
     return Zipapp(content.getvalue(), version.group(1).decode() if version else "unknown")
 

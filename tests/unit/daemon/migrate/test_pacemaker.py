@@ -144,7 +144,7 @@ def test_what_is_written_is_read_again(variables: dict[str, Any]) -> None:
 def test_the_command(project: Path) -> None:
     def run(*arguments: str) -> subprocess.CompletedProcess[str]:
         return subprocess.run(
-            [sys.executable, "-m", "daemon", "migrate", "--to", "pacemaker", *arguments],
+            [sys.executable, "-m", "daemon.hbctl", "migrate", "--to", "pacemaker", *arguments],
             cwd=project / "plugins" / "module_utils",
             capture_output=True,
             text=True,

@@ -306,7 +306,7 @@ def test_the_zipapp_depends_on_nothing_but_the_sources(tmp_path: Path) -> None:
     for number, order in enumerate((("a.py", "b.py"), ("b.py", "a.py"))):
         package = tmp_path / str(number) / "heartbeat"
         (package / "sub").mkdir(parents=True)
-        for name in (*order, "__init__.py", "__main__.py", "sub/__init__.py"):
+        for name in (*order, "__init__.py", "hbctl.py", "sub/__init__.py"):
             (package / name).write_text(f"# {name}\n")
         (package / "__pycache__").mkdir()
         (package / "__pycache__" / f"a.{number}.pyc").write_bytes(bytes(number))

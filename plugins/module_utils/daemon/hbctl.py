@@ -1,6 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The entry point of ``hbctl``. The package is called ``daemon`` in a checkout and ``heartbeat`` in the zipapp."""
+"""The entry point of ``hbctl``. The package is called ``daemon`` in a checkout and ``heartbeat`` in the zipapp.
+
+Galaxy refuses a file that is called ``__main__.py``. The zipapp has a copy of this one under that name.
+"""
 
 from __future__ import annotations
 
