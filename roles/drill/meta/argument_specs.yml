@@ -5,6 +5,7 @@
 argument_specs:
   main:
     short_description: Break a running cluster, measure what a client sees, and heal it
+    description: Without C(drill_confirm) it only shows its plan. It fails if an outage is longer than its budget.
     options:
       drill_confirm:
         type: bool
@@ -226,3 +227,4 @@ argument_specs:
         description: Whether a game day that was not finished goes on.
   gameday:
     short_description: The same in a random order, with a stop at the first failure
+    description: The playbook C(steadfast.ha.gameday) calls it.

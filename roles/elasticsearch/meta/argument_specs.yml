@@ -432,9 +432,11 @@ argument_specs:
         description: The ports that the role C(node) opens for this role. Not meant to be changed.
   verify:
     short_description: Check that the cluster is healthy
+    description: The playbook C(steadfast.ha.elasticsearch_verify) calls it.
     options: {}
   snapshot:
     short_description: Take a snapshot
+    description: The playbook C(steadfast.ha.elasticsearch_snapshot) calls it.
     options: &snapshot
       elasticsearch_repository:
         type: str
@@ -442,4 +444,5 @@ argument_specs:
         description: Name of the snapshot repository.
   restore_drill:
     short_description: Prove that a snapshot can be restored
+    description: The playbook C(steadfast.ha.elasticsearch_restore_drill) calls it.
     options: *snapshot

@@ -50,7 +50,7 @@ argument_specs:
             description: Unicast to each peer, broadcast, multicast, or a serial cable.
           device:
             type: str
-            description: Interface. Without it, the one in O(network), and without that the one of the default route. For C(serial), the port (C(/dev/ttyS0)).
+            description: Interface. Without it, the one in C(network), and without that the one of the default route. For C(serial), the port (C(/dev/ttyS0)).
           baud:
             type: int
             default: 19200
@@ -534,7 +534,7 @@ argument_specs:
       heartbeat_settle_timeout:
         type: int
         default: 120
-        description: Seconds that a node gets to become active, and a cluster to settle. More than O(heartbeat_initdead).
+        description: Seconds that a node gets to become active, and a cluster to settle. More than C(heartbeat_initdead).
       heartbeat_firewall_openings:
         type: list
         default:
@@ -570,4 +570,4 @@ argument_specs:
       heartbeat_settle_timeout:
         type: int
         default: 120
-        description: Seconds that a node gets to become active, and a cluster to settle. More than O(heartbeat_initdead).
+        description: Seconds that a node gets to become active, and a cluster to settle. More than C(heartbeat_initdead).

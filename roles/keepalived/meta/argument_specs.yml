@@ -648,8 +648,6 @@ argument_specs:
       keepalived_firewall_openings:
         type: list
         elements: dict
-        default: >-
-          {{ __keepalived_openings + (__keepalived_ah_openings if 'AH' in keepalived_instances | map(attribute='auth.type', default='') else []) }}
         description: The ports that the role C(node) opens for this role. Not meant to be changed.
   verify:
     short_description: Check that the group is healthy

@@ -1111,8 +1111,6 @@ argument_specs:
       pacemaker_firewall_openings:
         type: list
         elements: dict
-        default: >-
-          {{ __pacemaker_openings + (__pacemaker_sctp_openings if 'sctp' in pacemaker_links | map(attribute='transport', default='udp') | list else []) }}
         description: The ports that the role C(node) opens for this role.
   verify:
     short_description: Check that the cluster is healthy

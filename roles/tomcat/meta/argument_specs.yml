@@ -366,13 +366,12 @@ argument_specs:
             Give it with C(-e); it does not count in the inventory.
       tomcat_firewall_check_enabled:
         type: bool
-        default: '{{ node_manage_firewall | default(false) }}'
-        description: Whether the health check fails if a Tomcat host that is not a balancer reaches the AJP port of another one.
+        description:
+          - Whether the health check fails if a Tomcat host that is not a balancer reaches the AJP port of another one.
+          - The default is the value of C(node_manage_firewall).
       tomcat_firewall_openings:
         type: list
         elements: dict
-        default: >-
-          {{ __tomcat_openings + (__tomcat_multicast_openings if tomcat_membership == 'multicast' and tomcat_cluster_enabled | bool else []) }}
         description: >-
           The ports that the role C(node) opens: AJP to the balancers, and the ports of the cluster to the other Tomcat hosts.
   verify:
