@@ -66,7 +66,7 @@ SYSTEMS := heartbeat keepalived pacemaker elasticsearch tomcat_mod_jk redis_clus
 VERSIONS := plays plays@ansible=oldest rendered \
 	$(foreach line,oldest newest,$(SYSTEMS:%=scenario:%@ansible=$(line)@full=0@release=)) \
 	$(foreach major,7 8,scenario:elasticsearch@elasticsearch=$(major)@full=0@release=)
-SELDOM := workflows =scenario:pacemaker_pair =scenario:heartbeat_devices =scenario:node =scenario:tutorials $(VERSIONS) examples machines selinux matrix
+SELDOM := workflows site =scenario:pacemaker_pair =scenario:heartbeat_devices =scenario:node =scenario:tutorials $(VERSIONS) examples machines selinux matrix
 test: ## Run the checks that a change must pass, fastest first; CI=1 adds the rest of the scenarios, and checks that take long
 	@MINUTES=1 SEED=1 WITHOUT=lab python3 $(TOOLS)/stages.py $(if $(CI),$(EVERYTHING),$(QUICK))
 
@@ -144,9 +144,12 @@ format: setup ## Format the Python files with ruff
 	@$(BIN)/ruff check --quiet --fix . && $(BIN)/ruff format --quiet .
 
 ##@ Ship
-.PHONY: build docs figures changelog release
+.PHONY: build site docs figures changelog release
 build: setup ## Build and check the collection's artefact, and install it into build/collections
 	@$(PYTHON_ENV) $(TOOLS)/artefact.py build
+
+site: $(BUILD) ## Check the artefact as Galaxy does, and build its documentation into build/site/html
+	@$(TOOLS)/site
 
 figures: prepare build ## Run the demo, and write the example report and the README's picture
 	@$(TOOLS)/figures

@@ -22,11 +22,17 @@ tags:
   - failover
   - heartbeat
   - vip
+  - keepalived
+  - pacemaker
+  - corosync
+  - redis
+  - valkey
+  - elasticsearch
+  - tomcat
+  - apache
 dependencies: {}
-repository: https://github.com/steadfast-ha/steadfast.ha
-documentation: https://github.com/steadfast-ha/steadfast.ha/tree/main/docs
-homepage: https://github.com/steadfast-ha/steadfast.ha
-issues: https://github.com/steadfast-ha/steadfast.ha/issues
+# A placeholder: the collection has no public address yet. Galaxy requires this key. Replace it before you publish.
+repository: https://example.org/steadfast.ha
 
 # What a user of the installed collection has no use for. collection/tools/artefact.py checks the result against a
 # list of what may be in it, so that a new top-level folder is a decision and not an accident.

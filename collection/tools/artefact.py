@@ -7,7 +7,7 @@
 would be, ``build/collections/ansible_collections/steadfast/ha``. VERSION is that of galaxy.yml for a release
 (``STEADFAST_RELEASE_BUILD=1``); any other build has one of its own, since ``ansible-galaxy`` installs nothing over an
 artefact of the same version. Exit code 1 when the artefact holds something that
-a user has no use for, or lacks something that a user needs.
+a user has no use for, lacks something that a user needs, or has a dead link.
 """
 
 from __future__ import annotations
@@ -38,11 +38,13 @@ REQUIRED = frozenset(
     "CHANGELOG.md FILES.json LICENSE MANIFEST.json README.md docs meta/runtime.yml "
     "plugins/module_utils/daemon/__init__.py".split()
 )
-#: Never in an artefact, at any depth: caches, and the tests that need the checkout.
+#: Never in an artefact, at any depth: caches, the tests that need the checkout, and a name that Galaxy refuses.
 FORBIDDEN = re.compile(
-    r"(^|/)(__pycache__|\.[^/]+|[^/]+\.py[co]|[^/]+\.retry)(/|$)"
+    r"(^|/)(__pycache__|__main__\.py|\.[^/]+|[^/]+\.py[co]|[^/]+\.retry)(/|$)"
     r"|^tests/(?!config\.yml$|sanity(/|$))[^/]+"
 )
+#: The path of a Markdown link that names no host.
+LINK = re.compile(r"\]\((?!https?:)([^)#\s]+)")
 
 
 def check_contents(names: list[str]) -> list[str]:
@@ -52,6 +54,16 @@ def check_contents(names: list[str]) -> list[str]:
     errors += [f"{top}: not in the list of what may be in the artefact" for top in sorted(tops - ALLOWED)]
     errors += [f"{name}: missing from the artefact" for name in sorted(REQUIRED - set(names))]
     return errors
+
+
+def find_dead_links(root: Path) -> list[str]:
+    """Return an error for each link in the Markdown files under ``root`` that leads to no file there."""
+    return [
+        f"{page.relative_to(root)}: the link to {target} leads to nothing in the artefact"
+        for page in sorted(root.rglob("*.md"))
+        for target in LINK.findall(page.read_text(encoding="utf-8"))
+        if not ((path := (page.parent / target).resolve()).exists() and path.is_relative_to(root.resolve()))
+    ]
 
 
 def run_galaxy(*arguments: str | Path) -> None:
@@ -128,12 +140,12 @@ def main(arguments: list[str]) -> int:
     artefact = build_artefact()
     with tarfile.open(artefact) as archive:
         names = archive.getnames()
-    errors = check_contents(names)
+    installed = install_artefact(artefact)
+    errors = check_contents(names) + find_dead_links(installed)
     if errors:
         first_errors = errors[:20] + ([f"... and {len(errors) - 20} more"] if len(errors) > 20 else [])
         print("\n".join(f"artefact: {error}" for error in first_errors), file=sys.stderr)
         return 1
-    installed = install_artefact(artefact)
     print(f"{artefact.relative_to(ROOT)}: {len(names)} entries, {artefact.stat().st_size // 1024} KiB")
     print(f"installed into {installed.relative_to(ROOT)}")
     return 0

@@ -49,9 +49,10 @@ def render_table() -> str:
     lines = ["| fault | what happens | shown by |", "| --- | --- | --- |"]
     for directory in TEST_DIRECTORIES:
         for path in sorted((ROOT / directory).glob("test_*.py")):
-            link = f"../../{path.relative_to(ROOT)}"
             marks = parse_fault_marks(path.read_text(encoding="utf-8"))
-            lines += [f"| {fault} | {outcome} | [`{name}`]({link}) |" for fault, outcome, name in marks]
+            # No link: the installed collection has no tests.
+            test_file = path.relative_to(ROOT / "tests")
+            lines += [f"| {fault} | {outcome} | `{name}` in `{test_file}` |" for fault, outcome, name in marks]
     return "\n".join(lines) + "\n"
 
 

@@ -30,6 +30,7 @@ def test_a_valid_artefact_has_no_errors() -> None:
     [
         "plugins/module_utils/daemon/__pycache__/node.cpython-311.pyc",
         "docs/.cache/x",
+        "plugins/module_utils/daemon/__main__.py",
         "tests/unit/test_x.py",
         "site.retry",
         "molecule/lab/lab",
@@ -115,3 +116,11 @@ def test_the_install_commands_in_the_docs_need_no_published_collection(project: 
     ]
     assert sources
     assert all("steadfast.ha" not in arguments for arguments in sources)
+
+
+def test_a_link_that_leaves_the_artefact_is_dead(tmp_path: Path) -> None:
+    root = tmp_path / "ha"
+    root.mkdir()
+    (tmp_path / "outside.md").touch()
+    (root / "page.md").write_text("[a](page.md#top) [b](https://example.org/) [c](tests/x.py) [d](../outside.md)")
+    assert [error.split()[4] for error in artefact.find_dead_links(root)] == ["tests/x.py", "../outside.md"]
