@@ -76,8 +76,6 @@ def _describe_failure(manager: Manager, request: PackageRequest, reason: str, re
     if request["repositories"] and known.isdisjoint(request["repositories"]):
         advice = f"Add the repository {' or '.join(request['repositories'])}"
     else:
-        advice = (
-            "Repair or reach the repositories" if refresh_error else "Add a repository that has the packages"
-        )
+        advice = "Repair or reach the repositories" if refresh_error else "Add a repository that has the packages"
     variables = [*dict.fromkeys(request["packages"][name] for name in names), request["repository_variable"]]
     return ". ".join([*sentences, f"{advice}, or change {', '.join(filter(None, variables))}"])
