@@ -140,14 +140,13 @@ def main(arguments: list[str]) -> int:
     artefact = build_artefact()
     with tarfile.open(artefact) as archive:
         names = archive.getnames()
-    installed = install_artefact(artefact)
-    errors = check_contents(names) + find_dead_links(installed)
+    errors = check_contents(names) or find_dead_links(install_artefact(artefact))
     if errors:
         first_errors = errors[:20] + ([f"... and {len(errors) - 20} more"] if len(errors) > 20 else [])
         print("\n".join(f"artefact: {error}" for error in first_errors), file=sys.stderr)
         return 1
     print(f"{artefact.relative_to(ROOT)}: {len(names)} entries, {artefact.stat().st_size // 1024} KiB")
-    print(f"installed into {installed.relative_to(ROOT)}")
+    print(f"installed into {os.path.relpath(COLLECTIONS, ROOT)}")
     return 0
 
 

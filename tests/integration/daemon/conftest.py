@@ -48,4 +48,5 @@ def last_version(tmp_path: Path) -> dict[str, str]:
     with tarfile.open(LAST_VERSION) as archive:
         archive.extractall(directory)
     (directory / "heartbeat").rename(directory / "daemon")
+    (directory / "daemon" / "__main__.py").rename(directory / "daemon" / "hbctl.py")
     return {"PYTHONPATH": str(directory)}

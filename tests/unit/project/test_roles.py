@@ -137,7 +137,7 @@ def test_documents_equal_argument_specs() -> None:
 
 
 def test_every_page_has_its_role(project: Path) -> None:
-    pages = {page.stem for page in (project / "docs" / "reference").glob("*.md")}
+    pages = {page.stem for page in (project / "docs" / "reference").glob("*.md") if page != role_docs.INDEX}
     assert pages <= {role.name for role in role_docs.list_roles()}
 
 

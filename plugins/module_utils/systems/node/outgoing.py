@@ -32,8 +32,8 @@ def check_outgoing(params: Params, state: State, addresses: Sequence[str], targe
     ]
     return [
         f"ufw on this node blocks outgoing {opening['protocol']}{ports and f'/{ports}'} to the other members, and the "
-        f"cluster needs it ({opening['name']}). Run 'ufw allow out to ADDRESS' for each member. "
-        f"If this test is wrong, set {UNSAFE}"
+        f"cluster needs it ({opening['name']}). Run 'ufw allow out to ADDRESS' for each address of a member, and "
+        f"for each VIP. If this test is wrong, set {UNSAFE}"
         for opening in openings.resolve_openings(openings.drop_unknown_hosts(required, target.sources), target.sources)
         if set(opening["sources"]) & set(addresses)
         for ports in opening["ports"] or [""]
