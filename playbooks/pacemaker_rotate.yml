@@ -2,12 +2,17 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# A new key for corosync and new tokens for pcs, with a new password for hacluster:
-#   ansible-playbook steadfast.ha.pacemaker_rotate
-# Members with the old and the new key do not hear each other, so corosync restarts on all nodes at once. Resources are unmanaged meanwhile and run on.
-# With pacemaker_authkey or pacemaker_hacluster_password in the inventory, change these instead and run steadfast.ha.pacemaker.
-- name: Rotate the corosync key and the hacluster password
-  ansible.builtin.import_playbook: pacemaker.yml
+# ansible-playbook -i INVENTORY steadfast.ha.pacemaker_rotate [-e ha_secrets=NAME]
+- name: Check the inventory
+  ansible.builtin.import_playbook: plays/check_hosts.yml
   vars:
-    pacemaker_rotate_authkey: true
-    pacemaker_rotate_hacluster_password: true
+    __target: &hosts "{{ target | default('pacemaker') }}"
+
+- name: Rotate the secrets of the Pacemaker cluster
+  hosts: *hosts
+  become: true
+  gather_facts: false
+  tasks:
+    - name: Plan and run the verb rotate
+      ansible.builtin.import_role: {name: steadfast.ha.pacemaker, tasks_from: verb}
+      vars: {ha_verb: rotate}

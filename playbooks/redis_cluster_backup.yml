@@ -2,18 +2,17 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Fetches a snapshot of every master to the controller, with the map of slots:
-#   ansible-playbook steadfast.ha.redis_cluster_backup -e redis_cluster_backup_dir=/srv/backup/redis
-# The snapshots of different masters may be some seconds apart.
-- name: Backup of the Redis cluster
-  hosts: "{{ __target_found }}"
+# ansible-playbook -i INVENTORY steadfast.ha.redis_cluster_backup -e ha_backup=LOCATION
+- name: Check the inventory
+  ansible.builtin.import_playbook: plays/check_hosts.yml
   vars:
-    __target: "{{ target | default('redis_cluster') }}"
-  vars_files: [vars/target.yml]
+    __target: &hosts "{{ target | default('redis_cluster') }}"
+
+- name: Back up the Redis cluster
+  hosts: *hosts
   become: true
   gather_facts: false
   tasks:
-    - name: Fetch a snapshot of each Redis master
-      ansible.builtin.include_role:
-        name: steadfast.ha.redis_cluster
-        tasks_from: backup
+    - name: Plan and run the verb backup
+      ansible.builtin.import_role: {name: steadfast.ha.redis_cluster, tasks_from: verb}
+      vars: {ha_verb: backup}

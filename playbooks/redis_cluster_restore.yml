@@ -2,18 +2,17 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Copies a backup into a running cluster, with any number of shards. Existing keys are kept,
-# unless -e redis_cluster_restore_replaces=true:
-#   ansible-playbook steadfast.ha.redis_cluster_restore -e redis_cluster_backup_dir=/srv/backup/redis
-- name: Restore into the Redis cluster
-  hosts: "{{ __target_found }}"
+# ansible-playbook -i INVENTORY steadfast.ha.redis_cluster_restore -e ha_backup=LOCATION
+- name: Check the inventory
+  ansible.builtin.import_playbook: plays/check_hosts.yml
   vars:
-    __target: "{{ target | default('redis_cluster') }}"
-  vars_files: [vars/target.yml]
+    __target: &hosts "{{ target | default('redis_cluster') }}"
+
+- name: Restore a backup into the Redis cluster
+  hosts: *hosts
   become: true
   gather_facts: false
   tasks:
-    - name: Restore the snapshots into the cluster
-      ansible.builtin.include_role:
-        name: steadfast.ha.redis_cluster
-        tasks_from: restore
+    - name: Plan and run the verb restore
+      ansible.builtin.import_role: {name: steadfast.ha.redis_cluster, tasks_from: verb}
+      vars: {ha_verb: restore}

@@ -44,6 +44,7 @@ class ActionModule(StepAction):
                 group_names=to_builtin(self.task_vars["group_names"]),
                 read_node_file=self._read_node_file,
                 read_local_file=self._read_local_file,
+                request=self.request,
             )
             params = self.system.parse_params(host_input)
         except ValidationError as error:

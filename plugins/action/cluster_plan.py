@@ -27,6 +27,7 @@ from ..plugin_utils.results import AnyCluster, collect_cluster, raise_host_error
 from ..plugin_utils.step import StepAction
 from ..plugin_utils.systems import SYSTEMS
 from ..plugin_utils.variables import to_builtin
+from ..plugin_utils.verb_plan import describe_earlier_steps, plan_verb
 
 #: The keys that the role reads from every plan.
 _NOTHING_TO_DO: Result = {"error": "", "install_tasks": [], "tasks": [], "verify": False, "installed": []}
@@ -62,7 +63,9 @@ class ActionModule(StepAction):
             return result
         try:
             cluster = self._collect_results()
-            warnings = self._check_rules(cluster)
+            warnings = self._check_rules(cluster) if self.needs_step("validate") else []
+            if self.request.verb:
+                return {**result, **plan_verb(self, cluster, warnings, self._secrets)}
             states = {host: cluster.states[host] for host in cluster.configs}
             clients = check_answers(self, states, f"__{self.system.name}_validation")
             plan = self.system.plan_change(cluster)
@@ -93,15 +96,16 @@ class ActionModule(StepAction):
         self._secrets = [secret for result in rendered.values() for secret in result["secrets"]]
         cluster = collect_cluster(self, f"__{name}_state")
         validations = read_results(self, f"__{name}_validation")
-        if self.system.needs_all_members:
+        if self.system.needs_all_members and self.needs_step("validate"):
             raise_errors(check_all_present(name, list(cluster.params), [], list(validations)))
         return dataclasses.replace(
             cluster,
             states={host: prerequisites.predict_state(self, host, state) for host, state in cluster.states.items()},
             values=values["by_host"],
-            configs={host: rendered[host]["config"] for host in validations},
+            configs={host: rendered[host]["config"] for host in (validations if self.needs_step("validate") else rendered)},
             validations={host: result["validation"] for host, result in validations.items()},
             pending_prerequisites=prerequisites.list_pending(self),
+            request=self.request,
         )
 
     def _check_rules(self, cluster: AnyCluster) -> list[str]:
@@ -158,6 +162,8 @@ class ActionModule(StepAction):
 
     def _describe_changes(self, later_steps: Sequence[str] = ()) -> str:
         """Return the headline of a refusal: what this play has changed so far, or will have after ``later_steps``."""
+        if "__cluster_verb" in self.task_vars:
+            return describe_earlier_steps(self)
         other_plans = [self.task_vars.get(f"__{other}_plan") or {} for other in SYSTEMS if other != self.system.name]
         # In a dry run, the other roles have not carried out their plans yet.
         key = "installed" if prerequisites.is_dry_run(self.task_vars) else "performed"

@@ -27,7 +27,7 @@ class ActionModule(StepAction):
         absent = self.arguments["absent"]
         if absent is None:
             absent = params["absent_members"] if params else []
-        query = StateQuery(params, self._get_variable, self.host, absent)
+        query = StateQuery(params, self._get_variable, self.host, absent, request=self.request)
         expected, wait = self.arguments["expected"], self.arguments["wait"]
         arguments = {**self.system.build_state_arguments(query), **expected, "wait": wait}
         started = time.time()

@@ -29,7 +29,7 @@ class CheckResult(TypedDict, total=False):
 class ActionModule(StepAction):
     def run_step(self) -> StepResult:
         rendered = to_builtin(self.get_result("render"))
-        if not rendered:
+        if not rendered or not self.needs_step("validate"):
             return SKIPPED
         secrets = self._secrets = rendered["secrets"]
         validate = self.system.validate_on_controller

@@ -7,6 +7,7 @@ from __future__ import annotations
 import dataclasses
 
 from ..module_utils.pipeline.errors import ValidationError
+from ..module_utils.pipeline.verbs import check_node
 from ..plugin_utils import prerequisites
 from ..plugin_utils.results import collect_cluster, read_inventory
 from ..plugin_utils.step import SKIPPED, StepAction, StepResult
@@ -19,12 +20,17 @@ class ActionModule(StepAction):
         if not self.selected_tags:
             return SKIPPED
         try:
+            request = self.request  # First, so that its errors do not have the names of all hosts.
             cluster = collect_cluster(self, f"__{self.system.name}_state")
+            check_node(self.system.name, request.node, cluster.members, cluster.params)
+            if not self.needs_step("values"):
+                return {"by_host": {}, "errors": []}
             cluster = dataclasses.replace(
                 cluster,
                 states={host: prerequisites.predict_state(self, host, state) for host, state in cluster.states.items()},
                 inventory=read_inventory(self, excluded=cluster.params) if self.system.needs_all_members else {},
                 pending_prerequisites=prerequisites.list_pending(self),
+                request=request,
             )
             return {
                 "by_host": dict(self.system.compute_values(cluster)),

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import abc
 from collections.abc import Collection, Mapping
+from functools import cached_property
 from typing import ClassVar, Optional, TypedDict
 
 from ansible.errors import AnsibleActionFail
@@ -13,12 +14,15 @@ from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.plugins.action import ActionBase
 from ansible.vars.clean import namespace_facts
 
-from ..module_utils.pipeline.types import Arguments, Variables
+from ..module_utils.pipeline.types import Arguments, Request, Variables
 from .no_log import Result, run_hidden
+from .request import read_request
 from .systems import SYSTEMS, AnySystem
 from .variables import Option, to_builtin
 
 TAGS = ("install", "config", "verify")
+#: The steps that a verb can leave out, in their order.
+_VERB_STEPS = ("state", "values", "render", "validate")
 #: subset of facts -> a fact that shows that it has been gathered
 _FACT_OF_SUBSET = {"distribution": "os_family", "network": "interfaces", "platform": "architecture"}
 
@@ -96,6 +100,17 @@ class StepAction(ActionBase):
     def may_change(self) -> bool:
         """Whether the tags include a change. If not, nothing needs to be read or planned."""
         return not {"install", "config"}.isdisjoint(self.selected_tags)
+
+    @cached_property
+    def request(self) -> Request:
+        """What the operator asks of a verb. Raises ValidationError, which the step params reports."""
+        extra_names = self._task.get_variable_manager().extra_vars
+        return read_request(self.system, self.task_vars, self._templar.template, extra_names)
+
+    def needs_step(self, step: str) -> bool:
+        """Return whether the plan needs the result of this step. That of the main playbook needs all."""
+        last_step = self.system.verbs[self.request.verb].needs if self.request.verb else _VERB_STEPS[-1]
+        return _VERB_STEPS.index(step) <= _VERB_STEPS.index(last_step)
 
     def get_result(self, step: str) -> Result:
         """Return what this host has registered for an earlier step; empty if that was skipped or has errors."""

@@ -16,7 +16,7 @@ from typing import Any, Optional
 import jinja2
 from module_utils.pipeline.errors import ValidationError, group_by_message, raise_errors
 from module_utils.pipeline.system import System
-from module_utils.pipeline.types import Cluster, Host, HostInput
+from module_utils.pipeline.types import Cluster, Host, HostInput, Request
 
 ROOT = Path(__file__).resolve().parents[2]
 
@@ -94,6 +94,7 @@ class PipelineRun:
     inventory: ByHost = dataclasses.field(default_factory=dict)
     #: where the user's playbook, templates/ and files/ are
     playbook_dir: Path = Path("/nonexistent")
+    request: Request = dataclasses.field(default_factory=Request)
 
     def __post_init__(self) -> None:
         self.warnings: list[str] = []
@@ -130,6 +131,7 @@ class PipelineRun:
             group_names=task_vars["group_names"],
             read_node_file=lambda path: self.node_files.get(host, {}).get(path, b""),
             read_local_file=lambda name: (self.playbook_dir / "files" / name).read_bytes(),
+            request=self.request,
         )
         return to_builtin(self.system.parse_params(host_input))
 
@@ -147,7 +149,7 @@ class PipelineRun:
         """Return the cluster with params, states and values."""
         params = self._for_each_host(self.parse_params)
         cluster: AnyCluster = Cluster(
-            next(iter(params.values()))["members"], params, self.states, inventory=self.inventory
+            next(iter(params.values()))["members"], params, self.states, inventory=self.inventory, request=self.request
         )
         return dataclasses.replace(cluster, values=to_builtin(self.system.compute_values(cluster)), inventory={})
 

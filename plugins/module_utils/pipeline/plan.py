@@ -69,6 +69,13 @@ class Plan:
     #: host -> more arguments for SYSTEM_info in that health check
     expected: Mapping[str, Arguments] = field(default_factory=dict)
 
+    #: Only for a verb: what the operator has to agree to. Without ``ha_confirm`` the run prints the plan, and stops.
+    consent: str = ""
+    #: Only for a verb: after ``tasks``, the nodes are read again, and the next plan gets this as ``Request.phase``.
+    next_phase: str = ""
+    #: Only for a verb: printed at the end of the run. What is true now, and the command that comes next.
+    outcome: str = ""
+
 
 def format_steps(steps: Sequence[Step]) -> str:
     """Return the steps as a table."""

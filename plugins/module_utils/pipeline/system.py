@@ -11,7 +11,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any, Generic, Literal, Optional
 
 from ..drill.profile import Profile
@@ -35,6 +35,7 @@ from .types import (
     ValidationT,
     ValuesT,
 )
+from .verbs import Verb
 
 
 @dataclass(frozen=True)
@@ -78,6 +79,10 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     list_missing: Optional[Callable[[ParamsT, StateT], Sequence[str]]] = None
     #: Return what a drill has to know: who serves, what a client asks, and how long each fault may hurt.
     describe_drill: Optional[Callable[[DrillQuery[StateT]], Profile]] = None
+    #: the playbooks ``SYSTEM_VERB``, by the names in ``verbs.VARIABLES``
+    verbs: Mapping[str, Verb[ParamsT, StateT, ValuesT, ConfigT, ValidationT]] = field(default_factory=dict)
+    #: Return the hosts that are drained, by the verb or by hand.
+    list_drained: Optional[Callable[[Mapping[str, StateT]], Sequence[str]]] = None
     #: other roles whose variables belong to this system; they keep their prefix
     other_roles: Sequence[str] = ()
     #: subsets of facts that the role's defaults use; they are gathered if the play has not done so

@@ -90,6 +90,29 @@ _ShapeT = TypeVar("_ShapeT")
 
 
 @dataclass(frozen=True)
+class Request:
+    """What the operator asks of a playbook ``SYSTEM_VERB``. In the main playbook, all fields have their defaults."""
+
+    verb: str = ""
+    #: ``ha_node``: the inventory name of a member that is in this run
+    node: str = ""
+    #: ``ha_resource``: what to move, such as a group or a shard. Empty: all that can move.
+    resource: str = ""
+    #: ``ha_secrets``: the names of the secrets to rotate. Empty: those that only the nodes share.
+    secrets: Sequence[str] = ()
+    #: ``ha_revoke``: the second run of a rotation, after which clients cannot use the former secret
+    revoke: bool = False
+    #: ``ha_backup``: where the backup is
+    backup: str = ""
+    #: ``ha_confirm``: the consent that ``Plan.consent`` asks for
+    confirm: bool = False
+    #: ``ha_delete_data``: uninstall deletes the data, too
+    delete_data: bool = False
+    #: ``Plan.next_phase`` of the last plan of this run; empty at first
+    phase: str = ""
+
+
+@dataclass(frozen=True)
 class HostInput:
     """What the step params gets for one host.
 
@@ -103,6 +126,7 @@ class HostInput:
     read_node_file: Callable[[str], bytes]
     #: Returns the content of a file on the controller, searched like ``src`` of ansible.builtin.copy.
     read_local_file: Callable[[str], bytes]
+    request: Request = field(default_factory=Request)
 
 
 def select_keys(shape: type[_ShapeT], data: Variables) -> _ShapeT:
@@ -124,6 +148,7 @@ class StateQuery(Generic[ParamsT]):
     absent: Sequence[str]
     #: whether a drill has caused a fault, and has not cleaned up after it yet
     is_fault_measured: bool = False
+    request: Request = field(default_factory=Request)
 
 
 @dataclass(frozen=True)
@@ -151,6 +176,7 @@ class Cluster(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     inventory: Mapping[str, Variables] = field(default_factory=dict)
     #: What the role node has yet to do. Not empty in check mode, and when the plan is tried before that role's changes.
     pending_prerequisites: Sequence[str] = ()
+    request: Request = field(default_factory=Request)
 
     @property
     def shared_params(self) -> ParamsT:

@@ -1,0 +1,18 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# ansible-playbook -i INVENTORY steadfast.ha.heartbeat_rotate [-e ha_secrets=NAME]
+- name: Check the inventory
+  ansible.builtin.import_playbook: plays/check_hosts.yml
+  vars:
+    __target: &hosts "{{ target | default('heartbeat') }}"
+
+- name: Rotate the secrets of the heartbeat cluster
+  hosts: *hosts
+  become: true
+  gather_facts: false
+  tasks:
+    - name: Plan and run the verb rotate
+      ansible.builtin.import_role: {name: steadfast.ha.heartbeat, tasks_from: verb}
+      vars: {ha_verb: rotate}

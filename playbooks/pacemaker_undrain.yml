@@ -1,0 +1,18 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# ansible-playbook -i INVENTORY steadfast.ha.pacemaker_undrain -e ha_node=NAME
+- name: Check the inventory
+  ansible.builtin.import_playbook: plays/check_hosts.yml
+  vars:
+    __target: &hosts "{{ target | default('pacemaker') }}"
+
+- name: Undrain a node of the Pacemaker cluster
+  hosts: *hosts
+  become: true
+  gather_facts: false
+  tasks:
+    - name: Plan and run the verb undrain
+      ansible.builtin.import_role: {name: steadfast.ha.pacemaker, tasks_from: verb}
+      vars: {ha_verb: undrain}

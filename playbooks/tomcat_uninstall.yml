@@ -1,0 +1,18 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# ansible-playbook -i INVENTORY steadfast.ha.tomcat_uninstall -e ha_confirm=yes
+- name: Check the inventory
+  ansible.builtin.import_playbook: plays/check_hosts.yml
+  vars:
+    __target: &hosts "{{ target | default('tomcat') }}:{{ balancers | default('mod_jk') }}"
+
+- name: Uninstall the Tomcats and balancers
+  hosts: *hosts
+  become: true
+  gather_facts: false
+  tasks:
+    - name: Plan and run the verb uninstall
+      ansible.builtin.import_role: {name: steadfast.ha.tomcat, tasks_from: verb}
+      vars: {ha_verb: uninstall}

@@ -1,0 +1,62 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The part of the action cluster_plan that plans a verb, and prints that plan."""
+
+from __future__ import annotations
+
+import dataclasses
+from collections.abc import Sequence
+
+from ansible.utils.display import Display
+
+from ..module_utils.pipeline.errors import ValidationError
+from ..module_utils.pipeline.plan import Step, format_steps
+from ..module_utils.pipeline.templates import mask_secrets
+from .no_log import Result
+from .results import AnyCluster
+from .step import StepAction
+from .variables import to_builtin
+
+
+def plan_verb(action: StepAction, cluster: AnyCluster, warnings: Sequence[str], secrets: Sequence[str]) -> Result:
+    """Print the plan, and return it for the role cluster. Raises ValidationError, also if consent is missing."""
+    request, is_check = cluster.request, action._task.check_mode
+    plan = action.system.verbs[request.verb].plan(cluster)
+    earlier_steps = _list_earlier_steps(action)
+    steps = [dataclasses.replace(step, reason=mask_secrets(step.reason, secrets)) for step in plan.steps]
+    warnings = [mask_secrets(warning, secrets) for warning in (*warnings, *plan.warnings)]
+    for warning in warnings:
+        Display().warning(warning)
+    if plan.report:
+        Display().display(mask_secrets(plan.report, secrets))
+    if steps or not earlier_steps:
+        Display().display(format_steps(steps) if steps else "Nothing to do.")
+    if plan.consent and not request.confirm:
+        message = f"{plan.consent.rstrip('.')}. To agree, add -e ha_confirm=yes"
+        if not is_check:
+            raise ValidationError(message)
+        Display().warning(message)
+    return {
+        **to_builtin(dataclasses.asdict(plan)),
+        "tasks": [] if is_check else [*plan.tasks, *(["health"] if plan.ends_with_health else [])],
+        "next_phase": "" if is_check else plan.next_phase,
+        "all_steps": [dataclasses.asdict(step) for step in dict.fromkeys([*earlier_steps, *steps])],
+        "warnings": warnings,
+        "logs": action.system.logs,
+        "changes_so_far": describe_earlier_steps(action),
+        "_ansible_no_log": action.is_hidden,
+    }
+
+
+def describe_earlier_steps(action: StepAction) -> str:
+    """Return the headline of a refusal."""
+    if _list_earlier_steps(action):
+        return "The run has stopped between two steps of its plan. Fix the cause, and run it again."
+    return "This step has changed nothing." if "__maintain_node" in action.task_vars else "Nothing was changed."
+
+
+def _list_earlier_steps(action: StepAction) -> list[Step]:
+    """Return the steps that the earlier phases of this verb have planned."""
+    if not action.task_vars.get("__cluster_phase"):
+        return []
+    return [Step(**step) for step in to_builtin(action.get_result("plan")["all_steps"])]
