@@ -52,7 +52,7 @@ setup: prerequisites ## Make .venv with the pinned tools, link the checkout as s
 	@$(TOOLS)/venv
 
 ##@ Check
-.PHONY: test test-all examples machines selinux matrix matrix-sample lint ansible-lint unit plays rendered simulation integration soak fuzz bench compare-runs workflows sanity molecule format
+.PHONY: test test-all examples verbs machines selinux matrix matrix-sample lint ansible-lint unit plays rendered simulation integration soak fuzz bench compare-runs workflows sanity molecule format
 # QUICK is `make test`, fastest first. EVERYTHING is for CI. `~`: in the background, with idle processor time.
 # `=`: two at a time, the longest first. Redis runs alone: on a busy machine its probes see false outages.
 QUICK := setup build lint+unit ~ansible-lint simulation integration =scenario:heartbeat
@@ -66,7 +66,7 @@ SYSTEMS := heartbeat keepalived pacemaker elasticsearch tomcat_mod_jk redis_clus
 VERSIONS := plays plays@ansible=oldest rendered \
 	$(foreach line,oldest newest,$(SYSTEMS:%=scenario:%@ansible=$(line)@full=0@release=)) \
 	$(foreach major,7 8,scenario:elasticsearch@elasticsearch=$(major)@full=0@release=)
-SELDOM := workflows site =scenario:pacemaker_pair =scenario:heartbeat_devices =scenario:node =scenario:tutorials $(VERSIONS) examples machines selinux matrix
+SELDOM := workflows site =scenario:pacemaker_pair =scenario:heartbeat_devices =scenario:node =scenario:tutorials $(VERSIONS) examples verbs machines selinux matrix
 test: ## Run the checks that a change must pass, fastest first; CI=1 adds the rest of the scenarios, and checks that take long
 	@MINUTES=1 SEED=1 WITHOUT=lab python3 $(TOOLS)/stages.py $(if $(CI),$(EVERYTHING),$(QUICK))
 
@@ -127,6 +127,9 @@ molecule: $(BUILD) ## Real systemd nodes, the built artefact: make molecule [SCE
 examples: $(BUILD) ## The first example of each page, built from its text and drilled with one command (root): make examples [EXAMPLE=readme]
 	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider tests/examples $(EXAMPLE:%=-k %)
 
+verbs: $(BUILD) ## Each verb and a patch night on the same examples, while a client watches (root): make verbs [EXAMPLE=keepalived]
+	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider tests/verbs $(EXAMPLE:%=-k %)
+
 machines: $(BUILD) ## The same examples with the firewalls and network managers of EL and Ubuntu (root): make machines [EXAMPLE=keepalived]
 	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider tests/machines/test_delivered.py $(EXAMPLE:%=-k %)
 
@@ -141,7 +144,7 @@ matrix-sample: $(BUILD) ## Two cells of the matrix, for CI; changes no record (r
 	@$(AS_ROOT) $(MATRIX) --no-record --system keepalived --cell service-kill/serving --cell cable-eth0/serving
 
 format: setup ## Format the Python files with ruff
-	@$(BIN)/ruff check --quiet --fix . && $(BIN)/ruff format --quiet .
+	@$(BIN)/ruff format --quiet . && $(BIN)/ruff check --quiet --fix . && $(BIN)/ruff format --quiet .
 
 ##@ Ship
 .PHONY: build site docs figures changelog release

@@ -102,7 +102,9 @@ class ActionModule(StepAction):
             cluster,
             states={host: prerequisites.predict_state(self, host, state) for host, state in cluster.states.items()},
             values=values["by_host"],
-            configs={host: rendered[host]["config"] for host in (validations if self.needs_step("validate") else rendered)},
+            configs={
+                host: rendered[host]["config"] for host in (validations if self.needs_step("validate") else rendered)
+            },
             validations={host: result["validation"] for host, result in validations.items()},
             pending_prerequisites=prerequisites.list_pending(self),
             request=self.request,

@@ -27,7 +27,11 @@ class ActionModule(StepAction):
 
     def run_step(self) -> StepResult:
         values = self.get_result("values").get("by_host", {})
-        if not (self.may_change or self.arguments["always"]) or self.host not in values or not self.needs_step("render"):
+        if (
+            not (self.may_change or self.arguments["always"])
+            or self.host not in values
+            or not self.needs_step("render")
+        ):
             return SKIPPED
         params = to_builtin(self.get_result("params"))
         state = prerequisites.predict_state(self, self.host, to_builtin(self.get_result("state")))

@@ -17,7 +17,9 @@ class ActionModule(StepAction):
     def run_step(self) -> Result:
         plan, is_check = to_builtin(self.get_result("plan")), bool(self._task.check_mode)
         would_change = is_check and bool(plan["all_steps"])
-        outcome = "Nothing was changed. To carry out this plan, run without --check." if would_change else plan["outcome"]
+        outcome = (
+            "Nothing was changed. To carry out this plan, run without --check." if would_change else plan["outcome"]
+        )
         if outcome and "__maintain_node" not in self.task_vars:
             Display().display(outcome)
         result = {
