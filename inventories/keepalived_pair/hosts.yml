@@ -7,7 +7,7 @@
 #   ansible-playbook -i inventories/keepalived_pair playbooks/keepalived.yml --check --diff    # what would happen
 #   ansible-playbook -i inventories/keepalived_pair playbooks/keepalived.yml                   # apply it
 #   ansible-playbook -i inventories/keepalived_pair playbooks/keepalived_verify.yml            # check the health
-#   ansible-playbook -i inventories/keepalived_pair playbooks/keepalived_drain.yml -e node=web1
+#   ansible-playbook -i inventories/keepalived_pair playbooks/keepalived_drain.yml -e ha_node=web1
 all:
   vars:
     # one SSH call for a task instead of several

@@ -25,7 +25,7 @@
 - name: Drain the master
   ansible.builtin.import_playbook: steadfast.ha.keepalived_drain
   vars:
-    node: scenario_master
+    ha_node: "{{ groups.scenario_master[0] }}"
 
 - name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
@@ -50,10 +50,9 @@
     watch_id: undrain
 
 - name: Undrain the node
-  ansible.builtin.import_playbook: steadfast.ha.keepalived_drain
+  ansible.builtin.import_playbook: steadfast.ha.keepalived_undrain
   vars:
-    node: scenario_master
-    drained: false
+    ha_node: "{{ groups.scenario_master[0] }}"
 
 - name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml

@@ -36,7 +36,7 @@
           shell: |
             {{ on_all }} '[ $0 = node2 ] || { sed -i "s/bind :8080/bind 127.0.0.1:8080/" /etc/haproxy/haproxy.cfg; systemctl restart haproxy; }' $node; done
         - {name: Verify with these balancers, playbook: keepalived_verify, fails: true, prints: "node1 could not serve balancer: haproxy does not listen"}
-        - {name: Try to drain the master, playbook: keepalived_drain, with: {node: node2}, fails: true, prints: Nothing was changed}
+        - {name: Try to drain the master, playbook: keepalived_drain, with: {ha_node: node2}, fails: true, prints: Nothing was changed}
         - name: Repair the balancers
           shell: |
             {{ on_all }} '[ $0 = node2 ] || { sed -i "s/bind 127.0.0.1:/bind :/" /etc/haproxy/haproxy.cfg; systemctl restart haproxy; }' $node; done

@@ -131,6 +131,17 @@ is_in_maintenance:
   type: bool
   returned: always
   sample: false
+is_drained_by_move:
+  description: Whether the playbook C(keepalived_move) has written that file, and not removed it yet.
+  type: bool
+  returned: always
+  sample: false
+preempting:
+  description: Names of the instances that this node takes from a master with a lower priority.
+  type: list
+  elements: str
+  returned: always
+  sample: [VI_1]
 offers:
   description: For each instance that this node holds, its C(name) and C(addresses), and the sockets of its services.
   type: list

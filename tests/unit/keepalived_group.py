@@ -12,6 +12,7 @@ from typing import Any
 import pytest
 from module_utils.pipeline.errors import ValidationError, raise_errors
 from module_utils.pipeline.plan import Plan
+from module_utils.pipeline.types import Request
 from module_utils.systems.keepalived import changes, checks, header, parser, routers, validate
 from module_utils.systems.keepalived.system import KEEPALIVED
 from pipeline_run import PipelineRun
@@ -48,7 +49,7 @@ def make_idle(name: str, network: str = "192.0.2", interface: str = "eth0") -> d
         "default_interface": interface, "macs": [name], "vips": [], "held_here": [], "members": [], "not_checked": [],
         "os_family": "Debian", "has_selinux": False,
         "problems": ["keepalived.service does not run"], "offers": [], "manual_stop": "",
-        "standby_offers": [],
+        "standby_offers": [], "is_drained_by_move": False, "preempting": [],
     }  # fmt: skip
 
 
@@ -112,6 +113,7 @@ class Group:
             for router in running_routers
         }
         self.states[name]["maintenance_file"] = checks.find_maintenance_file(self._parse(name, content))
+        self.states[name]["preempting"] = [router["name"] for router in running_routers if router["preempts"]]
         self.states[name].update(
             running=True, pid=7, shared_hash=shared_hash, is_foreign=not shared_hash, instances=instances, vips=vips,
             problems=[], held_here=list(instances) if is_master else [], members=header.parse_header(content).members,
@@ -138,22 +140,22 @@ class Group:
             **self.validations.get(host, {}),
         }
 
-    def plan(self) -> Plan:
-        """Return what the next run would do. Its warnings are in ``warnings``."""
+    def plan(self, **request: Any) -> Plan:
+        """Return what the next run, or a verb, would do. Its warnings are in ``warnings``."""
         cluster = self.make_run().render()
         validations = {host: self._validate(host, config) for host, config in cluster.configs.items()}
-        cluster = dataclasses.replace(cluster, validations=validations)
+        cluster = dataclasses.replace(cluster, validations=validations, request=Request(**request))
         findings = KEEPALIVED.check_configs(cluster)
         raise_errors(findings.errors)
         self.warnings = list(findings.warnings)
-        return KEEPALIVED.plan_change(cluster)
+        return KEEPALIVED.verbs[request["verb"]].plan(cluster) if request else KEEPALIVED.plan_change(cluster)
 
     def list_steps(self) -> list[tuple[str, str]]:
         """Return node and action of each step."""
         return [(step.node, step.action) for step in self.plan().steps]
 
-    def get_error(self) -> str:
+    def get_error(self, **request: Any) -> str:
         """Return the refusal of the next run."""
         with pytest.raises(ValidationError) as error:
-            self.plan()
+            self.plan(**request)
         return str(error.value)

@@ -100,10 +100,9 @@ def _normalize_address(address: str) -> str:
 
 
 def list_missing_standbys(held: Held, drained: Sequence[str] = ()) -> list[str]:
-    """Return a warning for each node that is drained, and one if no second node could serve."""
-    warnings = [f"{node} is drained, and takes no address if another node fails" for node in drained]
+    """Return a warning if no second node could serve."""
     able = [node for node in held if node not in drained]
-    return [*warnings, f"no node can take over if {able[0]} fails"] if len(able) == 1 else warnings
+    return [f"no node can take over if {able[0]} fails"] if len(able) == 1 else []
 
 
 def describe_holders(held: Held, drained: Sequence[str] = ()) -> str:

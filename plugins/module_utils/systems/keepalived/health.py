@@ -11,6 +11,7 @@ from ...pipeline import vips
 from ...pipeline.clients import list_web_sockets
 from ...pipeline.manual_stops import check_manual_stops
 from ...pipeline.types import Health
+from ...pipeline.vip_verbs import describe_drained
 from .checks import ARP_CHECK
 from .header import OWN_TEMPLATE
 from .types import Params, State
@@ -33,6 +34,8 @@ def find_node_problems(state: State, holds: Iterable[str] = ()) -> list[str]:
             failed = ", ".join(state["failed_scripts"])
             cause = f"the check {failed} fails" if failed else "a check fails, or an interface is down"
             problems.append(f"{name} is in state fault: {cause}")
+        elif role == "master" and state["is_in_maintenance"]:
+            problems.append(f"{name} is master, although {state['maintenance_file']} should drain this node")
         elif role not in ("master", "backup", "fault"):
             problems.append(f"{name} is in state {role}")
         missing = [address for address in instance["addresses"] if address not in local_addresses]
@@ -88,7 +91,8 @@ def _check_nodes(states: Mapping[str, State]) -> Health:
         )
         return Health(problems, "keepalived runs, but no node holds an address.", [*warnings, message], [message])
     held = {node: [_describe_instance(state, name) for name in state["held_here"]] for node, state in states.items()}
-    drained = [node for node, state in states.items() if state["is_in_maintenance"]]
+    drained = list_drained(states)
+    warnings += [describe_drained("keepalived", node) for node in drained]
     warnings += vips.list_missing_standbys(held, drained)
     warnings += [
         f"{node}: keepalived does not start at boot. Set keepalived_enabled to true, or start it after each boot"
@@ -102,6 +106,11 @@ def list_missing(params: Params, state: State) -> list[str]:
     """Return the declared VIPs that a running node does not have in its configuration."""
     running = [address for instance in state["instances"].values() for address in instance["addresses"]]
     return vips.list_missing_vips(params["vips"], [*running, *state["vips"]])
+
+
+def list_drained(states: Mapping[str, State]) -> list[str]:
+    """Return the nodes that have the maintenance file."""
+    return [node for node, state in states.items() if state["is_in_maintenance"]]
 
 
 def list_ready_nodes(states: Mapping[str, State]) -> list[str]:

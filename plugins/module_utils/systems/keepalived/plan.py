@@ -129,7 +129,7 @@ def _check_drained(cluster: KeepalivedCluster) -> list[str]:
     """Return an error for each drained node that the new configuration would put back into service."""
     return [
         f"{host} is drained by {state['maintenance_file']}, which its new configuration does not track. End that "
-        f"first (keepalived_drain -e node={host} -e drained=false), or keep keepalived_maintenance_file as it is"
+        f"first (keepalived_undrain -e ha_node={host}), or keep keepalived_maintenance_file as it is"
         for host, state in cluster.states.items()
         if state["is_in_maintenance"] and cluster.validations[host]["maintenance_file"] != state["maintenance_file"]
     ]

@@ -31,6 +31,8 @@ _DEFAULT_CONFIG_DIR, _DEFAULT_PID_FILE = "/etc/keepalived", "/run/keepalived.pid
 #: Seconds to wait for the dump. Without VRRP, as for virtual servers alone, there is no process that writes one.
 _DUMP_TIMEOUT_S, _SHORT_DUMP_TIMEOUT_S = 5.0, 1.0
 _NEIGHBOUR_TIMEOUT_S = 3.0
+#: What move.yml writes into the maintenance file. A drain writes 1.
+_MOVE_MARK = "2\n"
 
 
 class StateArguments(TypedDict):
@@ -136,6 +138,8 @@ def _read_current_state(run: Run, arguments: StateArguments, holds: Sequence[str
         "members": list(header.members),
         "maintenance_file": maintenance_file,
         "is_in_maintenance": os.path.exists(maintenance_file),
+        "is_drained_by_move": os.path.exists(maintenance_file) and read_text(maintenance_file) == _MOVE_MARK,
+        "preempting": [router["name"] for router in routers if router["preempts"]],
         "interfaces": network.parse_interfaces(links),
         "default_interface": network.read_default_interface(run),
         "macs": sorted({link["address"] for link in links if link.get("link_type") == "ether"}),

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 from ...pipeline.system import System
-from . import config, drill, health, params, plan, rules, state, values
+from . import config, drill, health, params, plan, rules, state, values, verbs
 from .types import Config, Params, State, Validation, Values
 
 KEEPALIVED: System[Params, State, Values, Config, Validation] = System(
@@ -23,6 +23,8 @@ KEEPALIVED: System[Params, State, Values, Config, Validation] = System(
     list_secrets=config.list_secrets,
     list_offers=lambda state: state["offers"],
     describe_drill=drill.describe_drill,
+    verbs=verbs.VERBS,
+    list_drained=health.list_drained,
     logs="'journalctl -u keepalived'",
     list_packages=plan.list_packages,
     facts=("distribution",),

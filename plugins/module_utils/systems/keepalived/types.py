@@ -111,6 +111,8 @@ class State(DaemonState):
     members: list[str]
     maintenance_file: str
     is_in_maintenance: bool
+    is_drained_by_move: bool
+    preempting: list[str]
     interfaces: Interfaces
     default_interface: str
     macs: list[str]

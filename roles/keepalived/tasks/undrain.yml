@@ -1,0 +1,9 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Remove the file that drains the node
+  ansible.builtin.file:
+    path: "{{ __keepalived_state.maintenance_file }}"
+    state: absent
+  when: inventory_hostname == __keepalived_plan.details.node
