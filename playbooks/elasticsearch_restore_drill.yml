@@ -2,18 +2,17 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Proves that the newest snapshot can be restored: beside the live indices, under other names, and removed again. It needs as much
-# disk as the indices without their copies take.
-#   ansible-playbook steadfast.ha.elasticsearch_restore_drill -e elasticsearch_repository=backup
-- name: Restore drill of the Elasticsearch cluster
-  hosts: "{{ __target_found }}"
+# ansible-playbook -i INVENTORY steadfast.ha.elasticsearch_restore_drill -e ha_backup=LOCATION
+- name: Check the inventory
+  ansible.builtin.import_playbook: plays/check_hosts.yml
   vars:
-    __target: "{{ target | default('elasticsearch') }}"
-  vars_files: [vars/target.yml]
+    __target: &hosts "{{ target | default('elasticsearch') }}"
+
+- name: Test that a backup of the Elasticsearch cluster can be restored
+  hosts: *hosts
   become: true
   gather_facts: false
   tasks:
-    - name: Restore a snapshot as a test
-      ansible.builtin.include_role:
-        name: steadfast.ha.elasticsearch
-        tasks_from: restore_drill
+    - name: Plan and run the verb restore_drill
+      ansible.builtin.import_role: {name: steadfast.ha.elasticsearch, tasks_from: verb}
+      vars: {ha_verb: restore_drill}

@@ -7,7 +7,7 @@
   vars: {watch_id: restart}
 
 - name: Restart every node under writes
-  ansible.builtin.import_playbook: steadfast.ha.elasticsearch_rolling_restart
+  ansible.builtin.import_playbook: steadfast.ha.elasticsearch_restart
 
 - name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml

@@ -13,8 +13,8 @@
       changed_when: true
 
 - name: Take a snapshot
-  ansible.builtin.import_playbook: steadfast.ha.elasticsearch_snapshot
-  vars: &disk {elasticsearch_repository: disk}
+  ansible.builtin.import_playbook: steadfast.ha.elasticsearch_backup
+  vars: &disk {ha_backup: disk}
 
 - name: Run the restore drill
   ansible.builtin.import_playbook: steadfast.ha.elasticsearch_restore_drill

@@ -13,7 +13,6 @@ version_added: 0.1.0
 description:
   - Keeps C(ca.crt) and C(ca.key) in a directory, with C(NAME.crt) and C(NAME.key) for each node. Valid files are
     kept. Meant to run on the controller, with C(openssl).
-  - The CA is created once, and never replaced, because the nodes would not trust each other until all have it.
 author: the steadfast.ha authors (@steadfast-ha)
 attributes:
   check_mode:
@@ -44,6 +43,10 @@ options:
     description: Days that a node's certificate lasts. It is renewed in its last 30 days.
     type: int
     default: 730
+  stage:
+    description: Internal, for the playbook C(elasticsearch_rotate). The node gets a new key in each stage.
+    type: str
+    choices: [renew, add_ca, switch_ca, drop_ca]
 """
 
 EXAMPLES = r"""
@@ -70,6 +73,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors impor
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.certificate import (
     issue_certificate,
     list_renewal_reasons,
+    rotate_certificate,
 )
 
 
@@ -82,12 +86,17 @@ def main() -> None:
             "name": {"type": "str", "required": True},
             "names": {"type": "list", "elements": "str", "default": []},
             "days": {"type": "int", "default": 730},
+            "stage": {"type": "str", "choices": ["renew", "add_ca", "switch_ca", "drop_ca"]},
         },
         supports_check_mode=True,
     )
     try:
         reasons = list_renewal_reasons(module.params["directory"], module.params["name"], module.params["names"])
-        if reasons and not module.check_mode:
+        stage = module.params.pop("stage")
+        reasons += ["a rotation"] if stage else []
+        if stage and not module.check_mode:
+            rotate_certificate(**module.params, stage=stage)
+        elif reasons and not module.check_mode:
             issue_certificate(**module.params)
         module.exit_json(changed=bool(reasons), reasons=reasons)
     except ValidationError as error:

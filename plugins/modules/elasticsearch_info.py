@@ -46,6 +46,12 @@ options:
       - For V(no_worse), the C(known) shards that lacked a copy before.
     type: dict
     default: {}
+  former_password:
+    description: Used if the node refuses O(password).
+    type: str
+  repository:
+    description: If given, the elected master returns RV(snapshots). Empty for the only repository.
+    type: str
 """
 
 EXAMPLES = r"""
@@ -69,6 +75,7 @@ voting: {description: Nodes whose votes count. A missing one has its id., type: 
 status: {description: Colour of the cluster., type: str, returned: always}
 only_copies: {description: Node to the indices that are incomplete without it., type: dict, returned: always}
 copies: {description: Index to its number of active copies., type: dict, returned: always}
+snapshots: {description: Each repository. The one in O(repository) has its snapshots., type: dict, returned: always}
 unassigned:
   description: Shards that lack a copy. C(kind) is V(moving), V(no place), V(blocked), V(version) or V(stuck).
   type: list
@@ -88,7 +95,12 @@ from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors impor
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.types import Arguments
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch import health
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.arguments import LOGIN, run_on_node
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.local import Node, Service
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.local import (
+    Node,
+    Service,
+    choose_login,
+)
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.snapshots import read_snapshots
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.state import read_state
 
 
@@ -112,15 +124,21 @@ def main() -> None:
             "fail_on_problems": {"type": "bool", "default": False},
             "absent": {"type": "list", "elements": "str", "default": []},
             "gate": {"type": "dict", "default": {}},
+            "former_password": {"type": "str", "no_log": True},
+            "repository": {"type": "str"},
         },
         supports_check_mode=True,
     )
 
     def read(node: Node) -> Arguments:
+        node = choose_login(node, module.params["former_password"])
         is_accepted = module.params["expect"] == "healthy_or_stopped" and node.describe_manual_stop()
         state = read_state(node, rules["nothing" if is_accepted else module.params["expect"]], module.params["wait"])
         if state["problems"] and module.params["fail_on_problems"]:
             raise ValidationError(*state["problems"])
+        state["has_former_password"] = node.password != (module.params["password"] or "")
+        if module.params["repository"] is not None and health.list_served(state):
+            state["snapshots"] = read_snapshots(node.client, module.params["repository"])
         return state
 
     run_on_node(module, read)

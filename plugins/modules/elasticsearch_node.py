@@ -19,12 +19,14 @@ options:
     description:
       - For a restart, V(limited) keeps the cluster from copying shards, and flushes. V(open) ends that.
       - For a removal, V(drained) moves all shards off nodes and takes their votes. V(gone) ends that after their stop.
+      - V(idle) is like V(drained), but a shard may stay if it has a copy and no other place. V(undrained) ends that.
+      - V(elected) makes the first of O(names) the master. O(voters) are then all other nodes that may vote.
       - V(tested) writes a document through this node, reads it from every copy, and deletes its index.
     type: str
-    choices: [limited, open, drained, gone, tested]
+    choices: [limited, open, drained, gone, idle, undrained, elected, tested]
     required: true
   names:
-    description: The nodes that leave.
+    description: The names of the nodes.
     type: list
     elements: str
     default: []
@@ -60,6 +62,13 @@ def main() -> None:
             client, module.params["names"], module.params["voters"], module.params["wait"]
         ),
         "gone": lambda client: allocation.clear_exclusions(client, module.params["names"], module.params["voters"]),
+        "idle": lambda client: allocation.drain_nodes(
+            client, module.params["names"], module.params["voters"], module.params["wait"], is_leaving=False
+        ),
+        "undrained": lambda client: allocation.clear_exclusions(
+            client, module.params["names"], module.params["voters"], is_leaving=False
+        ),
+        "elected": lambda client: allocation.elect_master(client, module.params["names"][0], module.params["voters"]),
         "tested": allocation.check_write,
     }
     module: AnsibleModule = AnsibleModule(
@@ -71,6 +80,8 @@ def main() -> None:
             "wait": {"type": "float", "default": 600},
         }
     )
+    if module.params["state"] == "elected" and not module.params["names"]:
+        module.fail_json(msg="names: give the node that is to be the master")
     run_on_node(module, lambda node: {"changed": states[module.params["state"]](node.client), "is_done": True})
 
 

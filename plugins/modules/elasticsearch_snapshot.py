@@ -12,6 +12,7 @@ short_description: Take a snapshot of a cluster, or prove that one can be restor
 version_added: 0.1.0
 description:
   - V(taken) takes a snapshot and waits until it is complete.
+  - V(restored) restores O(indices) from the snapshot O(name). They must be closed, or not exist.
   - V(proven) restores one beside the live indices, under other names and without copies, counts its documents, and
     removes them again. It needs as much disk as the indices without their copies take.
 author: the steadfast.ha authors (@steadfast-ha)
@@ -26,9 +27,9 @@ options:
     type: str
     required: true
   state:
-    description: Whether to take a snapshot, or to test a restore.
+    description: Whether to take a snapshot, to restore it, or to test a restore.
     type: str
-    choices: [taken, proven]
+    choices: [taken, restored, proven]
     required: true
   name:
     description:
@@ -112,6 +113,19 @@ def take_snapshot(module: AnsibleModule, client: Client) -> Arguments:
     return {"changed": True, "snapshot": name, "seconds": round(time.monotonic() - started_at, 1)}
 
 
+def restore_snapshot(module: AnsibleModule, client: Client) -> Arguments:
+    """Restore indices under their own names. Fails the module if a shard is not restored."""
+    params, started_at = module.params, time.monotonic()
+    if not params["name"]:
+        module.fail_json(msg="name: give the snapshot to restore")
+    if not module.check_mode:
+        path, wait = f"/_snapshot/{params['repository']}/{params['name']}/_restore", {"wait_for_completion": "true"}
+        response = client.call("POST", path, build_snapshot_request(params["indices"]), wait, params["wait"])
+        if problems := list_failures(response):
+            module.fail_json(msg=f"snapshot {params['name']} was restored only in part: {'; '.join(problems)}")
+    return {"changed": True, "snapshot": params["name"], "seconds": round(time.monotonic() - started_at, 1)}
+
+
 def check_restore(module: AnsibleModule, client: Client) -> Arguments:
     """Restore a snapshot beside the live indices, count its documents, and remove it. Fails the module on a loss."""
     params = module.params
@@ -156,11 +170,16 @@ def check_restore(module: AnsibleModule, client: Client) -> Arguments:
 
 def main() -> None:
     """Run the module."""
+    actions = {
+        "taken": (take_snapshot, "is complete"),
+        "restored": (restore_snapshot, "was restored in {seconds} s"),
+        "proven": (check_restore, "({age_seconds} s old) was restored in {seconds} s: {documents}"),
+    }
     module = AnsibleModule(
         argument_spec={
             **LOGIN,
             "repository": {"type": "str", "required": True},
-            "state": {"type": "str", "choices": ["taken", "proven"], "required": True},
+            "state": {"type": "str", "choices": list(actions), "required": True},
             "name": {"type": "str", "default": ""},
             "indices": {"type": "list", "elements": "str", "default": ["*", "-.*"]},
             "wait": {"type": "float", "default": 3600},
@@ -169,10 +188,8 @@ def main() -> None:
     )
 
     def run_action(node: Node) -> Arguments:
-        result = (take_snapshot if module.params["state"] == "taken" else check_restore)(module, node.client)
-        summary = (
-            "({age_seconds} s old) was restored in {seconds} s: {documents}" if "documents" in result else "is complete"
-        )
+        action, summary = actions[module.params["state"]]
+        result = action(module, node.client)
         return {**result, "msg": f"Snapshot {result['snapshot']} {summary.format(**result)}"}
 
     run_on_node(module, run_action)

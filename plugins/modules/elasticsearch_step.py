@@ -17,11 +17,13 @@ options:
   step:
     description: The step to run.
     type: str
-    choices: [validate, stage, test, stop, install, restore, finish, leave, objects]
+    choices: [validate, stage, test, stop, install, restore, finish, leave, objects, certificates, password]
     default: validate
   config: {description: The result of the step render., type: dict, required: true}
-  arguments: {description: StepResult of the server until V(finish). For V(install)., type: str, default: ""}
+  arguments: {description: Arguments of the server until V(finish). For V(install)., type: str, default: ""}
   is_wiped: {description: Whether V(install) removes the data of the node., type: bool, default: false}
+  texts: {description: "For V(certificates): CA, key and certificate.", type: list, elements: str, default: []}
+  former_password: {description: The password that V(password) logs in with., type: str}
 """
 
 EXAMPLES = r"""
@@ -42,7 +44,7 @@ from collections.abc import Callable
 from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch import apply
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch import apply, secret_change
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.arguments import run_on_node
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.local import Node
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.objects import apply_objects
@@ -113,6 +115,17 @@ def write_objects(module: AnsibleModule, node: Node) -> StepResult:
     return {"changed": bool(differences), "differing": differences}
 
 
+def load_certificates(module: AnsibleModule, node: Node) -> StepResult:
+    """Let the node use a new key and certificate, without a restart."""
+    secret_change.load_certificates(node, module.params["config"], module.params["texts"])
+    return {"changed": True}
+
+
+def change_password(module: AnsibleModule, node: Node) -> StepResult:
+    """Set the new password of the role's user."""
+    return {"changed": secret_change.change_password(node, module.params["config"], module.params["former_password"])}
+
+
 STEPS: dict[str, Callable[[AnsibleModule, Node], StepResult]] = {
     "validate": validate_files,
     "stage": stage_files,
@@ -123,6 +136,8 @@ STEPS: dict[str, Callable[[AnsibleModule, Node], StepResult]] = {
     "finish": finish_change,
     "leave": stop_leaving_node,
     "objects": write_objects,
+    "certificates": load_certificates,
+    "password": change_password,
 }
 CHECK_MODE_STEPS = ("validate", "objects")
 
@@ -136,6 +151,8 @@ def main() -> None:
             "config": {"type": "dict", "required": True},
             "arguments": {"type": "str", "default": ""},
             "is_wiped": {"type": "bool", "default": False},
+            "texts": {"type": "list", "elements": "str", "default": []},
+            "former_password": {"type": "str", "no_log": True},
         },
         supports_check_mode=True,
     )

@@ -63,7 +63,8 @@ def collect_cluster(action: StepAction, state_variable: str) -> AnyCluster:
     members = results[action.host]["params"]["members"]
     # If the members are in several inventory groups, each group may name its own absent ones.
     absent = [member for host_params in params.values() for member in host_params["absent_members"]]
-    raise_errors(check_all_present(name, members, absent, list(params)))
+    if not action.request.verb or action.system.verbs[action.request.verb].needs_all_members:
+        raise_errors(check_all_present(name, members, absent, list(params)))
     return Cluster(members, params, {host: states[host] for host in params})
 
 

@@ -44,10 +44,5 @@ def test_a_restore_drill_finds_all_documents_and_leaves_no_index(proof: Path) ->
 
 @pytest.mark.full_list
 def test_a_rolling_restart_takes_every_node_once(runs: Runs) -> None:
-    changes = runs.behind("Start watching: restart", PLAY).changed
-    steps = [
-        (host, task.split(" : ")[1]) for host, task in changes if task.endswith((": Stop the node", ": Start the node"))
-    ]
-    hosts = [host for host, _task in steps[::2]]
-    assert sorted(hosts) == ["node1", "node2", "node3"]
-    assert steps == [(host, task) for host in hosts for task in ("Stop the node", "Start the node")]
+    changes = runs.behind("Start watching: restart", "Restart the Elasticsearch cluster, one node at a time").changed
+    assert sorted(host for host, task in changes if task.endswith(": Restart the node")) == ["node1", "node2", "node3"]

@@ -21,6 +21,7 @@ VARIABLES: Mapping[str, Sequence[str]] = {
     "rotate": ("ha_secrets", "ha_revoke"),
     "backup": ("ha_backup",),
     "restore": ("ha_backup",),
+    "restore_drill": ("ha_backup",),
     "uninstall": ("ha_delete_data",),
 }
 #: verb -> what ``ha_node`` has to name
@@ -35,6 +36,8 @@ class Verb(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     plan: Callable[[Cluster[ParamsT, StateT, ValuesT, ConfigT, ValidationT]], Plan]
     #: The last step of the pipeline whose result the plan needs. With ``validate``, the rules are applied, too.
     needs: Literal["state", "values", "render", "validate"] = "state"
+    #: Whether a member that is neither reached nor declared as absent stops the run.
+    needs_all_members: bool = True
 
 
 def parse_request(system: str, verb: str, phase: str, variables: Variables) -> Request:

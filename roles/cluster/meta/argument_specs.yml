@@ -27,7 +27,7 @@ argument_specs:
       ha_verb:
         type: str
         required: true
-        choices: [drain, undrain, move, restart, rotate, backup, restore, uninstall]
+        choices: [drain, undrain, move, restart, rotate, backup, restore, restore_drill, uninstall]
         description: The verb. Each playbook sets it.
       ha_node:
         type: str

@@ -2,8 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Run the verb, and end the play if one host fails
-  any_errors_fatal: true
+- name: Run the verb
   vars:
     __cluster_verb: "{{ ha_verb }}"
   block:

@@ -20,4 +20,5 @@ __cluster_other_turns: "{{ __cluster_plan.turns | map(attribute='name') | list }
 __cluster_progress: >-
   Done: {{ __cluster_other_turns[:__cluster_turn_number] | reject('eq', __cluster_turn.name) | unique | join(', ') | default('none', true) }}.
   Not touched: {{ __cluster_other_turns[__cluster_turn_number:] | reject('eq', __cluster_turn.name) | unique | join(', ') | default('none', true) }}.
-  Fix the cause and run this again. It goes on where it has stopped.
+  Fix the cause and run this again.
+  {{ 'To restart one node only, add -e ha_node=NAME.' if __cluster_verb | default('') == 'restart' else 'It goes on where it has stopped.' }}

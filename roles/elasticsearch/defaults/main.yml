@@ -51,8 +51,7 @@ elasticsearch_index_templates: {}
 elasticsearch_snapshot_repositories: {}
 elasticsearch_snapshot_policies: {}
 
-# Snapshots, for the entry points snapshot and restore_drill
-elasticsearch_snapshot_name: ""
+# Snapshots, for backup, restore and restore_drill
 elasticsearch_snapshot_indices: ["*", "-.*"]
 elasticsearch_snapshot_timeout: 3600
 
@@ -65,6 +64,7 @@ elasticsearch_transport_tls: {}
 elasticsearch_http_tls: {}
 elasticsearch_user: elastic
 elasticsearch_password: ""
+elasticsearch_former_password: ""
 elasticsearch_security_roles: {}
 elasticsearch_users: {}
 elasticsearch_keystore: {}
@@ -97,7 +97,6 @@ elasticsearch_unit_template: elasticsearch.service.j2
 elasticsearch_allow_unsafe_change: false
 elasticsearch_allow_data_move: false
 elasticsearch_replace_config: false
-elasticsearch_restart_older_than: 0
 elasticsearch_settle_timeout: 120
 elasticsearch_drain_timeout: 600
 

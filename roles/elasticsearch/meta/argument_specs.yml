@@ -207,10 +207,6 @@ argument_specs:
         type: dict
         default: {}
         description: Snapshot policies in the same way.
-      elasticsearch_snapshot_name:
-        type: str
-        default: ''
-        description: Name of the snapshot. If empty, V(snapshot) names it after the time, and V(restore_drill) takes the newest.
       elasticsearch_snapshot_indices:
         type: list
         elements: str
@@ -301,6 +297,10 @@ argument_specs:
         type: str
         default: ''
         description: Its password.
+      elasticsearch_former_password:
+        type: str
+        default: ''
+        description: Only for C(elasticsearch_rotate), the password that the cluster still has. The new one is in O(elasticsearch_password).
       elasticsearch_security_roles:
         type: dict
         default: {}
@@ -403,11 +403,6 @@ argument_specs:
         type: bool
         default: false
         description: Replace a configuration that this role did not write, on a node with data. Dated copies are kept.
-      elasticsearch_restart_older_than:
-        type: float
-        default: 0
-        description: Seconds since 1970. Nodes that were started before are restarted, one at a time. The playbook C(elasticsearch_rolling_restart)
-          sets it.
       elasticsearch_settle_timeout:
         type: int
         default: 120
@@ -434,15 +429,3 @@ argument_specs:
     short_description: Check that the cluster is healthy
     description: The playbook C(steadfast.ha.elasticsearch_verify) calls it.
     options: {}
-  snapshot:
-    short_description: Take a snapshot
-    description: The playbook C(steadfast.ha.elasticsearch_snapshot) calls it.
-    options: &snapshot
-      elasticsearch_repository:
-        type: str
-        required: true
-        description: Name of the snapshot repository.
-  restore_drill:
-    short_description: Prove that a snapshot can be restored
-    description: The playbook C(steadfast.ha.elasticsearch_restore_drill) calls it.
-    options: *snapshot

@@ -6,10 +6,10 @@ from __future__ import annotations
 
 import secrets
 import time
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from ...pipeline.errors import ValidationError
-from .api import Client
+from .api import ApiError, Client
 
 ALLOCATION = "cluster.routing.allocation.enable"
 #: The server ignores the case. Capitals tell the role's limit from one that an operator has set.
@@ -17,6 +17,9 @@ LIMIT = "PRIMARIES"
 #: names of nodes, with commas, that shards have to leave
 EXCLUDED = "cluster.routing.allocation.exclude._name"
 _VOTING_EXCLUSIONS = "/_cluster/voting_config_exclusions"
+_ELECTION_TIMEOUT_S = 60
+#: rows of _cat/shards
+_Shards = Sequence[Mapping[str, str]]
 
 
 def read_settings(client: Client) -> dict[str, str]:
@@ -65,39 +68,89 @@ def allow_allocation(client: Client) -> bool:
     return is_changed
 
 
-def drain_nodes(client: Client, names: Sequence[str], voters: Sequence[str], wait_s: float) -> bool:
-    """Move all shards off these nodes, then take the votes of ``voters``. Raises ValidationError after ``wait_s``."""
+def drain_nodes(
+    client: Client, names: Sequence[str], voters: Sequence[str], wait_s: float, *, is_leaving: bool = True
+) -> bool:
+    """Move the shards off these nodes, then take the votes of ``voters``. Raises ValidationError after ``wait_s``.
+
+    On a node that is not leaving, a shard may stay if no other node can take it, and another node has a copy.
+    """
     is_changed = _set_cluster_setting(client, EXCLUDED, ",".join(sorted(_read_excluded_nodes(client).union(names))))
     deadline = time.monotonic() + wait_s
     while True:
-        rows = client.call("GET", "/_cat/shards", query={"format": "json", "h": "index,node"})
+        rows = client.call("GET", "/_cat/shards", query={"format": "json", "h": "index,shard,prirep,state,node"})
         # a shard that moves has "name -> ..."
-        remaining_indices = [row["index"] for row in rows if (row["node"] or "").partition(" ")[0] in names]
-        if not remaining_indices:
+        remaining = [row for row in rows if (row["node"] or "").partition(" ")[0] in names]
+        if not remaining or (not is_leaving and _may_shards_stay(client, remaining, rows, names)):
             break
         if time.monotonic() >= deadline:
             raise ValidationError(
-                f"{len(remaining_indices)} shards are still on {', '.join(names)} after {wait_s:g} s, for example "
-                f"of {remaining_indices[0]}. "
+                f"{len(remaining)} shards are still on {', '.join(names)} after {wait_s:g} s, for example "
+                f"of {remaining[0]['index']}. "
                 "They go on moving, so run this again. If they do not, see GET /_cluster/allocation/explain"
             )
         time.sleep(0.5)
     if voters:
-        client.call("POST", _VOTING_EXCLUSIONS, query={"node_names": ",".join(voters)}, extra_timeout_s=60)
-    return is_changed or bool(voters)
+        is_changed = is_changed or not set(voters) <= set(_read_excluded_voters(client))
+        _exclude_voters(client, voters)
+    return is_changed
 
 
-def clear_exclusions(client: Client, names: Sequence[str], voters: Sequence[str]) -> bool:
-    """Wait until drained nodes are gone, and end their exclusion: their names may come back as other nodes."""
+def _may_shards_stay(client: Client, remaining: _Shards, rows: _Shards, names: Sequence[str]) -> bool:
+    """Return whether no remaining shard can move. Raises ValidationError if such a shard has no other copy."""
+    if any(row["state"] in ("RELOCATING", "INITIALIZING") for row in rows):
+        return False
+    copies = {(row["index"], row["shard"]) for row in rows if row["state"] == "STARTED" and row["node"] not in names}
+    for row in remaining:
+        shard = {"index": row["index"], "shard": int(row["shard"]), "primary": row["prirep"] == "p"}
+        try:
+            explanation = client.call("POST", "/_cluster/allocation/explain", {**shard, "current_node": row["node"]})
+        except ApiError:
+            return False  # It has just moved.
+        if explanation.get("can_move_to_other_node") != "no":
+            return False
+        if (row["index"], row["shard"]) not in copies:
+            raise ValidationError(
+                f"{row['node']} has the only copy of {row['index']}, and no other node may take it. See GET "
+                "/_cluster/allocation/explain. Then run this again, or steadfast.ha.elasticsearch_undrain"
+            )
+    return True
+
+
+def _exclude_voters(client: Client, voters: Sequence[str]) -> None:
+    """Wait until these nodes have no vote. If one is the master, it hands that over."""
+    client.call("POST", _VOTING_EXCLUSIONS, query={"node_names": ",".join(voters)}, extra_timeout_s=60)
+
+
+def _include_voters(client: Client, voters: Sequence[str], *, is_leaving: bool) -> None:
+    # The API can only clear the whole list, with the names that an operator has put there.
+    others = [name for name in _read_excluded_voters(client) if name not in voters]
+    waits = "true" if is_leaving and not others else "false"
+    client.call("DELETE", _VOTING_EXCLUSIONS, query={"wait_for_removal": waits}, extra_timeout_s=60)
+    if others:
+        _exclude_voters(client, others)
+
+
+def clear_exclusions(client: Client, names: Sequence[str], voters: Sequence[str], *, is_leaving: bool = True) -> bool:
+    """End the exclusion of drained nodes. Wait until leaving ones are gone: their names may come back as others."""
     if voters:
-        # The API can only clear the whole list, with the names that an operator has put there.
-        others = [name for name in _read_excluded_voters(client) if name not in voters]
-        client.call(
-            "DELETE", _VOTING_EXCLUSIONS, query={"wait_for_removal": "false" if others else "true"}, extra_timeout_s=60
-        )
-        if others:
-            client.call("POST", _VOTING_EXCLUSIONS, query={"node_names": ",".join(others)}, extra_timeout_s=60)
-    return _set_cluster_setting(client, EXCLUDED, ",".join(sorted(_read_excluded_nodes(client).difference(names))))
+        _include_voters(client, voters, is_leaving=is_leaving)
+    remaining = ",".join(sorted(_read_excluded_nodes(client).difference(names)))
+    return _set_cluster_setting(client, EXCLUDED, remaining) or bool(voters)
+
+
+def elect_master(client: Client, name: str, other_voters: Sequence[str]) -> bool:
+    """Leave only one node its vote, until it is the master. Raises ValidationError if that does not happen."""
+    deadline = time.monotonic() + _ELECTION_TIMEOUT_S
+    try:
+        _exclude_voters(client, other_voters)
+        while client.call("GET", "/_cat/master", query={"format": "json"}, extra_timeout_s=30)[0]["node"] != name:
+            if time.monotonic() >= deadline:
+                raise ValidationError(f"{name} was not elected within {_ELECTION_TIMEOUT_S} s. See its log")
+            time.sleep(0.2)
+    finally:
+        _include_voters(client, other_voters, is_leaving=False)
+    return True
 
 
 def check_write(client: Client) -> bool:

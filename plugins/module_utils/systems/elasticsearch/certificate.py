@@ -14,8 +14,11 @@ import tempfile
 from collections.abc import Iterable
 from pathlib import Path
 
+from ...host.files import read_text
 from ...pipeline.errors import ValidationError
 
+#: in the directory of the CA: the CA that replaces it when a rotation ends
+NEXT_DIR = "next"
 _NAME = re.compile(r"(\*\.)?[A-Za-z0-9]([A-Za-z0-9_.-]*[A-Za-z0-9])?")
 _SUBJECT_NAME = re.compile(r"(?:DNS|IP Address):([^,\s]+)")
 _RENEW_S, _CA_DAYS = 30 * 86400, 3650
@@ -39,6 +42,11 @@ def _run_openssl(*arguments: str, is_required: bool = False) -> str:
     if process.returncode and is_required:
         raise ValidationError(f"openssl {arguments[0]}: {process.stderr.strip()}")
     return "" if process.returncode else process.stdout
+
+
+def read_certificates(path: str) -> list[str]:
+    """Return the certificates in a PEM file; none if it does not exist."""
+    return re.findall(r"(?s)-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----\n", read_text(path))
 
 
 def format_subject_names(names: Iterable[str]) -> str:
@@ -95,6 +103,34 @@ def issue_certificate(directory: str, cluster: str, name: str, names: Iterable[s
     _write_certificate(
         directory, name, name[:64], f"{_NODE_EXTENSIONS}subjectAltName = {format_subject_names(names)}\n", days
     )
+
+
+def rotate_certificate(directory: str, cluster: str, name: str, names: Iterable[str], days: int, *, stage: str) -> None:
+    """Make a new key and certificate for a node, after one stage of a rotation. Raises ValidationError.
+
+    ``add_ca`` adds a new CA to ca.crt, ``switch_ca`` signs with it, and ``drop_ca`` removes the former one.
+    ``renew`` leaves the CA as it is. Each stage can be repeated.
+    """
+    next_dir, bundle = Path(directory, NEXT_DIR), Path(directory, "ca.crt")
+    if stage == "add_ca":
+        next_dir.mkdir(mode=0o700, exist_ok=True)
+        if not (next_dir / "ca.crt").exists():
+            # Some clients find a CA by its name alone.
+            subject = f"{cluster[:45]} authority {secrets.token_hex(4)}"
+            _write_certificate(str(next_dir), "ca", subject, _CA_EXTENSIONS, _CA_DAYS)
+        certificates = dict.fromkeys(read_certificates(str(bundle)) + read_certificates(f"{next_dir}/ca.crt"))
+        (next_dir / "bundle").write_text("".join(certificates), encoding="ascii")
+        (next_dir / "bundle").replace(bundle)
+    elif stage == "drop_ca" and (next_dir / "ca.crt").exists():
+        shutil.copy(next_dir / "ca.key", directory)
+        (next_dir / "ca.crt").replace(bundle)
+        shutil.rmtree(next_dir)
+    with tempfile.TemporaryDirectory(dir=directory, prefix=".") as work:
+        for file in ("ca.crt", "ca.key"):
+            shutil.copy(Path(next_dir if stage == "switch_ca" else directory, file), work)
+        issue_certificate(work, cluster, name, names, days)
+        for file in (f"{name}.key", f"{name}.crt"):
+            os.replace(f"{work}/{file}", f"{directory}/{file}")
 
 
 def _write_certificate(directory: str, name: str, subject: str, extensions: str, days: int) -> None:

@@ -96,7 +96,6 @@ def render_config(host: ElasticsearchHost, render: Render) -> Config:
         "enabled": params["enabled"],
         "is_stopped_by_hand": bool(host.state["manual_stop"]),
         "is_leaving": params["host"] in params["leaving"],
-        "restart_older_than": params["restart_older_than"],
         "settle_timeout": params["settle_timeout"],
     }
 
@@ -104,7 +103,12 @@ def render_config(host: ElasticsearchHost, render: Render) -> Config:
 def list_secrets(host: ElasticsearchHost) -> list[str]:
     """Return the passwords of all users, and the values of the keystore."""
     users = [entry["body"] for entry in host.params["objects"] if entry["kind"] == "user"]
-    return [host.params["password"], *host.params["keystore"].values(), *(user.get("password", "") for user in users)]
+    return [
+        host.params["password"],
+        host.params["former_password"],
+        *host.params["keystore"].values(),
+        *(user.get("password", "") for user in users),
+    ]
 
 
 def _parse_heap(file: RenderedFile, host: ElasticsearchHost) -> int:

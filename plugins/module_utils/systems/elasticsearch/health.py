@@ -212,9 +212,14 @@ def list_lost_redundancy(view: View) -> list[str]:
     if needed := [name for name in view["members"] if is_needed_for_quorum(view, name)]:
         warnings.append(f"no master can be elected if {' or '.join(needed)} fails. Run three master-eligible nodes")
     if view["excluded_voters"]:
-        warnings.append(f"{', '.join(view['excluded_voters'])} may not vote. See _cluster/voting_config_exclusions")
+        warnings.append(
+            f"{', '.join(view['excluded_voters'])} may not vote. steadfast.ha.elasticsearch_undrain ends that"
+        )
     if drained := [name for name in to_list(view["cluster_settings"].get(EXCLUDED)) if name in view["members"]]:
-        warnings.append(f"{', '.join(drained)} cannot take over shards, because of the cluster setting {EXCLUDED}")
+        warnings.append(
+            f"{', '.join(drained)} cannot take over shards, because of the cluster setting {EXCLUDED}. "
+            "To end this drain: steadfast.ha.elasticsearch_undrain -e ha_node=NAME"
+        )
     limit = view["cluster_settings"].get(ALLOCATION, "all")
     if limit.lower() != "all":
         warnings.append(f"lost copies are not replaced, because the cluster setting {ALLOCATION} is {limit}")

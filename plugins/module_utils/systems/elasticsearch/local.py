@@ -11,14 +11,14 @@ import re
 import shlex
 import socket
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, fields
+from dataclasses import dataclass, fields, replace
 from functools import cached_property
 
 from ...host import systemd
 from ...host.files import read_text
 from ...host.listeners import Listener, is_listening_at, read_tcp_listeners
 from ...pipeline.errors import ValidationError
-from .api import Client, Credentials, Unreachable, Untrusted
+from .api import ApiError, Client, Credentials, Unreachable, Untrusted
 from .members import ANY_ADDRESS
 from .parser import parse_settings
 from .schema import to_list
@@ -219,6 +219,20 @@ class Node:
             "--output=cat",
         ]
         return find_cause(self.run(command)[1])
+
+
+def choose_login(node: Node, former_password: str | None) -> Node:
+    """Return the node with the former password, if there is one and the server refuses the present one."""
+    if not former_password:
+        return node
+    try:
+        node.client.call("GET", LOCAL_NODE)
+    except ApiError as error:
+        if error.status == 401:
+            return replace(node, password=former_password)
+    except Unreachable:
+        pass  # The state reports it.
+    return node
 
 
 def choose_host(configured_hosts: Sequence[str], sockets: Sequence[Listener]) -> str:

@@ -24,7 +24,7 @@ _CHECKSUM = re.compile(r"(md5|sha1|sha224|sha256|sha384|sha512):[0-9a-f]+")
 _MINIMUMS = {"fault_interval_ms": 100, "fault_timeout_ms": 1, "fault_retries": 1, "publish_timeout_ms": 1}
 _PORTS = ("http_port", "transport_port")
 _LISTS = "absent_members leaving node_roles data_dir repository_paths certificate_names java_packages".split()
-_TEXTS = "cluster_name node_name zone address transport_address heap wipe_data password".split()
+_TEXTS = "cluster_name node_name zone address transport_address heap wipe_data password former_password".split()
 _DIRECTORIES = ("config_dir", "log_dir", "prefix", "unit_dir", "work_dir", "runtime_dir")
 #: The templates print these without quotes.
 _ONE_LINE = ("jvm_options", "java_home")

@@ -82,7 +82,7 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
         if host in stopped:
             action = "write files, leave stopped"
         elif host in rolling_hosts:
-            clients = _describe_restart_effect(view, names[host])
+            clients = describe_restart_effect(view, names[host])
         elif host in inside:
             action, clients = "restart, all at once", "no service until the nodes are back"
         if host in inside:
@@ -167,7 +167,7 @@ def _describe_preparation(cluster: ElasticsearchCluster, host: str) -> Step:
     return Step(host, "prepare", shorten_reasons(cluster.validations[host]["install"]), clients)
 
 
-def _describe_restart_effect(view: NodeView, name: str) -> str:
+def describe_restart_effect(view: NodeView, name: str) -> str:
     """Return what clients notice while this node restarts."""
     if health.is_needed_for_quorum(view, name):
         return "no service until it is back"
@@ -296,7 +296,7 @@ def _list_overridden_settings(cluster: ElasticsearchCluster, view: NodeView) -> 
         if name in dynamic and dynamic[name].lower() != str(value).lower()
     }
     return sorted(warnings) + [
-        f"{host} gets no shards. If it is to stay, take it out of {EXCLUDED} in _cluster/settings"
+        f"{host} gets no shards. To end that: steadfast.ha.elasticsearch_undrain -e ha_node={host}"
         for host, config in cluster.configs.items()
         if config["settings"]["node.name"] in to_list(dynamic.get(EXCLUDED)) and not config["is_leaving"]
     ]

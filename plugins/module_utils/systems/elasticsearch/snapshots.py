@@ -5,23 +5,23 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Optional, TypedDict
+from typing import Optional
 
 from ...pipeline.types import Arguments
 from .api import ApiError, Client
+from .types import Snapshot
 
 #: of the names under which a drill restores; nothing else has names that begin so
 PREFIX = "steadfast-restore-drill-"
 
 
-class Snapshot(TypedDict, total=False):
-    """A snapshot, or the result of a restore, as the API describes it."""
-
-    snapshot: str
-    state: str
-    start_time_in_millis: int
-    shards: dict[str, int]
-    failures: list[dict[str, str]]
+def read_snapshots(client: Client, repository: str) -> dict[str, list[Snapshot]]:
+    """Return all repositories, with the snapshots of the named or the only one. Raises Unreachable, ApiError."""
+    snapshots: dict[str, list[Snapshot]] = {name: [] for name in client.get("/_snapshot")}
+    for name in snapshots:
+        if name == repository or len(snapshots) == 1:
+            snapshots[name] = client.call("GET", f"/_snapshot/{name}/_all", extra_timeout_s=60)["snapshots"]
+    return snapshots
 
 
 def build_snapshot_request(indices: Sequence[str]) -> Arguments:

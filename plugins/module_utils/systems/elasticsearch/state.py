@@ -19,6 +19,7 @@ from ...host.packages import detect_os_family
 from ...pipeline.types import Arguments, StateQuery
 from . import allocation, disk, health, shards
 from .api import ApiError, Client, Unreachable
+from .certificate import read_certificates
 from .local import LOCAL_NODE, PACKAGE_DATA, ROLE_MARK, Node, read_version
 from .settings import FOR_CLIENTS, SHARED, compute_fault_detection_ms, compute_longest_election_ms
 from .types import NodeView, Params, State, View
@@ -70,7 +71,12 @@ def build_state_arguments(query: StateQuery[Params]) -> Arguments:
     """
     if params := query.params:
         expect = "nothing" if query.host in params["leaving"] else "healthy_or_stopped"
-        return {**{key: params.get(key) for key in _OPTIONS}, "absent": query.absent, "expect": expect}
+        arguments = {**{key: params.get(key) for key in _OPTIONS}, "absent": query.absent, "expect": expect}
+        if query.request.verb in ("backup", "restore", "restore_drill"):
+            arguments["repository"] = query.request.backup.partition("/")[0]
+        if query.request.verb == "rotate":
+            arguments["former_password"] = params["former_password"]
+        return arguments
     options = {key: query.get_variable(query.host, f"elasticsearch_{key}") for key in _OPTIONS}
     return {**{key: value for key, value in options.items() if value is not None}, "absent": query.absent}
 
@@ -94,7 +100,7 @@ def read_state(node: Node, check: Callable[[NodeView], list[str]], wait_s: float
     if problems and wait_s and not view["master"]:
         arguments = service.arguments_file
         since = os.path.getmtime(arguments) if os.path.exists(arguments) else time.time() - wait_s - 60
-        problems.append(f"the log of the node has these errors: {node.read_log(since)}")
+        problems.append(f"the log of the node says: {node.read_log(since)}")
     data, memory = disk.read_identities([*node.data_dirs, PACKAGE_DATA]), read_memory_limit(read_text)
     # Earlier versions of the role left only their unit.
     joined_unit = node.unit.get("FragmentPath", "") if "/revision" in node.unit_text else ""
@@ -111,6 +117,9 @@ def read_state(node: Node, check: Callable[[NodeView], list[str]], wait_s: float
         "longest_election_ms": compute_longest_election_ms(node.settings),
         "fault_detection_ms": compute_fault_detection_ms(node.settings),
         "ca_file": node.ca_file,
+        "trusted_cas": read_certificates(f"{node.config_dir}/certs/ca.crt"),
+        "has_former_password": False,
+        "snapshots": {},
         "is_foreign": bool(data and node.settings) and ROLE_MARK not in node.unit_text and not node.is_masked,
         "boot_warnings": _check_boot(node) if view["running"] else [],
         "unreachable_members": find_unreachable_members(view),

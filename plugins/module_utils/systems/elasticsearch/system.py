@@ -5,7 +5,8 @@
 from __future__ import annotations
 
 from ...pipeline.system import System
-from . import config, drill, health, packages, params, plan, rules, state, values
+from ...pipeline.verbs import Verb
+from . import backups, config, drill, health, packages, params, plan, rotation, rules, state, values, verbs
 from .types import Config, Params, State, Validation, Values
 
 ELASTICSEARCH: System[Params, State, Values, Config, Validation] = System(
@@ -24,5 +25,16 @@ ELASTICSEARCH: System[Params, State, Values, Config, Validation] = System(
     logs="'journalctl -u elasticsearch'",
     list_client_ports=health.list_client_ports,
     list_packages=packages.list_packages,
+    verbs={
+        "drain": Verb(verbs.plan_drain),
+        "undrain": Verb(verbs.plan_undrain),
+        "move": Verb(verbs.plan_move),
+        "restart": Verb(verbs.plan_restart),
+        "rotate": Verb(rotation.plan_rotate, needs="validate"),
+        "backup": Verb(backups.plan_backup, needs_all_members=False),
+        "restore": Verb(backups.plan_restore),
+        "restore_drill": Verb(backups.plan_restore_drill, needs_all_members=False),
+    },
+    list_drained=verbs.list_drained,
     facts=("distribution", "network"),
 )

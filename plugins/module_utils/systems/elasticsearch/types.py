@@ -94,6 +94,8 @@ class Params(CommonParams, ServiceOptions):
     certificate_names: list[str]
     user: str
     password: str
+    former_password: str
+    snapshot_indices: list[str]
     keystore: dict[str, str]
     enabled: bool
     unit_extra: str
@@ -102,7 +104,6 @@ class Params(CommonParams, ServiceOptions):
     allow_unsafe_change: bool
     allow_data_move: bool
     replace_config: bool
-    restart_older_than: float
     #: ports and ranges that the role node opens; None if it does not manage the firewall
     open_ports: Optional[list[str]]
 
@@ -182,6 +183,18 @@ class Memory(TypedDict):
     source: str
 
 
+class Snapshot(TypedDict, total=False):
+    """A snapshot, or the result of a restore, as the API describes it."""
+
+    snapshot: str
+    state: str
+    start_time_in_millis: int
+    indices: list[str]
+    data_streams: list[str]
+    shards: dict[str, int]
+    failures: list[dict[str, str]]
+
+
 class State(View, CommonState):
     """The result of the module elasticsearch_info."""
 
@@ -199,6 +212,12 @@ class State(View, CommonState):
     fault_detection_ms: int
     #: the certificate authority for clients, or ''
     ca_file: str
+    #: the certificates of the cluster's own CA that the node trusts
+    trusted_cas: list[str]
+    #: whether the login has worked only with the former password
+    has_former_password: bool
+    #: repository -> its snapshots. Only read on the elected master, and only for a backup or a restore.
+    snapshots: dict[str, list[Snapshot]]
     is_foreign: bool
     #: why it would not come back after a reboot
     boot_warnings: list[str]
@@ -292,6 +311,10 @@ class Values(TypedDict):
     renewal: list[str]
     #: what its present certificate is for, and the next one is not
     lost_names: list[str]
+    #: the certificates in ca.crt of ``elasticsearch_ca_dir``. The first one signs.
+    cas: list[str]
+    #: the CA that replaces it when a rotation ends, or ''
+    next_ca: str
     certificates: list[CertificateFile]
 
 
@@ -332,7 +355,6 @@ class Config(ServiceOptions):
     enabled: bool
     is_leaving: bool
     is_stopped_by_hand: bool
-    restart_older_than: float
     settle_timeout: int
 
 

@@ -113,8 +113,6 @@ def _list_restart_reasons(node: Node, config: Config) -> list[str]:
     """Return why a node needs a start or a restart although its files are up to date."""
     if not systemd.is_running(node.unit):
         return [] if config["is_stopped_by_hand"] else ["it does not run"]
-    if systemd.parse_timestamp(node.unit, "ExecMainStartTimestamp") < config["restart_older_than"]:
-        return ["a restart is asked for"]
     revision = systemd.read_revision(systemd.get_main_pid(node.unit))
     return (
         []

@@ -107,6 +107,8 @@ def _compute_host_values(params: Params, state: State, members: list[Member], ab
         "names": names,
         "renewal": renewal,
         "lost_names": certificate.list_lost_names(ca_dir, host, names) if renewal else [],
+        "cas": certificate.read_certificates(f"{ca_dir}/ca.crt") if ca_dir else [],
+        "next_ca": "".join(certificate.read_certificates(f"{ca_dir}/{certificate.NEXT_DIR}/ca.crt")) if ca_dir else "",
         "certificates": [
             {
                 "dest": f"{params['config_dir']}/certs/{name}",

@@ -68,10 +68,8 @@ HARMLESS: Values = {
     "runtime_dir": "/run/f",
     "allow_data_move": True,
     "replace_config": True,
-    "restart_older_than": 1,
     "settle_timeout": 9,
     "drain_timeout": 9,
-    "snapshot_name": "a",
     "snapshot_indices": ["a"],
     "snapshot_timeout": 9,
 }

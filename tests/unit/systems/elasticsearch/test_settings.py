@@ -173,7 +173,7 @@ def test_every_list_refuses_an_entry_that_it_has_twice() -> None:
 def test_every_variable_of_a_node_reaches_its_files(tmp_path: Path) -> None:
     """A change of a variable is detected only if it changes the rendered config."""
     run_variables = (
-        "group members absent_members wipe_data repository_url client_sources snapshot_name snapshot_indices "
+        "group members absent_members wipe_data repository_url client_sources former_password snapshot_indices "
         "snapshot_timeout certificate_days user password sysctl replace_config drain_timeout firewall_openings "
         "repository_key_fingerprint "
         # only the default of transport_address reads it

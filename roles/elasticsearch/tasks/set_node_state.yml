@@ -1,0 +1,14 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Wait until the node is {{ __elasticsearch_plan.details.state }}
+  steadfast.ha.elasticsearch_node:
+    user: "{{ elasticsearch_user }}"
+    password: "{{ elasticsearch_password }}"
+    service_name: "{{ elasticsearch_service_name }}"
+    state: "{{ __elasticsearch_plan.details.state }}"
+    names: "{{ __elasticsearch_plan.details.names }}"
+    voters: "{{ __elasticsearch_plan.details.voters }}"
+    wait: "{{ elasticsearch_drain_timeout }}"
+  when: inventory_hostname == __elasticsearch_plan.details.first
