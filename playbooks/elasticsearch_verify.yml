@@ -4,18 +4,13 @@
 
 # Asks every node and fails unless there is one cluster with one master, all nodes and votes are there, no fault keeps a shard unassigned,
 # and what is written through each node is read from every copy.
-- name: Hosts to check
-  hosts: localhost
-  connection: local
-  gather_facts: false
-  tasks:
-    - name: Fail if the target group has no hosts
-      ansible.builtin.include_tasks: tasks/hosts_to_check.yml
-      vars:
-        hosts_to_check: "{{ target | default('elasticsearch') }}"
+- name: Check the inventory
+  ansible.builtin.import_playbook: plays/check_hosts.yml
+  vars:
+    __target: &hosts "{{ target | default('elasticsearch') }}"
 
 - name: Health of the Elasticsearch cluster
-  hosts: "{{ target | default('elasticsearch') }}"
+  hosts: *hosts
   become: true
   gather_facts: false
   tasks:

@@ -3,18 +3,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # Asks every member and fails unless every instance has exactly one master, whose hardware address answers.
-- name: Hosts to check
-  hosts: localhost
-  connection: local
-  gather_facts: false
-  tasks:
-    - name: Fail if the target group has no hosts
-      ansible.builtin.include_tasks: tasks/hosts_to_check.yml
-      vars:
-        hosts_to_check: "{{ target | default('keepalived') }}"
+- name: Check the inventory
+  ansible.builtin.import_playbook: plays/check_hosts.yml
+  vars:
+    __target: &hosts "{{ target | default('keepalived') }}"
 
 - name: Health of the keepalived group
-  hosts: "{{ target | default('keepalived') }}"
+  hosts: *hosts
   become: true
   gather_facts: false
   tasks:

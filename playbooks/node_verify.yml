@@ -3,18 +3,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # Prints network, time source and offset, and disks of each node: -e target=GROUP. Fails unless all prerequisites of the role node work.
-- name: Hosts to check
-  hosts: localhost
-  connection: local
-  gather_facts: false
-  tasks:
-    - name: Fail if the target group has no hosts
-      ansible.builtin.include_tasks: tasks/hosts_to_check.yml
-      vars:
-        hosts_to_check: "{{ target | default('node') }}"
+- name: Check the inventory
+  ansible.builtin.import_playbook: plays/check_hosts.yml
+  vars:
+    __target: &hosts "{{ target | default('node') }}"
 
 - name: Health of the nodes
-  hosts: "{{ target | default('node') }}"
+  hosts: *hosts
   become: true
   gather_facts: false
   tasks:

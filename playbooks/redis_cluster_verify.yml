@@ -4,18 +4,13 @@
 
 # Asks every instance and fails unless all slots are served, replicas are in sync on other machines, and every master
 # takes a write.
-- name: Hosts to check
-  hosts: localhost
-  connection: local
-  gather_facts: false
-  tasks:
-    - name: Fail if the target group has no hosts
-      ansible.builtin.include_tasks: tasks/hosts_to_check.yml
-      vars:
-        hosts_to_check: "{{ target | default('redis_cluster') }}"
+- name: Check the inventory
+  ansible.builtin.import_playbook: plays/check_hosts.yml
+  vars:
+    __target: &hosts "{{ target | default('redis_cluster') }}"
 
 - name: Health of the Redis cluster
-  hosts: "{{ target | default('redis_cluster') }}"
+  hosts: *hosts
   become: true
   gather_facts: false
   tasks:

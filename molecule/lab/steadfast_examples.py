@@ -94,6 +94,7 @@ class Example:
             "lab": self.lab_name,
             # Debian 12 has no Java for Elasticsearch 9.
             "release": "trixie" if self.system == "elasticsearch" else "bookworm",
+            "shared": "/srv/shared",
             "nodes": {**nodes, "client": {"groups": ["lab_clients"]}},
         }
         (self.directory / "lab.yml").write_text(yaml.safe_dump(topology, sort_keys=False), encoding="utf-8")

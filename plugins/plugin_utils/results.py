@@ -10,6 +10,7 @@ from typing import Any, Optional
 from ..module_utils.pipeline.errors import ValidationError, group_by_message, raise_errors
 from ..module_utils.pipeline.members import check_all_present
 from ..module_utils.pipeline.types import Cluster, Variables
+from .batch import list_batch
 from .no_log import Result
 from .step import StepAction
 from .variables import to_builtin
@@ -25,7 +26,7 @@ _ADDRESS_VARIABLES = ("ansible_host", "node_cluster_address")
 def read_results(action: StepAction, variable: str, hosts: Optional[Iterable[str]] = None) -> dict[str, Result]:
     """Return host -> registered result, for the hosts on which that task has succeeded. The default is the batch."""
     hostvars = action.task_vars["hostvars"]
-    hosts = action.task_vars["ansible_play_batch"] if hosts is None else hosts
+    hosts = list_batch(action.task_vars) if hosts is None else hosts
     results = {str(host): hostvars[host].get(variable) for host in hosts if host in hostvars}
     return {
         host: to_builtin(result)

@@ -9,6 +9,6 @@
   loop_control:
     loop_var: __cluster_check
   vars:
-    __cluster_settle_timeout: "{{ cluster_wait | default(10) }}"
+    __cluster_settle_timeout: "{{ [cluster_wait | default(10) | float, __maintain_wait | default(0) | float] | max }}"
     __cluster_is_verifying: true
     __cluster_plan: {expected: {}}

@@ -5,7 +5,7 @@
 - name: Read the state of the prerequisites
   steadfast.ha.cluster_state:
     system: node
-    wait: "{{ (__node_is_verifying | default(false)) | ternary(0, node_settle_timeout) }}"
+    wait: "{{ (__node_is_verifying | default(false)) | ternary(__maintain_wait | default(0), node_settle_timeout) }}"
   register: __node_state
 
 - name: Check the prerequisites of all nodes

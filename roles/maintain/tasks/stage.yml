@@ -1,0 +1,29 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Run one stage on its hosts
+  vars:
+    __maintain_node: "{{ __maintain_stage.node }}"
+  block:
+    - name: Begin the stage {{ [__maintain_stage.name, __maintain_stage.system, __maintain_stage.node] | select | join(' ') }}
+      ansible.builtin.include_tasks: "{{ role_path }}/tasks/{{ 'verb' if __maintain_stage.name in ['drain', 'undrain'] else __maintain_stage.name }}.yml"
+      when: inventory_hostname in __maintain_stage.hosts
+  rescue:
+    - name: Record why the stage has failed
+      ansible.builtin.set_fact:
+        __maintain_failure: "{{ ansible_failed_result.msg | default('') }}"
+
+# Every host fails, so that none goes on to the next node.
+- name: Stop if the stage has failed
+  steadfast.ha.cluster_stop:
+    msg: >-
+      STOPPED at the stage '{{ [__maintain_stage.name, __maintain_stage.system, __maintain_stage.node] | select | join(' ') }}':
+      {{ (__maintain_lost | map('regex_replace', '$', ' cannot be reached.') | list
+          + __maintain_failures | reject('search', 'The run stops on all hosts') | list) | select | unique | join(' ') }}
+      -- {{ __maintain_stage.advice }}
+  vars:
+    __maintain_lost: "{{ __maintain_stage.hosts | difference(ansible_play_hosts) }}"
+    __maintain_failures: >-
+      {{ __maintain_stage.hosts | map('extract', hostvars) | selectattr('__maintain_failure', 'defined') | map(attribute='__maintain_failure') | list }}
+  when: (__maintain_lost + __maintain_failures) | length > 0

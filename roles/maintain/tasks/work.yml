@@ -1,0 +1,20 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Run your tasks
+  when: __maintain_settings.tasks_file | length > 0
+  block:
+    - name: Gather facts for your tasks
+      ansible.builtin.setup:
+
+    - name: Include your tasks
+      ansible.builtin.include_tasks: "{{ __maintain_settings.tasks_file }}"
+
+- name: Reboot the node
+  ansible.builtin.reboot:
+    msg: Reboot by steadfast.ha.maintain
+    reboot_timeout: "{{ maintain_timeout }}"
+    # SSH answers before the cluster software has been started.
+    test_command: systemctl is-system-running | grep -qE 'running|degraded'
+  when: maintain_reboot | bool

@@ -1,0 +1,6 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# Lists the systems that this role has drained on a node. No cluster can tell such a drain from the operator's own.
+__maintain_mark_file: /var/lib/steadfast-maintain
