@@ -21,6 +21,8 @@ COMMANDS = {
     "status": "status",
     "standby": "request",
     "takeover": "request",
+    "drain": "request",
+    "undrain": "request",
     "confirm-off": "request",
     "pause": "request",
     "resume": "request",

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Requests that the daemon grants or refuses, and says why: ``standby``, ``takeover``, ``confirm-off``, ``pause``,
-``resume``, ``cleanup``, ``reload`` and ``notify``."""
+``resume``, ``drain``, ``undrain``, ``cleanup``, ``reload`` and ``notify``."""
 
 from __future__ import annotations
 
@@ -26,6 +26,8 @@ def add_parser(subparsers: Any) -> None:
     """Register the commands."""
     moves = {"standby": "give groups to the peer", "takeover": "get groups from the peer"}
     others = {
+        "drain": "hand all groups over and take none, also after a reboot, and even if all other nodes fail",
+        "undrain": "end the drain of this node",
         "confirm-off": "confirm that a silent node is off, when it could not be fenced",
         "pause": "pause the recovery of services on all nodes: no restart, move or stop because of their status",
         "resume": "resume the recovery of services",

@@ -135,6 +135,8 @@ def format_report(report: dict[str, Any]) -> str:
     parts += [f"files differ: {item['why']}" for item in report.get("differences", [])]
     printed = {item["why"] for item in (*report.get("duplicates", ()), *report.get("differences", ()))}
     parts += [f"problem: {item['why']}" for item in report.get("problems", []) if item["why"] not in printed]
+    for node in report.get("drained", []):
+        parts.append(f"warning: {node} is drained, and takes no group. To end that, run there: hbctl undrain")
     if report.get("monitoring_paused"):
         parts.append("warning: monitoring is paused, so a dead service is not restarted. To go on: hbctl resume")
     parts += [f"warning: {text}" for text in report.get("warnings", [])]

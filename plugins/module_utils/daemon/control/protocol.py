@@ -3,7 +3,7 @@
 """The control protocol: one JSON object per line in each direction, on a unix stream socket.
 
 Request: ``{"command": "status"}``; commands: status, standby, takeover, confirm-off, pause, resume, cleanup, reload,
-version, metrics, events, notify.
+drain, undrain, version, metrics, events, notify.
 ``standby`` and ``takeover`` take ``scope`` (all, local, foreign, failback, group) and, with ``group``, ``key``;
 ``confirm-off`` takes ``node``. Replies to them, to ``notify`` (a test event for the hooks) and to a request that is not
 understood: ``{"ok": bool, "text": str}``; ``reload`` adds ``diagnostics``. ``status``, ``metrics`` and ``events`` (what
@@ -25,6 +25,8 @@ COMMANDS = (
     "status",
     "standby",
     "takeover",
+    "drain",
+    "undrain",
     "confirm-off",
     "pause",
     "resume",

@@ -72,6 +72,7 @@ class Context:
         self.carrier_lost: frozenset[str] = frozenset()
         self.mute = False  # this machine has no address of its own to send heartbeats from
         self.resetting = False  # this machine is about to reboot, because a service does not stop
+        self.is_drained = False  # an operator has told this node to take no group
         self.foreign_daemons = ForeignDaemons()
         self.address_conflicts = AddressConflicts(name, self.foreign_daemons)
         self.fencing = Fencing()
@@ -96,6 +97,7 @@ class Context:
         self.silent_peers.stopped = set(memory.stopped.intersection(peers))
         self.silent_peers.doubted = set(memory.doubted.intersection(peers))
         self.services.pause_count = memory.pause_count
+        self.is_drained = memory.is_drained
 
     def get_persistent_state(self) -> PersistentState:
         """Return the state to save for the next start."""
@@ -106,6 +108,7 @@ class Context:
             stopped=frozenset(self.silent_peers.stopped | left),
             doubted=frozenset(self.silent_peers.doubted),
             pause_count=self.services.pause_count,
+            is_drained=self.is_drained,
         )
 
     # --- groups -------------------------------------------------------------------------------------------

@@ -104,6 +104,7 @@ def load_memory(directory: str, initdead_ms: int) -> PersistentState:
             stopped=frozenset(map(str, saved["stopped"])),
             doubted=frozenset(map(str, saved["doubted" if is_recent else "stopped"])),
             pause_count=max(0, int(saved["pause_count"])),
+            is_drained=saved.get("is_drained") is True,
         )
     except (OSError, ValueError, AttributeError, TypeError, KeyError, OverflowError):
         return PersistentState()

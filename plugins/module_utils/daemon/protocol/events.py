@@ -138,6 +138,8 @@ class Verb(enum.Enum):
     STANDBY = "standby"  # give away all/local/foreign groups, or one
     TAKEOVER = "takeover"  # get all/local/foreign groups, or one
     SHUTDOWN = "shutdown"  # hand over, then exit
+    DRAIN = "drain"  # hand over, and take no group; this outlives a restart
+    UNDRAIN = "undrain"
     PAUSE = "pause"  # restart, move and stop no service because of its status
     RESUME = "resume"
     CLEANUP = "cleanup"  # forget the failures of services on this node

@@ -18,6 +18,7 @@ class PersistentState:
     * ``stopped``: silent peers that are known to run no service.
     * ``doubted``: stopped peers that had time to start a service while this daemon was down.
     * ``pause_count``: how often monitoring was paused and resumed.
+    * ``is_drained``: this node takes no group.
     """
 
     macs: Mapping[str, frozenset[str]] = field(default_factory=dict)
@@ -26,3 +27,4 @@ class PersistentState:
     stopped: frozenset[str] = frozenset()
     doubted: frozenset[str] = frozenset()
     pause_count: int = 0
+    is_drained: bool = False

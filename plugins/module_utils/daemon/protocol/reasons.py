@@ -62,6 +62,7 @@ CATALOGUE: dict[str, str] = {
     "peer-asked": "{group}: taken because the operator asked for it here",
     # giving and releasing
     "failback": "{group}: back to {peer}, its preferred node",
+    "drained": "{group}: to {peer}, because this node is drained",
     "standby": "{group}: to {peer}, because this node was asked to stand by",
     "takeover-asked": "{group}: to {peer}, which was asked to take it",
     "ping-better": "{group}: to {peer}, which reaches more ping nodes ({theirs} against {ours})",
@@ -139,6 +140,7 @@ CATALOGUE: dict[str, str] = {
     " heartbeats. Open the UDP port of the heartbeat here",
     "no-holder": "{group} has no holder yet: the nodes are starting, or are agreeing on one",
     "no-holder-stopping": "{group} has no holder: it is still stopping on {peer}",
+    "no-holder-drained": "{group} has no holder: {peer} is drained. To let it serve, run there: hbctl undrain",
     "no-holder-able": "{group} has no holder: it has failed on every active node. It is retried automatically;"
     " to try at once: hbctl cleanup",
     "no-holder-carrier": "{group} is not taken here: {device} has no carrier, so a silent peer may still hold it."

@@ -164,7 +164,9 @@ class ClassicDialect:
             self._shutdown.add_request(command.request)
             return
         classes, error = self._resolve_scope(command)
-        if self._failback is None:
+        if command.verb in (Verb.DRAIN, Verb.UNDRAIN):
+            error = "the protocol of Linux-HA has no drain. Stop the daemon instead"
+        elif self._failback is None:
             error = "auto_failback legacy supports neither standby nor takeover"
         elif self._shutdown.is_requested:
             error = "this node is shutting down"

@@ -26,6 +26,7 @@ class Candidate:
     * ``isolated``: it hears no node, while other nodes hear each other.
     * ``unstoppable``: a service of the group failed to stop there.
     * ``broken``: a service of the group is dead or absent there.
+    * ``drained``: an operator has told it to take no group, even if no other node can.
     """
 
     name: str
@@ -46,6 +47,7 @@ class Candidate:
     isolated: bool = False
     unstoppable: bool = False
     broken: bool = False
+    drained: bool = False
 
     def is_holder(self) -> bool:
         """Return whether the node holds the group."""
@@ -61,7 +63,8 @@ class Candidate:
 
     def is_eligible(self) -> bool:
         """Return whether the node may take the group."""
-        return self.active and not self.leaving and self.entry.state not in (WireState.FAILED, WireState.STUCK)
+        is_willing = self.active and not (self.leaving or self.drained)
+        return is_willing and self.entry.state not in (WireState.FAILED, WireState.STUCK)
 
 
 def _rank_candidate(candidate: Candidate) -> tuple[bool, bool, bool, bool, int, bool, int]:

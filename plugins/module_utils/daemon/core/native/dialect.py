@@ -297,8 +297,10 @@ class NativeDialect:
         return compute_rscstatus(self._context, alone=not self._views.list_live_peers())
 
     def build_status_details(self) -> dict[str, object]:
-        """Return the groups in standby, the configuration differences and the isolation warnings."""
+        """Return the drained nodes, the groups in standby, the configuration differences and isolation warnings."""
+        drained_peers = [peer.name for peer, view in self._views.list_live_peers() if view.extensions.drained]
         return {
+            "drained": [self._context.name] * self._context.is_drained + drained_peers,
             "standby": [key for key in self._context.table.list_configured() if key in self._requests.standby],
             "differences": self._views.list_differences(),
             "warnings": [format_reason(code, {}) for code in self._conditions.isolation.list_warning_codes()],

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Run the commands standby, takeover and shutdown in the native dialect.
+"""Run the commands standby, takeover, drain, undrain and shutdown in the native dialect.
 
 Standby and takeover set a flag on each group, which peers see in our status. With the standby flag, this node hands
 the group over. It takes it back only on request, or if no other node can. With the takeover flag, the holder hands
@@ -58,6 +58,9 @@ class OperatorRequests:
         if command.verb is Verb.SHUTDOWN:
             self._start_shutdown(command)
             return
+        if command.verb in (Verb.DRAIN, Verb.UNDRAIN):
+            self._switch_drain(command, list_candidates)
+            return
         keys = resolve_scope(command, context.configuration.groups, context.name)
         if self.leaving or context.status != ACTIVE:
             text = "this node is shutting down" if self.leaving else "this node is not active yet"
@@ -66,8 +69,30 @@ class OperatorRequests:
             context.answer(command.request, False, format_unknown_group(scope))
         elif command.verb is Verb.STANDBY:
             self._start_standby(command, keys, list_candidates)
+        elif context.is_drained:
+            context.answer(command.request, False, "this node is drained. To end that: hbctl undrain")
         else:
             self._start_takeover(command, keys)
+
+    def _switch_drain(self, command: Command, list_candidates: CandidateLookup) -> None:
+        """Begin or end the drain, and answer before the groups have moved."""
+        context, keys = self._context, tuple(self._context.table.groups)
+        if command.verb is Verb.UNDRAIN:
+            # A restart during the drain clears these flags, too. A failback must not depend on that.
+            self._clear_flags(self.standby, keys if context.is_drained else ())
+            text = "this node takes groups again"
+        else:
+            for key in (key for key in keys if context.get_group(key).is_held()):
+                others = list_candidates(key)[1]
+                if choose_target(others, skip_standby=False) is None:
+                    context.answer(command.request, False, f"{key}: {_explain_no_target(others)}")
+                    return
+            self._clear_flags(self.asked, keys)
+            self._requests.close_all(False, "this node is drained", Verb.TAKEOVER)
+            text = "this node hands its groups over, and takes none. To end that: hbctl undrain"
+        context.is_drained = command.verb is Verb.DRAIN
+        self.changed.update(dict.fromkeys(keys))
+        context.answer(command.request, True, text)
 
     def _start_shutdown(self, command: Command) -> None:
         if self.has_exited:

@@ -204,6 +204,8 @@ class PeerViews:
                 for key, name in {**self._context.silent_peers.map_service_hosts(), **holders}.items()
             },
         )
+        if self._context.is_drained:
+            extensions = replace(extensions, drained=True)
         services = self._context.services
         return (
             replace(extensions, pause_count=services.pause_count, services=services.encode())
@@ -241,6 +243,7 @@ def _get_node_state(view: Gossip) -> tuple[object, ...]:
         extensions.digest,
         extensions.known_digests,
         extensions.unsteady,
+        extensions.drained,
         extensions.services,
     )
 

@@ -61,6 +61,9 @@ class NativeProblems:
         stopping = [candidate.name for candidate in candidates if candidate.entry.state is WireState.RELEASING]
         if stopping:
             return Problem("no-holder-stopping", {**facts, "peer": stopping[0]})
+        drained = [candidate.name for candidate in candidates if candidate.drained]
+        if drained and choose_holder(candidates) is None:
+            return Problem("no-holder-drained", {**facts, "peer": drained[0]})
         if choose_holder(candidates) is None and any(
             candidate.entry.state is WireState.FAILED for candidate in candidates
         ):

@@ -172,6 +172,8 @@ def _decide_held(me: Candidate, others: Others, conditions: Conditions) -> Decis
         )
     if conditions.stop_failed_recently:
         return NOTHING
+    if me.drained and (successor := choose_target(others, skip_standby=False)):
+        return Decision(Action.GIVE, "drained", successor.name)
     better = choose_better_connected(me, others) if conditions.ping_due else None
     if better:
         return Decision(Action.GIVE, "ping-better", better.name)
