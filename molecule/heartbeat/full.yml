@@ -74,9 +74,9 @@
     heartbeat_members: "{{ groups.heartbeat + groups.heartbeat_spare }}"
 
 - name: Move all groups to the third node
-  ansible.builtin.import_playbook: steadfast.ha.heartbeat_switch
+  ansible.builtin.import_playbook: steadfast.ha.heartbeat_move
   vars:
-    node: node3
+    ha_node: node3
 
 - name: Remove the third node
   ansible.builtin.import_playbook: steadfast.ha.heartbeat

@@ -101,9 +101,9 @@
     heartbeat_config_template: my-ha.cf.j2
 
 - name: Move the first group to its preferred node
-  ansible.builtin.import_playbook: steadfast.ha.heartbeat_switch
+  ansible.builtin.import_playbook: steadfast.ha.heartbeat_move
   vars:
-    node: node1
+    ha_node: node1
 
 - name: Stop a node that gets its groups back
   ansible.builtin.import_playbook: steadfast.ha.drill

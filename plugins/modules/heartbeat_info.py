@@ -83,6 +83,12 @@ is_disabled:
   type: bool
   returned: when the daemon answers
   sample: false
+failback_groups:
+  description: Keys of the groups that return to this node when it comes back.
+  type: list
+  elements: str
+  returned: when the daemon answers and its ha.cf can be parsed
+  sample: ["IPaddr::192.0.2.10/24/eth0"]
 service_errors:
   description: Why this node could not start a service of a group.
   type: list

@@ -80,13 +80,12 @@ def _check_keys(old: KeyRing, new: KeyRing) -> list[str]:
     if new.key(old.active) != old_key:
         risks.append(
             f"the cluster signs with key {old.active} ({old_key.method.value}), which the new authkeys does not "
-            "contain: keep it there, beside the new one, until all nodes sign with the new one"
+            "contain: replace it with steadfast.ha.heartbeat_rotate"
         )
     if old.key(new.active) != new_key:
         risks.append(
             f"the new authkeys signs with key {new.active} ({new_key.method.value}), which the cluster does "
-            "not know yet: first add it to all nodes without signing with it (heartbeat_extra_keys), then sign "
-            "with it in a second run"
+            "not know yet: change the key with steadfast.ha.heartbeat_rotate"
         )
     return risks
 

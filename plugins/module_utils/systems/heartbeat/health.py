@@ -15,6 +15,7 @@ from typing import Optional
 
 from ...pipeline.manual_stops import check_manual_stops
 from ...pipeline.types import Health
+from ...pipeline.vip_verbs import describe_drained
 from ...pipeline.vips import describe_holders, list_missing_standbys, list_missing_vips
 from .status import GroupStatus, Problem, Status, get_holders, get_peer_states, list_addresses, list_held_groups
 from .types import Params, State
@@ -102,16 +103,24 @@ def check_health(states: Mapping[str, State]) -> Health:
         groups = "; ".join(", ".join(nodes) for nodes in nodes_by_hash.values())
         problems.append(f"the nodes run different configurations: {groups}")
     held = {host: list_served(state) for host, state in states.items() if state["running"]}
-    summary = describe_holders(held)
+    drained = list_drained(states)
+    summary = describe_holders(held, drained)
     if len(held) > 1 and any(group.get("services") for status in statuses for group in status["groups"]):
         summary += " Only a drill shows that the services start and answer on another node."
-    warnings = [*list_missing_standbys(held), *list_pauses(states)]
+    warnings = [describe_drained("heartbeat", host) for host in drained]
+    warnings += [*list_missing_standbys(held, drained), *list_pauses(states)]
     warnings += [
         f"{host}: heartbeat does not start at boot. See heartbeat_enabled"
         for host, state in states.items()
         if state.get("is_disabled")
     ]
     return Health(problems, summary, warnings).add(check_manual_stops(states))
+
+
+def list_drained(states: Mapping[str, State]) -> list[str]:
+    """Return the hosts whose daemons report that they are drained."""
+    statuses = {host: state["status"] for host, state in states.items() if state["running"]}
+    return [host for host, status in statuses.items() if status["node"] in status.get("drained", ())]
 
 
 def list_missing(params: Params, state: State) -> list[str]:

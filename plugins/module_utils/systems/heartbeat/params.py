@@ -59,6 +59,7 @@ def parse_params(host_input: HostInput) -> Params:
         ],
         "open_ports": _list_open_ports(variables),
         "present_key": find_signing_secret(present_authkeys),
+        "present_authkeys": present_authkeys,
         "secrets": _list_secrets(variables),
         "present_ha_cf": present if keep_config else "",
         "has_foreign_authkeys": bool(present_authkeys) and MARK not in present_authkeys,

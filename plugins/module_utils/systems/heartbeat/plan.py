@@ -13,7 +13,7 @@ from ...pipeline.errors import group_by_message, raise_errors
 from ...pipeline.manual_stops import list_manual_stops
 from ...pipeline.plan import Plan, Step, Turn, shorten_reasons
 from .config import HARESOURCES, describe_foreign_files
-from .health import describe_group, list_pauses
+from .health import describe_group, list_drained, list_pauses
 from .migration.plan import is_migration, plan_migration
 from .types import FormerMember, HeartbeatCluster
 
@@ -130,6 +130,7 @@ def _check_outages(cluster: HeartbeatCluster) -> list[str]:
         host
         for host, state in cluster.states.items()
         if state.get("state") == "active"
+        and host not in list_drained(cluster.states)
         and (validations[host]["action"] != "none" or all(g["state"] != "failed" for g in state["status"]["groups"]))
     ]
     restarts = {host: entry["reasons"] for host, entry in validations.items() if entry["action"] == "restart"}
@@ -182,11 +183,11 @@ def _build_turn(cluster: HeartbeatCluster, host: str) -> Turn:
         groups=sorted({key for key, holder in holders if holder}),
         configuration_hash=validation["configuration_hash"],
     )
-    # A reload moves nothing, and needs no drain.
-    drain = ["drain"] if validation["action"] == "restart" and cluster.states[host]["running"] else []
+    # A reload moves nothing, and needs no hand-over.
+    hand_over = ["hand_over"] if validation["action"] == "restart" and cluster.states[host]["running"] else []
     groups = cluster.states[host]["status"]["groups"] if validation["action"] == "reload" else []
     forget = ["forget_failures"] if any(group["state"] == "failed" for group in groups) else []
-    return Turn(host, {host: TurnArguments(expected=expected)}, [*drain, "apply", "load", *forget, "wait_healthy"])
+    return Turn(host, {host: TurnArguments(expected=expected)}, [*hand_over, "apply", "load", *forget, "wait_healthy"])
 
 
 def _list_held_by(cluster: HeartbeatCluster, node_name: str) -> list[str]:

@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from typing import NamedTuple, Optional, TypedDict
 
 from ...daemon.config.load import load_directory, read_node_name
-from ...daemon.config.model import Group
+from ...daemon.config.model import Failback, Group
 from ...host import network, systemd
 from ...host.files import read_text
 from ...host.listeners import build_offer, read_listeners
@@ -90,6 +90,8 @@ def read_state(
         unit = systemd.read_unit(run, f"{installation.service_name}.service", "UnitFileState")
         daemon["is_disabled"] = unit.get("UnitFileState") == "disabled"
         if files.settings:
+            returning = files.groups if files.settings.auto_failback is not Failback.OFF else ()
+            daemon["failback_groups"] = [group.key for group in returning if group.preferred == daemon["node"]]
             devices = [medium.device for medium in files.settings.media]
             daemon["link_devices"] = sorted({*devices, *(serial.device for serial in files.settings.serials)})
     return {

@@ -77,6 +77,10 @@ class _NewerKeys(TypedDict, total=False):
     differences: list[object]
     hooks: list[str]
     monitoring_paused: bool
+    #: names of nodes; missing in the classic dialect, as is ``standby``
+    drained: list[str]
+    #: the groups that were moved away from this node, and do not fail back
+    standby: list[str]
 
 
 class Status(_NewerKeys):

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 from ...pipeline.system import System
-from . import config, drill, health, params, plan, rules, state, values
+from . import config, drill, health, params, plan, rules, state, values, verbs
 from .types import Config, Params, State, Validation, Values
 
 HEARTBEAT: System[Params, State, Values, Config, Validation] = System(
@@ -23,6 +23,8 @@ HEARTBEAT: System[Params, State, Values, Config, Validation] = System(
     list_secrets=config.list_secrets,
     list_offers=lambda state: state["offers"],
     describe_drill=drill.describe_drill,
+    verbs=verbs.VERBS,
+    list_drained=health.list_drained,
     logs="'journalctl -u heartbeat'",
     # A misspelt variable leaves a default in force, and that would show only in the next failover.
     misspelt="error",

@@ -14,6 +14,8 @@ from ...pipeline.types import Action, Cluster, CommonParams, CommonValidation, D
 from .status import Status
 
 Direction = Literal["", "forward", "back"]
+#: one of ``Validation.reasons``
+NOT_LOADED = "the daemon has not loaded the configuration that is in its files"
 
 
 class Link(TypedDict, total=False):
@@ -45,6 +47,8 @@ class Params(CommonParams):
     key: str
     #: the signing key in the node's authkeys, or ''
     present_key: str
+    #: that whole file
+    present_authkeys: str
     #: keys, fence parameters and the files of hooks
     secrets: list[str]
     #: with ``keep_config``: the node's ha.cf
@@ -93,6 +97,8 @@ class RunningState(_NodeState, total=False):
     link_devices: list[str]
     #: whether its unit is disabled at boot
     is_disabled: bool
+    #: the keys of the groups that return to this node when it comes back
+    failback_groups: list[str]
     status: Status
 
 

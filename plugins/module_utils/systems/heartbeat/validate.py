@@ -40,7 +40,7 @@ from .migration.validate import add_migration
 from .rules import describe_diagnostic
 from .state import find_linux_ha_pid
 from .status import Ask, Status, get_peer_states, list_addresses, list_held_groups, read_status
-from .types import Config, Validation
+from .types import NOT_LOADED, Config, Validation
 
 _PYTHON_VERSION_TEST = "import sys; sys.exit(sys.version_info < (3, 9))"
 #: What the daemon's check of the machine may miss because the role node has not run yet.
@@ -75,7 +75,7 @@ def decide_action(daemon: Daemon, revision: str, new_hash: str) -> tuple[Action,
         needs_restart = True
         reasons.append("the daemon does not answer on its control socket")
     elif new_hash and daemon.configuration_hash != new_hash and not daemon.differing:
-        reasons.append("the daemon has not loaded the configuration that is in its files")
+        reasons.append(NOT_LOADED)
     if needs_restart:
         return "restart", reasons
     return "reload" if reasons else "none", reasons

@@ -83,6 +83,8 @@ def _compute_ha_cf(cluster: HeartbeatCluster, host: str) -> tuple[HaCfValues, li
 
 def _find_shared_key(cluster: HeartbeatCluster) -> tuple[str, list[str]]:
     """Return the key that the members have, or a new one. If they have different keys, return '' and an error."""
+    if cluster.request.verb == "rotate":
+        return secrets.token_hex(_KEY_BYTES), []
     hosts_by_key: dict[str, list[str]] = {}
     for host, params in cluster.params.items():
         if params["present_key"] and not params["key"]:
@@ -91,6 +93,6 @@ def _find_shared_key(cluster: HeartbeatCluster) -> tuple[str, list[str]]:
         groups = " / ".join(", ".join(hosts) for hosts in hosts_by_key.values())
         return "", [
             f"The members have {len(hosts_by_key)} different keys in authkeys, so they are not one cluster: {groups}. "
-            "Set heartbeat_key, or remove the wrong file"
+            "Set heartbeat_key, or remove the wrong file. If steadfast.ha.heartbeat_rotate was interrupted, run it again"
         ]
     return next(iter(hosts_by_key), "") or secrets.token_hex(_KEY_BYTES), []

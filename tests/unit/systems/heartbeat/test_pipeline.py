@@ -69,7 +69,7 @@ def test_the_holder_comes_last_and_hands_over() -> None:
     assert pair.list_steps() == [("n2", "restart", "nothing"), ("n1", "restart", f"{VIP} handed over")]
     plan = pair.plan()
     assert (plan.tasks, [turn.name for turn in plan.turns]) == (["rolling"], ["n2", "n1"])
-    assert plan.turns[1].tasks == ["drain", "apply", "load", "wait_healthy"]
+    assert plan.turns[1].tasks == ["hand_over", "apply", "load", "wait_healthy"]
     assert plan.turns[1].hosts == {"n1": {"expected": {"absent": [], "groups": [KEY], "configuration_hash": "2"}}}
 
 
@@ -77,7 +77,7 @@ def test_the_plan_names_an_address_that_ends() -> None:
     pair = Pair()
     pair.validations["n1"] = {"action": "reload", "removed_addresses": [VIP]}
     assert pair.list_steps() == [("n1", "reload", f"{VIP} ends")]
-    assert "drain" not in pair.plan().turns[0].tasks
+    assert "hand_over" not in pair.plan().turns[0].tasks
     pair.states["n1"]["status"]["groups"][0]["addresses"].append("192.0.2.101/24")
     pair.validations["n1"]["action"] = "restart"
     assert pair.list_steps() == [("n1", "restart", f"192.0.2.101 handed over; {VIP} ends")]

@@ -123,7 +123,9 @@ def test_a_healthy_group_ends_with_who_holds_what() -> None:
         }
     )
     assert verdict.problems == []
-    assert verdict.warnings == ["n3 is drained, and cannot take over. To end that, run steadfast.ha.keepalived_undrain -e ha_node=n3"]
+    assert verdict.warnings == [
+        "n3 is drained, and cannot take over. To end that, run steadfast.ha.keepalived_undrain -e ha_node=n3"
+    ]
     assert verdict.summary == "n1 holds web (192.0.2.100); n2 is ready to take over; n3 is drained."
 
 

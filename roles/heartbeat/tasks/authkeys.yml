@@ -1,0 +1,22 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# One stage of a rotation. See plugins/module_utils/systems/heartbeat/rotation.py.
+- name: Write authkeys
+  steadfast.ha.node_files:
+    files:
+      - {path: ["{{ __heartbeat_config.rendered.authkeys.path }}"], content: "{{ cluster_turn.text }}", mode: "0600"}
+  diff: false
+
+# Unlike systemctl, hbctl returns only when the daemon has loaded the file.
+- name: Let the daemon load the keys
+  ansible.builtin.command:
+    argv: ["{{ heartbeat_hbctl_path }}", reload]
+  changed_when: true
+  when: __heartbeat_state.running
+
+# A daemon signs with another key only after it has heard that its peers have that key.
+- name: Wait for two heartbeats
+  ansible.builtin.wait_for:
+    timeout: "{{ cluster_turn.wait }}"

@@ -1,0 +1,7 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Hand all groups to another node
+  steadfast.ha.heartbeat_switch:
+    timeout: "{{ heartbeat_settle_timeout }}"
