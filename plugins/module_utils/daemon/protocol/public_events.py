@@ -20,7 +20,7 @@ _CODES_BY_KIND = {
     # a group comes to this node
     "taken": "peer-silent peer-gave-up nobody-holds handed adopted peer-asked changed",
     # ... is being handed to another one
-    "given": "failback standby takeover-asked ping-better carrier-lost addresses-removed shutdown",
+    "given": "failback standby drained takeover-asked ping-better carrier-lost addresses-removed shutdown",
     # ... has been, or is, taken down here
     "released": "shutdown-alone shutdown-unanswered handed-over deaf-peer input-dropped swept vanished",
     # a planned move was cancelled, or a group is still held after a pause

@@ -14,7 +14,7 @@ The extensions prevent two holders when nodes have different files or hear diffe
 * ``sm=...``: the summary. It is sent while a peer needs it, and periodically for peers that are not heard.
 * ``sk=DIGEST,...``: the summaries that the sender has received from its peers.
 * ``su=1``: the sender was isolated recently, or its interface is flapping.
-* ``so=1``: the sender is drained, and takes no group.
+* ``sz=1``: the sender is drained, and takes no group.
 * ``sn=GROUP:MS,...``: how long the sender had held a group when it detected a second holder.
 * ``sw=GROUP:NODE,...``: NODE holds the group. This is relayed for peers that do not hear NODE.
 * ``sq=N``: the sender has services, and has counted N pauses and resumes of monitoring.
@@ -271,7 +271,7 @@ def _encode_extensions(extensions: GossipExtensions) -> Pairs:
         ("sd", extensions.digest),
         ("sk", ",".join(sorted(extensions.known_digests))),
         ("su", "1" if extensions.unsteady else ""),
-        ("so", "1" if extensions.drained else ""),
+        ("sz", "1" if extensions.drained else ""),
         ("sn", ",".join(f"{group_id}:{held_ms:x}" for group_id, held_ms in extensions.hold_times.items())),
         ("sw", ",".join(f"{group_id}:{node}" for group_id, node in extensions.relayed_holders.items())),
         ("sq", "" if extensions.pause_count is None else f"{extensions.pause_count:x}"),
@@ -290,7 +290,7 @@ def _decode_extensions(message: Message) -> GossipExtensions:
         summary=message.get("sm"),
         known_digests=frozenset(item for item in message.get("sk").split(",") if _DIGEST.fullmatch(item)),
         unsteady=message.get("su") == "1",
-        drained=message.get("so") == "1",
+        drained=message.get("sz") == "1",
         hold_times={match[1]: int(match[2], 16) for match in _HOLD_TIME.finditer(message.get("sn"))},
         relayed_holders={match[1]: match[2] for match in _RELAYED_HOLDER.finditer(message.get("sw"))},
         pause_count=int(message.get("sq"), 16) if _COUNT.fullmatch(message.get("sq")) else None,
