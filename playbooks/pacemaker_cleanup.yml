@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # Cleans up failed actions, so that the cluster tries again:
-#   ansible-playbook steadfast.ha.pacemaker_cleanup [-e resource=web] [-e node=db2]
+#   ansible-playbook steadfast.ha.pacemaker_cleanup [-e ha_resource=web] [-e ha_node=db2]
 - name: Clean up failed actions
   hosts: "{{ __target_found }}"
   vars:

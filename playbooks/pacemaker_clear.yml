@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # Removes the constraints that moves and bans of a resource have left, also those of pcs and crm_resource:
-#   ansible-playbook steadfast.ha.pacemaker_clear -e resource=web
+#   ansible-playbook steadfast.ha.pacemaker_clear -e ha_resource=web
 - name: Remove the location constraints that moves of a resource have left
   hosts: "{{ __target_found }}"
   vars:

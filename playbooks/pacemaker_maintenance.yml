@@ -4,7 +4,7 @@
 
 # Starts or ends maintenance mode, for the whole cluster or for one node:
 #   ansible-playbook steadfast.ha.pacemaker_maintenance
-#   ansible-playbook steadfast.ha.pacemaker_maintenance -e node=db2
+#   ansible-playbook steadfast.ha.pacemaker_maintenance -e ha_node=db2
 #   ansible-playbook steadfast.ha.pacemaker_maintenance -e maintenance=false
 - name: Switch maintenance mode
   hosts: "{{ __target_found }}"

@@ -7,7 +7,7 @@
 #   ansible-playbook -i inventories/pacemaker_three playbooks/pacemaker.yml --check --diff    # what would happen
 #   ansible-playbook -i inventories/pacemaker_three playbooks/pacemaker.yml                   # apply it
 #   ansible-playbook -i inventories/pacemaker_three playbooks/pacemaker_verify.yml            # check the health
-#   ansible-playbook -i inventories/pacemaker_three playbooks/pacemaker_standby.yml -e node=web1
+#   ansible-playbook -i inventories/pacemaker_three playbooks/pacemaker_drain.yml -e ha_node=web1
 all:
   vars:
     # one SSH call for a task instead of several

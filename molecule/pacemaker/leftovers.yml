@@ -4,7 +4,7 @@
 
 - name: Move the service to node1
   ansible.builtin.import_playbook: steadfast.ha.pacemaker_move
-  vars: {resource: web, node: node1}
+  vars: {ha_resource: web, ha_node: node1}
 
 - name: Add machines that have old cluster files
   ansible.builtin.import_playbook: steps.yml

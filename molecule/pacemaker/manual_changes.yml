@@ -13,16 +13,16 @@
         with: {pacemaker_resources: [&extra {name: extra, agent: "ocf:pacemaker:Dummy"}]}
         prints: "Note: maintenance-mode is on"
       - {name: Disable maintenance mode, playbook: pacemaker_maintenance, with: {maintenance: false}, prints: "holds [^;]*extra"}
-      - {name: Move the resource, playbook: pacemaker_move, with: &first {resource: extra, node: node1}}
+      - {name: Move the resource, playbook: pacemaker_move, with: &first {ha_resource: extra, ha_node: node1}}
       - {name: Move the resource by hand for an hour, at: node1, shell: crm_resource --move -r extra -N node2 --lifetime PT1H; crm_resource --wait}
       - {name: Try to undo that move, playbook: pacemaker_move, with: *first, fails: true, prints: "cli-prefer-extra: extra on node2.*until.*pacemaker_clear"}
-      - {name: Clear that move, playbook: pacemaker_clear, with: {resource: extra}}
+      - {name: Clear that move, playbook: pacemaker_clear, with: {ha_resource: extra}}
       - name: Move the resource by hand for ten seconds
         at: node1
         shell: |
           if cibadmin -Q | grep cli-prefer; then exit 1; fi
           crm_resource --move -r extra -N node1 --lifetime PT10S; sleep 11; crm_resource --wait
-      - {name: Move the resource after that time, playbook: pacemaker_move, with: {resource: extra, node: node2}, prints: "node2 holds [^;]*extra"}
+      - {name: Move the resource after that time, playbook: pacemaker_move, with: {ha_resource: extra, ha_node: node2}, prints: "node2 holds [^;]*extra"}
       - {name: Put the resource into a group, with: &group {pacemaker_resources: [*extra], pacemaker_groups: [{name: extras, members: [extra]}]}}
       - name: Stop the group, and switch its management off
         at: node1

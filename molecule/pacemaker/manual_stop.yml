@@ -4,7 +4,7 @@
 
 - name: Move the service to node1
   ansible.builtin.import_playbook: steadfast.ha.pacemaker_move
-  vars: {resource: web, node: node1}
+  vars: {ha_resource: web, ha_node: node1}
 
 - name: Leave alone what an operator has stopped or banned
   ansible.builtin.import_playbook: steps.yml
@@ -18,7 +18,7 @@
         prints: "left alone: location constraint location-web-node2--INFINITY.*node3. corosync.service was stopped by hand and stays stopped"
       - {name: Try to restart the whole cluster, with: {pacemaker_cluster_name: other}, fails: true, prints: would fence node3}
       - {name: Verify without these nodes, playbook: pacemaker_verify, prints: "keep these resources off node2.*if node1 fails, no other node may run web"}
-      - {name: Clean up without these nodes, playbook: pacemaker_cleanup, with: {node: node1}, prints: "node3 is offline, and cannot take over"}
+      - {name: Clean up without these nodes, playbook: pacemaker_cleanup, with: {ha_node: node1}, prints: "node3 is offline, and cannot take over"}
       - name: Check that the node has the new file and is still stopped, then start it
         at: node3
         shell: |

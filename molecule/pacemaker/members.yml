@@ -11,7 +11,7 @@
 
 - name: Move the service to the first node
   ansible.builtin.import_playbook: steadfast.ha.pacemaker_move
-  vars: {resource: web, node: node1}
+  vars: {ha_resource: web, ha_node: node1}
 
 - name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml

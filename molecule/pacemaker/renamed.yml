@@ -4,7 +4,7 @@
 
 - name: Move the service to the node that will be renamed
   ansible.builtin.import_playbook: steadfast.ha.pacemaker_move
-  vars: {resource: web, node: node2}
+  vars: {ha_resource: web, ha_node: node2}
 
 - name: Rename a host in the inventory, and back
   ansible.builtin.import_playbook: steps.yml

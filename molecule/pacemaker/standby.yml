@@ -23,9 +23,9 @@
     watch_id: standby
 
 - name: Put the node on standby
-  ansible.builtin.import_playbook: steadfast.ha.pacemaker_standby
+  ansible.builtin.import_playbook: steadfast.ha.pacemaker_drain
   vars:
-    node: scenario_serving
+    ha_node: "{{ groups.scenario_serving[0] }}"
 
 - name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
@@ -42,10 +42,9 @@
     watch_id: unstandby
 
 - name: End the standby
-  ansible.builtin.import_playbook: steadfast.ha.pacemaker_standby
+  ansible.builtin.import_playbook: steadfast.ha.pacemaker_undrain
   vars:
-    node: scenario_serving
-    standby: false
+    ha_node: "{{ groups.scenario_serving[0] }}"
 
 - name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml

@@ -33,7 +33,7 @@
       loop:
         - {name: Declare the pair, with: *pair}
 
-        - {name: Let node2 serve, playbook: pacemaker_move, with: {resource: web, node: node2}}
+        - {name: Let node2 serve, playbook: pacemaker_move, with: {ha_resource: web, ha_node: node2}}
         - name: Split the pair, and check that node1 alone survives
           shell: |
             {{ tools }}
@@ -89,8 +89,8 @@
         - {name: Run with the timer, with: *pair, fails: true, prints: "nginx.timer is enabled, and can start web-server"}
         - {name: Disable the timer as advised, at: node2, shell: systemctl disable --now nginx.timer}
         - {name: Leave a ban on the idle node, at: node1, shell: crm_resource --ban --resource web --node node2}
-        - {name: Verify with the ban, playbook: pacemaker_verify, with: *pair, fails: true, prints: "no other node may run.*pacemaker_clear -e resource=web"}
-        - {name: Clear the ban as advised, playbook: pacemaker_clear, with: {resource: web}}
+        - {name: Verify with the ban, playbook: pacemaker_verify, with: *pair, fails: true, prints: "no other node may run.*pacemaker_clear -e ha_resource=web"}
+        - {name: Clear the ban as advised, playbook: pacemaker_clear, with: {ha_resource: web}}
 
         - {name: Freeze the web server, at: node1, shell: systemctl kill --signal=STOP nginx}
         - {name: Verify with the frozen server, playbook: pacemaker_verify, with: *pair, fails: true, prints: "clients are not served by nginx"}

@@ -40,7 +40,7 @@
         - {name: Declare the pair, with: *pair}
         - {name: Check that the device is there, at: node1, shell: pcs stonith level | grep steadfast-link-fence}
         - {name: Run the playbook again, with: *pair, prints: Nothing to do}
-        - {name: Let node1 serve, playbook: pacemaker_move, with: {resource: web, node: node1}}
+        - {name: Let node1 serve, playbook: pacemaker_move, with: {ha_resource: web, ha_node: node1}}
         - name: Pull the cable of node1, and check that node2 survives
           shell: |
             {{ tools }}

@@ -4,12 +4,15 @@
 
 # Variable: operation, an action of the module pacemaker_node. It is also done in a cluster that is not healthy.
 
-- name: Check that the variable 'node' names one host of the inventory
+- name: Stop if a misspelt variable would let the operation apply to the whole cluster
   steadfast.ha.cluster_stop:
-    msg: Name one node with -e node=NAME. NAME has to be a host of the inventory.
-  when: >-
-    query('ansible.builtin.inventory_hostnames', node) | length != 1 if node is defined
-    else operation in ['move', 'standby', 'unstandby']
+    msg: The variables node and resource have no effect. Write ha_node and ha_resource.
+  when: (node is defined and ha_node is undefined) or (resource is defined and ha_resource is undefined)
+
+- name: Check that ha_node names one host of the inventory
+  steadfast.ha.cluster_stop:
+    msg: Name one node with -e ha_node=NAME. NAME has to be a host of the inventory.
+  when: ha_node is defined and ha_node not in hostvars
 
 - name: Read the state of the node
   steadfast.ha.pacemaker_info:
@@ -19,11 +22,9 @@
 - name: Run the Pacemaker operation {{ operation }}
   steadfast.ha.pacemaker_node:
     action: "{{ operation }}"
-    resource: "{{ resource | default('') }}"
-    node: "{{ (hostvars[operation_host].pacemaker_node_name | default(operation_host)) if node is defined else '' }}"
+    resource: "{{ ha_resource | default('') }}"
+    node: "{{ (hostvars[ha_node].pacemaker_node_name | default(ha_node)) if ha_node is defined else '' }}"
     wait_timeout: "{{ pacemaker_operation_timeout | default(omit) }}"
-  vars:
-    operation_host: "{{ query('ansible.builtin.inventory_hostnames', node) | first }}"
   throttle: 1
   when: operation_before.running
   register: operation_result

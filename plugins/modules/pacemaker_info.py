@@ -40,6 +40,10 @@ options:
     description: Name of each primitive or fence device that has to run, to its address or an empty string.
     type: dict
     default: {}
+  predicts:
+    description: Internal. A C(verb) for this node, and its C(resource). C(crm_simulate) is asked what would happen.
+    type: dict
+    default: {}
   simulates_failover:
     description: Whether to ask C(crm_simulate) if other nodes would take over the resources of this one.
     type: bool
@@ -181,6 +185,11 @@ lost_redundancy:
   elements: str
   returned: always
   sample: ["the cluster has one node, so nothing can fail over"]
+prediction:
+  description: With O(predicts), the C(errors) that speak against the verb, its C(effects), and the C(resources) to move.
+  type: dict
+  returned: always
+  sample: {errors: [], effects: [], resources: []}
 fence_failures:
   description: With O(simulates_failover), each peer that this node could not fence, and why.
   type: dict
@@ -242,7 +251,8 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.hea
     list_awaited_nodes,
 )
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.layout import LAYOUT_OPTION
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.serving import check_failover
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.predictions import predict_verb
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.serving import check_failover, get_own_name
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.state import read_state
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.types import State
 
@@ -256,6 +266,7 @@ def main() -> None:
             "tolerates": {"type": "list", "elements": "str", "choices": list(KINDS), "default": []},
             "expected_resources": {"type": "dict", "default": {}},
             "simulates_failover": {"type": "bool", "default": False},
+            "predicts": {"type": "dict", "default": {}},
             "wait": {"type": "float", "default": 0},
             "wants_fencing": {"type": "bool", "default": False},
             "export": {"type": "bool", "default": False},
@@ -287,6 +298,8 @@ def main() -> None:
             state["problems"] += failover.errors
             state["lost_redundancy"] += [*failover.warnings, *fencing.warnings]
             state["fence_failures"] = fencing.failures
+        if params["predicts"] and state["quorate"]:
+            state["prediction"] = predict_verb(cli, state, get_own_name(state), **params["predicts"])
         result = dict(state)
         if params["export"] and state["running"]:
             export = Export(cli.query_cib())

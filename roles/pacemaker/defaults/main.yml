@@ -53,9 +53,7 @@ pacemaker_qnetd_service_name: corosync-qnetd.service
 
 # Key and password
 pacemaker_authkey: ""
-pacemaker_rotate_authkey: false
 pacemaker_hacluster_password: ""
-pacemaker_rotate_hacluster_password: false
 pacemaker_manage_pcs: true
 
 # Packages and services

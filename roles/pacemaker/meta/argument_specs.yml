@@ -296,10 +296,6 @@ argument_specs:
         description:
           - The cluster's key in base64, 128 to 4096 bytes, best from a vault.
           - When empty, the key that any member has is used, and a random one is made only if none has one.
-      pacemaker_rotate_authkey:
-        type: bool
-        default: false
-        description: Make a new key in this run. Corosync restarts on all nodes while resources are unmanaged.
       pacemaker_hacluster_password:
         type: str
         default: ""
@@ -307,10 +303,6 @@ argument_specs:
         description:
           - Password of the user C(hacluster), for the login to pcs and its web interface.
           - When empty, the role makes a random one whenever pcs has to log in, and does not keep it.
-      pacemaker_rotate_hacluster_password:
-        type: bool
-        default: false
-        description: Make new tokens in this run, and a new password unless O(pacemaker_hacluster_password) is set.
       pacemaker_manage_pcs:
         type: bool
         default: true

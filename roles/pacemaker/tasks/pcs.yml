@@ -14,6 +14,13 @@
     user: "{{ pacemaker_user }}"
     password: "{{ __pacemaker_values.by_host[inventory_hostname].hacluster_password }}"
 
+# A token stays valid when the password changes, also that of a former member.
+- name: Revoke the tokens that pcsd has issued
+  ansible.builtin.file:
+    path: "{{ pacemaker_pcsd_dir }}/pcs_users.conf"
+    state: absent
+  when: "'password' in __pacemaker_params.params.rotates"
+
 - name: Authenticate pcs on all nodes
   steadfast.ha.pacemaker_step:
     <<: *login

@@ -38,10 +38,10 @@ def test_a_check_without_an_inventory_fails(playbook: Path, tmp_path: Path) -> N
     assert "The inventory has no hosts in" in result.stdout + result.stderr
 
 
-@pytest.mark.parametrize("name", ["heartbeat_switch", "keepalived_drain", "pacemaker_move", "pacemaker_standby"])
-def test_a_move_with_an_unknown_node_fails(name: str, tmp_path: Path) -> None:
+@pytest.mark.parametrize("name", ["pacemaker_cleanup", "pacemaker_maintenance"])
+def test_an_operation_with_an_unknown_node_fails(name: str, tmp_path: Path) -> None:
     playbook = ROOT / "playbooks" / f"{name}.yml"
-    result = conftest.ansible_playbook("--inventory", "web1,", playbook, "-e", "node=wbe1 resource=web", cwd=tmp_path)
+    result = conftest.ansible_playbook("--inventory", "web1,", playbook, "-e", "ha_node=wbe1 target=web1", cwd=tmp_path)
     assert result.returncode != 0
     assert (result.stdout + result.stderr).count("NAME has to be a host of the inventory") == 1
 

@@ -126,6 +126,12 @@ class Cli:
             output = self.check_output("crm_simulate", "--simulate", "--output-as=xml", "--xml-file", path)
         return parse_moves(output)
 
+    def settle(self, cib: Element) -> Element:
+        """Return a CIB as it would be after the cluster has acted on it."""
+        with self.write_temporary_file(to_text(cib)) as path:
+            self.check_output("crm_simulate", "--quiet", "--simulate", "--xml-file", path, "--save-output", path)
+            return parse_tool_output("crm_simulate", read_text(path))
+
     def make_patch(self, before: Element, after: Element) -> str:
         """Return the patch between two CIBs, or ''. It applies only to the version of ``before``."""
         next_version = copy.deepcopy(after)

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Iterator, Mapping
 from typing import Optional
 
@@ -17,7 +18,13 @@ from .corosync.changes import compare_keys
 from .corosync.parser import get_link_port, get_number, index_nodes
 from .daemons import RESTART_COMMAND
 from .fence_check import classify_fence_failures
-from .serving import check_declared_resources, check_local_resources, list_available_nodes, list_leftover_addresses
+from .serving import (
+    check_declared_resources,
+    check_local_resources,
+    get_own_name,
+    list_available_nodes,
+    list_leftover_addresses,
+)
 from .state import list_own_addresses, list_own_names
 from .types import Failure, Finding, Params, State, Status
 
@@ -55,7 +62,7 @@ def check_node(
         links = [finding for finding in _check_corosync(state, expected) if finding.kind == "nodes"]
         findings = [Finding("nodes", _describe_wait_for_all(awaited)), *links]
     moves = [
-        f"a move has left the constraint {name}. Remove it with steadfast.ha.pacemaker_clear -e resource={resource}"
+        f"a move has left the constraint {name}. Remove it with steadfast.ha.pacemaker_clear -e ha_resource={resource}"
         for name, resource in state["cib"]["moves"].items()
     ]
     return {
@@ -96,9 +103,10 @@ def _list_lost_redundancy(state: State) -> Iterator[str]:
     for name, node in state["nodes"].items():
         if node["standby"] or node["maintenance"]:
             switch = "standby" if node["standby"] else "maintenance"
+            playbook = "undrain" if node["standby"] else "maintenance -e maintenance=false"
             yield (
                 f"{name} is in {switch}, and cannot take over. "
-                f"To end that, run steadfast.ha.pacemaker_{switch} -e node={name} -e {switch}=false"
+                f"To end that, run steadfast.ha.pacemaker_{playbook} -e ha_node={name}"
             )
     for name, resource in state["resources"].items():
         is_node_in_maintenance = any(
@@ -127,7 +135,10 @@ def check_health(states: Mapping[str, State]) -> Health:
         if (error := state["corosync"]["file"]["error"]) and not state["corosync"]["file"]["is_managed"]
     }
     lost_redundancy = dict.fromkeys(message for state in running.values() for message in state["lost_redundancy"])
-    warnings = [*lost_redundancy, *list_stopped_helpers(states), *group_by_message(not_checked)]
+    # The commands in these messages take the name in the inventory, which a node does not know.
+    hosts = {get_own_name(state): host for host, state in running.items()}
+    warnings = [re.sub(r"(?<=ha_node=)\S+", lambda name: hosts.get(name[0], name[0]), text) for text in lost_redundancy]
+    warnings += [*list_stopped_helpers(states), *group_by_message(not_checked)]
     warnings += [
         f"{host}: Pacemaker does not start at boot. See pacemaker_enabled"
         for host, state in running.items()
@@ -135,6 +146,12 @@ def check_health(states: Mapping[str, State]) -> Health:
     ]
     health = Health(problems, _summarize_placement(states), warnings)
     return health.add(check_manual_stops(states)).add(classify_fence_failures(running))
+
+
+def list_drained(states: Mapping[str, State]) -> list[str]:
+    """Return the running hosts that are in standby."""
+    nodes = {host: state["nodes"].get(get_own_name(state)) for host, state in states.items()}
+    return [host for host, node in nodes.items() if node and node["standby"]]
 
 
 def list_missing(params: Params, state: State) -> list[str]:

@@ -49,7 +49,7 @@ def plan_move(resource: str, node: str, status: Status, cib: Element) -> Operati
         if blocks_move(constraint, node):
             raise ValidationError(
                 f"resource: an earlier move is in the way ({_describe_constraint(constraint)}). "
-                f"Remove it with steadfast.ha.pacemaker_clear -e resource={group_or_resource}"
+                f"Remove it with steadfast.ha.pacemaker_clear -e ha_resource={group_or_resource}"
             )
     if not node and len(current_nodes) > 1:
         raise ValidationError(

@@ -13,6 +13,7 @@ from typing import Optional, Union
 from ...pipeline.errors import check_single_line, raise_errors, suggest
 from ...pipeline.members import check_members
 from ...pipeline.types import HostInput, Variables, select_keys
+from ...pipeline.vip_verbs import select_node_secrets
 from .cib.elements import complete_unit_name, normalize_address, to_xml_value
 from .cib.link_monitors import list_containers, list_vips
 from .cib.schema import parse_boolean
@@ -20,6 +21,8 @@ from .cib.types import Clone, Configuration, Group, Primitive, WebServer
 from .layout import DEFAULT_LAYOUT, Layout, get_key_path
 from .types import Params, VariableParams
 
+#: what ``ha_secrets`` can name
+_SECRETS = ("key", "password", "certificate")
 #: the variables whose values become lines of corosync.conf
 _COROSYNC_VARIABLES = (
     "cluster_name",
@@ -68,12 +71,13 @@ def parse_params(host_input: HostInput) -> Params:
     errors += _check_node_services(configuration, variables.get("node_services") or {})
     raise_errors(errors)
 
-    layout = select_keys(Layout, variables)
+    layout, request = select_keys(Layout, variables), host_input.request
     return {
         **params,
         "layout": layout,
         "configuration": configuration,
         "current_authkey": base64.b64encode(host_input.read_node_file(get_key_path(layout))).decode(),
+        "rotates": list(select_node_secrets(request, _SECRETS)) if request.verb == "rotate" else [],
         "open_ports": _list_open_ports(variables),
         "tolerates": _list_tolerated_findings(configuration),
         "expected_resources": _list_expected_resources(configuration),
@@ -120,19 +124,11 @@ def _check_member_lists(params: VariableParams) -> Iterator[str]:
 
 
 def _check_secrets(params: VariableParams) -> Iterator[str]:
-    """Yield an error if the corosync key or the hacluster password is invalid, or cannot be rotated."""
+    """Yield an error if the corosync key or the hacluster password is invalid."""
     if params["authkey"] and not _is_valid_authkey(params["authkey"]):
         yield "pacemaker_authkey: must be 128 to 4096 bytes in base64, as from 'openssl rand -base64 256'"
     if "\n" in params["hacluster_password"]:
         yield "pacemaker_hacluster_password: must be one line"
-    # the playbook pacemaker_rotate sets both
-    if params["rotate_authkey"] and params["rotate_hacluster_password"]:
-        for name, value in (("authkey", params["authkey"]), ("hacluster_password", params["hacluster_password"])):
-            if value:
-                yield (
-                    f"pacemaker_{name} is set, so the role cannot rotate it. "
-                    "Change it in the inventory, and run steadfast.ha.pacemaker"
-                )
 
 
 def _is_valid_authkey(text: str) -> bool:

@@ -13,6 +13,9 @@ from .cli import Cli
 from .layout import get_pcs_tokens_path
 from .types import Config
 
+#: the reason if ``pacemaker_hacluster_password`` has changed
+NEW_PASSWORD = "the password of {user} changes"
+
 
 def read_password_hash(user: str) -> str:
     """Return the hash of a user from /etc/shadow, or '' for an unknown user."""
@@ -36,8 +39,10 @@ def check_pcs_setup(cli: Cli, config: Config) -> Optional[str]:
     if params["node_name"] in config["values"]["present_nodes"] and params["node_name"] not in hosts:
         return None
     user, password = params["layout"]["user"], params["hacluster_password"]
-    if params["rotate_hacluster_password"] or (password and not verify_password(password, read_password_hash(user))):
-        return f"the password of {user} changes"
+    if password and not verify_password(password, read_password_hash(user)):
+        return NEW_PASSWORD.format(user=user)
+    if "password" in params["rotates"]:
+        return "its tokens are replaced" if password else "its tokens and its random password are replaced"
     tokens = "" if config["values"]["reset_reason"] else read_text(get_pcs_tokens_path(params["layout"]))
     is_set_up = pcsd["pid"] and pcsd["is_enabled"] and all(f'"{address}"' in tokens for address in hosts.values())
     if is_set_up and cli.try_output("pcs", "pcsd", "status", *hosts).count(": Online") == len(hosts):

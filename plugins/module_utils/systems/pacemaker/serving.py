@@ -13,6 +13,9 @@ from .cli import Cli
 from .corosync.parser import index_nodes
 from .types import Finding, LocalResource, ResourceStatus, State, Status
 
+#: the beginning of a finding
+CANNOT_START = "this node cannot start"
+
 
 def get_own_name(state: State) -> str:
     """Return the name of this node in the cluster, or '' while corosync is stopped."""
@@ -63,7 +66,7 @@ def check_local_resources(state: State) -> Iterator[Finding]:
             message = f"{local['dead_interface']} has no carrier, so {effect}. Check the cable and the switch"
             yield Finding("resources" if is_holder else "takeover", message)
         if local["missing"]:
-            yield Finding("takeover", f"this node cannot start {name}: {local['missing']}")
+            yield Finding("takeover", f"{CANNOT_START} {name}: {local['missing']}")
 
 
 def list_leftover_addresses(state: State) -> Iterator[str]:
@@ -158,7 +161,7 @@ def check_failover(cli: Cli, state: State) -> Findings:
     # A ban that a move has left is easily forgotten. It is no decision to do without a standby.
     move_bans = {ban["id"]: ban["resource"] for ban in state["bans"] if ban["id"].startswith("cli-ban-")}
     message += "".join(
-        f". A move has left the ban {ban}: run steadfast.ha.pacemaker_clear -e resource={resource}"
+        f". A move has left the ban {ban}: run steadfast.ha.pacemaker_clear -e ha_resource={resource}"
         for ban, resource in move_bans.items()
         if resource in names
     )

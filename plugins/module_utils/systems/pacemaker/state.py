@@ -80,6 +80,7 @@ def read_state(cli: Cli, layout: Layout) -> State:
         "notes": [],
         "lost_redundancy": [],
         "fence_failures": {},
+        "prediction": {"errors": [], "effects": [], "resources": []},
     }
 
 

@@ -9,12 +9,14 @@ from ...pipeline.types import Arguments, StateQuery
 from .checks import check_configs
 from .config import BOOT_DELAY, COROSYNC_CONF, ENVIRONMENT, LINK_AGENT, LINK_FENCE_AGENT, list_secrets, render_config
 from .drill import describe_drill
-from .health import check_health, list_missing, list_served_addresses
+from .health import check_health, list_drained, list_missing, list_served_addresses
 from .packages import list_packages
 from .params import parse_params
 from .plan import plan_change
+from .predictions import PREDICTED_VERBS
 from .types import Params
 from .values import compute_values
+from .verb_plans import VERBS
 
 
 def build_state_arguments(query: StateQuery[Params]) -> Arguments:
@@ -24,7 +26,10 @@ def build_state_arguments(query: StateQuery[Params]) -> Arguments:
         return {"absent": query.absent, "tolerates": ["failures"] if query.is_fault_measured else []}
     # the playbook opens the firewall of qnetd after the role, and checks the device then
     checked_later = query.get_variable(query.host, "__pacemaker_checked_later") or []
+    request = query.request
+    is_affected = request.verb in PREDICTED_VERBS and request.node in ("", query.host)
     return {
+        **({"predicts": {"verb": request.verb, "resource": request.resource}} if is_affected else {}),
         "layout": query.params["layout"],
         "absent": query.absent,
         "wants_fencing": not query.params["configuration"]["without_fencing"],
@@ -48,6 +53,8 @@ PACEMAKER = System(
     list_secrets=list_secrets,
     list_offers=lambda state: state["offers"],
     describe_drill=describe_drill,
+    verbs=VERBS,
+    list_drained=list_drained,
     logs="'journalctl -u corosync -u pacemaker'",
     list_packages=list_packages,
     facts=("distribution", "network", "platform"),

@@ -41,9 +41,7 @@ class VariableParams(CommonParams):
     qdevice: Qdevice
     qnetd_ca: str
     authkey: str
-    rotate_authkey: bool
     hacluster_password: str
-    rotate_hacluster_password: bool
     manage_pcs: bool
     packages: list[str]
     agent_packages: list[str]
@@ -66,6 +64,8 @@ class Params(VariableParams):
     configuration: Configuration
     #: the key that the node has now, in base64; empty if it has none
     current_authkey: str
+    #: the names of the secrets that this run replaces
+    rotates: list[str]
     #: protocol -> the ranges of ports, [first, last], that the role node opens; None if it does not manage the firewall
     open_ports: Optional[dict[str, list[list[int]]]]
     #: the kinds of findings that the variables ask for, and that verify therefore tolerates
@@ -269,6 +269,17 @@ class Finding(NamedTuple):
     message: str
 
 
+class Prediction(TypedDict):
+    """What crm_simulate expects of a verb on one node."""
+
+    #: why the verb has to be refused
+    errors: list[str]
+    #: what clients would notice
+    effects: list[str]
+    #: for a move: the groups and primitives that need a command
+    resources: list[str]
+
+
 class State(Status, DaemonState):  # type: ignore[misc]  # both bases declare 'running: bool'
     """The result of the module pacemaker_info."""
 
@@ -286,6 +297,7 @@ class State(Status, DaemonState):  # type: ignore[misc]  # both bases declare 'r
     lost_redundancy: list[str]
     #: peer -> why this node could not fence it
     fence_failures: dict[str, str]
+    prediction: Prediction
     #: tolerated findings, and constraints that moves have left
     notes: list[str]
 

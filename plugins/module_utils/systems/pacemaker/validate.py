@@ -159,6 +159,8 @@ def _find_certificate_reason(cli: Cli, config: Config, keys: Keys) -> Optional[s
     params = config["params"]
     if not (params["qdevice"].get("qnetd") and qdevice.has_device(keys)) or keys.get("quorum.device.net.tls") == "off":
         return None
+    if "certificate" in params["rotates"]:
+        return "the certificate is replaced"
     database = f"{params['layout']['config_dir']}/qdevice/net/nssdb"
     return check_certificate(cli, database, params["qnetd_ca"], params["cluster_name"])
 

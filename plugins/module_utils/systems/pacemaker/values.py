@@ -28,7 +28,7 @@ def compute_values(cluster: PacemakerCluster) -> dict[str, Values]:
     known_nodes = _list_known_nodes(cluster, identity)
     nodes = [_describe_node(cluster, identity, host) for host in cluster.members]
     _assign_free_ids(nodes, known_nodes)
-    authkey = params["authkey"] or ("" if params["rotate_authkey"] else identity.authkey)
+    authkey = params["authkey"] or ("" if "key" in params["rotates"] else identity.authkey)
     authkey = authkey or base64.b64encode(secrets.token_bytes(256)).decode()
     password = params["hacluster_password"] or secrets.token_urlsafe(24)
     # A machine that is set aside joins as a new one.

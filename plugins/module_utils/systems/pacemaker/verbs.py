@@ -72,9 +72,9 @@ _FOR_FORMER_NODES = ("wait_offline", "remove")
 def plan_request(request: Request, status: Status, cib: Element) -> Operation:
     """Return the commands for an action of pacemaker_node, such as standby or move. Raises ValidationError."""
     if not request.node and request.action in ("standby", "unstandby", *_FOR_FORMER_NODES):
-        raise ValidationError(f"node: is required for {request.action}. For a playbook: -e node=NAME")
+        raise ValidationError(f"node: is required for {request.action}. For a playbook: -e ha_node=NAME")
     if not request.resource and request.action in ("move", "clear"):
-        raise ValidationError(f"resource: is required for {request.action}. For a playbook: -e resource=NAME")
+        raise ValidationError(f"resource: is required for {request.action}. For a playbook: -e ha_resource=NAME")
     if request.action not in _FOR_FORMER_NODES:
         operations.check_names(request.node, request.resource, status, cib)
     return _PLANNERS[request.action](request.node, request.resource, status, cib)

@@ -97,7 +97,6 @@ COROSYNC_EFFECTS: dict[str, tuple[dict[str, Any], str]] = {
     "crypto_hash": ({"crypto_hash": "sha512"}, IN_MAINTENANCE),
     "quorum": ({"quorum": {"wait_for_all": True}}, IN_MAINTENANCE),
     "authkey": ({"authkey": base64.b64encode(b"k" * 128).decode()}, IN_MAINTENANCE),
-    "rotate_authkey": ({"rotate_authkey": True}, IN_MAINTENANCE),
     "enabled": ({"enabled": False}, "set up the services.*must be started by hand"),
 }
 #: Variables whose change the nodes find. What they report -> the variables, and the plan.
@@ -106,7 +105,7 @@ NODE_EFFECTS: dict[str, tuple[str, str]] = {
     "upgrades": ("upgrade", IN_MAINTENANCE),
     "missing_packages": ("packages agent_packages repository", r"^(?!.*restart).*install"),
     "pcs_reason": (
-        "manage_pcs hacluster_password rotate_hacluster_password user pcsd_dir",
+        "manage_pcs hacluster_password user pcsd_dir",
         r"^(?!.*restart).*set up pcs",
     ),
     "certificate_reason": ("qnetd_ca qnetd_database_dir", "get a certificate"),

@@ -187,7 +187,9 @@ def test_a_manual_constraint_that_blocks_a_move_is_named(
     nodes = {"here": current_node, "there": {"node1": "node2", "node2": "node1"}[current_node]}
     add_location(cib, name, nodes[where], score)
     if is_refused:
-        with pytest.raises(ValidationError, match=f"in the way .constraint {name}:.*pacemaker_clear -e resource=web"):
+        with pytest.raises(
+            ValidationError, match=f"in the way .constraint {name}:.*pacemaker_clear -e ha_resource=web"
+        ):
             plan_command("move", nodes["there"], "web", status, cib)
     else:
         assert plan_command("move", nodes["there"], "web", status, cib)

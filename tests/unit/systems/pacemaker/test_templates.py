@@ -126,7 +126,6 @@ def test_a_quorum_device_takes_the_place_of_two_node() -> None:
         ({"environment": {"A": "1\nB=2"}}, "pacemaker_environment: A: contains a line break"),
         ({"authkey": 1234567890123456}, "pacemaker_authkey: must be 128 to 4096 bytes"),
         ({"hacluster_password": "a\nb"}, "pacemaker_hacluster_password: must be one line"),
-        ({"hacluster_password": "a", "rotate_authkey": True, "rotate_hacluster_password": True}, "cannot rotate it"),
         ({"reset_members": "node7"}, "pacemaker_reset_members: unknown member 'node7'"),
         ({"removed_members": ["node2"]}, "node2 is still a member"),
         ({"properties": {"maintenance-mode": "maybe"}}, "maintenance-mode: must be true or false"),

@@ -1,0 +1,10 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# The restart of corosync stops and starts the units that require it. systemd finishes that even if the run is interrupted.
+- name: Hand the resources over, and restart corosync and Pacemaker
+  ansible.builtin.systemd_service:
+    name: "{{ item }}"
+    state: "{{ (item == __pacemaker_layout.services.corosync) | ternary('restarted', 'started') }}"
+  loop: "{{ __pacemaker_change.services }}"
