@@ -77,6 +77,8 @@
   ansible.builtin.import_playbook: steadfast.ha.heartbeat_move
   vars:
     ha_node: node3
+    target: heartbeat:heartbeat_spare
+    heartbeat_members: "{{ groups.heartbeat + groups.heartbeat_spare }}"
 
 - name: Remove the third node
   ansible.builtin.import_playbook: steadfast.ha.heartbeat

@@ -104,6 +104,7 @@
   ansible.builtin.import_playbook: steadfast.ha.heartbeat_move
   vars:
     ha_node: node1
+    ha_resource: "{{ drill_vip }}"
 
 - name: Stop a node that gets its groups back
   ansible.builtin.import_playbook: steadfast.ha.drill

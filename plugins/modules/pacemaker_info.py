@@ -186,7 +186,7 @@ lost_redundancy:
   returned: always
   sample: ["the cluster has one node, so nothing can fail over"]
 prediction:
-  description: With O(predicts), the C(errors) that speak against the verb, its C(effects), and the C(resources) to move.
+  description: With O(predicts), the C(errors) against the verb, its C(effects), and the C(resources) to move.
   type: dict
   returned: always
   sample: {errors: [], effects: [], resources: []}

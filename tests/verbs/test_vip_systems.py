@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The verbs of keepalived, heartbeat and Pacemaker, while a client asks for a page at the VIP. The tests run in order."""
+"""The verbs of keepalived, heartbeat and Pacemaker, while a client asks for a page. The tests run in order."""
 
 from __future__ import annotations
 

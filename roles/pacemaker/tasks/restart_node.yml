@@ -5,6 +5,6 @@
 # The restart of corosync stops and starts the units that require it. systemd finishes that even if the run is interrupted.
 - name: Hand the resources over, and restart corosync and Pacemaker
   ansible.builtin.systemd_service:
-    name: "{{ item }}"
-    state: "{{ (item == __pacemaker_layout.services.corosync) | ternary('restarted', 'started') }}"
+    name: "{{ __pacemaker_layout.services[item] }}"
+    state: "{{ (item == 'corosync') | ternary('restarted', 'started') }}"
   loop: "{{ __pacemaker_change.services }}"

@@ -93,6 +93,6 @@ def _find_shared_key(cluster: HeartbeatCluster) -> tuple[str, list[str]]:
         groups = " / ".join(", ".join(hosts) for hosts in hosts_by_key.values())
         return "", [
             f"The members have {len(hosts_by_key)} different keys in authkeys, so they are not one cluster: {groups}. "
-            "Set heartbeat_key, or remove the wrong file. If steadfast.ha.heartbeat_rotate was interrupted, run it again"
+            "Set heartbeat_key, or remove the wrong file. If steadfast.ha.heartbeat_rotate has stopped, run it again"
         ]
     return next(iter(hosts_by_key), "") or secrets.token_hex(_KEY_BYTES), []

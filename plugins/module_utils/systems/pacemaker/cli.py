@@ -20,12 +20,13 @@ from xml.etree.ElementTree import Element, ParseError, fromstring
 from ansible.module_utils.basic import AnsibleModule
 
 from ...host import systemd
+from ...host.files import read_text
 from ...host.process import HostError, run_checked
 from ...pipeline.errors import ValidationError, find_nearest
 from .cib.agents import Agent, parse_metadata
 from .cib.elements import complete_unit_name, to_text
 from .layout import Layout, get_cib_path
-from .status import Move, parse_moves, parse_status
+from .status import Move, parse_moves, parse_status, parse_tool_output
 from .types import Status
 
 #: (arguments, standard input) -> (exit code, output, error output)

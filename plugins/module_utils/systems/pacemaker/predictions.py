@@ -65,7 +65,8 @@ def _check_hand_over(status: Status, node: str, moves: Sequence[Move]) -> Iterat
             yield f"{name} would stay on {node}, because it is unmanaged, in maintenance or blocked. End that first"
         elif loses_promoted or (stopping and stopping >= set(resource["nodes"])):
             yield (
-                f"No other node would take over {name} from {node}. See 'crm_mon --one-shot --include=bans,failcounts'. "
+                f"No other node would take over {name} from {node}. "
+                "See 'crm_mon --one-shot --include=bans,failcounts'. "
                 f"To stop it on purpose, run 'crm_standby --node {node} --update on'"
             )
 
