@@ -104,7 +104,7 @@
   ansible.builtin.import_playbook: steadfast.ha.heartbeat_move
   vars:
     ha_node: node1
-    ha_resource: "{{ drill_vip }}"
+    ha_resource: "{{ lab_networks.service.vips[0] }}"
 
 - name: Stop a node that gets its groups back
   ansible.builtin.import_playbook: steadfast.ha.drill

@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import Plan
+from module_utils.pipeline.types import Request
 from module_utils.systems.heartbeat import health, state
 from module_utils.systems.heartbeat.system import HEARTBEAT
 from pipeline_run import NODE_OPTIONS, PipelineRun
@@ -43,7 +44,7 @@ class Pair:
         """Return the state of a node where heartbeat does not run."""
         address = {"address": f"192.0.2.1{name[1:]}", "prefix": 24, "scope": "global", "label": "eth0"}
         network = {"interfaces": {"lo": [], "eth0": [address]}, "default_interface": "eth0", "offers": []}
-        network["manual_stop"] = ""
+        network.update(manual_stop="", timers_ms={})
         return {"running": False, "held_here": [], "problems": ["heartbeat is not running here"], **network}
 
     def make_running(self, name: str, holder: str = "n1") -> dict[str, Any]:
@@ -57,6 +58,7 @@ class Pair:
         status = {
             "schema_version": 1, "node": name, "state": "active", "cluster_hash": "1", "configuration_hash": "2",
             "peers": [{"name": peer, "state": "active"} for peer in self.members if peer != name], "groups": [group],
+            "drained": [], "standby": [],
         }  # fmt: skip
         return {**self.make_idle(name), **state.ask_daemon(lambda _request: status, health.Expected())}
 
@@ -79,21 +81,24 @@ class Pair:
         """Return the text of one file."""
         return str(self.start_run().render().configs[host]["rendered"][file]["text"])
 
-    def plan(self) -> Plan:
-        """Return what the next run would do."""
+    def plan(self, **request: Any) -> Plan:
+        """Return what the next run, or a verb, would do."""
         validations = {
             name: {**UNCHANGED, "is_running": self.states[name]["running"], **self.validations[name]}
             for name in self.variables
         }
-        return HEARTBEAT.plan_change(self.start_run().check(validations))
+        run = self.start_run()
+        run.request = Request(**request)
+        plan = HEARTBEAT.verbs[request["verb"]].plan if request else HEARTBEAT.plan_change
+        return plan(run.check(validations))
 
     def list_steps(self) -> list[tuple[str, str, str]]:
         """Return node, step and what clients will notice."""
         plan = self.plan()
         return [(step.node, step.action, step.clients) for step in (*plan.install_steps, *plan.steps)]
 
-    def get_refusal(self) -> str:
+    def get_refusal(self, **request: Any) -> str:
         """Return why the next run is refused."""
         with pytest.raises(ValidationError) as caught:
-            self.plan()
+            self.plan(**request)
         return str(caught.value)

@@ -19,7 +19,7 @@ import jinja2
 from module_utils.pipeline.errors import raise_errors
 from module_utils.pipeline.plan import Plan
 from module_utils.pipeline.templates import add_header, format_mark
-from module_utils.pipeline.types import Cluster, Host, HostInput
+from module_utils.pipeline.types import Cluster, Host, HostInput, Request
 from module_utils.systems.pacemaker.cib.summary import summarize_cib
 from module_utils.systems.pacemaker.corosync.parser import index_nodes, parse_config
 from module_utils.systems.pacemaker.health import check_node
@@ -30,7 +30,7 @@ from pipeline_run import ROOT
 
 NOTHING_PENDING = {
     **dict.fromkeys(("missing_packages", "upgrades", "restart_reasons", "cib_changes", "cib_moves", "undeclared"), ()),
-    **dict.fromkeys(("certificate_reason", "pcs_reason")),
+    **dict.fromkeys(("certificate_reason", "diffs", "pcs_reason")),
     **dict.fromkeys(("enabled_units", "active_resources", "join_moves", "new_addresses"), ()),
     **dict.fromkeys(("environment_differs", "link_agent_differs", "boot_delay_differs"), False),
 }
@@ -75,6 +75,7 @@ class Simulator:
         self.variables = {"cluster_name": "lab", "absent_members": [], **variables}
         #: edits the rendered corosync.conf, as a user's template would
         self.edit_text = lambda text: text
+        self.request = Request()
         self.run()
         for machine in self.machines:
             machine.cib.update(resources=[f"web{net}"], version=[0, 10])
@@ -121,7 +122,9 @@ class Simulator:
             host_variables = {"host": host, "node_name": host, "addresses": machine.addresses, "members": members}
             variables[host] = {**_load_defaults(), **host_variables, **self.variables}
             key = base64.b64decode(machine.key)
-            params[host] = PACEMAKER.parse_params(HostInput(variables[host], [], lambda _path, key=key: key, bytes))
+            params[host] = PACEMAKER.parse_params(
+                HostInput(variables[host], [], lambda _path, key=key: key, bytes, self.request)
+            )
             state = self.read_state(machine)
             for path, value in (overrides or {}).items():
                 *parents, last = path.split("/")
@@ -130,7 +133,7 @@ class Simulator:
                     parent = parent[name]
                 parent[last] = value
             states[host] = check_node(state, absent=self.variables["absent_members"])
-        cluster = Cluster(members, params, states, inventory=self.variables.get("inventory", {}))
+        cluster = Cluster(members, params, states, inventory=self.variables.get("inventory", {}), request=self.request)
         values = PACEMAKER.compute_values(cluster)
         configs = {
             host: PACEMAKER.render_config(
@@ -153,12 +156,15 @@ class Simulator:
 
     def plan(self, overrides: Optional[dict[str, Any]] = None) -> Plan:
         """Return the plan of a run."""
-        return PACEMAKER.plan_change(self.check(overrides))
+        return self._plan(self.check(overrides))
+
+    def _plan(self, cluster: Any) -> Plan:
+        return (PACEMAKER.verbs[self.request.verb].plan if self.request.verb else PACEMAKER.plan_change)(cluster)
 
     def run(self, steps: Optional[int] = None) -> Plan:
         """Carry out a run, or only its first steps."""
         cluster = self.check()
-        plan = PACEMAKER.plan_change(cluster)
+        plan = self._plan(cluster)
         for phase, host in [(phase, host) for phase, hosts in plan.details["hosts"].items() for host in hosts][:steps]:
             self._apply(
                 phase, next(machine for machine in self.machines if machine.name == host), cluster.configs[host]

@@ -28,7 +28,7 @@ ROTATIONS = {
 }
 
 
-@pytest.fixture(scope="module", params=MOVE_MS)
+@pytest.fixture(scope="module", params=["pacemaker", "heartbeat", "keepalived"])
 def example(request: pytest.FixtureRequest) -> Iterator[Example]:
     with open_example(Example(request.param, purpose="verbs")) as built:
         yield built
@@ -112,3 +112,14 @@ def test_a_patch_night_reaches_each_node(example: Example) -> None:
         run_verb(example, "maintain", maintain_reboot=True)
     assert set(before).isdisjoint(read_invocations(example))
     assert "drained" not in run_verb(example, "verify")
+
+
+@pytest.mark.parametrize("example", ["pacemaker"], indirect=True)
+def test_a_move_that_would_not_last_is_refused(example: Example) -> None:
+    (holder,) = list_holders(example)
+    target = next(node for node in example.nodes if node != holder)
+    assert example.lab.execute(holder, "pcs", "constraint", "location", "add", "home", "web", holder, "9000")[0] == 0
+    try:
+        assert "again at once" in run_verb(example, "move", fails=True, ha_node=target)
+    finally:
+        example.lab.execute(holder, "pcs", "constraint", "remove", "home")

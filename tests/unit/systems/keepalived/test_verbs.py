@@ -1,0 +1,60 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The plans and refusals of the verbs. n1 is master."""
+
+from __future__ import annotations
+
+import pytest
+from keepalived_group import VIP, WEB, Group
+
+MAIL = {"name": "mail", "virtual_router_id": 52, "addresses": [{"ip": "192.0.2.101"}]}
+
+
+@pytest.mark.parametrize("verb", ["drain", "undrain", "move", "restart", "rotate"])
+def test_bare_nodes_are_not_set_up(verb: str) -> None:
+    assert "is not set up" in Group(2).get_error(verb=verb, node="n1")
+
+
+@pytest.mark.parametrize(("verb", "node"), [("drain", "n1"), ("restart", ""), ("move", "n2")])
+def test_a_drained_node_cannot_take_over(verb: str, node: str) -> None:
+    group = Group(2).start()
+    assert group.plan(verb=verb, node=node).steps
+    group.states["n2"]["is_in_maintenance"] = True
+    assert "keepalived_undrain -e ha_node=n2" in group.get_error(verb=verb, node=node)
+
+
+def test_a_move_ends_its_own_drains_only() -> None:
+    group = Group().start()
+    assert group.plan(verb="move", node="n3").details["drained"] == ["n2", "n1"]
+    group.states["n2"]["is_in_maintenance"] = True
+    assert group.plan(verb="move", node="n3").details["undrained"] == ["n1"]
+    assert not group.plan(verb="move", node="n1").steps
+    group.states["n2"]["is_drained_by_move"] = True
+    assert group.plan(verb="move", node="n1").details == {"node": "n1", "drained": [], "undrained": ["n2"]}
+    assert group.plan(verb="drain", node="n2").steps, "the next move would end that drain"
+
+
+def test_a_move_is_refused_if_it_would_not_last_or_would_take_more() -> None:
+    group = Group(2, instances=[WEB, {**MAIL, "preempt": True}]).start()
+    assert "n1 would take mail back at once" in group.get_error(verb="move", node="n2")
+    assert group.plan(verb="move", node="n2", resource=VIP).steps[-1].clients == "mail moves to n1"
+    group = Group(2, instances=[WEB, MAIL]).start()
+    assert "mail would move, too" in group.get_error(verb="move", node="n2", resource="web")
+    assert "did you mean 'web'" in group.get_error(verb="move", node="n2", resource="wbe")
+
+
+def test_a_restart_takes_the_master_last_and_no_stopped_node() -> None:
+    group = Group().start()
+    group.states["n2"].update(running=False, manual_stop="stopped by hand")
+    assert [turn.name for turn in group.plan(verb="restart").turns] == ["n3", "n1"]
+    assert [turn.name for turn in group.plan(verb="restart", node="n3").turns] == ["n3"]
+
+
+def test_a_rotation_changes_only_the_password() -> None:
+    group, instance = Group(2).start(), {**WEB, "auth": {"password": "n3w-pass"}}
+    assert not group.plan(verb="rotate").steps
+    group.set_variables(instances=[instance])
+    assert group.plan(verb="rotate").tasks == ["load_together"]
+    assert "Other changes" in group.get_error(verb="restart")
+    group.set_variables(instances=[{**instance, "advert_interval": 2}])
+    assert "Other changes" in group.get_error(verb="rotate")

@@ -1,0 +1,92 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The plans and refusals of the verbs, and what they make of the answers of crm_simulate."""
+
+from __future__ import annotations
+
+import dataclasses
+from pathlib import Path
+from types import SimpleNamespace
+from typing import Any
+from xml.etree.ElementTree import fromstring
+
+import pytest
+from module_utils.pipeline.errors import ValidationError
+from module_utils.pipeline.types import Request
+from module_utils.systems.pacemaker.health import list_resources_on
+from module_utils.systems.pacemaker.predictions import predict_verb
+from module_utils.systems.pacemaker.status import parse_status
+from module_utils.systems.pacemaker.verb_plans import plan_rotate
+from pacemaker_simulator import NOTHING_PENDING, Simulator
+
+RECORDED = Path(__file__).parent / "recorded"
+NO_OBJECTION = {"prediction": {"errors": [], "effects": [], "resources": []}}
+
+
+@pytest.mark.parametrize(
+    ("verb", "node", "answers", "error"),
+    [
+        ("drain", "node2", ["move"], ""),
+        ("drain", "node2", ["stop"], "No other node would take over"),
+        ("restart", "node2", ["", ""], "would stay on node2"),
+        ("move", "node1", ["move", ""], ""),
+        ("move", "node1", [""], "web would not run on node1"),
+        ("move", "node1", ["move", "move"], "web would leave node1 again at once"),
+    ],
+)
+def test_predictions(verb: str, node: str, answers: list[str], error: str) -> None:
+    """``answers``: what each simulation does with the resources of node2."""
+    status = parse_status((RECORDED / "status-bookworm-healthy.xml").read_text())
+    move = {"source": "node2", "target": "node1", "message": ""}
+    moves = (
+        [{**move, "resource": name, "action": action} for name in list_resources_on(status, "node2") if action]
+        for action in answers
+    )
+    cib = fromstring((RECORDED / "running.xml").read_text())
+    cli: Any = SimpleNamespace(query_cib=lambda: cib, settle=lambda same: same, simulate=lambda _cib: next(moves))
+    errors = predict_verb(cli, status, node, verb, "web")["errors"]
+    assert error in errors[0] if error else not errors
+
+
+def test_a_restart_keeps_the_quorum() -> None:
+    cluster = Simulator()
+    cluster.request = Request("restart")
+    assert len(cluster.plan(NO_OBJECTION).turns) == 3
+    cluster.machines[2].loaded, cluster.machines[2].manual_stop = {}, "stopped by hand"
+    with pytest.raises(ValidationError, match="loses its quorum"):
+        cluster.plan(NO_OBJECTION)
+
+
+def test_the_last_node_is_not_drained() -> None:
+    cluster = Simulator(2)
+    cluster.request = Request("drain", "db1")
+    assert not cluster.plan({**NO_OBJECTION, "nodes/db1/standby": True}).steps
+    with pytest.raises(ValidationError, match="pacemaker_undrain -e ha_node=db2"):
+        cluster.plan({**NO_OBJECTION, "nodes/db2/standby": True})
+
+
+@pytest.mark.parametrize("steps", range(11))
+def test_an_interrupted_rotation_is_finished(steps: int) -> None:
+    cluster = Simulator()
+    former, cluster.request = cluster.machines[0].key, Request("rotate")
+    cluster.run(steps)
+    cluster.run()
+    (key,) = {machine.key for machine in cluster.machines}
+    assert key != former
+    cluster.request = Request()
+    assert not cluster.plan().steps
+
+
+def test_a_rotation_changes_only_secrets_and_asks_before_it_ends_a_login() -> None:
+    simulator = Simulator()
+    simulator.request = Request("rotate")
+    cluster = simulator.check()
+
+    def plan(**validation: object) -> Any:
+        validations = {host: {**NOTHING_PENDING, **validation} for host in cluster.params}
+        return plan_rotate(dataclasses.replace(cluster, validations=validations))
+
+    assert not plan().consent
+    assert "only one password" in plan(pcs_reason="the password of hacluster changes").consent
+    with pytest.raises(ValidationError, match="Other changes"):
+        plan(cib_changes=["web is removed"])
