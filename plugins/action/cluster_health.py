@@ -30,6 +30,8 @@ class Verdict(TypedDict, total=False):
     verdict: Literal["healthy", "unhealthy", "again"]
     msg: str
     tries: int
+    #: The warnings. Ansible would take a key of that name out of the result.
+    notes: list[str]
 
 
 class ActionModule(StepAction):
@@ -83,7 +85,7 @@ class ActionModule(StepAction):
             Display().display(health.summary)
             for message in health.warnings:
                 Display().warning(message)
-            return {"verdict": "healthy", "msg": health.summary}
+            return {"verdict": "healthy", "msg": health.summary, "notes": list(health.warnings)}
         last = self.arguments["last"]
         tries = 1 + (int(last["tries"]) if last.get("verdict") == "again" else 0)
         # A node with problems of its own has already had its time to settle.

@@ -27,7 +27,7 @@ class ActionModule(StepAction):
             "verb": self.request.verb,
             "check_mode": is_check,
             "steps": plan["all_steps"],
-            "warnings": plan["warnings"],
+            "warnings": plan["notes"],
             "health": str(self.task_vars["__cluster_health"]["msg"]) if "health" in plan["tasks"] else "",
             "outcome": outcome,
         }

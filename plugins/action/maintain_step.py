@@ -22,8 +22,9 @@ from ..module_utils.pipeline.types import Variables
 from ..plugin_utils.no_log import Result
 from ..plugin_utils.request import check_extra_names
 from ..plugin_utils.systems import SYSTEMS
-from ..plugin_utils.variables import load_options, resolve_variables, to_builtin
+from ..plugin_utils.variables import Option, load_options, resolve_variables, to_builtin
 
+_SHARED_OPTIONS: dict[str, Option] = {"ha_node": {"type": "str"}, "ha_confirm": {"type": "bool"}}
 _ROLES = (*maintenance.DRAIN_ORDER, "mod_jk")
 _MEMBER_VARIABLES = ("group", "members", "absent_members", "leaving", "balancers", "balancer_group")
 
@@ -53,14 +54,16 @@ class ActionModule(ActionBase):
             for name, option in nearest.items()
             if option and (name.startswith(("main", "ha_")) or "_" not in name)
         ]
-        raise_errors(errors + check_extra_names(unknown, ["ha_node", "ha_no_log"]))
+        raise_errors(errors + check_extra_names(unknown, [*_SHARED_OPTIONS, "ha_no_log"]))
         names = [f"{role}_{name}" for role in _ROLES for name in _MEMBER_VARIABLES]
         inventory = {
             host: {name: to_builtin(own[name]) for name in names if name in own}
             for host, own in ((host, hostvars[host]) for host in play_hosts)
         }
-        settings = resolve_variables({**options, "ha_node": {"type": "str"}}, self._variables, self._templar.template)
+        settings = resolve_variables({**options, **_SHARED_OPTIONS}, self._variables, self._templar.template)
         node = settings.get("ha_node") or ""
+        if "ha_node" in settings and not node:
+            raise ValidationError("ha_node is empty. Name a node, or leave the variable out")
         clusters = maintenance.find_clusters(inventory, to_builtin(self._variables["groups"]))
         clusters = maintenance.select_clusters(clusters, play_hosts, node)
         nodes = [host for host in play_hosts if node in ("", host) and any(host in own["hosts"] for own in clusters)]
@@ -70,6 +73,8 @@ class ActionModule(ActionBase):
             for name in options
             if hostvars[host].get(name) != hostvars[play_hosts[0]].get(name)
         )
+        if not settings.get("ha_confirm"):
+            raise_errors(maintenance.check_none_absent([inventory[host] for host in nodes]))
         path = self._find_tasks(settings["maintain_tasks"]) if settings["maintain_tasks"] else ""
         work = [f"run {os.path.basename(path)}"] * bool(path) + ["reboot"] * bool(settings["maintain_reboot"])
         if not work:
@@ -100,7 +105,9 @@ class ActionModule(ActionBase):
         system = SYSTEMS[stage["system"]]()
         states = {name: to_builtin(self._variables["hostvars"][name]["__cluster_state"]) for name in stage["hosts"]}
         status: maintenance.Status = {
-            "served": len(system.list_served(states[host])),
+            "served": system.count_served(states[host])
+            if system.count_served
+            else len(system.list_served(states[host])),
             "is_drained": bool(system.list_drained and host in system.list_drained(states)),
         }
         # verify only warns about such a node. But it has not come back, or a reboot would start it.

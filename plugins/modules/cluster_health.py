@@ -38,6 +38,7 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+notes: {description: The warnings., type: list, elements: str, returned: if the cluster is healthy}
 verdict:
   description: V(healthy), V(unhealthy), or V(again) if an address may just be moving. Read the states again then.
   type: str

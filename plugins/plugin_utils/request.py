@@ -14,6 +14,8 @@ from .variables import load_options, resolve_variables
 
 #: Shared variables that no verb reads.
 _OTHER_VARIABLES = ("ha_client_ports", "ha_no_log", "ha_system")
+#: prefix -> how similar a name has to be. A name with the prefix of a role has to be equal.
+_CUTOFFS = {"ha_": 0.8, "": 0.9}
 
 
 def read_request(
@@ -39,6 +41,6 @@ def check_extra_names(names: Iterable[str], known: Collection[str]) -> list[str]
     errors = []
     for name in (name for name in names if name not in known):
         prefix = next((f"{prefix}_" for prefix in ("ha", *SYSTEMS) if name.startswith(f"{prefix}_")), "")
-        if nearest := find_nearest(f"ha_{name.removeprefix(prefix)}", known, cutoff=0.8 if prefix == "ha_" else 0.93):
+        if nearest := find_nearest(f"ha_{name.removeprefix(prefix)}", known, cutoff=_CUTOFFS.get(prefix, 1)):
             errors.append(f"-e {name} has no effect: did you mean {nearest}?")
     return errors

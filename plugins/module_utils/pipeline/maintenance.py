@@ -92,6 +92,18 @@ def select_clusters(clusters: Sequence[Members], play_hosts: Sequence[str], node
     return selected
 
 
+def check_none_absent(inventories: Sequence[Variables]) -> list[str]:
+    """Return an error for each absent member. A drained node still votes, but one that reboots does not."""
+    return [
+        f"{name}: {host} is down. If another node reboots, the cluster may lose its quorum. Bring {host} back. "
+        "If enough members are left, add -e ha_confirm=yes"
+        for variables in inventories
+        for name, hosts in variables.items()
+        if name.endswith("_absent_members")
+        for host in hosts
+    ]
+
+
 def list_first_checks(clusters: Sequence[Members]) -> list[Stage]:
     """Return the stages that verify each cluster before any node is touched."""
     advice = "Nothing was changed. Each cluster has to be healthy before a node is taken out."

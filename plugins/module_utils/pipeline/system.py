@@ -81,6 +81,8 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     describe_drill: Optional[Callable[[DrillQuery[StateT]], Profile]] = None
     #: the playbooks ``SYSTEM_VERB``, by the names in ``verbs.VARIABLES``
     verbs: Mapping[str, Verb[ParamsT, StateT, ValuesT, ConfigT, ValidationT]] = field(default_factory=dict)
+    #: For maintain, if ``list_served`` does not say it: return how much a node serves. 0 means that it is idle.
+    count_served: Optional[Callable[[StateT], int]] = None
     #: Return the hosts that are drained, by the verb or by hand.
     list_drained: Optional[Callable[[Mapping[str, StateT]], Sequence[str]]] = None
     #: other roles whose variables belong to this system; they keep their prefix

@@ -44,7 +44,10 @@ def parse_request(system: str, verb: str, phase: str, variables: Variables) -> R
     """Return the request that the ``ha_`` variables describe. They have their types. Raises ValidationError."""
     own = {name: variables[name] for name in (*VARIABLES[verb], "ha_confirm") if variables.get(name)}
     errors = []
-    if verb in _REQUIRED_NODE and "ha_node" not in own:
+    if "ha_node" in variables and not variables["ha_node"]:
+        # A script with an unset variable must not work on all nodes.
+        errors.append("ha_node is empty. Name a node, or leave the variable out")
+    elif verb in _REQUIRED_NODE and "ha_node" not in own:
         errors.append(f"ha_node is missing. Name {_REQUIRED_NODE[verb]}: -e ha_node=NAME")
     if variables.get("ha_node") and "ha_node" not in own:
         advice = f" To remove one node, change the inventory and run steadfast.ha.{system}." * (verb == "uninstall")

@@ -25,3 +25,4 @@
           ha_result: "{{ __cluster_result.result }}"
         aggregate: false
       run_once: true
+      when: __maintain_node is not defined

@@ -12,3 +12,15 @@
     __cluster_settle_timeout: "{{ [cluster_wait | default(10) | float, __maintain_wait | default(0) | float] | max }}"
     __cluster_is_verifying: true
     __cluster_plan: {expected: {}}
+
+- name: Save the result for AWX and for the JSON output
+  ansible.builtin.set_stats:
+    data:
+      ha_result:
+        system: "{{ cluster_system }}"
+        verb: verify
+        health: "{{ __cluster_health.msg }}"
+        warnings: "{{ __cluster_health.notes }}"
+    aggregate: false
+  run_once: true
+  when: __maintain_node is not defined

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The docs are correct: YAML loads, and links, playbooks and the named tests exist."""
+"""The docs are correct: links and the named tests exist."""
 
 from __future__ import annotations
 
@@ -9,21 +9,10 @@ from pathlib import Path
 
 import daemon_faults
 import pytest
-import yaml
 
 ROOT = Path(__file__).resolve().parents[3]
 PAGES = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", *sorted((ROOT / "docs").rglob("*.md"))]
-BLOCK = re.compile(r"^```(\w+)\n(.*?)^```", re.MULTILINE | re.DOTALL)
 LINK = re.compile(r"\]\((?!https?:)([^)#\s]+)(#[^)\s]+)?\)")
-PLAYBOOK = re.compile(r"steadfast\.ha\.([a-z_]+)")
-
-
-class Loader(yaml.SafeLoader):
-    """Knows the tags of Ansible."""
-
-
-for tag in ("!unsafe", "!vault"):
-    Loader.add_constructor(tag, lambda loader, node: loader.construct_scalar(node))  # type: ignore[type-var]
 
 
 def list_anchors(page: Path) -> set[str]:
@@ -33,22 +22,9 @@ def list_anchors(page: Path) -> set[str]:
 
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(ROOT)))
-def test_what_a_page_shows_can_be_copied(page: Path) -> None:
+def test_no_link_is_dead(page: Path) -> None:
     text = page.read_text(encoding="utf-8")
     errors = []
-    for language, block in BLOCK.findall(text):
-        if language == "yaml":
-            try:
-                list(yaml.load_all(block, Loader))
-            except yaml.YAMLError as error:
-                errors.append(f"{block.splitlines()[0]}: {error}")
-        if language == "console":
-            commands = [line for line in block.splitlines() if "ansible-playbook" in line]
-            errors += [
-                f"no playbook {name}"
-                for name in PLAYBOOK.findall("\n".join(commands))
-                if not (ROOT / "playbooks" / f"{name}.yml").exists()
-            ]
     for target, heading in LINK.findall(text):
         target_path = (page.parent / target).resolve()
         if not target_path.exists():

@@ -35,6 +35,8 @@ ELASTICSEARCH: System[Params, State, Values, Config, Validation] = System(
         "restore": Verb(backups.plan_restore),
         "restore_drill": Verb(backups.plan_restore_drill, needs_all_members=False),
     },
+    # Each node has shards.
+    count_served=lambda state: 1 + len(health.list_served(state)),
     list_drained=verbs.list_drained,
     facts=("distribution", "network"),
 )

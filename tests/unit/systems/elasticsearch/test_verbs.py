@@ -1,0 +1,83 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The plans of the verbs, and the stages in which the CA is replaced."""
+
+from __future__ import annotations
+
+import dataclasses
+import subprocess
+from pathlib import Path
+from typing import Any
+
+import pytest
+from elasticsearch_world import SECURED, STOPPED, FakeCluster, list_turns
+from module_utils.pipeline.errors import ValidationError
+from module_utils.pipeline.plan import Plan
+from module_utils.pipeline.types import Request
+from module_utils.systems.elasticsearch.allocation import EXCLUDED
+from module_utils.systems.elasticsearch.certificate import issue_certificate, read_certificates, rotate_certificate
+from module_utils.systems.elasticsearch.system import ELASTICSEARCH
+
+
+def plan(cluster: FakeCluster, verb: str, **request: Any) -> Plan:
+    return ELASTICSEARCH.verbs[verb].plan(dataclasses.replace(cluster.check(), request=Request(verb, **request)))
+
+
+def test_the_last_node_is_not_drained() -> None:
+    with pytest.raises(ValidationError, match="no other node could"):
+        plan(FakeCluster().update_states(cluster_settings={EXCLUDED: "es2,es3"}), "drain", node="es1")
+
+
+def test_a_move_keeps_the_exclusion_of_a_drained_node() -> None:
+    assert plan(FakeCluster().update_states(excluded_voters=["es3"]), "move", node="es2").details["voters"] == ["es1"]
+
+
+def test_the_master_restarts_last_and_an_only_copy_needs_consent() -> None:
+    assert list_turns(plan(FakeCluster(), "restart")) == ["es2", "es3", "es1"]
+    assert not plan(FakeCluster(), "restart").consent
+    assert "es2" in plan(FakeCluster().update_states(only_copies={"es2": ["logs"]}), "restart").consent
+
+
+def test_no_restart_costs_the_quorum() -> None:
+    cluster = FakeCluster().update_states(members=["es1", "es2"]).update_states("es3", **STOPPED, manual_stop="stopped")
+    with pytest.raises(ValidationError, match="too few master-eligible"):
+        plan(cluster, "restart")
+
+
+def test_a_restore_replaces_no_index_or_stream_in_use() -> None:
+    existing = ["open", "closed", ".ds-logs-2026.01.01-000002"]
+    snapshot = {"snapshot": "s", "state": "SUCCESS", "data_streams": ["logs", "events"]}
+    snapshots = {"disk": [{**snapshot, "indices": [*existing, "lost", ".security-7"]}]}
+    cluster = FakeCluster().update_states(
+        snapshots=snapshots, index_versions=dict.fromkeys(existing, 7), closed_indices=["closed"]
+    )
+    assert plan(cluster, "restore").details["indices"] == ["closed", "events", "lost"]
+    assert "closed" in plan(cluster, "restore").consent
+
+
+def test_no_certificate_of_a_foreign_ca_reaches_the_nodes(tmp_path: Path) -> None:
+    issue_certificate(str(tmp_path), "logs", "es1", ["es1"], 100)
+    cluster = FakeCluster(**{**SECURED, "transport_tls": {}}, ca_dir=str(tmp_path))
+    cluster.update_states(settings=cluster.start_run().render().configs["es1"]["settings"])
+    with pytest.raises(ValidationError, match="does not trust the CA"):
+        plan(cluster.update_states(trusted_cas=["another"]), "rotate")
+    cluster.update_states(trusted_cas=read_certificates(f"{tmp_path}/ca.crt"))
+    assert plan(cluster, "rotate", secrets=["ca"]).details["stages"] == ["add_ca"]
+
+
+def test_nodes_of_two_neighbouring_stages_trust_each_other(tmp_path: Path) -> None:
+    def is_trusted(certificate: str, cas: str) -> bool:
+        (tmp_path / "trusted").write_text(cas)
+        command = ["openssl", "verify", "-CAfile", tmp_path / "trusted"]
+        return not subprocess.run(command, input=certificate, text=True, capture_output=True, check=False).returncode
+
+    issue_certificate(str(tmp_path), "logs", "es1", ["es1"], 100)
+    history = []
+    # Each stage twice, as after an interruption.
+    for stage in ("renew", "add_ca", "add_ca", "switch_ca", "switch_ca", "drop_ca", "drop_ca"):
+        rotate_certificate(str(tmp_path), "logs", "es1", ["es1"], 100, stage=stage)
+        history.append(((tmp_path / "es1.crt").read_text(), (tmp_path / "ca.crt").read_text()))
+    for (old_certificate, old_cas), (certificate, cas) in zip(history, history[1:]):
+        assert is_trusted(old_certificate, cas)
+        assert is_trusted(certificate, old_cas)
+    assert not is_trusted(history[0][0], history[-1][1])
