@@ -125,7 +125,7 @@ def test_rotate_certificates_and_ca(example: Example) -> None:
     with watch(example, "The former CA is revoked"):
         run_verb(example, "rotate", ha_secrets="ca", ha_revoke=True)
     assert former_ca not in read_ca(example)
-    assert read_all(example, "cat", "/etc/elasticsearch/certs/ca.crt") == {read_ca(example)}
+    assert read_all(example, "cat", "/etc/elasticsearch/certs/ca.crt") == {read_ca(example).strip()}
 
 
 def test_restart(example: Example) -> None:
