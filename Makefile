@@ -54,10 +54,10 @@ setup: prerequisites ## Make .venv with the pinned tools, link the checkout as s
 ##@ Check
 .PHONY: test test-all examples verbs machines selinux matrix matrix-sample lint ansible-lint unit plays rendered simulation integration soak fuzz bench compare-runs workflows sanity molecule format
 # QUICK is `make test`, fastest first. EVERYTHING is for CI. `~`: in the background, with idle processor time.
-# `=`: two at a time, the longest first. Redis runs alone: on a busy machine its probes see false outages.
+# `=`: two at a time, the longest first. Redis and Elasticsearch run alone: on a busy machine their probes see false outages.
 QUICK := setup build lint+unit ~ansible-lint simulation integration =scenario:heartbeat
-REST := $(addprefix =scenario:,tomcat_mod_jk elasticsearch@ansible=newest pacemaker keepalived tomcat_single_host \
-	heartbeat_interop) =matrix-sample scenario:redis_cluster scenario:redis_single_host
+REST := $(addprefix =scenario:,tomcat_mod_jk pacemaker keepalived tomcat_single_host \
+	heartbeat_interop) =matrix-sample scenario:elasticsearch@ansible=newest scenario:redis_cluster scenario:redis_single_host
 # What needs only processor time, and has no timeout, fills the gaps of the stages that wait.
 BACKGROUND := ~ansible-lint ~sanity ~plays@ansible=newest ~simulation
 EVERYTHING := setup build lint+unit $(BACKGROUND) integration soak+fuzz =scenario:heartbeat $(REST)

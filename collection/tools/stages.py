@@ -49,6 +49,8 @@ class Outcome:
     verdict: str
     seconds: float = 0.0
     cpu: float = 0.0
+    #: why it has failed
+    cause: Sequence[str] = ()
 
 
 def strip_settings(stage: str) -> str:
@@ -113,13 +115,13 @@ class RunningStage:
         seconds = time.monotonic() - self.started
         cpu = float(self._cpu_file.read_text()) if self._cpu_file.exists() else 0.0
         if self.process.returncode:
-            return Outcome(self.stage, "failed", seconds, cpu)
+            self.output.flush()
+            return Outcome(self.stage, "failed", seconds, cpu, self.output.describe_failure())
         save_duration(self.stage, seconds)
         return Outcome(self.stage, "passed", seconds, cpu)
 
     def format_failure(self) -> list[str]:
         """Return the end of the log and a summary of the failure."""
-        self.output.flush()
         end = self.log.read_text(encoding="utf-8", errors="replace").splitlines()[-TAIL:]
         return [
             f"=== {self.stage} failed. The end of {self.log}:",
@@ -227,7 +229,9 @@ def format_summary(outcomes: Sequence[Outcome], seconds: float, budgets: Mapping
     table = [f"{row[0]:<{width}}  {row[1]:<8}  {row[2]:>6}  {row[3]:>9}  {row[4]:>7}" for row in rows]
     passed = sum(outcome.verdict == "passed" for outcome in outcomes)
     failed = sum(outcome.verdict == "failed" for outcome in outcomes)
-    return "\n".join(["", *table, "", f"{passed} passed, {failed} failed"])
+    # Some CI services keep only the last lines.
+    causes = [f"{outcome.stage}: {shorten(line, 300)}" for outcome in outcomes for line in outcome.cause[-8:]]
+    return "\n".join(["", *table, *causes, "", f"{passed} passed, {failed} failed"])
 
 
 def check_cpu_budget(outcomes: Sequence[Outcome], budgets: Mapping[str, float]) -> str:

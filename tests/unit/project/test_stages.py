@@ -21,6 +21,11 @@ def start_stages(directory: Path, project: Path, makefile: str, *names: str) -> 
     return subprocess.Popen(command, cwd=directory, stdout=subprocess.PIPE, text=True, start_new_session=True)
 
 
+def list_results(output: list[str]) -> list[list[str]]:
+    rows = [line.split()[:2] for line in output]
+    return [row for row in rows[rows.index(["stage", "result"]) :] if row[1:] in (["passed"], ["failed"], ["not"])]
+
+
 def run_stages(directory: Path, project: Path, makefile: str, *names: str) -> tuple[int, list[str]]:
     """Return the exit code, and what was printed."""
     process = start_stages(directory, project, makefile, *names)
@@ -99,7 +104,7 @@ def test_stages_side_by_side_all_count(tmp_path: Path, project: Path) -> None:
     makefile = f"one:\n\t@{first}\ntwo:\n\t@{second}; exit 3\nthree:\n\t@echo ran $@\n"
     code, output = run_stages(tmp_path, project, makefile, "one+two", "three")
     assert code == 1
-    assert [line.split()[:2] for line in output[-6:-3]] == [["one", "passed"], ["two", "failed"], ["three", "not"]]
+    assert list_results(output) == [["one", "passed"], ["two", "failed"], ["three", "not"]]
 
 
 def test_parallel_stages_run_two_at_a_time(tmp_path: Path, project: Path) -> None:
@@ -134,7 +139,8 @@ def test_a_stage_that_runs_beside_the_others_has_the_least_weight_and_is_waited_
     makefile = f"one:\n\t@{first}; {policy}; sleep 0.5; exit 3\ntwo:\n\t@{second}; {policy}\n"
     code, output = run_stages(tmp_path, project, makefile, "~one", "two")
     assert code == 1
-    assert [line.split()[:2] for line in output[-5:-3]] == [["one", "failed"], ["two", "passed"]]
+    assert list_results(output) == [["one", "failed"], ["two", "passed"]]
+    assert output[-3].endswith("Error 3"), "the cause is among the last lines"
     assert [read_log(tmp_path, stage).split()[0] for stage in ("one", "two")] == ["True", "False"]
 
 

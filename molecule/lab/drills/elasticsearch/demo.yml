@@ -26,10 +26,11 @@ __drill_cluster: &cluster
 # writes: a client that waits only one second. It measures how long writes fail.
 # master: whether a majority follows one elected master that answers.
 # health: the cluster must never be red, because each shard has a copy on another node.
+# At higher rates the probes themselves overload three nodes that share two slow cores.
 drill_probes:
-  - {<<: *cluster, name: documents, kind: elasticsearch, interval_ms: 200, timeout_ms: 30000, shards: 3}
-  - {<<: *cluster, name: writes, kind: elasticsearch, interval_ms: 200, timeout_ms: 1000, shards: 3}
-  - {<<: *cluster, name: master, kind: elasticsearch_master, interval_ms: 100, timeout_ms: 300}
+  - {<<: *cluster, name: documents, kind: elasticsearch, interval_ms: 1000, timeout_ms: 30000, shards: 3}
+  - {<<: *cluster, name: writes, kind: elasticsearch, interval_ms: 500, timeout_ms: 1000, shards: 3}
+  - {<<: *cluster, name: master, kind: elasticsearch_master, interval_ms: 250, timeout_ms: 300}
   - {<<: *cluster, name: health, kind: elasticsearch_health, interval_ms: 500, timeout_ms: 1000}
 
 # Milliseconds. death: the end of a process is detected at once, and an election takes less than 5 s.

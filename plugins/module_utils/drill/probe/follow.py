@@ -15,6 +15,8 @@ from .samples import Header
 from .spec import ProbeOptions, format_target
 
 POLL_SECONDS = 0.05
+#: A server that is only slow at first, such as Java with a new index, gets so many times the timeout of the probe.
+_WARM_UP = 10
 
 _CAUSES = {
     Outcome.REFUSED: "connection refused at {}",
@@ -76,6 +78,12 @@ class Streak:
         if not undecided:
             return self.good_us - begin_us
         return max(min(undecided) - begin_us, self.good_us - max(undecided))
+
+    def is_hopeless(self, waited_s: float) -> bool:
+        """Return whether to give up on a probe that has had no good answer in this time."""
+        if self.last_lost is None:
+            return False
+        return self.last_lost.outcome is not Outcome.TIMEOUT or waited_s > _WARM_UP * self.probe["timeout_ms"] / 1000
 
     def describe_problem(self) -> str:
         """Return why this probe is not steady, such as ``connection refused at 192.0.2.10:80``."""
@@ -148,7 +156,9 @@ class Follower:
             if not unsteady and (has_lost or waited_s >= timeouts.first_loss_s):
                 return {}
             if timeouts.first_answer_s is not None and waited_s > timeouts.first_answer_s:
-                never_answered = [streak for streak in unsteady if streak.good_us < since_us and streak.last_lost]
+                never_answered = [
+                    streak for streak in unsteady if streak.good_us < since_us and streak.is_hopeless(waited_s)
+                ]
                 if never_answered:
                     return {streak.probe["name"]: streak.describe_problem() for streak in never_answered}
             if waited_s > max(timeouts.timeout_s, timeouts.first_loss_s) or not is_alive():

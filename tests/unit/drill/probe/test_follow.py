@@ -84,3 +84,8 @@ def test_half_a_line_waits_for_its_other_half(tmp_path: Path) -> None:
 
 def test_waiting_ends_when_the_run_does(tmp_path: Path) -> None:
     assert list(follow(tmp_path).wait_until_steady(500_000, Timeouts(3600), lambda: False)) == ["a", "b"]
+
+
+def test_a_server_that_is_slow_at_first_gets_more_time_than_a_closed_port(tmp_path: Path) -> None:
+    follower = follow(tmp_path, *attempts(0, range(3), "timeout"), *attempts(1, range(3), "refused"), timeout_ms=60_000)
+    assert list(follower.wait_until_steady(500_000, Timeouts(5, first_answer_s=0), lambda: True)) == ["b"]
