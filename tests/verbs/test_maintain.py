@@ -1,0 +1,61 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A patch night that goes wrong, on three Redis nodes of which two also have keepalived."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+
+import pytest
+from steadfast_examples import Example
+from steadfast_verbs import open_example, run_verb
+
+VARIABLES = {
+    "keepalived_members": ["db1", "db2"],
+    "keepalived_instances": [
+        {"name": "web", "router_id": 51, "addresses": [{"ip": "{{ lab_networks.service.vips[0] }}"}]}
+    ],
+}
+PAIR = ("-e", "target=db1:db2")
+STOP, START = (f"systemctl {verb} steadfast-redis@7000" for verb in ("stop", "start"))
+
+
+@pytest.fixture(scope="module")
+def example() -> Iterator[Example]:
+    with open_example(Example("redis_cluster", "maintain", VARIABLES)) as built:
+        built.check_playbook("steadfast.ha.keepalived", *PAIR)
+        yield built
+
+
+def patch(example: Example, script: str, *options: str, fails: bool = False) -> tuple[str, list[str]]:
+    """Return the output of a patch night that runs this script, and the nodes that have run it, in their order."""
+    example.lab.execute("client", "truncate", "--size=0", "/srv/shared/patched")
+    task = {"ansible.builtin.shell": f"echo {{{{ inventory_hostname }}}} >>/srv/shared/patched; {script}"}
+    (example.directory / "patch.yml").write_text(json.dumps([task]))
+    output = run_verb(example, "maintain", *options, fails=fails, maintain_tasks="patch.yml", maintain_timeout=20)
+    return output, example.lab.execute("client", "cat", "/srv/shared/patched")[1].split()
+
+
+def test_check_mode_runs_no_task(example: Example) -> None:
+    output, patched = patch(example, "true", "--check")
+    assert "drain keepalived and redis_cluster" in output
+    assert patched == []
+
+
+def test_it_stops_at_the_first_node_that_fails_and_the_next_run_begins_there(example: Example) -> None:
+    output, (node,) = patch(example, "false", fails=True)
+    assert f"{node} may still be drained" in output
+    assert patch(example, STOP, fails=True)[1] == [node]
+    example.lab.execute(node, "sh", "-c", START)
+    patched = patch(example, "true")[1]
+    assert (patched[0], sorted(patched)) == (node, example.nodes)
+    assert "drained" not in run_verb(example, "verify") + example.check_playbook(
+        "steadfast.ha.keepalived_verify", *PAIR
+    )
+
+
+def test_it_stops_at_a_node_that_does_not_come_back(example: Example) -> None:
+    output, (node,) = patch(example, "systemctl poweroff; sleep 30", fails=True)
+    example.lab.power_on(node)
+    assert f"{node} may still be drained" in output
