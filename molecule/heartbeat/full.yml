@@ -88,7 +88,7 @@
     heartbeat_auto_failback: true
     heartbeat_deadtime: "5"
 
-- name: Read the key as documented
+- name: Read the key
   hosts: heartbeat
   gather_facts: false
   tasks:

@@ -395,8 +395,7 @@ argument_specs:
             no_log: true
             description: Its secret.
         description:
-          - 'More keys that are accepted but do not sign. A key is changed on a running cluster in three runs: add the new one here, sign with it and keep
-            the old one here, drop the old one.'
+          - More keys that are accepted but do not sign. To change the key, use the playbook C(heartbeat_rotate).
           - A change after which nodes cannot hear each other is refused.
       heartbeat_config_template:
         type: str

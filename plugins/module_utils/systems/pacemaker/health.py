@@ -137,7 +137,8 @@ def check_health(states: Mapping[str, State]) -> Health:
     lost_redundancy = dict.fromkeys(message for state in running.values() for message in state["lost_redundancy"])
     # The commands in these messages take the name in the inventory, which a node does not know.
     hosts = {get_own_name(state): host for host, state in running.items()}
-    warnings = [re.sub(r"(?<=ha_node=)\S+", lambda name: hosts.get(name[0], name[0]), text) for text in lost_redundancy]
+    node_name = re.compile(r"(?<=ha_node=)\S+")
+    warnings = [node_name.sub(lambda name: hosts.get(name[0], name[0]), text) for text in lost_redundancy]
     warnings += [*list_stopped_helpers(states), *group_by_message(not_checked)]
     warnings += [
         f"{host}: Pacemaker does not start at boot. See pacemaker_enabled"
