@@ -14,7 +14,7 @@ from steadfast_verbs import open_example, run_verb
 VARIABLES = {
     "keepalived_members": ["db1", "db2"],
     "keepalived_instances": [
-        {"name": "web", "router_id": 51, "addresses": [{"ip": "{{ lab_networks.service.vips[0] }}"}]}
+        {"name": "web", "virtual_router_id": 51, "addresses": [{"ip": "{{ lab_networks.service.vips[0] }}"}]}
     ],
 }
 PAIR = ("-e", "target=db1:db2")
