@@ -20,12 +20,13 @@ from xml.etree.ElementTree import Element, ParseError, fromstring
 from ansible.module_utils.basic import AnsibleModule
 
 from ...host import systemd
+from ...host.files import read_text
 from ...host.process import HostError, run_checked
 from ...pipeline.errors import ValidationError, find_nearest
 from .cib.agents import Agent, parse_metadata
 from .cib.elements import complete_unit_name, to_text
 from .layout import Layout, get_cib_path
-from .status import Move, parse_moves, parse_status
+from .status import Move, parse_moves, parse_status, parse_tool_output
 from .types import Status
 
 #: (arguments, standard input) -> (exit code, output, error output)
@@ -125,6 +126,12 @@ class Cli:
                 self.check_output("crm_simulate", "--quiet", "--xml-file", path, "--save-input", path, *events)
             output = self.check_output("crm_simulate", "--simulate", "--output-as=xml", "--xml-file", path)
         return parse_moves(output)
+
+    def settle(self, cib: Element) -> Element:
+        """Return a CIB as it would be after the cluster has acted on it."""
+        with self.write_temporary_file(to_text(cib)) as path:
+            self.check_output("crm_simulate", "--quiet", "--simulate", "--xml-file", path, "--save-output", path)
+            return parse_tool_output("crm_simulate", read_text(path))
 
     def make_patch(self, before: Element, after: Element) -> str:
         """Return the patch between two CIBs, or ''. It applies only to the version of ``before``."""
