@@ -8,6 +8,7 @@ import json
 import os
 import re
 import shutil
+import signal
 import time
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
@@ -79,3 +80,16 @@ def watch_clients(
         example.run_playbook(*end, by_lab=True)
         raise
     example.check_playbook(*end, by_lab=True)
+
+
+def interrupt_verb(example: Example, verb: str, task: str, count: int = 1) -> None:
+    """Kill a run of ``SYSTEM_VERB`` when ``task`` begins for the ``count``-th time. Raises AssertionError if never."""
+    with example.start_playbook(f"steadfast.ha.{example.system}_{verb}") as process:
+        lines = []
+        for line in process.stdout or ():
+            lines.append(line)
+            count -= line.startswith("TASK") and task in line
+            if not count:
+                os.killpg(process.pid, signal.SIGKILL)
+                return
+    raise AssertionError(f"{verb} ended before {task!r}:\n{''.join(lines[-60:])}")

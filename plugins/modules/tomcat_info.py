@@ -76,6 +76,11 @@ balancer:
   type: dict
   returned: always
   sample: {running: true, workers: {app1: {instance: app1/main, route: app1, answers: true}}}
+drained:
+  description: The Tomcat hosts that the playbook C(tomcat_drain) has drained, as this node knows them.
+  type: list
+  elements: str
+  returned: always
 tomcats:
   description: All instances of the cluster, as in O(expected).
   type: dict
@@ -92,6 +97,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.catali
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.state import (
     DEFAULT_RECORD_FILE,
     Query,
+    read_drained,
     read_record,
     read_state,
 )
@@ -116,6 +122,7 @@ def main() -> None:
         absent=[host.lower() for host in module.params["absent"]],
         service_name=module.params["service_name"],
         layout=module.params["layout"] or None,
+        drained=read_drained(module.params["record_file"]),
     )
     try:
         state = poll(

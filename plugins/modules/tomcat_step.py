@@ -25,10 +25,10 @@ options:
   step:
     description: The step to run.
     type: str
-    choices: [validate, load_apache, wait_members, restart, remove]
+    choices: [validate, load_apache, reload_apache, wait_members, restart, remove]
     default: validate
   config:
-    description: The result of M(steadfast.ha.cluster_render). For V(restart) and V(load_apache), only their part of it.
+    description: The result of M(steadfast.ha.cluster_render). Steps other than V(validate) get only their part.
     type: dict
   files_index:
     description: For V(load_apache), which files of a rolling change to load. V(0) means the final ones.
@@ -97,6 +97,15 @@ def load_apache(module: AnsibleModule) -> None:
     module.exit_json(changed=changed)
 
 
+def reload_apache(module: AnsibleModule) -> None:
+    """Let Apache replace its worker processes, although its files stay the same."""
+    # Only another revision shows when a reload has ended. Then the activations of an operator can be set again.
+    for suffix in ("reload", ""):
+        if failure := Apache(module.run_command, module.params["config"], revision_suffix=suffix).apply()[1]:
+            module.fail_json(changed=True, msg=failure)
+    module.exit_json(changed=True)
+
+
 def wait_for_members(module: AnsibleModule) -> None:
     """Wait until each Tomcat instance lists its peers as cluster members."""
     params = module.params
@@ -129,6 +138,7 @@ def remove_instances(module: AnsibleModule) -> None:
 STEPS = {
     "validate": validate_files,
     "load_apache": load_apache,
+    "reload_apache": reload_apache,
     "wait_members": wait_for_members,
     "restart": restart_instances,
     "remove": remove_instances,
@@ -151,6 +161,7 @@ def main() -> None:
         required_if=[
             ("step", "validate", ["config"]),
             ("step", "load_apache", ["config"]),
+            ("step", "reload_apache", ["config"]),
             ("step", "wait_members", ["peers"]),
             ("step", "restart", ["config", "restart"]),
             ("step", "remove", ["remove"]),

@@ -26,6 +26,7 @@ NEW_NODE = {
     "tomcats": {},
     "balancers": [],
     "fixed_variables": {},
+    "drained": [],
     "instances": {},
     "returned_peers": [],
     "dropped_peers": {},

@@ -428,40 +428,15 @@ argument_specs:
       redis_cluster_state:
         type: str
         required: true
-        choices: [present, spread, balanced, failover, backup, restore]
+        choices: [present, spread, balanced]
         description:
           - V(present) repairs and completes, V(spread) hands masters over until no machine has more than its share, V(balanced) moves slots until
-            each shard has its exact share, V(failover) gives O(redis_cluster_targets) the role O(redis_cluster_target_role).
-          - The entry points C(backup) and C(restore) set the other two values.
-      redis_cluster_targets:
-        type: list
-        elements: str
-        default: []
-        description: Instances, as C(HOST:PORT) with inventory names.
-      redis_cluster_target_role:
-        type: str
-        choices: [master, replica]
-        default: master
-        description: The role that they get.
-  backup:
-    short_description: Take a snapshot of every master to the controller
-    description: Writes C(HOST-PORT.rdb) for each master and C(shards.json), the map of slots.
+            each shard has its exact share.
+  verb:
+    short_description: Run a verb, such as drain or restore
+    description: The playbooks C(redis_cluster_VERB) use this. The role C(cluster) lists the variables that all systems share.
     options:
-      redis_cluster_backup_dir:
-        type: path
-        required: true
-        description: Directory on the controller.
-  restore:
-    short_description: Copy a backup into a running cluster
-    description:
-      - Takes the snapshots that C(shards.json) of the backup names, and no others. Every key goes to the master of its slot, with its time to
-        live. The number of shards may differ from that of the backup.
-    options:
-      redis_cluster_backup_dir:
-        type: path
-        required: true
-        description: Directory on the controller with the snapshots.
       redis_cluster_restore_replaces:
         type: bool
         default: false
-        description: Overwrite keys that are there?
+        description: Whether C(restore) overwrites keys that are there. That needs C(ha_confirm).

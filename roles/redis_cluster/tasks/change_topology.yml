@@ -26,7 +26,7 @@
   steadfast.ha.cluster_stop:
     msg: "{{ __redis_cluster_result.msg | default('The module redis_cluster has crashed. Run again with -v') }}"
   vars:
-    __redis_cluster_result: "{{ ansible_play_hosts | map('extract', hostvars, '__redis_cluster_topology') | reject('skipped') | first | default({}) }}"
+    __redis_cluster_result: "{{ hostvars[__redis_cluster_plan.details.coordinator]['__redis_cluster_topology'] | default({}) }}"
   when:
     # Since ansible-core 2.19, a module that has crashed has no msg.
     - __redis_cluster_result.msg is defined or __redis_cluster_result.failed_when_suppressed_exception is defined

@@ -11,24 +11,24 @@
 
 - name: Create the backup directory
   ansible.builtin.file:
-    path: "{{ redis_cluster_backup_dir }}"
+    path: "{{ __redis_cluster_plan.details.directory }}"
     state: directory
     mode: "0700"
   delegate_to: localhost
   become: false
   run_once: true
-  when: redis_cluster_backup_dir is not directory
+  when: __redis_cluster_plan.details.directory is not directory
 
 - name: Fetch the RDB snapshots to the controller
   ansible.builtin.fetch:
     src: "{{ __redis_cluster_saved.snapshots[item] }}"
-    dest: "{{ redis_cluster_backup_dir }}/{{ inventory_hostname }}-{{ item }}.rdb"
+    dest: "{{ __redis_cluster_plan.details.directory }}/{{ inventory_hostname }}-{{ item }}.rdb"
     flat: true
   loop: "{{ __redis_cluster_saved.snapshots | list }}"
 
 - name: Make the snapshots readable for their owner only
   ansible.builtin.file:
-    path: "{{ redis_cluster_backup_dir }}/{{ inventory_hostname }}-{{ item }}.rdb"
+    path: "{{ __redis_cluster_plan.details.directory }}/{{ inventory_hostname }}-{{ item }}.rdb"
     mode: "0600"
   loop: "{{ __redis_cluster_saved.snapshots | list }}"
   delegate_to: localhost
@@ -38,7 +38,7 @@
 - name: Write the list of shards into the backup directory
   ansible.builtin.copy:
     content: "{{ {'shards': __redis_cluster_plan.details.shards} | to_nice_json }}\n"
-    dest: "{{ redis_cluster_backup_dir }}/shards.json"
+    dest: "{{ __redis_cluster_plan.details.directory }}/shards.json"
     mode: "0600"
   delegate_to: localhost
   become: false

@@ -35,5 +35,7 @@
     apply: {check_mode: false}
   vars:
     cluster_system: redis_cluster
-    cluster_expected: "{{ __redis_cluster_values.by_host[inventory_hostname].connection }}"
+    __redis_cluster_own_values: "{{ __redis_cluster_values.by_host[inventory_hostname] }}"
+    # While a node is drained, another one may have to hold most masters. That is a warning then.
+    cluster_expected: "{{ __redis_cluster_own_values.connection | combine({'check_majority': not __redis_cluster_own_values.has_drained}) }}"
     cluster_wait: "{{ redis_cluster_settle_timeout }}"

@@ -250,8 +250,7 @@ argument_specs:
       tomcat_application_files:
         type: dict
         default: {}
-        description: Application to a file on the controller that replaces that of the inventory, for one run. The playbook C(tomcat_rolling_deploy)
-          sets it.
+        description: Application to a file on the controller that replaces that of the inventory, for one run.
       tomcat_java_options:
         type: str
         default: -Xms128m -Xmx512m

@@ -10,6 +10,7 @@ from dataclasses import replace
 from ...host.process import Run
 from .arguments import build_credentials
 from .instance.change import InstanceChange
+from .instance.drain import set_drained
 from .instance.local import LocalInstance, load_rendered_files
 from .instance.sandbox import run_test_server
 from .instance.tls import switch_tls
@@ -19,7 +20,7 @@ from .types import InstanceConfig, NodeConfig, Preparation, TlsSwitch
 def apply_action(
     run: Run, node: NodeConfig, port: int, action: str, preparations: Collection[Preparation] = ()
 ) -> None:
-    """Start, reset, reload, restart or promote one instance. Raises HostError, ConfigRejected, CommandError, OSError.
+    """Carry out one action of the plan on one instance. Raises HostError, ConfigRejected, CommandError, OSError.
 
     ``restart`` only sets what the running instance accepts. ``restart_now`` follows in its turn, and restarts it.
     """
@@ -29,6 +30,8 @@ def apply_action(
         change.start(preparations)
     elif action == "take_over":
         change.take_over()
+    elif action in ("drain", "undrain"):
+        set_drained(LocalInstance(node["layout"], port), instance["required"]["dir"], is_drained=action == "drain")
     elif action == "reset":
         change.reset()
     elif port in node["left_stopped"]:

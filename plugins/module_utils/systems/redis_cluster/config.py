@@ -28,6 +28,8 @@ class InstanceValues(TypedDict):
     port: int
     #: `redis_cluster_password`; without it, the password that the members have, or a new one
     password: str
+    #: the other valid passwords: `redis_cluster_former_passwords`, and those of a rotation until `ha_revoke`
+    other_passwords: list[str]
     #: the instance's share of the memory of the node in bytes, by `redis_cluster_memory_percent`
     maxmemory: int
     #: whether SELinux is enforcing or permissive
@@ -59,7 +61,7 @@ def render_config(host: RedisHost, render: Render) -> NodeConfig:
             FileEntry(path=[f"{params['config_dir']}/guard.py"], content=Path(guard.__file__).read_text("utf-8")),
         ],
         password_file=f"{params['config_dir']}/password",
-        passwords=[values["password"], *params["former_passwords"]],
+        passwords=[values["password"], *_list_other_passwords(host)],
         address=params["address"],
         enabled=params["enabled"],
         manages_instances=values["manages_instances"],
@@ -75,7 +77,13 @@ def render_config(host: RedisHost, render: Render) -> NodeConfig:
 def list_secrets(host: RedisHost) -> list[str]:
     """Return all passwords that a host knows."""
     params = host.params
-    return [host.values["password"], params["stored_password"], *params["former_passwords"], *params["user_passwords"]]
+    stored = [params["stored_password"], *params["stored_rotation"]]
+    return [host.values["password"], *stored, *_list_other_passwords(host), *params["user_passwords"]]
+
+
+def _list_other_passwords(host: RedisHost) -> list[str]:
+    passwords = [*host.params["former_passwords"], *host.values["rotation"]]
+    return [password for password in passwords if password != host.values["password"]]
 
 
 def _render_instance(host: RedisHost, render: Render, port: int) -> InstanceConfig:
@@ -84,6 +92,7 @@ def _render_instance(host: RedisHost, render: Render, port: int) -> InstanceConf
     computed = InstanceValues(
         port=port,
         password=host.values["password"],
+        other_passwords=_list_other_passwords(host),
         maxmemory=_compute_maxmemory(host),
         has_selinux=host.state["has_selinux"],
     )

@@ -7,10 +7,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from ...pipeline.errors import group_by_message
+from ...pipeline.errors import ValidationError, group_by_message
 from ...pipeline.plan import shorten_reasons
 from ...pipeline.types import Action
-from .health import describe_stopped_by_hand, list_cluster_problems
+from .health import advise_undrain, describe_stopped_by_hand, list_cluster_problems
 from .instance.data import describe_member
 from .instance.formats import can_read_format, get_server_format
 from .params import get_client_port
@@ -57,6 +57,16 @@ def list_instances(cluster: RedisCluster) -> list[PlannedInstance]:
         for host, validation in cluster.validations.items()
         for port, instance in validation["instances"].items()
     ]
+
+
+def require_cluster(cluster: RedisCluster, *, allows_standalone: bool = False) -> None:
+    """Raise ValidationError unless there is something for a verb to work on."""
+    if not any(params["stored_password"] for params in cluster.params.values()):
+        raise ValidationError("Redis is not set up on these nodes. Run steadfast.ha.redis_cluster first")
+    if not any(state["running"] for state in cluster.states.values()):
+        raise ValidationError("No instance runs. Run steadfast.ha.redis_cluster first")
+    if cluster.shared_params["mode"] != "cluster" and not allows_standalone:
+        raise ValidationError(f"redis_cluster_mode is standalone, but {cluster.request.verb} is for a cluster")
 
 
 def has_failover(params: Params) -> bool:
@@ -193,6 +203,19 @@ def _find_unsafe_changes(cluster: RedisCluster, instance: PlannedInstance) -> It
             )
         elif fails_over and state["slots"] and not state["replicas"] and has_members_down(cluster):
             yield "it has to restart, but no replica can take over. Bring the absent or stopped instances back first"
+        elif fails_over and (host := _find_drained_successor(cluster, state)):
+            yield f"it has to restart, but its replica on {host} is drained. {advise_undrain(host)}"
+
+
+def _find_drained_successor(cluster: RedisCluster, master: InstanceState) -> str:
+    """Return the host of a replica if all replicas of this master are drained, or else ''."""
+    replicas = [
+        (host, instance["is_drained"])
+        for host, state in cluster.states.items()
+        for instance in state["instances"].values()
+        if instance["shard_id"] == master["id"] and not instance["is_master"]
+    ]
+    return replicas[0][0] if replicas and all(is_drained for _host, is_drained in replicas) else ""
 
 
 def _check_tls_ports(cluster: RedisCluster) -> list[str]:

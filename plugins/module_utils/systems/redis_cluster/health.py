@@ -20,6 +20,11 @@ def check_health(states: Mapping[str, State]) -> Health:
     # The pipeline warns of absent members itself.
     warnings = [warning for warning in warnings if not warning.endswith("is declared as down")]
     warnings += [f"{node}: {warning}" for node, state in states.items() for warning in state["instance_warnings"]]
+    warnings += [
+        f"{node} is drained: no replica takes over at port {', '.join(ports)}. {advise_undrain(node)}"
+        for node, state in states.items()
+        if (ports := [port for port, instance in state["instances"].items() if instance["is_drained"]])
+    ]
     problems = [*node_problems, *list_cluster_problems(states)]
     stopped = [describe_stopped_by_hand(name) for name in _find_stopped_members(states)]
     if problems or not any(state["cluster"] for state in states.values()):
@@ -59,6 +64,21 @@ def _find_stopped_members(states: Mapping[str, State]) -> dict[str, str]:
         for port, instance in state["instances"].items()
         if instance["is_stopped_by_hand"] and not any(f"@{port}.service" in problem for problem in state["problems"])
     }
+
+
+def advise_undrain(node: str) -> str:
+    """Return the sentence with the command that ends a drain."""
+    return f"To end that, run steadfast.ha.redis_cluster_undrain -e ha_node={node}"
+
+
+def list_drained(states: Mapping[str, State]) -> list[str]:
+    """Return the hosts that have drained instances, and no master."""
+    return [
+        node
+        for node, state in states.items()
+        if any(instance["is_drained"] for instance in state["instances"].values())
+        and not any(instance["slots"] for instance in state["instances"].values())
+    ]
 
 
 def list_served(state: State) -> list[str]:

@@ -5,12 +5,13 @@
 from __future__ import annotations
 
 import ipaddress
+import json
 import posixpath
 import re
 from collections.abc import Iterator
 from typing import TypedDict
 
-from ...pipeline.errors import check_single_line, check_unique, raise_errors
+from ...pipeline.errors import ValidationError, check_single_line, check_unique, raise_errors
 from ...pipeline.members import check_members
 from ...pipeline.types import HostInput, select_keys
 from . import memory
@@ -45,7 +46,7 @@ MANAGED_DIRECTIVES = {
 MIN_PASSWORD_LENGTH = 16
 MIN_DISTINCT_CHARACTERS = 8
 
-_LISTS = "members absent_members leaving failed_nodes allowed_repairs packages targets former_passwords".split()
+_LISTS = "members absent_members leaving failed_nodes allowed_repairs packages former_passwords".split()
 _DIRECTORIES = ("config_dir", "data_dir", "runtime_dir", "unit_dir")
 #: The templates write these into one line.
 _SINGLE_LINE = (
@@ -73,7 +74,6 @@ class _Variables(TypedDict):
     """The variables that this module checks."""
 
     state: str
-    targets: list[str]
     members: list[str]
     mode: str
     instances: list[_Instance]
@@ -98,7 +98,7 @@ class _Variables(TypedDict):
 
 def parse_params(host_input: HostInput) -> Params:
     """Return the checked variables of one host. Raises ValidationError with all errors."""
-    variables = {"state": "", "targets": [], "target_role": "master", "backup_dir": "", **host_input.variables}
+    variables = {"state": "", "restore_replaces": False, **host_input.variables}
     variables.update({name: [entry for entry in variables[name] or () if entry] for name in _LISTS})
     variables.update({name: posixpath.normpath(variables[name]) for name in _DIRECTORIES})
     distribution = variables["distribution"] = variables["__redis_cluster_distribution"]
@@ -122,7 +122,13 @@ def parse_params(host_input: HostInput) -> Params:
 
     ports = [instance["port"] for instance in variables["instances"]]
     leaving_ports = [port for port in ports if f"{variables['host']}:{port}" in variables["leaving"]]
+    request = host_input.request
+    # Ansible would take a relative path as one in the collection.
+    backup_dir = request.backup and posixpath.abspath(posixpath.expanduser(request.backup))
     derived = {
+        "backup_dir": backup_dir,
+        "backup_files": _list_backup_files(host_input, backup_dir) if backup_dir and request.verb == "restore" else [],
+        "stored_rotation": host_input.read_node_file(f"{variables['config_dir']}/rotation").decode().split("\n")[:-1],
         "instances": [instance for instance in variables["instances"] if instance["port"] not in leaving_ports],
         "leaving_ports": leaving_ports,
         "layout": select_keys(Layout, variables),
@@ -158,6 +164,18 @@ def check_password_strength(password_name: str, password: str) -> list[str]:
     if re.search(r"[\x00-\x1f\x7f]", password):
         return [f"{password_name} has a line break or a control character. Remove it"]
     return []
+
+
+def _list_backup_files(host_input: HostInput, directory: str) -> list[str]:
+    """Return the snapshots that shards.json names. The directory may have older ones. Raises ValidationError."""
+    advice = "Name a directory on the controller that steadfast.ha.redis_cluster_backup has written"
+    try:
+        shards = json.loads(host_input.read_local_file(f"{directory}/shards.json"))["shards"]
+        paths = [f"{directory}/{'-'.join(shard['master'].rsplit(':', 1))}.rdb" for shard in shards]
+    except (ValidationError, OSError, ValueError, KeyError, TypeError):
+        raise ValidationError(f"ha_backup: cannot read {directory}/shards.json. {advice}") from None
+    raise_errors(f"ha_backup: {path} is missing. {advice}" for path in paths if not posixpath.isfile(path))
+    return paths
 
 
 def _check_network(variables: _Variables) -> Iterator[str]:
@@ -252,8 +270,6 @@ def _check_related_variables(variables: _Variables) -> Iterator[str]:
         yield "redis_cluster_runtime_dir must be below /run, because systemd creates it there"
     if not re.fullmatch(r"[A-Za-z0-9_.-]+", variables["service_name"]):
         yield "redis_cluster_service_name: invalid unit name: use letters, digits and _ . -"
-    if variables["state"] == "failover" and not variables["targets"]:
-        yield "The failover has no target. Name the instance: -e instance=HOST:PORT"
     if variables["state"] and variables["mode"] != "cluster":
         yield "redis_cluster_mode is standalone, but this playbook is for a cluster"
 

@@ -8,11 +8,11 @@ No gate stands before starts and repairs, so that a run can end an outage.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field
 from typing import TypedDict
 
-from ...pipeline.errors import ValidationError, raise_errors
+from ...pipeline.errors import raise_errors
 from ...pipeline.plan import Plan, Step, Turn, shorten_reasons
 from ...pipeline.types import Arguments
 from .effects import describe_effects, describe_step_effect
@@ -28,19 +28,11 @@ from .gates import (
 )
 from .health import check_health, describe_stopped_by_hand
 from .instance.formats import get_server_format
+from .passwords import ADVISE_REVOKE
 from .risks import find_unneeded_consent
 from .starts import StartPlan
 from .topology.losses import COMMAND_LINE_REPAIRS
-from .topology.slots import SLOTS
 from .types import NodeArgument, Preparation, Preview, RedisCluster, TlsSwitch, Values
-
-
-class BackupShard(TypedDict):
-    """An entry of shards.json."""
-
-    master: str
-    slots: int
-    ranges: str
 
 
 class Details(TypedDict, total=False):
@@ -72,7 +64,6 @@ class Details(TypedDict, total=False):
     tolerates_failed_repair: bool
     #: the instances for which the plan shows a loss of keys. The change of the topology makes no other
     planned_losses: list[str]
-    shards: list[BackupShard]
 
 
 @dataclass
@@ -92,13 +83,6 @@ def plan_change(cluster: RedisCluster) -> Plan:
     """Return what the run does. Raises ValidationError with every reason against it."""
     params = cluster.shared_params
     coordinator = cluster.values[params["host"]]["coordinator"]
-    expected = {host: _build_health_arguments(values) for host, values in cluster.values.items()}
-    if params["state"] == "restore":
-        steps = [Step("cluster", "restore", params["backup_dir"])]
-        return Plan(steps=steps, tasks=["copy_snapshots"], details=Details(coordinator=coordinator), expected=expected)
-    if params["state"] == "backup":
-        return _plan_backup(cluster, expected)
-
     instances, preview = list_instances(cluster), cluster.validations[coordinator]["preview"]
     starts = check_starts(cluster, instances)
     raise_errors(check_change(cluster, instances, preview, starts))
@@ -148,41 +132,19 @@ def plan_change(cluster: RedisCluster) -> Plan:
         warnings=_list_warnings(cluster, preview, is_healthy=is_healthy),
         possible_refusals=[f"The run stops if this is still so after the starts: {text}" for text in preview["errors"]],
         report=report,
-        expected=expected,
+        expected=build_expected(cluster),
     )
+
+
+def build_expected(cluster: RedisCluster) -> dict[str, Arguments]:
+    """Return ``Plan.expected``."""
+    return {host: _build_health_arguments(values) for host, values in cluster.values.items()}
 
 
 def _build_health_arguments(values: Values) -> Arguments:
     """Return the arguments of redis_cluster_info for the health checks of a run."""
     # A run does not move masters after a failover. So only verify fails for a machine with the majority of them.
     return {**values["connection"], "check_majority": False}
-
-
-def _plan_backup(cluster: RedisCluster, expected: Mapping[str, Arguments]) -> Plan:
-    """Return the plan that fetches a snapshot of each master. Raises ValidationError unless all slots are served.
-
-    The cluster does not have to be healthy: then it needs its backup most.
-    """
-    shards, snapshots = [], {}
-    for host, state in cluster.states.items():
-        masters = {port: instance for port, instance in state["instances"].items() if instance["slots"]}
-        snapshots[host] = [int(port) for port in masters]
-        shards += [
-            BackupShard(master=f"{host}:{port}", slots=master["slots"], ranges=master["ranges"])
-            for port, master in masters.items()
-        ]
-    served = sum(shard["slots"] for shard in shards)
-    if served != SLOTS:
-        raise ValidationError(
-            f"The running masters have {served} slots, not {SLOTS}. Run the playbook redis_cluster_fix first"
-        )
-    reason = f"backup to {cluster.shared_params['backup_dir']}"
-    return Plan(
-        steps=[Step(shard["master"], "take a snapshot", reason) for shard in shards],
-        tasks=["fetch_snapshots"],
-        details=Details(shards=shards, snapshots=snapshots),
-        expected=expected,
-    )
 
 
 def _plan_install(cluster: RedisCluster) -> _TaskList:
@@ -393,6 +355,8 @@ def _list_warnings(cluster: RedisCluster, preview: Preview, *, is_healthy: bool)
         for host, values in cluster.values.items()
         for port in values["left_stopped"]
     ]
+    if cluster.values[shared["host"]]["rotation"] and not cluster.request.verb:
+        warnings.append(f"The former password is still valid. {ADVISE_REVOKE}")
     if is_healthy and not preview["steps"] and not any(entry["is_pending"] for entry in cluster.validations.values()):
         warnings += find_unneeded_consent(shared)
     leaving = [f"{host}:{port}" for host, params in cluster.params.items() for port in params["leaving_ports"]]

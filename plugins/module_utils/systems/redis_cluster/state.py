@@ -18,7 +18,7 @@ from ...pipeline.types import Findings, select_keys
 from .acl import check_logins, parse_acl
 from .arguments import build_credentials, parse_desired_topology
 from .health import describe_stopped_by_hand
-from .instance import guard
+from .instance import drain, guard
 from .instance.aof import has_damaged_aof
 from .instance.local import LocalInstance, list_ports, read_saved_nodes
 from .replies import NodeLine, parse_fields, parse_nodes
@@ -88,6 +88,9 @@ def create_stopped_instance(node_id: str = "") -> InstanceState:
         id=node_id,
         peers=[],
         is_master=False,
+        shard_id="",
+        is_drained=False,
+        starts_drained=False,
         is_linked=False,
         replicas=0,
         slots=0,
@@ -105,12 +108,15 @@ def _read_instance(run: Run, local: LocalInstance, *, write_test: bool = False) 
     logins, errors, warnings = Findings(), list[str](), list[str]()
     saved = read_saved_nodes(local.written.config.get("dir"))
     state = create_stopped_instance(next((line.id for line in saved if line.is_myself), ""))
+    state["is_drained"] = state["starts_drained"] = starts_drained = drain.starts_drained(local)
     try:
         with local.connect() as client:
             info = parse_fields(client.call("INFO"))
             is_member = info["cluster_enabled"] == "1"
             lines = parse_nodes(client.call("CLUSTER", "NODES")) if is_member else ()
             state = _describe_running_instance(info, lines, int(local.started.config.get("tls-port", "0")))
+            state["is_drained"] &= not local.written.config.get(drain.DIRECTIVE)
+            state["starts_drained"] = starts_drained
             timeout_ms = local.started.config.get("cluster-node-timeout", "15000")
             if client.credentials.renamed.get("CONFIG") != "":
                 timeout_ms = client.call("CONFIG", "GET", "cluster-node-timeout")[-1]
@@ -202,6 +208,9 @@ def _describe_running_instance(info: dict[str, str], lines: tuple[NodeLine, ...]
         id=myself.id if myself else "",
         peers=[line.id for line in lines if not line.is_myself],
         is_master=info["role"] == "master",
+        shard_id=(myself.master or myself.id) if myself else "",
+        is_drained=myself is not None and "nofailover" in myself.flags,
+        starts_drained=False,
         is_linked=info.get("master_link_status") != "down",
         replicas=int(info["connected_slaves"]),
         slots=len(slots),

@@ -7,9 +7,10 @@ from __future__ import annotations
 from ...host.availability import PackageRequest, build_request
 from ...pipeline.system import System
 from ...pipeline.types import Arguments, StateQuery
-from . import config
+from ...pipeline.verbs import Verb
+from . import backup, config, handover, verbs
 from .drill import describe_drill
-from .health import check_health, list_served
+from .health import check_health, list_drained, list_served
 from .params import parse_params
 from .plan import plan_change
 from .rules import check_configs
@@ -51,6 +52,16 @@ REDIS_CLUSTER: System[Params, State, Values, NodeConfig, Validation] = System(
     list_served=list_served,
     list_secrets=config.list_secrets,
     describe_drill=describe_drill,
+    verbs={
+        "drain": Verb(handover.plan_drain, "validate"),
+        "undrain": Verb(handover.plan_undrain, "validate"),
+        "move": Verb(handover.plan_move, "validate"),
+        "restart": Verb(verbs.plan_restart, "validate"),
+        "rotate": Verb(verbs.plan_rotate, "validate"),
+        "backup": Verb(backup.plan_backup, "render"),
+        "restore": Verb(backup.plan_restore, "render"),
+    },
+    list_drained=list_drained,
     logs="the journal of the instances (by default: journalctl -u 'steadfast-redis@*')",
     list_packages=list_packages,
     facts=["distribution", "network"],

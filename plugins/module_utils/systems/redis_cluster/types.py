@@ -11,8 +11,8 @@ from ...host.packages import OsFamily
 from ...pipeline.templates import RenderedFile
 from ...pipeline.types import Action, Cluster, CommonParams, CommonState, CommonValidation
 
-#: What a run does. The empty string is the main playbook; the others are the playbooks for a running cluster.
-Operation = Literal["", "present", "spread", "balanced", "failover", "backup", "restore"]
+#: What a run does. The empty string is the main playbook or a verb; the others are fix, spread and rebalance.
+Operation = Literal["", "present", "spread", "balanced"]
 
 
 #: What is done with the files of a stopped instance before its start.
@@ -65,9 +65,10 @@ class Params(CommonParams):
     """The variables of one host that are needed outside of the templates."""
 
     state: Operation
-    targets: list[str]
-    target_role: str
+    #: ``ha_backup`` as an absolute path; for restore, also the snapshots in it
     backup_dir: str
+    backup_files: list[str]
+    restore_replaces: bool
     mode: str
     #: the instances that stay
     instances: list[InstanceParams]
@@ -103,6 +104,8 @@ class Params(CommonParams):
     user_passwords: list[str]
     #: the content of the password file of the node, or ''
     stored_password: str
+    #: the lines of its file ``rotation``; see ``passwords.py``
+    stored_rotation: list[str]
     tls_enabled: bool
     tls_cert_file: str
     tls_key_file: str
@@ -236,6 +239,11 @@ class InstanceState(TypedDict):
     #: the ids of the other members that it knows
     peers: list[str]
     is_master: bool
+    #: the id of the master of its shard, which may be its own; empty unless it runs in a cluster
+    shard_id: str
+    #: ``cluster-replica-no-failover`` is on, but not by the inventory: now, and after its next start
+    is_drained: bool
+    starts_drained: bool
     #: it runs, and if it is a replica it is connected to its master
     is_linked: bool
     replicas: int
@@ -280,6 +288,9 @@ class Values(TypedDict):
     """The values of one host that depend on the other hosts."""
 
     password: str
+    #: the passwords that stay valid until ``ha_revoke``, the newest last
+    rotation: list[str]
+    has_drained: bool
     connection: Connection
     goal: Goal
     #: the host that reads and changes the topology

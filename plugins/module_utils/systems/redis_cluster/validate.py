@@ -93,7 +93,9 @@ def preview_topology(config: NodeConfig) -> Preview:
     # The firewall may still drop packets for a new instance, so those that are known to be stopped are not asked.
     instances = [replace(instance, is_stopped=instance.name in config["stopped"]) for instance in desired.instances]
     desired = replace(desired, instances=tuple(instances))
-    credentials = build_credentials(config["connection"], config["passwords"][0])
+    # A run that leaves the instances alone logs in as its tasks do: with the password file.
+    uses_file = not config["manages_instances"] and os.path.exists(config["password_file"])
+    credentials = build_credentials(config["connection"], "" if uses_file else config["passwords"][0])
     # These may answer once this run has given them their password, address or certificate.
     preview["cluster_problems"] = find_connection_errors(read_views(instances, credentials), absent_is_fine=True)
     if preview["cluster_problems"]:

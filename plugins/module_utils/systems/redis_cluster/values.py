@@ -5,12 +5,14 @@
 from __future__ import annotations
 
 import ipaddress
-import secrets
 import time
 
 from ...pipeline.errors import ValidationError, raise_errors
 from .arguments import parse_desired_topology
+from .handover import select_failovers
+from .health import list_drained
 from .params import get_client_port
+from .passwords import choose_passwords
 from .topology.desired import REPAIRS
 from .types import Connection, Goal, NodeArgument, Params, RedisCluster, TlsArgument, Values
 
@@ -18,7 +20,8 @@ from .types import Connection, Goal, NodeArgument, Params, RedisCluster, TlsArgu
 def compute_values(cluster: RedisCluster) -> dict[str, Values]:
     """Return for each host the password, the list of all instances and the coordinator. Raises ValidationError."""
     raise_errors(_check_shared_variables(cluster))
-    password, date = _choose_password(cluster), time.strftime("%Y%m%dT%H%M%S")
+    password, rotation = choose_passwords(cluster)
+    date = time.strftime("%Y%m%dT%H%M%S")
     is_cluster = cluster.shared_params["mode"] == "cluster"
     nodes = [node for member in cluster.members for node in _list_nodes(cluster, member)] if is_cluster else []
     goal = _build_goal(cluster)
@@ -41,13 +44,15 @@ def compute_values(cluster: RedisCluster) -> dict[str, Values]:
     return {
         host: Values(
             password=password,
+            rotation=rotation,
+            has_drained=bool(list_drained(cluster.states)),
             connection=_build_connection(params, nodes),
             goal=goal,
             coordinator=_choose_coordinator(cluster),
             stopped=[name for name, instance in instances.items() if instance["stopped"]],
             left_stopped=_list_ports_left_stopped(cluster, host),
             counts_keys=has_unlinked,
-            manages_instances=not operation or needs_repair,
+            manages_instances=(not operation and cluster.request.verb in ("", "restart", "rotate")) or needs_repair,
             rollback_dir=f"{params['data_dir']}/before-{date}",
         )
         for host, params in cluster.params.items()
@@ -82,18 +87,6 @@ def _get_shared_variables(params: Params) -> dict[str, str]:
         "masters": str(params["masters"]),
         "anti_affinity": params["anti_affinity"],
     }
-
-
-def _choose_password(cluster: RedisCluster) -> str:
-    """Return the variable, or else the password that the members have, or else a new one."""
-    params = cluster.shared_params
-    stored = {host_params["stored_password"] for host_params in cluster.params.values()} - {""}
-    if len(stored) > 1 and not params["password"]:
-        raise ValidationError(
-            f"The members have {len(stored)} different passwords in {params['config_dir']}/password. "
-            "Set redis_cluster_password, and put the others into redis_cluster_former_passwords"
-        )
-    return params["password"] or next(iter(stored), "") or secrets.token_urlsafe(24)
 
 
 def _choose_coordinator(cluster: RedisCluster) -> str:
@@ -148,10 +141,11 @@ def _build_goal(cluster: RedisCluster) -> Goal:
         for params in cluster.params.values()
         for port in params["leaving_ports"]
     ]
+    state, targets = select_failovers(cluster)
     return Goal(
-        state=shared["state"] or "present",
-        targets=shared["targets"],
-        target_role=shared["target_role"],
+        state=state or shared["state"] or "present",
+        targets=targets,
+        target_role="replica" if cluster.request.verb == "drain" else "master",
         allowed_repairs=[word for word in shared["allowed_repairs"] if word in REPAIRS],
         allow_data_move=shared["allow_data_move"],
         leaving=[*leaving, *shared["failed_nodes"]],

@@ -27,7 +27,9 @@ def render_config(host: Host[Params, State, Values], render: Render) -> Config:
         balancer, expected_balancer = mod_jk.render_balancer(params["balancer"], values["steps"], render)
         if state := host.state["balancer"]:
             balancer["is_stopped_by_hand"] = state["is_stopped_by_hand"]
-            balancer["switched"] = _select_lasting_activations(state["switched"], expected_balancer["workers"])
+            workers = expected_balancer["workers"]
+            kept = {name: use for name, use in workers.items() if use["instance"] not in values["switched_instances"]}
+            balancer["switched"] = _select_lasting_activations(state["switched"], kept)
     checks_firewall = params["tomcat"] and params["tomcat"]["firewall_check_enabled"] and not balancer
     others = [instance["id"] for instance in values["instances"] if instance["host"] != params["host"]]
     expected = Expected(

@@ -36,6 +36,31 @@ def list_stopped_by_hand(states: Mapping[str, State]) -> list[str]:
     return stopped + [format_apache_id(host) for host, balancer in balancers.items() if balancer["is_stopped_by_hand"]]
 
 
+def list_saved_drains(states: Mapping[str, State]) -> list[str]:
+    """Return the hosts that the verb has drained. What a host has saved of itself wins: others may have been down."""
+    hosts = {host for state in states.values() for host in state["drained"]}
+    return sorted(host for host in hosts if host not in states or host in states[host]["drained"])
+
+
+def list_drained(states: Mapping[str, State]) -> list[str]:
+    """Return the Tomcat hosts that are drained by the verb, or by hand at all balancers."""
+    balancers = [balancer for state in states.values() if (balancer := state["balancer"]) and balancer["running"]]
+    inactive = [
+        {name for name, own in entry["switched"].items() if own["activation"] != "active"} for entry in balancers
+    ]
+    routes = {host: {instance["route"] for instance in state["instances"].values()} for host, state in states.items()}
+    return [
+        host
+        for host, state in states.items()
+        if host in state["drained"] or (routes[host] and inactive and all(routes[host] <= names for names in inactive))
+    ]
+
+
+def advise_undrain(host: str) -> str:
+    """Return the sentence with the command that ends a drain."""
+    return f"To end that, run steadfast.ha.tomcat_undrain -e ha_node={host}"
+
+
 def list_stale_instances(states: Mapping[str, State]) -> list[str]:
     """Return the instances that lack changes of sessions, because they were out of the cluster for a while.
 
@@ -170,6 +195,7 @@ def _check_redundancy(states: Mapping[str, State]) -> list[str]:
         f"{name} was stopped by hand, and cannot take over. Start it with systemctl"
         for name in list_stopped_by_hand(states)
     ]
+    warnings += [f"{host} is drained. {advise_undrain(host)}" for host in list_saved_drains(states) if host in states]
     warnings += [_format_stale_warning(states, name) for name in list_stale_instances(states)]
     hosts_by_role = {
         "Tomcat": [

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from ...host.availability import PackageRequest, build_request
 from ...pipeline.plan import Plan, Step
+from ...pipeline.types import Arguments
 from .health import list_stopped_by_hand
 from .rolling import RollingChange
 from .types import Config, Params, TomcatCluster, Validation
@@ -38,11 +39,16 @@ def plan_change(cluster: TomcatCluster) -> Plan:
         tasks=tasks,
         turns=change.turns,
         warnings=_list_warnings(cluster, change),
-        expected={
-            host: {"expected": config["expected"], "absent": cluster.values[host]["absent"]}
-            for host, config in cluster.configs.items()
-        },
+        expected=build_expected(cluster),
     )
+
+
+def build_expected(cluster: TomcatCluster) -> dict[str, Arguments]:
+    """Return ``Plan.expected``."""
+    return {
+        host: {"expected": config["expected"], "absent": cluster.values[host]["absent"]}
+        for host, config in cluster.configs.items()
+    }
 
 
 def _list_install_steps(cluster: TomcatCluster, is_package: bool) -> list[Step]:

@@ -46,13 +46,15 @@ def order_restarts(
     )
     serving = {name: rollout.find_serving_state(name) for name in targets}
 
+    drained = {backend["host"] for backend in backends if backend["is_stopped"]}
     stale_ids = set(list_stale_instances(cluster.states))
 
-    def rank_batch(batch: Batch) -> tuple[bool, bool, bool]:
+    def rank_batch(batch: Batch) -> tuple[bool, bool, bool, bool]:
         # What serves least goes first: its restart costs least, and afterwards it can take users.
         has_problems = any(rollout.instances[name]["problems"] for name in batch.ids if name in rollout.instances)
         # One that lacks sessions must get them before it takes the users of another one, or hands its sessions on.
-        return bool(rollout.list_served_paths(batch.ids)), stale_ids.isdisjoint(batch.ids), not has_problems
+        is_current = stale_ids.isdisjoint(batch.ids)
+        return bool(rollout.list_served_paths(batch.ids)), is_current, not has_problems, batch.host not in drained
 
     rollout.batches.sort(key=rank_batch)
     order = []
@@ -176,5 +178,5 @@ def _describe_before_restart(
         "packet_size": state["packet_size"],
         "paths": state["paths"],
         "secret": secret or backend["secret"],
-        "is_stopped": bool(state["secret_mark"]) and not secret,
+        "is_stopped": backend["is_stopped"] or (bool(state["secret_mark"]) and not secret),
     }

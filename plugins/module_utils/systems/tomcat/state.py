@@ -41,6 +41,8 @@ class Query:
     service_name: str
     #: where to look for an Apache of the role, on a node on which no run has finished
     layout: Optional[Layout]
+    #: see ``read_drained``
+    drained: Sequence[str] = ()
 
 
 def read_state(run: Run, query: Query) -> State:
@@ -74,7 +76,9 @@ def read_state(run: Run, query: Query) -> State:
     if expected is None and layout and format_mark("mod_jk") in read_text(layout["conf_file"]):
         expected_balancer = ExpectedBalancer(layout=layout, workers={}, pages=[], has_unverified_sites=False)
     balancer = (
-        read_balancer(run, expected_balancer, query.absent, ["127.0.0.1", *addresses]) if expected_balancer else None
+        read_balancer(run, expected_balancer, query.absent, ["127.0.0.1", *addresses], query.drained)
+        if expected_balancer
+        else None
     )
     apache_unit = expected_balancer["layout"]["service_name"] if expected_balancer else ""
     if (
@@ -111,6 +115,7 @@ def read_state(run: Run, query: Query) -> State:
         tomcats=expected["tomcats"] if expected else {},
         balancers=expected["balancers"] if expected else [],
         fixed_variables=expected["fixed_variables"] if expected else {},
+        drained=list(query.drained),
         instances=instances,
         returned_peers=[
             peer
@@ -167,6 +172,11 @@ def _check_firewall(expected: Expected) -> list[str]:
         for name in endpoints
         if name not in unreachable
     ]
+
+
+def read_drained(record_file: str) -> list[str]:
+    """Return the hosts that the verb drain has saved beside the record."""
+    return read_text(f"{record_file}.drained").split()
 
 
 def read_record(path: str) -> Optional[Expected]:

@@ -6,9 +6,11 @@ from __future__ import annotations
 
 from ...pipeline.system import System
 from ...pipeline.types import Arguments, StateQuery
+from ...pipeline.verbs import Verb
+from . import drain, verbs
 from .config import TEMPLATES, list_secrets, render_config
 from .drill import describe_drill
-from .health import check_health, list_client_ports, list_served
+from .health import check_health, list_client_ports, list_drained, list_served
 from .params import parse_params
 from .plan import list_packages, plan_change
 from .rules import check_configs
@@ -41,6 +43,13 @@ TOMCAT = System[Params, State, Values, Config, Validation](
     list_served=list_served,
     list_secrets=list_secrets,
     describe_drill=describe_drill,
+    verbs={
+        "drain": Verb(drain.plan_drain, "validate"),
+        "undrain": Verb(drain.plan_undrain, "validate"),
+        "restart": Verb(verbs.plan_restart, "validate"),
+        "rotate": Verb(verbs.plan_rotate, "validate"),
+    },
+    list_drained=list_drained,
     logs="'journalctl -u steadfast-tomcat@NAME', mod_jk.log and Apache's error log",
     list_client_ports=list_client_ports,
     list_packages=list_packages,

@@ -86,6 +86,8 @@ class State(CommonState):
     balancers: list[str]
     #: as the last complete run recorded them; see ``TomcatParams``
     fixed_variables: dict[str, str]
+    #: the drained Tomcat hosts, as this node has saved them
+    drained: list[str]
     instances: dict[str, InstanceState]
     #: each peer that an instance of this node has dropped and added again, once for each such instance
     returned_peers: list[str]
@@ -119,6 +121,10 @@ class Values(TypedDict):
     peers: list[Peer]
     #: hosts that are down on purpose, and what an operator has stopped
     absent: list[str]
+    #: the Tomcat hosts that are drained after this run
+    drained: list[str]
+    #: the instances that this run drains or undrains; their workers lose what was set by hand
+    switched_instances: list[str]
     #: the instances of this run in the order in which they restart, if they have to
     order: list[str]
     #: On a balancer: all instances in each step of a rolling change. Step 0 is the end of the change.
@@ -157,6 +163,9 @@ class Validation(CommonValidation):
     apache_reasons: list[str]
     #: those of ``mod_jk_disabled_sites`` that are enabled now
     ending_sites: list[str]
+    #: what differs in the files of the instances, and in those of Apache; see ``changes.py``
+    tomcat_changes: list[str]
+    apache_changes: list[str]
     is_recorded: bool
 
 

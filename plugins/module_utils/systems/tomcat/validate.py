@@ -21,6 +21,7 @@ from .catalina import files, parser, war
 from .catalina.sandbox import try_instance
 from .catalina.state import find_instances, format_unit, read_server
 from .catalina.types import InstanceConfig, TomcatConfig
+from .changes import list_changes
 from .file_set import read_path
 from .mod_jk.certificates import check_certificates
 from .mod_jk.service import Apache
@@ -48,6 +49,8 @@ def validate(run: Run, config: Config) -> Validation:
         apache_action="none",
         apache_reasons=[],
         ending_sites=[],
+        tomcat_changes=[],
+        apache_changes=[],
         is_recorded=read_record(config["record_file"]) == config["expected"],
     )
     if config["tomcat"]:
@@ -127,6 +130,7 @@ def _check_instances(run: Run, config: TomcatConfig, validation: Validation) -> 
             validation["stopped_instances"].append(name)
         else:
             validation["instances"][name] = reasons
+        validation["tomcat_changes"] += list_changes(file_set, config["secret_file"])
         diffs = file_set.build_diffs([server.secret, _read_live_secret(instance) or ""])
         validation["diffs"] += [diff for diff in diffs if diff not in validation["diffs"]]
         listeners = [listener for listener, _line in server.listeners]
@@ -215,4 +219,5 @@ def _check_apache(run: Run, config: BalancerConfig, validation: Validation) -> N
     if systemd.read_unit(run, service_name, "UnitFileState").get("UnitFileState") != "enabled":
         validation["units"].append(service_name)
     if action != "none":
+        validation["apache_changes"] = list_changes(apache.files)
         validation["diffs"] += apache.files.build_diffs(apache.secrets)

@@ -8,12 +8,14 @@ import secrets
 from collections.abc import Collection, Mapping, Sequence
 
 from ...pipeline.errors import ValidationError, raise_errors
+from ...pipeline.types import Request
+from ...pipeline.verbs import select_secrets
 from . import ajp, attributes
 from .catalina.instances import check_unique_instances, list_instances
 from .catalina.params import parse_settings
 from .catalina.types import HostSettings, Peer, TomcatInstance
 from .catalina.war import to_context_path
-from .health import collect_instances, list_stopped_by_hand
+from .health import collect_instances, list_saved_drains, list_stopped_by_hand
 from .mod_jk.schema import parse_text
 from .mod_jk.types import Backend, Workers
 from .mod_jk.workers import declare_workers, list_members
@@ -40,10 +42,15 @@ def compute_values(cluster: TomcatCluster) -> dict[str, Values]:
     ids = [instance["id"] for instance in instances]
     secret = _choose_secret(cluster, _find_in_workers(declared, "secret", ids))
     packet_size = _choose_packet_size(settings, _find_in_workers(declared, "max_packet_size", ids))
+    request = cluster.request
+    switched = request.node if request.verb in ("drain", "undrain") else ""
+    saved = list_saved_drains(cluster.states)
+    drained = [host for host in settings if (request.verb == "drain" if host == switched else host in saved)]
     for instance, backend in zip(instances, backends):
         own_port = {f"the port of {instance['id']}": str(backend["port"])}
         _require_same_value("the AJP port", {**own_port, **_find_in_workers(declared, "port", [instance["id"]])})
         instance["route"] = _choose_route(instance, settings[instance["host"]], declared)
+        backend["is_stopped"] = instance["host"] in drained
         backend.update({"route": instance["route"], "secret": secret, "packet_size": packet_size})
     check_unique_instances(instances)
 
@@ -79,11 +86,19 @@ def compute_values(cluster: TomcatCluster) -> dict[str, Values]:
             known_tomcats=known,
             peers=peers,
             absent=absent,
+            drained=drained,
+            switched_instances=[instance["id"] for instance in instances if instance["host"] == switched],
             order=[name for group in order for name in group],
             steps=steps,
             schedule=schedule,
         )
     return values
+
+
+def list_rotated(request: Request) -> Sequence[str]:
+    """Return the names of the secrets that this run rotates. Raises ValidationError."""
+    shared = ["ajp", "replication"]
+    return select_secrets(request, [*shared, "certificate"], shared) if request.verb == "rotate" else []
 
 
 def _check_hosts(cluster: TomcatCluster) -> None:
@@ -188,13 +203,11 @@ def _find_in_workers(declared: Mapping[str, Workers], directive: str, ids: Colle
     }
 
 
-def _require_same_value(what: str, sources: Sources) -> str:
+def _require_same_value(what: str, sources: Sources, advice: str = "Set it in one place; the others follow") -> str:
     """Return the one value that all sources set, or '' if none does. The error does not show the values."""
     places = {value: place for place, value in reversed(sources.items()) if value}
     if len(places) > 1:
-        raise ValidationError(
-            f"{what} differs: {' and '.join(sorted(places.values()))}. Set it in one place; the others follow"
-        )
+        raise ValidationError(f"{what} differs: {' and '.join(sorted(places.values()))}. {advice}")
     return next(iter(places), "")
 
 
@@ -215,8 +228,12 @@ def _choose_secret(cluster: TomcatCluster, in_workers: Sources) -> str:
         stored = on_tomcats if params["tomcat"] else on_balancers
         stored.update({f"{path} on {host}": value for path, value in params["stored_secrets"].items()})
     secret = _require_same_value("the AJP secret", declared)
+    if not secret and on_tomcats and "ajp" in list_rotated(cluster.request):
+        # Also after an interruption. The balancers speak to each Tomcat with the secret that it has.
+        secret = secrets.token_hex(24)
+    advice = "Set that variable, or run steadfast.ha.tomcat_rotate"
     secret = secret or _require_same_value(
-        "tomcat_ajp_secret is not set, and the AJP secret", on_tomcats or on_balancers
+        "tomcat_ajp_secret is not set, and the AJP secret", on_tomcats or on_balancers, advice
     )
     if not secret and cluster.shared_params["tomcats"] and not on_tomcats:
         raise ValidationError("no Tomcat host is in this run, so the AJP secret is not known. Set mod_jk_secret")

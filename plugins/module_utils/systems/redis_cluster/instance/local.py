@@ -142,7 +142,7 @@ class LocalInstance:
                     raise
         raise CommandError(
             "the instance accepts neither redis_cluster_password nor one of redis_cluster_former_passwords. "
-            "Add its present password to that list"
+            "To change the password, run steadfast.ha.redis_cluster_rotate. Or add the present one to that list"
         )
 
     def read_if_running(self) -> Optional[RunningInstance]:

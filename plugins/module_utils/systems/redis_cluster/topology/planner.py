@@ -150,7 +150,7 @@ def _choose_successor(builder: PlanBuilder, master: Member, leaving: set[str]) -
         ]:
             raise ValidationError(
                 f"{master.name} cannot hand over: cluster-replica-no-failover is on at {', '.join(blocked_names)}. "
-                "Switch it off, or name that replica in the playbook redis_cluster_failover"
+                "If that node is drained, run steadfast.ha.redis_cluster_undrain for it first"
             )
         raise ValidationError(f"{master.name} has no replica in sync that could take its place. {RUN_FIX}")
     return min(candidates, key=lambda member: (master_counts.get(member.machine, 0), -member.offset, member.name))

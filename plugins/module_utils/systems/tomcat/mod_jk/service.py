@@ -32,7 +32,7 @@ from .types import BalancerConfig
 class Apache:
     """This node's Apache, and the files of one step of a change."""
 
-    def __init__(self, run: Run, config: BalancerConfig, step: int = 0) -> None:
+    def __init__(self, run: Run, config: BalancerConfig, step: int = 0, revision_suffix: str = "") -> None:
         self._run, self._config, self._layout = run, config, config["layout"]
         self._rendered = config["steps"][step]
         self.parsed = parse_rendered(self._rendered)
@@ -51,7 +51,7 @@ class Apache:
                 [self._prefix_location(f"Apache does not accept its configuration: {error}")] if error else []
             )
         listen_lines = self._add_listeners()
-        self._revision = self._compute_revision(listen_lines)
+        self._revision = self._compute_revision(listen_lines) + revision_suffix
         files[self._layout["generated_file"]] = File(self._format_generated_file(listen_lines))
         self.files = FileSet(files, f"{self._layout['data_dir']}/.previous.json")
 

@@ -23,11 +23,11 @@ _FORBIDDEN_CAUSES = (
 
 
 def read_balancer(
-    run: Run, expected: ExpectedBalancer, absent: Sequence[str], addresses: Sequence[str]
+    run: Run, expected: ExpectedBalancer, absent: Sequence[str], addresses: Sequence[str], drained: Sequence[str] = ()
 ) -> BalancerState:
     """Return the state of a balancer. ``addresses``: those of this node.
 
-    ``absent``: hosts and instances that are down on purpose, in lower case.
+    ``absent``: hosts and instances that are down on purpose, in lower case. ``drained`` hosts have their own warning.
     """
     parsed = parse_live_files(expected["layout"])
     url, live, expected_workers = parsed.status_url, parsed.workers.workers, expected["workers"]
@@ -54,8 +54,8 @@ def read_balancer(
     activations.update({name: switch["activation"] for name, switch in switched.items()})
     warnings = [
         f"worker {name} is {activations[name]}, {'by hand' if name in switched else 'as the inventory says'}"
-        for name in expected_workers
-        if name in switched or activations[name] != "active"
+        for name, use in expected_workers.items()
+        if name in switched or (activations[name] != "active" and use["instance"].partition("/")[0] not in drained)
     ]
     members = [
         member

@@ -1,0 +1,11 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Restart Apache gracefully
+  steadfast.ha.tomcat_step:
+    step: reload_apache
+    config: "{{ __tomcat_config.balancer }}"
+  # The role cluster stops the run with the reason.
+  register: __tomcat_turn_result
+  failed_when: false

@@ -1,0 +1,106 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The verbs of Redis on three machines, while a client writes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import AbstractContextManager
+
+import pytest
+from steadfast_examples import Example
+from steadfast_verbs import has_changed, interrupt_verb, open_example, run_verb, watch_clients
+
+
+@pytest.fixture(scope="module")
+def example() -> Iterator[Example]:
+    with open_example(Example("redis_cluster", purpose="verbs")) as opened:
+        yield opened
+
+
+def shell(example: Example, node: str, command: str) -> str:
+    return example.lab.execute(node, "sh", "-c", command)[1].strip()
+
+
+def read_password(example: Example) -> str:
+    return shell(example, "db1", "cat /etc/steadfast-redis/password")
+
+
+def ask(example: Example, node: str, command: str, password: str = "") -> str:
+    """Return the replies of both instances of a node."""
+    login = f"REDISCLI_AUTH={password or read_password(example)}"
+    return shell(example, node, f"for port in 7000 7001; do {login} redis-cli -c -p $port {command} 2>&1; done")
+
+
+def watch(example: Example, title: str) -> AbstractContextManager[None]:
+    shell(example, "client", f"umask 077; echo {read_password(example)} > /root/probe.password")
+    address, *others = (f"{{{{ hostvars.{node}.lab_addresses.service }}}}" for node in example.nodes)
+    probe = {
+        "name": "keys",
+        "kind": "redis",
+        "target": address,
+        "port": 7000,
+        "seeds": [f"{other}:7000" for other in others],
+        "password_file": "/root/probe.password",
+        "interval_ms": 50,
+        "timeout_ms": 10000,
+    }
+    return watch_clients(
+        example, title, [probe], {"keys": {"longest_outage_ms": 2500, "errors": 0, "lost_writes": 0, "blind_ms": 5000}}
+    )
+
+
+def test_a_drain_outlasts_a_power_loss_and_the_main_playbook(example: Example) -> None:
+    with watch(example, "Drain, undrain"):
+        run_verb(example, "drain", ha_node="db1")
+        example.lab.power_off("db1")
+        example.lab.power_on("db1")
+        assert "redis_cluster_undrain" in run_verb(example, "verify")
+        assert not has_changed(run_verb(example, ""))
+        assert ask(example, "db1", "cluster nodes").count("myself,slave,nofailover") == 2
+        run_verb(example, "undrain", ha_node="db1")
+    assert ask(example, "db1", "cluster nodes").count("myself,master") == 1
+    assert "nofailover" not in ask(example, "db1", "cluster nodes | grep myself")
+
+
+def test_moved_masters_stay_after_a_restart(example: Example) -> None:
+    before = {node: set(ask(example, node, "info server | grep run_id").split()) for node in example.nodes}
+    with watch(example, "Move, restart"):
+        run_verb(example, "move", ha_node="db2")
+        run_verb(example, "restart", ha_node="db2")
+        assert ask(example, "db2", "cluster nodes").count("myself,master") == 2
+        run_verb(example, "spread")
+    kept = {node: len(ids & set(ask(example, node, "info server").split())) for node, ids in before.items()}
+    assert kept == {"db1": 2, "db2": 0, "db3": 2}
+
+
+def test_an_interrupted_rotation_keeps_the_former_password_until_it_is_revoked(example: Example) -> None:
+    former = read_password(example)
+    with watch(example, "Rotate"):
+        interrupt_verb(example, "rotate", "Write the password file")
+        output = run_verb(example, "rotate", "--diff")
+    assert former != read_password(example)
+    assert former not in output
+    assert read_password(example) not in output
+    assert not has_changed(run_verb(example, ""))
+    assert all(ask(example, node, "ping", former).count("PONG") == 2 for node in example.nodes)
+    run_verb(example, "rotate", ha_revoke=True)
+    assert all("PONG" not in ask(example, node, "ping", former) for node in example.nodes)
+    assert not shell(example, "db2", f"grep -rlF -e {former} /etc/steadfast-redis")
+
+
+def test_a_restore_brings_back_deleted_keys_and_keeps_newer_values(example: Example) -> None:
+    for command in ("set deleted old", "set changed old"):
+        ask(example, "db1", command)
+    run_verb(example, "backup", ha_backup="backup")
+    assert [path.stat().st_mode & 0o777 for path in (example.directory / "backup").iterdir()] == [0o600] * 4
+    for command in ("del deleted", "set changed new"):
+        ask(example, "db1", command)
+    run_verb(example, "restore", ha_backup="backup")
+    assert [ask(example, "db1", f"get {key}").split()[0] for key in ("deleted", "changed")] == ["old", "new"]
+
+
+def test_maintain_reboots_each_node_and_loses_no_write(example: Example) -> None:
+    with watch(example, "Maintain"):
+        run_verb(example, "maintain", maintain_reboot=True)
+    assert all(ask(example, node, "cluster nodes").count("myself,master ") == 1 for node in example.nodes)
