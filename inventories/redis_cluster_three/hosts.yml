@@ -7,7 +7,7 @@
 #   ansible-playbook -i inventories/redis_cluster_three playbooks/redis_cluster.yml --check --diff    # what would happen
 #   ansible-playbook -i inventories/redis_cluster_three playbooks/redis_cluster.yml                   # apply it
 #   ansible-playbook -i inventories/redis_cluster_three playbooks/redis_cluster_verify.yml            # check the health
-#   ansible-playbook -i inventories/redis_cluster_three playbooks/redis_cluster_failover.yml -e instance=cache2:7001
+#   ansible-playbook -i inventories/redis_cluster_three playbooks/redis_cluster_move.yml -e ha_node=cache2
 all:
   vars:
     # one SSH call for a task instead of several

@@ -8,7 +8,7 @@
 #   ansible-playbook -i inventories/tomcat_mod_jk playbooks/tomcat.yml               # workers and balancers
 #   ansible-playbook -i inventories/tomcat_mod_jk playbooks/keepalived.yml           # the shared address
 #   ansible-playbook -i inventories/tomcat_mod_jk playbooks/tomcat_verify.yml        # check the health
-#   ansible-playbook -i inventories/tomcat_mod_jk playbooks/tomcat_rolling_deploy.yml -e app=shop -e war=/builds/shop-2.war
+#   ansible-playbook -i inventories/tomcat_mod_jk playbooks/tomcat_drain.yml -e ha_node=app1
 all:
   vars:
     # one SSH call for a task instead of several

@@ -11,9 +11,9 @@
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
   vars: {watch_id: failover}
 
-- name: Fail over the masters of node1
-  ansible.builtin.import_playbook: steadfast.ha.redis_cluster_failover
-  vars: {instance: ["node1:7000", "node1:7001"], to: replica}
+- name: Move masters to node2
+  ansible.builtin.import_playbook: steadfast.ha.redis_cluster_move
+  vars: {ha_node: node2}
 
 # The loss of that machine would stop the cluster.
 - name: Check that verify reports a machine with most masters
@@ -24,7 +24,7 @@
       ansible.builtin.include_tasks: ../lab/tasks/expect_refusal.yml
       vars:
         redis_cluster_settle_timeout: 5
-        step: {tasks_from: verify, refusal: "node[23] holds 2 of 3 masters"}
+        step: {tasks_from: verify, refusal: "node2 holds 2 of 3 masters"}
 
 - name: Spread the masters again
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster_spread

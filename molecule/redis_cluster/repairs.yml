@@ -41,8 +41,8 @@
         label: "{{ fault.title }}"
 
 - name: Put two of three masters on one machine
-  ansible.builtin.import_playbook: steadfast.ha.redis_cluster_failover
-  vars: {instance: ["node3:7000", "node3:7001"]}
+  ansible.builtin.import_playbook: steadfast.ha.redis_cluster_move
+  vars: {ha_node: node3}
 
 - name: Lose that machine
   hosts: node3

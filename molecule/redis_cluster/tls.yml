@@ -10,7 +10,7 @@
 - name: Take a backup
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster_backup
   vars:
-    redis_cluster_backup_dir: "{{ scenario_proof }}/backup"
+    ha_backup: "{{ scenario_proof }}/backup"
 
 - name: Make certificates
   hosts: localhost
@@ -56,7 +56,7 @@
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster_restore
   vars:
     <<: *second
-    redis_cluster_backup_dir: "{{ scenario_proof }}/backup"
+    ha_backup: "{{ scenario_proof }}/backup"
 
 - name: Verify the cluster
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster_verify

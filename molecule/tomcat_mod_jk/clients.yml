@@ -92,7 +92,7 @@
       vars:
         step:
           name: Deploy the broken archive
-          playbook: tomcat_rolling_deploy
-          with: {app: demo, war: "{{ demo_dir }}/broken.war"}
+          playbook: tomcat
+          with: {tomcat_application_files: {demo: "{{ demo_dir }}/broken.war"}}
           fails: true
           prints_once: It has its former files back

@@ -9,10 +9,9 @@
   vars: {watch_id: deploy}
 
 - name: Deploy a new version
-  ansible.builtin.import_playbook: steadfast.ha.tomcat_rolling_deploy
+  ansible.builtin.import_playbook: steadfast.ha.tomcat
   vars:
-    app: demo
-    war: "{{ demo_dir }}/demo-2.war"
+    tomcat_application_files: {demo: "{{ demo_dir }}/demo-2.war"}
 
 - name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml

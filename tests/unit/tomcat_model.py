@@ -9,14 +9,17 @@ import functools
 from typing import Any, Optional
 
 from module_utils.pipeline.plan import Plan
+from module_utils.pipeline.types import Request
 from module_utils.systems.tomcat.ajp import hash_secret
 from module_utils.systems.tomcat.attributes import list_refused_attributes
 from module_utils.systems.tomcat.catalina.parser import parse_server
 from module_utils.systems.tomcat.catalina.state import describe_server
+from module_utils.systems.tomcat.changes import compare_texts
 from module_utils.systems.tomcat.mod_jk.mounts import find_worker
 from module_utils.systems.tomcat.mod_jk.parser import parse_rendered
 from module_utils.systems.tomcat.mod_jk.workers_parser import Worker
 from module_utils.systems.tomcat.plan import plan_change
+from module_utils.systems.tomcat.system import TOMCAT
 from tomcat_cluster import make_run
 
 Inventory = dict[str, Any]
@@ -42,6 +45,7 @@ class ClusterModel:
         self.recorded = self.expected["lb"]["tomcats"]
         #: worker -> the activation that an operator has given it
         self.switched: dict[str, str] = {}
+        self.drained_hosts: list[str] = []
         self.load(0)
 
     def load(self, step: int) -> None:
@@ -67,7 +71,9 @@ class ClusterModel:
         }
 
     def read_states(self, hosts: list[str]) -> dict[str, Any]:
-        states: dict[str, Any] = {host: {"tomcats": self.recorded, "instances": {}} for host in (*hosts, "lb")}
+        states: dict[str, Any] = {
+            host: {"tomcats": self.recorded, "instances": {}, "drained": self.drained_hosts} for host in (*hosts, "lb")
+        }
         for host in states.keys() & self.expected.keys():
             states[host]["fixed_variables"] = self.expected[host]["fixed_variables"]
         for name in self.running:
@@ -97,9 +103,10 @@ class ClusterModel:
         }
         return states
 
-    def plan(self, variables: Inventory) -> Plan:
+    def plan(self, variables: Inventory, request: Optional[Request] = None) -> Plan:
         live = {"lb": {self.files["workers"]["path"]: self.files["workers"]["content"].encode()}}
-        cluster = make_run(**variables, states=self.read_states(list(variables["hosts"])), node_files=live).check()
+        run = make_run(**variables, states=self.read_states(list(variables["hosts"])), node_files=live)
+        cluster = dataclasses.replace(run, request=request or Request()).check()
         validations = {}
         for host, config in cluster.configs.items():
             changing = [
@@ -119,9 +126,23 @@ class ClusterModel:
                 "apache_reasons": [],
                 "stopped_instances": [],
                 "ending_sites": [],
+                "tomcat_changes": [change for name in changing for change in self.compare(cluster, f"{host}/{name}")],
+                "apache_changes": compare_texts(
+                    "workers", self.files["workers"]["content"], config["balancer"]["steps"][0]["workers"]["content"]
+                )
+                if differs
+                else [],
             }
         self.cluster = dataclasses.replace(cluster, validations=validations)
-        return plan_change(self.cluster)
+        return TOMCAT.verbs[request.verb].plan(self.cluster) if request else plan_change(self.cluster)
+
+    def compare(self, cluster: Any, name: str) -> list[str]:
+        old, new = self.running.get(name), list_instances(cluster)[name]
+        return [
+            change
+            for key in ("server_xml", "environment")
+            for change in compare_texts(key, old[key]["content"] if old else "", new[key]["content"])
+        ]
 
     def find_instance(self, worker: Worker) -> str:
         up = [name for name in self.running if self.sick.get(name) in (None, "fails")]

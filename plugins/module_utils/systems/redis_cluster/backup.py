@@ -34,7 +34,7 @@ def plan_backup(cluster: RedisCluster) -> Plan:
         tasks=["fetch_snapshots"],
         details={"directory": directory, "shards": shards, "snapshots": snapshots},
         expected=build_expected(cluster),
-        outcome=f"The backup is complete. To restore it, run steadfast.ha.redis_cluster_restore -e ha_backup={directory}",
+        outcome=f"Backup complete. To restore it, run steadfast.ha.redis_cluster_restore -e ha_backup={directory}",
     )
 
 

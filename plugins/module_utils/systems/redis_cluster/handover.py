@@ -81,7 +81,7 @@ def plan_move(cluster: RedisCluster) -> Plan:
     instances, targets = _collect_running(cluster, node), cluster.values[node]["goal"]["targets"]
     return replace(
         _plan_failovers(cluster, is_needed=not all(instances[name]["is_master"] for name in targets)),
-        outcome=f"Master now: {', '.join(targets)}. To spread the masters evenly, run steadfast.ha.redis_cluster_spread",
+        outcome=f"Master now: {', '.join(targets)}. To spread the masters, run steadfast.ha.redis_cluster_spread",
     )
 
 

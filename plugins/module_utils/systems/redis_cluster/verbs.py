@@ -81,6 +81,9 @@ def _plan_new_password(cluster: RedisCluster, plan: Plan) -> Plan:
     if not is_last:
         steps.append(Step("all", "use the new password", "for replicas, and in the password file", clients))
         return replace(plan, steps=steps, next_phase=SWITCH, ends_with_health=False)
+    if not steps:
+        warning = "An earlier run has rotated the password. To generate another one, revoke the former one first"
+        plan = replace(plan, warnings=[*plan.warnings, warning])
     outcome = f"The new password is in {params['config_dir']}/password on each node. The former one is still valid."
     return replace(plan, steps=steps, outcome=f"{outcome} {ADVISE_REVOKE}")
 

@@ -45,7 +45,7 @@ def plan_drain(cluster: TomcatCluster) -> Plan:
     alone = "" if others else f"No other balancer is healthy. Clients are not served while {node} is down"
     return replace(
         plan,
-        report=f"{node} is a balancer. This drain checks that another one serves. It stops no Apache, and moves no VIP.",
+        report=f"{node} is a balancer. A drain checks that another one serves. It stops no Apache, and moves no VIP.",
         warnings=[*plan.warnings, *([] if any(list_vips(own) for own in states.values()) else [advice])],
         consent=". ".join(filter(None, [plan.consent, alone])),
         outcome=f"Apache on {node} still serves each client that reaches it. {advice} {plan.outcome}".strip(),
@@ -99,7 +99,7 @@ class _WorkerChange(RollingChange):
         """Return the plan. Raises ValidationError."""
         if self._is_pending:
             raise_errors(
-                f"{self._node}/{name} cannot take users: {problem}. Wait until it has started, or run steadfast.ha.tomcat"
+                f"{self._node}/{name} cannot take users: {problem}. Wait for its start, or run steadfast.ha.tomcat"
                 for name, instance in self._cluster.states[self._node]["instances"].items()
                 for problem in instance["problems"][:1]
                 if not instance["is_stopped_by_hand"]

@@ -68,7 +68,6 @@ def make_users(**user: Any) -> dict[str, Any]:
         ({"memory_max": "1G", "maxmemory": "1gb"}, "1gb does not fit"),
         ({"runtime_dir": "/var/redis"}, "must be below /run"),
         ({"absent_n3": {}}, "address of n3, which is down"),
-        ({"state": "failover"}, "-e instance="),
         ({"state": "spread", "mode": "standalone"}, "this playbook is for a cluster"),
     ],
 )
