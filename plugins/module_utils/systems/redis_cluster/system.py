@@ -61,6 +61,7 @@ REDIS_CLUSTER: System[Params, State, Values, NodeConfig, Validation] = System(
         "backup": Verb(backup.plan_backup, "render"),
         "restore": Verb(backup.plan_restore, "render"),
     },
+    count_served=lambda state: sum(bool(instance["slots"]) for instance in state["instances"].values()),
     list_drained=list_drained,
     logs="the journal of the instances (by default: journalctl -u 'steadfast-redis@*')",
     list_packages=list_packages,

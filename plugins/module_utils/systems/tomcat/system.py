@@ -49,6 +49,7 @@ TOMCAT = System[Params, State, Values, Config, Validation](
         "restart": Verb(verbs.plan_restart, "validate"),
         "rotate": Verb(verbs.plan_rotate, "validate"),
     },
+    count_served=lambda state: len(state["instances"]) + bool(state["balancer"]),
     list_drained=list_drained,
     logs="'journalctl -u steadfast-tomcat@NAME', mod_jk.log and Apache's error log",
     list_client_ports=list_client_ports,
