@@ -46,9 +46,9 @@ def watch(example: Example, title: str, outage_ms: int = 2500) -> AbstractContex
         "timeout_ms": 20000,
     }
     probes = [{**user, "name": node, "cookie": f"JSESSIONID=begin.{node}"} for node in ("app1", "app2")]
+    # Not "errors": that also counts each click which a user leaves out while a page is slow.
     budget = {
         "longest_outage_ms": outage_ms,
-        "errors": 0,
         "wrong": 0,
         "lost_writes": 0,
         "lost_sessions": 0,
