@@ -22,6 +22,7 @@ from ..module_utils.pipeline.types import Findings, Health
 from ..module_utils.pipeline.vips import check_node_addresses
 from ..plugin_utils import prerequisites
 from ..plugin_utils.clients import check_answers
+from ..plugin_utils.footprints import add_recording
 from ..plugin_utils.no_log import Result
 from ..plugin_utils.results import AnyCluster, collect_cluster, raise_host_errors, read_results
 from ..plugin_utils.step import StepAction
@@ -81,10 +82,10 @@ class ActionModule(StepAction):
             }
         result.update(play=self._play_id, installed=self._list_installed(), _ansible_no_log=self.is_hidden)
         if is_dry_run:
-            return {**result, **self._to_dry_run_result(plan)}
+            return add_recording(self, cluster, {**result, **self._to_dry_run_result(plan)})
         health = self.system.check_health(states).add(clients)
         self._print_plan(cluster, plan, health, clients, warnings)
-        return {**result, **self._to_result(cluster, plan, health)}
+        return add_recording(self, cluster, {**result, **self._to_result(cluster, plan, health)})
 
     def _collect_results(self) -> AnyCluster:
         """Return the results of all earlier steps. Raises ValidationError with the errors of the first that has any."""

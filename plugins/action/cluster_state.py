@@ -4,11 +4,13 @@
 
 from __future__ import annotations
 
+import dataclasses
 import time
 from collections.abc import Mapping
 from typing import Any, ClassVar
 
 from ..module_utils.pipeline.types import Arguments, StateQuery
+from ..plugin_utils.footprints import build_footprint
 from ..plugin_utils.step import SKIPPED, StepAction
 from ..plugin_utils.variables import Option, to_builtin
 
@@ -24,6 +26,8 @@ class ActionModule(StepAction):
         params = to_builtin(self.get_result("params").get("params"))
         if params is None and f"__{self.system.name}_params" in self.task_vars:
             return SKIPPED
+        if self.request.verb == "uninstall":
+            return self._read_removal()
         absent = self.arguments["absent"]
         if absent is None:
             absent = params["absent_members"] if params else []
@@ -36,6 +40,13 @@ class ActionModule(StepAction):
         state["read_between"] = [started, time.time()]
         # A state has parts of the running configuration, into which a user's template may have put secrets.
         return state if state.get("failed") else {**state, "_ansible_no_log": self.is_hidden}
+
+    def _read_removal(self) -> Arguments:
+        """Ask the record of the node, and not the cluster: that may be broken, or half removed."""
+        footprint = to_builtin(dataclasses.asdict(build_footprint(self.system, to_builtin(self.get_result("params")))))
+        arguments = {"system": self.system.name, "footprint": footprint, "delete_data": self.request.delete_data}
+        state = self.run_module("steadfast.ha.cluster_uninstall", {**arguments, "step": "read"})
+        return {**state, "footprint": footprint}
 
     def _get_variable(self, host: str, name: str) -> Any:
         if host == self.host:

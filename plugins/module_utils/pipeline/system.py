@@ -18,6 +18,8 @@ from ..drill.profile import Profile
 from ..host.availability import PackageRequest
 from ..host.client import Endpoint
 from ..host.listeners import Offer
+from ..uninstall.plan import plan_uninstall
+from ..uninstall.types import Footprint
 from .drill import DrillQuery
 from .plan import Plan
 from .templates import Render, Template
@@ -34,6 +36,7 @@ from .types import (
     StateT,
     ValidationT,
     ValuesT,
+    Variables,
 )
 from .verbs import Verb
 
@@ -83,6 +86,9 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     verbs: Mapping[str, Verb[ParamsT, StateT, ValuesT, ConfigT, ValidationT]] = field(default_factory=dict)
     #: Return the hosts that are drained, by the verb or by hand.
     list_drained: Optional[Callable[[Mapping[str, StateT]], Sequence[str]]] = None
+    #: Return what the system brings to a host, from its variables without prefix, its params, and its rendered files
+    #: if there are any. With this, the system has the verb uninstall.
+    describe_footprint: Optional[Callable[[Variables, ParamsT, Optional[ConfigT]], Footprint]] = None
     #: other roles whose variables belong to this system; they keep their prefix
     other_roles: Sequence[str] = ()
     #: subsets of facts that the role's defaults use; they are gathered if the play has not done so
@@ -94,3 +100,9 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     #: Whether the plan needs all members. If not, ``Cluster.members`` are the hosts of the current batch, and
     #: ``params`` and ``states`` also have their members from earlier plays.
     needs_all_members: bool = True
+
+    def __post_init__(self) -> None:
+        """Add the verb that is the same for all systems."""
+        if self.describe_footprint:
+            verbs = {**self.verbs, "uninstall": Verb(lambda cluster: plan_uninstall(self.name, cluster))}
+            object.__setattr__(self, "verbs", verbs)

@@ -53,3 +53,9 @@
           {{ __cluster_not_stopped | map(attribute='name') | join(', ') }}: no longer a member, and {{ cluster_system }} could not be stopped there.
           If it runs or starts again, it takes the addresses, too. Run '{{ __cluster_stop_command }}' there.
       run_once: true
+
+- name: Remove the secrets from former members
+  ansible.builtin.import_tasks: remove_secrets.yml
+  vars:
+    cluster_leavers: "{{ __cluster_plan.details.former_members | map(attribute='host') | list }}"
+  when: inventory_hostname == ansible_play_batch[0]

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # Task files of a plan that are in this role. All others are in the role of the system.
-__cluster_shared: [rolling, load, wait_healthy, replan, remove_members, health, report_change, try_install]
+__cluster_shared: [rolling, load, wait_healthy, replan, remove_members, health, report_change, try_install, record_before, uninstall]
 # By way of the directory of all roles, so that both are right in whichever role they are used.
 __cluster_shared_tasks: "{{ role_path | dirname }}/cluster/tasks"
 __cluster_system_tasks: "{{ role_path | dirname }}/{{ cluster_system }}/tasks"

@@ -8,3 +8,9 @@
     step: retire
     config: "{{ __redis_cluster_config }}"
     ports: "{{ __redis_cluster_plan.details.retired[inventory_hostname] }}"
+
+- name: Remove the password from a node whose last instance has left
+  ansible.builtin.include_tasks: "{{ __cluster_shared_tasks }}/remove_secrets.yml"
+  vars:
+    cluster_leavers: ["{{ inventory_hostname }}"]
+  when: __redis_cluster_config.instances | length == 0

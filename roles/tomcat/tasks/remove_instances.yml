@@ -25,5 +25,15 @@
   ansible.builtin.debug:
     msg: >-
       WARNING: {{ cluster_turn.host }} gets no users any more, but its Tomcat could not be stopped: {{ __tomcat_removal.msg | default('') }}
+      If it has left for good, replace the AJP secret with steadfast.ha.tomcat_rotate.
       Run there: systemctl disable --now {{ cluster_turn.names | map('regex_replace', '^', tomcat_service_name ~ '@') | join(' ') }}
   when: __tomcat_removal.failure is not defined
+
+- name: Remove the secrets from a host that has left the inventory
+  ansible.builtin.include_tasks:
+    file: "{{ __cluster_shared_tasks }}/remove_secrets.yml"
+    apply:
+      remote_user: "{{ hostvars[inventory_hostname].ansible_user | default(omit) }}"
+  vars:
+    cluster_leavers: ["{{ cluster_turn.host if cluster_turn.host in groups.all else cluster_turn.address }}"]
+  when: __tomcat_removal.failure is defined and cluster_turn.members | length > 0

@@ -8,6 +8,7 @@ from ...pipeline.system import System
 from ...pipeline.verbs import Verb
 from . import backups, config, drill, health, packages, params, plan, rotation, rules, state, values, verbs
 from .types import Config, Params, State, Validation, Values
+from .uninstall import describe_footprint
 
 ELASTICSEARCH: System[Params, State, Values, Config, Validation] = System(
     name="elasticsearch",
@@ -18,6 +19,7 @@ ELASTICSEARCH: System[Params, State, Values, Config, Validation] = System(
     render_config=config.render_config,
     check_configs=rules.check_configs,
     plan_change=plan.plan_change,
+    describe_footprint=describe_footprint,
     check_health=health.check_health,
     list_served=health.list_served,
     list_secrets=config.list_secrets,

@@ -7,6 +7,7 @@ from __future__ import annotations
 from ...pipeline.system import System
 from . import config, drill, health, params, plan, rules, state, values
 from .types import Config, Params, State, Validation, Values
+from .uninstall import describe_footprint
 
 HEARTBEAT: System[Params, State, Values, Config, Validation] = System(
     name="heartbeat",
@@ -17,6 +18,7 @@ HEARTBEAT: System[Params, State, Values, Config, Validation] = System(
     render_config=config.render_config,
     check_configs=rules.check_configs,
     plan_change=plan.plan_change,
+    describe_footprint=describe_footprint,
     check_health=health.check_health,
     list_missing=health.list_missing,
     list_served=health.list_served,

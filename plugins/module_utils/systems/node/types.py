@@ -353,6 +353,8 @@ class Before(TypedDict, total=False):
     disks: dict[str, bool]
     iscsi: dict[str, bool]
     services: dict[str, bool]
+    #: ``is_key_new``, if the role has made the key of root
+    ssh: dict[str, bool]
 
 
 class Values(TypedDict):

@@ -14,6 +14,7 @@ from .packages import list_packages
 from .params import parse_params
 from .plan import plan_change
 from .types import Params
+from .uninstall import describe_footprint
 from .values import compute_values
 
 
@@ -42,6 +43,7 @@ PACEMAKER = System(
     render_config=render_config,
     check_configs=check_configs,
     plan_change=plan_change,
+    describe_footprint=describe_footprint,
     check_health=check_health,
     list_missing=list_missing,
     list_served=list_served_addresses,

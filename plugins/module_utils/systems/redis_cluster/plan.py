@@ -399,6 +399,11 @@ def _list_warnings(cluster: RedisCluster, preview: Preview, *, is_healthy: bool)
     warnings += [
         f"redis_cluster_leaving: {name} is not in this run" for name in shared["leaving"] if name not in leaving
     ]
+    warnings += [
+        f"{name} has left, and may still have the password. Replace it with steadfast.ha.redis_cluster_rotate"
+        for name in (*shared["failed_nodes"], *(name for name in shared["leaving"] if name not in leaving))
+        if preview["steps"]
+    ]
     if preview["steps"] and not is_healthy and any(state["running"] for state in cluster.states.values()):
         warnings.append("The cluster is planned again after these steps. More steps may follow")
     return warnings

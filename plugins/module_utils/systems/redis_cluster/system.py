@@ -14,6 +14,7 @@ from .params import parse_params
 from .plan import plan_change
 from .rules import check_configs
 from .types import Layout, NodeConfig, Params, State, Validation, Values
+from .uninstall import describe_footprint
 from .values import compute_values
 
 
@@ -47,6 +48,7 @@ REDIS_CLUSTER: System[Params, State, Values, NodeConfig, Validation] = System(
     render_config=config.render_config,
     check_configs=check_configs,
     plan_change=plan_change,
+    describe_footprint=describe_footprint,
     check_health=check_health,
     list_served=list_served,
     list_secrets=config.list_secrets,

@@ -120,7 +120,9 @@ def _validate_node_files(run: Run, config: NodeConfig, validation: Validation) -
     validation["server"] = " ".join([server["flavour"], *re.findall(r"v=(?:\d+:)?([\d.]+)", output)])
     validation["errors"] += check_version(validation["server"])
     validation["support_files"] = find_differing(config["support_files"])
-    validation["writes_password"] = read_text(config["password_file"]) != f"{config['passwords'][0]}\n"
+    has_password = read_text(config["password_file"]) == f"{config['passwords'][0]}\n"
+    # A node whose instances have left does not get it back.
+    validation["writes_password"] = bool(config["instances"]) and not has_password
     validation["diffs"] = [
         diff for diff in (*diff_entries(config["support_files"]), *diff_instance_files(config)) if diff
     ]

@@ -69,7 +69,10 @@ def _list_warnings(cluster: TomcatCluster, change: RollingChange) -> list[str]:
         )
     recorded = {host for state in cluster.states.values() for host in state["balancers"]}
     for host in sorted(recorded - set(cluster.shared_params["balancers"])):
-        warnings.append(f"{host} is no longer a balancer. Move its VIP away, then stop its Apache")
+        warnings.append(
+            f"{host} is no longer a balancer. Move its VIP away, then stop its Apache. "
+            "It keeps the AJP secret: replace that with steadfast.ha.tomcat_rotate"
+        )
     warnings += [f"{name} was stopped by hand, and stays stopped" for name in list_stopped_by_hand(cluster.states)]
     for host, config in cluster.configs.items():
         balancer = config["balancer"]

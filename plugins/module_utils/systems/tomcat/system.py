@@ -13,6 +13,7 @@ from .params import parse_params
 from .plan import list_packages, plan_change
 from .rules import check_configs
 from .types import Config, Params, State, Validation, Values
+from .uninstall import describe_footprint
 from .values import compute_values
 
 
@@ -37,6 +38,7 @@ TOMCAT = System[Params, State, Values, Config, Validation](
     render_config=render_config,
     check_configs=check_configs,
     plan_change=plan_change,
+    describe_footprint=describe_footprint,
     check_health=check_health,
     list_served=list_served,
     list_secrets=list_secrets,

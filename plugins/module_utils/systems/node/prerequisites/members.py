@@ -11,7 +11,7 @@ from collections.abc import Mapping
 from ....pipeline.errors import ValidationError
 from ....pipeline.plan import shorten_reasons
 from ..blocks import append_block, remove_block
-from ..change import DAEMON_RELOAD, MAY_FAIL, UNSAFE, Change, check_running, list_packages
+from ..change import DAEMON_RELOAD, MAY_FAIL, UNSAFE, Change, check_running, get_before, list_packages
 from ..firewall_types import FirewallWanted
 from ..host_firewall import MANAGERS
 from ..types import HostnameWanted, HostsWanted, Params, SshWanted, State
@@ -63,11 +63,16 @@ def plan_ssh_trust(wanted: SshWanted, state: State) -> Change:
         # No passphrase, because programs use the key. It is valid only on the members, and only from this host.
         keygen = ["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", KEY.removesuffix(".pub")]
         return Change(
-            action, [f"{KEY} is missing"], commands=[["mkdir", "-pm700", "/root/.ssh"], keygen], is_early=True
+            action,
+            [f"{KEY} is missing"],
+            commands=[["mkdir", "-pm700", "/root/.ssh"], keygen],
+            before={"is_key_new": True},
+            is_early=True,
         )
     leaving = trust.parse_block(present.get(AUTHORIZED, "")).keys() - trust.parse_block(files[AUTHORIZED]).keys()
     reasons = [f"{member} gets a key" for member in wanted["without_key"]]
-    return Change(action, reasons + [f"{member} has left" for member in sorted(leaving)], files=files)
+    reasons += [f"{member} has left" for member in sorted(leaving)]
+    return Change(action, reasons, files=files, before=get_before(state).get("ssh", {}))
 
 
 def is_firewall_opened(params: Params, state: State) -> bool:

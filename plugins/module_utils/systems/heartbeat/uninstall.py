@@ -1,0 +1,41 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the role heartbeat brings to a node, for the verb uninstall."""
+
+from __future__ import annotations
+
+from typing import Optional
+
+from ...pipeline.types import Variables
+from ...uninstall.types import Footprint
+from .types import Config, Params
+
+
+def describe_footprint(variables: Variables, params: Params, _config: Optional[Config]) -> Footprint:
+    """Return the footprint. The module cluster_uninstall itself puts the tools of Linux-HA back."""
+    config_dir, metrics_dir = params["config_dir"], params["metrics_textfile_directory"]
+    units = [f"{params['service_name']}{suffix}.service" for suffix in ("-metrics", "")]
+    writes_config = not params["keep_config"]
+    return Footprint(
+        units=units,
+        addresses=[entry["ip"] for group in variables["vip_groups"] for entry in group.get("addresses", ())],
+        paths=[
+            *(f"{params['unit_dir']}/{unit}" for unit in units),
+            *(f"{config_dir}/{name}" for name in ("haresources", "nodeinfo") if writes_config),
+            *(path for hook in params["hooks"] for path in hook["path"]),
+            *([f"{metrics_dir}/heartbeat.prom"] if metrics_dir else []),
+            params["zipapp_path"],
+            params["hbctl_path"],
+            "/var/lib/heartbeat",
+            "/var/lib/heartbeat/*.json",
+        ],
+        directories=[f"{config_dir}/{name}" for name in ("resource.d", "notify.d", "notify")],
+        secrets=[
+            # ha.cf has the passwords of fence devices.
+            *(f"{config_dir}/{name}" for name in ("authkeys", "ha.cf") if writes_config),
+            *(path for file in params["hook_files"] for path in file["path"]),
+        ],
+        foreign_secrets=[f"{config_dir}/authkeys"],
+        users=[params["user"]],
+        groups=[params["client_group"]],
+    )

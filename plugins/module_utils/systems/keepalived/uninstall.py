@@ -1,0 +1,39 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the role keepalived brings to a node, for the verb uninstall."""
+
+from __future__ import annotations
+
+from typing import Optional
+
+from ...pipeline.types import Variables
+from ...uninstall.types import Footprint
+from .types import Config, Params
+
+
+def describe_footprint(variables: Variables, params: Params, _config: Optional[Config]) -> Footprint:
+    """Return the footprint."""
+    unit, account = f"{params['service_name']}.service", params["script_user"].split()
+    return Footprint(
+        units=[unit],
+        last_units=["steadfast-keepalived-restart@*.path"],
+        addresses=[
+            entry["ip"]
+            for instance in variables["instances"]
+            for entry in (*instance.get("addresses", ()), *instance.get("excluded_addresses", ()))
+        ],
+        paths=[
+            f"{params['unit_dir']}/{unit}.d/steadfast.conf",
+            f"{params['unit_dir']}/steadfast-keepalived-restart@.*",
+            f"{params['script_dir']}/steadfast-*",
+            params["sysctl_path"],
+            params["tmpfiles_path"],
+            params["runtime_dir"],
+            *filter(None, [variables["maintenance_file"]]),
+        ],
+        secrets=[f"{params['config_dir']}/keepalived.conf"],
+        kernel_settings=[f"/proc/sys/{name.replace('.', '/')}" for name in params["sysctl"]],
+        users=account[:1],
+        groups=account[-1:],
+        packages=params["packages"],
+    )

@@ -1,0 +1,57 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the role pacemaker brings to a node, for the verb uninstall."""
+
+from __future__ import annotations
+
+from typing import Optional
+
+from ...pipeline.types import Variables
+from ...uninstall.types import Footprint
+from . import layout as paths
+from .types import Config, Params
+
+_SET_PROPERTY = ["crm_attribute", "--type=crm_config"]
+
+
+def describe_footprint(_variables: Variables, params: Params, _config: Optional[Config]) -> Footprint:
+    """Return the footprint."""
+    layout = params["layout"]
+    services, cib_dir = layout["services"], layout["cib_dir"]
+    return Footprint(
+        # In this order: without fencing, the resources of a lost node would start a second time.
+        before_stop=[
+            [*_SET_PROPERTY, "--name=stop-all-resources", "--update=true"],
+            [*_SET_PROPERTY, "--name=stonith-enabled", "--update=false"],
+        ],
+        units=[services["pacemaker"]],
+        # No Pacemaker may see that a node is lost.
+        last_units=[services[name] for name in ("qdevice", "corosync", "pcsd")],
+        addresses=[address for address in params["expected_resources"].values() if address],
+        paths=[
+            paths.get_config_path(layout),
+            paths.get_boot_delay_path(layout),
+            paths.LINK_AGENT_PATH,
+            paths.LINK_FENCE_AGENT_PATH,
+            params["environment_file"],
+            f"{layout['config_dir']}/qdevice/net/qnetd.crt",
+        ],
+        secrets=[
+            paths.get_key_path(layout),
+            paths.get_pcs_tokens_path(layout),
+            f"{layout['pcsd_dir']}/pcs_users.conf",
+            f"{layout['config_dir']}/qdevice/net/nssdb*",
+            # The CIB has the passwords of fence devices, and the scheduler keeps copies of it.
+            f"{cib_dir}/cib*",
+            f"{cib_dir}.2*",
+            "/var/lib/pacemaker/pengine/pe-*",
+        ],
+        package_paths=[
+            f"{layout['config_dir']}/*.2???????T??????",
+            *(f"/var/{kind}/{name}" for kind in ("lib", "log") for name in ("corosync", "pacemaker", "pcsd")),
+        ],
+        users=[layout["user"]],
+        groups=[layout["user_group"]],
+        passwords=[layout["user"]] if params["manage_pcs"] else [],
+        cluster_paths=[paths.get_key_path(layout)],
+    )

@@ -1,0 +1,190 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The steps of an uninstall on one node, in their order. Each can be repeated, and raises HostError and OSError."""
+
+from __future__ import annotations
+
+import contextlib
+import grp
+import os
+import pwd
+import shutil
+import tempfile
+from collections.abc import Sequence
+from pathlib import Path
+
+from ..host import network, systemd
+from ..host.process import HostError, Run, run_checked
+from . import packages
+from .record import (
+    Entry,
+    copy_file,
+    expand,
+    get_copy_path,
+    has_account,
+    is_directory,
+    list_enabled,
+    list_running,
+    write_record,
+)
+from .removal import DATED_SUFFIXES, Uninstall, is_inside
+from .types import Footprint
+
+#: Longer than the roles' own units wait for a clean stop. Pacemaker would wait for half an hour.
+_STOP_TIMEOUT_S = 330
+
+
+def prepare_stop(uninstall: Uninstall) -> None:
+    """Make sure that no node reacts to the stop of another one, and that a reboot starts nothing."""
+    run, entry = uninstall.run, uninstall.entry
+    if not entry.is_stopping:
+        entry.running, entry.enabled = uninstall.list_resumed(), list_enabled(run, entry.enabled)
+        entry.is_stopping = True
+        write_record(uninstall.record)
+    for command in entry.footprint.before_stop:
+        run(["timeout", "20", *command])
+    for unit in uninstall.list_units([*entry.footprint.units, *entry.footprint.last_units]):
+        run(["systemctl", "disable", unit])
+
+
+def stop_system(uninstall: Uninstall) -> None:
+    """Stop the units, and remove the VIPs that they have left."""
+    _stop_units(uninstall, uninstall.entry.footprint.units)
+    for vip in uninstall.list_vips():
+        for interface, entries in network.read_interfaces(uninstall.run).items():
+            for prefix in (entry["prefix"] for entry in entries if entry["address"] == vip):
+                run_checked(uninstall.run, ["ip", "address", "delete", f"{vip}/{prefix}", "dev", interface])
+
+
+def _stop_units(uninstall: Uninstall, patterns: Sequence[str]) -> None:
+    run = uninstall.run
+    for unit in uninstall.list_units(patterns):
+        systemd.mark_stop(unit)
+        run(["timeout", str(_STOP_TIMEOUT_S), "systemctl", "stop", unit])
+        if list_running(run, [unit]):
+            run(["systemctl", "kill", "--signal=KILL", unit])
+            systemd.systemctl(run, "stop", unit)
+    for pattern in patterns:
+        run(["systemctl", "reset-failed", pattern])
+
+
+def remove_system(uninstall: Uninstall) -> None:
+    """Remove what the system has brought, and restore what it has replaced."""
+    run, entry = uninstall.run, uninstall.entry
+    _stop_units(uninstall, entry.footprint.last_units)
+    removal = uninstall.find_removal()
+    if removal["packages"]:
+        _remove_packages(uninstall, removal["packages"])
+    for path in removal["paths"]:
+        _remove_path(path)
+    for path in uninstall.list_replaced():
+        copy_file(run, get_copy_path(uninstall.system, path), path)
+    for directory in set(expand(entry.footprint.data)).difference(removal["kept_data"]):
+        _remove_data(uninstall, directory)
+    for path, value in entry.kernel_settings.items():
+        with contextlib.suppress(OSError):  # Read-only in a container, and so never changed.
+            Path(path).write_text(value, encoding="utf-8")
+        if path.startswith("/proc/sys/"):
+            # Another file may ask for a value by now.
+            run(["/lib/systemd/systemd-sysctl", f"--prefix={path}"])
+    for user, password_hash in entry.passwords.items():
+        _set_password_hash(run, user, password_hash)
+    for user in removal["users"]:
+        run_checked(run, ["userdel", user])
+    for group in (name for name in removal["groups"] if has_account(grp.getgrnam, name)):
+        run_checked(run, ["groupdel", group])
+
+
+def _remove_data(uninstall: Uninstall, directory: str) -> None:
+    backups = expand(uninstall.entry.footprint.backups)
+    for path in map(str, Path(directory).iterdir()) if uninstall.deletes_data and os.path.isdir(directory) else ():
+        if not any(is_inside(backup, path) for backup in backups):
+            _remove_path(path)
+    if directory not in uninstall.entry.paths:
+        with contextlib.suppress(OSError):  # a mount point, or not empty
+            os.rmdir(directory)
+
+
+def _remove_packages(uninstall: Uninstall, names: Sequence[str]) -> None:
+    """Remove packages. Some delete their user, who may still own data or serve another system: add it again."""
+    run, record, footprint = uninstall.run, uninstall.record, uninstall.entry.footprint
+    # Without the package that has pulled them in, the next run would not find the others.
+    brought = packages.find_brought(packages.read_packages(run), record.requested_packages, record.foreign_packages)
+    record.requested_packages = sorted(brought)
+    write_record(record)
+    users = [user for user in pwd.getpwall() if user.pw_name in footprint.users]
+    groups = [group for group in grp.getgrall() if group.gr_name in footprint.groups]
+    try:
+        packages.remove_packages(run, names)
+    finally:
+        for group in (group for group in groups if not has_account(grp.getgrnam, group.gr_name)):
+            run_checked(run, ["groupadd", "--system", f"--gid={group.gr_gid}", group.gr_name])
+        for user in (user for user in users if not has_account(pwd.getpwnam, user.pw_name)):
+            ids = [f"--uid={user.pw_uid}", f"--gid={user.pw_gid}"]
+            run_checked(run, ["useradd", "--system", *ids, "-d", user.pw_dir, "-s", user.pw_shell, user.pw_name])
+    record.requested_packages = sorted(brought.difference(names))
+
+
+def finish_uninstall(uninstall: Uninstall) -> None:
+    """Run what ran before, and take the system out of the record."""
+    run, record, entry = uninstall.run, uninstall.record, uninstall.entry
+    footprint = entry.footprint
+    in_use = [path for other in uninstall.others for path in (*other.paths, *other.secrets, *other.directories)]
+    for directory in reversed(expand(record.new_directories)):
+        if not any(is_inside(path, directory) for path in in_use):
+            with contextlib.suppress(OSError):  # not empty
+                os.rmdir(directory)
+    systemd.systemctl(run, "daemon-reload")
+    for verb, units in (("enable", entry.enabled), ("reload-or-restart", entry.running)):
+        for unit in (unit for unit in units if systemd.read_unit(run, unit, "LoadState").get("LoadState") == "loaded"):
+            systemd.systemctl(run, verb, unit)
+    has_data = bool(uninstall.find_removal()["kept_data"])
+    record.systems.pop(uninstall.system, None)
+    record.leftovers.pop(uninstall.system, None)
+    if has_data:
+        staying = sorted(packages.find_installed(packages.read_packages(run), footprint.packages))
+        rest = Footprint(
+            data=footprint.data,
+            backups=footprint.backups,
+            users=footprint.users,
+            groups=footprint.groups,
+            packages=staying,
+            package_paths=expand(footprint.package_paths),
+        )
+        remaining = expand([*rest.data, *rest.package_paths])
+        record.leftovers[uninstall.system] = Entry(rest, [path for path in entry.paths if path in remaining])
+    record.new_users = [name for name in record.new_users if has_account(pwd.getpwnam, name)]
+    record.new_groups = [name for name in record.new_groups if has_account(grp.getgrnam, name)]
+    write_record(record)
+    _remove_path(get_copy_path(uninstall.system))
+
+
+def remove_secrets(run: Run, system: str, footprint: Footprint) -> list[str]:
+    """Remove the secrets from a node that has left its cluster, and return their paths.
+
+    Their copies go, too: a cluster that the role has taken over still has its former key.
+    """
+    if running := list_running(run, footprint.units):
+        raise HostError(f"{running[0]} still runs there")
+    secrets = [*footprint.secrets, *footprint.foreign_secrets]
+    patterns = [pattern + suffix for pattern in secrets for suffix in ("", *DATED_SUFFIXES)]
+    paths = expand([*patterns, *(get_copy_path(system, pattern) for pattern in footprint.secrets)])
+    for path in paths:
+        _remove_path(path)
+    for user in footprint.passwords:
+        _set_password_hash(run, user, "!")
+    return paths
+
+
+def _set_password_hash(run: Run, user: str, password_hash: str) -> None:
+    if has_account(pwd.getpwnam, user):
+        with tempfile.NamedTemporaryFile(buffering=0) as file:
+            file.write(f"{user}:{password_hash}\n".encode())
+            run_checked(run, ["sh", "-c", 'cat "$0" | chpasswd --encrypted', file.name])
+
+
+def _remove_path(path: str) -> None:
+    if is_directory(path):
+        shutil.rmtree(path)
+    else:
+        Path(path).unlink(missing_ok=True)

@@ -1,0 +1,209 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Records what a node has before a system changes it. Each path, unit and account is looked at only the first time."""
+
+from __future__ import annotations
+
+import dataclasses
+import glob
+import grp
+import json
+import os
+import pwd
+import re
+import shutil
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from ..host import network, systemd
+from ..host.files import read_text, write_atomically
+from ..host.process import HostError, Run, run_checked
+from . import packages
+from .types import Footprint
+
+#: Has record.json, and a directory for each system with the files that it may replace. Only root can read it.
+RECORD_DIR = "/var/lib/steadfast-uninstall"
+_MARK = b"role steadfast.ha."
+
+
+@dataclass
+class Entry:
+    """One system on this node."""
+
+    #: of all runs so far
+    footprint: Footprint = field(default_factory=Footprint)
+    #: What the node had before: paths, addresses, units that ran, and units that started at boot.
+    paths: list[str] = field(default_factory=list)
+    addresses: list[str] = field(default_factory=list)
+    running: list[str] = field(default_factory=list)
+    enabled: list[str] = field(default_factory=list)
+    #: path -> value, and user -> hash
+    kernel_settings: dict[str, str] = field(default_factory=dict)
+    passwords: dict[str, str] = field(default_factory=dict)
+    #: whether the role had set the system up before there was a record
+    is_late: bool = False
+    #: see ``Footprint.cluster_paths``
+    is_foreign: bool = False
+    #: whether an uninstall has begun
+    is_stopping: bool = False
+
+
+@dataclass
+class Record:
+    """All systems on this node. What they can share belongs to none of them, and goes with the last that uses it."""
+
+    systems: dict[str, Entry] = field(default_factory=dict)
+    #: each uninstalled system that has left data -> what goes with that data
+    leftovers: dict[str, Entry] = field(default_factory=dict)
+    new_users: list[str] = field(default_factory=list)
+    new_groups: list[str] = field(default_factory=list)
+    new_directories: list[str] = field(default_factory=list)
+    #: see ``find_brought``
+    requested_packages: list[str] = field(default_factory=list)
+    foreign_packages: list[str] = field(default_factory=list)
+
+
+def read_record() -> Record:
+    """Return the record; an empty one if there is none. Raises HostError."""
+    try:
+        content = json.loads(read_text(f"{RECORD_DIR}/record.json") or "{}")
+        for entries in (content.get("systems", {}), content.get("leftovers", {})):
+            for name, entry in entries.items():
+                entries[name] = Entry(**{**entry, "footprint": Footprint(**entry["footprint"])})
+        return Record(**content)
+    except (ValueError, TypeError, KeyError) as error:
+        raise HostError(f"{RECORD_DIR}/record.json is damaged ({error}). Restore it, or remove it") from None
+
+
+def write_record(record: Record) -> None:
+    """Write the record, or remove it if it has no system."""
+    if record.systems or record.leftovers:
+        os.makedirs(RECORD_DIR, mode=0o700, exist_ok=True)
+        write_atomically(f"{RECORD_DIR}/record.json", json.dumps(dataclasses.asdict(record), indent=1).encode(), 0o600)
+    else:
+        shutil.rmtree(RECORD_DIR, ignore_errors=True)
+
+
+def get_copy_path(system: str, path: str = "") -> str:
+    """Return where the former content of a file is kept."""
+    return f"{RECORD_DIR}/{system}{path}"
+
+
+def expand(patterns: Iterable[str]) -> list[str]:
+    """Return the paths that exist."""
+    return sorted({os.path.normpath(path) for pattern in patterns for path in glob.glob(pattern)})
+
+
+def is_directory(path: str) -> bool:
+    """Return whether a path is a directory, and not a link to one."""
+    return os.path.isdir(path) and not os.path.islink(path)
+
+
+def has_account(lookup: Callable[[str], object], name: str) -> bool:
+    """Return whether ``pwd.getpwnam`` or ``grp.getgrnam`` knows a name."""
+    try:
+        return bool(lookup(name))
+    except KeyError:
+        return False
+
+
+def list_addresses(run: Run) -> list[str]:
+    """Return the addresses of this node."""
+    return [entry["address"] for entries in network.read_interfaces(run).values() for entry in entries]
+
+
+def list_running(run: Run, patterns: Iterable[str]) -> list[str]:
+    """Return the units that run, start or stop, in the order of the patterns."""
+    units = systemd.read_units(run, list(patterns), "ActiveState")
+    return [name for name, unit in units.items() if unit.get("ActiveState") not in ("inactive", "failed")]
+
+
+def list_enabled(run: Run, patterns: Iterable[str]) -> list[str]:
+    """Return the units that start at boot. systemd itself finds only loaded instances by a pattern."""
+    names = []
+    for pattern in patterns:
+        links = [os.path.basename(path) for path in expand([f"{systemd.ADMIN_DIR}/*.wants/{pattern}"])]
+        names += links or ([pattern] if "*" not in pattern and systemd.starts_at_boot(run, pattern) else [])
+    return names
+
+
+def has_role_files(footprint: Footprint) -> bool:
+    """Return whether a file has the header of a role."""
+    return any(map(_has_mark, expand([*footprint.paths, *footprint.secrets])))
+
+
+def _has_mark(path: str) -> bool:
+    if not os.path.isfile(path):
+        return False
+    with open(path, "rb") as file:
+        return _MARK in file.read(500)
+
+
+def record_system(run: Run, system: str, footprint: Footprint) -> None:
+    """Add a system to the record of this node, and copy the files that it may replace. Raises HostError, OSError."""
+    record = read_record()
+    for path in add_system(run, record, system, footprint):
+        os.makedirs(RECORD_DIR, mode=0o700, exist_ok=True)
+        copy_file(run, path, get_copy_path(system, path))
+    write_record(record)
+
+
+def copy_file(run: Run, source: str, target: str) -> None:
+    """Copy a file or a link with its owner, mode and label. Raises HostError."""
+    os.makedirs(os.path.dirname(target), exist_ok=True)
+    run_checked(run, ["cp", "--archive", "--remove-destination", "--no-target-directory", source, target])
+
+
+def add_system(run: Run, record: Record, system: str, footprint: Footprint) -> list[str]:
+    """Add what is new in a footprint to ``record``, and return the files that need a copy. Changes nothing else."""
+    if system not in record.systems:
+        record.systems[system] = record.leftovers.pop(system, Entry())
+        _read_first_state(run, record.systems[system], footprint)
+    entry = record.systems[system]
+    known, declared = dataclasses.asdict(entry.footprint), dataclasses.asdict(footprint)
+    added = {key: [value for value in values if value not in known[key]] for key, values in declared.items()}
+    new = Footprint(**added)
+    patterns = _list_patterns(new)
+    recorded = expand(_list_patterns(entry.footprint))
+    existing = [path for path in expand(patterns) if path not in recorded and not _is_ours(path, entry.is_late)]
+    entry.paths += existing
+    entry.is_stopping = False
+    # A former VIP may be an address of the machine by now.
+    current = {key: declared[key] for key in ("addresses", "members", "before_stop")}
+    entry.footprint = Footprint(**{**{key: [*known[key], *added[key]] for key in known}, **current})
+    for path in () if entry.is_late else expand(new.kernel_settings):
+        # A file in /sys lists all values: always [madvise] never
+        entry.kernel_settings[path] = re.sub(r".*\[(\w+)\].*", r"\1", read_text(path))
+    for user in new.passwords:
+        shadow = re.search(rf"(?m)^{re.escape(user)}:([^:]*)", read_text("/etc/shadow"))
+        entry.passwords[user] = shadow[1] if shadow and not entry.is_late else "!"
+    record.new_users += [name for name in new.users if not has_account(pwd.getpwnam, name)]
+    record.new_groups += [name for name in new.groups if not has_account(grp.getgrnam, name)]
+    parents = {str(parent) for pattern in (*patterns, *new.directories) for parent in Path(pattern).parents}
+    parents.update(new.directories)
+    # For its SELinux label, the role node may have made a directory already.
+    record.new_directories += sorted(path for path in parents if not glob.glob(path) or "/steadfast" in path)
+    if new.packages:
+        installed = packages.read_packages(run)
+        brought = packages.find_brought(installed, record.requested_packages, record.foreign_packages)
+        record.foreign_packages = sorted(set(installed) - brought)
+        record.requested_packages += new.packages
+    return [path for path in existing if not is_directory(path) and path not in expand(new.data)]
+
+
+def _list_patterns(footprint: Footprint) -> list[str]:
+    return [*footprint.paths, *footprint.secrets, *footprint.package_paths, *footprint.data]
+
+
+def _is_ours(path: str, is_late: bool) -> bool:
+    """Return whether the role has brought a path before it was recorded."""
+    return _has_mark(path) or (is_late and "steadfast" in path)
+
+
+def _read_first_state(run: Run, entry: Entry, footprint: Footprint) -> None:
+    entry.is_late = has_role_files(footprint)
+    units = footprint.shared_units if entry.is_late else [*footprint.units, *footprint.last_units]
+    entry.running, entry.enabled = list_running(run, units), list_enabled(run, units)
+    entry.is_foreign = bool((entry.running or entry.enabled) and expand(footprint.cluster_paths))
+    entry.addresses = [] if entry.is_late or entry.running else list_addresses(run)

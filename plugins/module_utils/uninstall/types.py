@@ -1,0 +1,82 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a system declares for the verb uninstall, and what a node answers."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import TypedDict
+
+from ..pipeline.types import CommonState
+
+
+@dataclass(frozen=True)
+class Footprint:
+    """All that a system may bring to a node. Paths and units can be patterns. What the node had before stays."""
+
+    #: Commands for all nodes, before any unit stops. They may fail: the cluster may be broken.
+    before_stop: Sequence[Sequence[str]] = ()
+    #: in the order in which they stop
+    units: Sequence[str] = ()
+    #: These stop after ``units`` have stopped on all nodes.
+    last_units: Sequence[str] = ()
+    #: Those of ``units`` that may serve other things, too. If one ran before, it is reloaded and not stopped.
+    shared_units: Sequence[str] = ()
+    #: VIPs, which a crashed daemon leaves behind
+    addresses: Sequence[str] = ()
+    #: Files, and directories with all their content. Their new parents go if they are empty.
+    paths: Sequence[str] = ()
+    #: like ``paths``; these also go from a node that leaves the cluster
+    secrets: Sequence[str] = ()
+    #: the operator's files, which go only from a node that leaves the cluster
+    foreign_secrets: Sequence[str] = ()
+    #: directories that go only if they are empty
+    directories: Sequence[str] = ()
+    #: like ``paths``; these stay if a package of the system stays
+    package_paths: Sequence[str] = ()
+    #: directories that go only with ``ha_delete_data``
+    data: Sequence[str] = ()
+    #: directories that always stay, and so does their owner
+    backups: Sequence[str] = ()
+    #: files in /proc/sys and /sys
+    kernel_settings: Sequence[str] = ()
+    users: Sequence[str] = ()
+    groups: Sequence[str] = ()
+    #: users whose password the role sets
+    passwords: Sequence[str] = ()
+    #: What the system needs. The pipeline adds what ``list_packages`` returns.
+    packages: Sequence[str] = ()
+    #: If a node had one of these paths and used one of the units, it had a cluster that files cannot bring back.
+    cluster_paths: Sequence[str] = ()
+    #: The pipeline sets these two: the members, and the names of the firewall openings.
+    members: Sequence[str] = ()
+    openings: Sequence[str] = ()
+
+
+class Removal(TypedDict):
+    """What is left to do on a node."""
+
+    units: list[str]
+    addresses: list[str]
+    packages: list[str]
+    paths: list[str]
+    restored: list[str]
+    #: units that ran before the first run, and go on with their former files
+    resumed: list[str]
+    users: list[str]
+    groups: list[str]
+    deleted_data: list[str]
+    kept_data: list[str]
+    #: what else stays, and why
+    notes: list[str]
+
+
+class UninstallState(CommonState):
+    """What the module cluster_uninstall reads. It takes the place of the system's state."""
+
+    #: whether the record has the system, with more than its data
+    is_set_up: bool
+    removal: Removal
+    #: what is undone of the role node
+    node_steps: list[str]

@@ -1,0 +1,176 @@
+#!/usr/bin/python
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Module cluster_uninstall: records what a node has before a system comes, and returns the node to that."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: cluster_uninstall
+short_description: Record what a node had before a system, or return it to that
+version_added: 0.2.0
+description:
+  - Internal. The roles of this collection use it.
+  - The record is in C(/var/lib/steadfast-uninstall).
+author: the steadfast.ha authors (@steadfast-ha)
+attributes:
+  check_mode:
+    description: Every step only reads.
+    support: full
+  diff_mode:
+    description: The plan shows what is removed.
+    support: none
+options:
+  system:
+    description: Name of the system.
+    type: str
+    required: true
+  step:
+    description:
+      - V(record) comes before a change. V(secrets) is for a node that has left its cluster.
+      - An uninstall takes V(read), V(prepare), V(stop) and V(remove). All nodes finish a step before the next begins.
+    type: str
+    choices: [record, secrets, read, prepare, stop, remove]
+    required: true
+  footprint:
+    description:
+      - See C(Footprint) in C(plugins/module_utils/uninstall/types.py).
+      - Steps other than V(record) use it only if the node has no record of the system.
+    type: dict
+    default: {}
+  delete_data:
+    description: Whether the data is deleted, too.
+    type: bool
+    default: false
+notes:
+  - Needs root.
+"""
+
+EXAMPLES = r"""
+- name: Read what an uninstall would do
+  steadfast.ha.cluster_uninstall:
+    system: keepalived
+    step: read
+"""
+
+RETURN = r"""
+removal:
+  description: See C(Removal) in C(plugins/module_utils/uninstall/types.py).
+  type: dict
+  returned: with the step V(read)
+paths:
+  description: The files that were removed.
+  type: list
+  elements: str
+  returned: with the step V(secrets)
+"""
+
+import contextlib
+import os
+from collections.abc import Sequence
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError, Run
+from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT, ValidationError
+from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.types import Arguments
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.tools import Tools
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.node import apply as node_apply
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.node import state as node_state
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.node.types import PlannedChange
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.node.uninstall import DIRECTORIES, plan_undo
+from ansible_collections.steadfast.ha.plugins.module_utils.uninstall import apply, record
+from ansible_collections.steadfast.ha.plugins.module_utils.uninstall.removal import Uninstall
+from ansible_collections.steadfast.ha.plugins.module_utils.uninstall.types import Footprint, UninstallState
+
+
+def list_node_changes(uninstall: Uninstall) -> list[PlannedChange]:
+    """Return what is undone of the role node."""
+    footprints = {name: entry.footprint for name, entry in uninstall.record.systems.items()}
+    own = footprints.pop(uninstall.system, None)
+    return plan_undo(node_state.read_state(uninstall.run, {}), uninstall.system, own, footprints) if own else []
+
+
+def read_state(uninstall: Uninstall) -> UninstallState:
+    """Return what an uninstall would do."""
+    removal = uninstall.find_removal()
+    problem = (
+        f"this node was in a {uninstall.system} cluster before the first run of the role. Uninstall removes only what "
+        "the roles have brought. Remove that cluster in the way it was installed"
+    )
+    return UninstallState(
+        running=bool(removal["units"]),
+        problems=[problem] if uninstall.entry.is_foreign else [],
+        is_set_up=uninstall.system in uninstall.record.systems,
+        removal=removal,
+        node_steps=[change["action"] for change in list_node_changes(uninstall)],
+    )
+
+
+def remove_system(uninstall: Uninstall) -> None:
+    """Remove the stopped system, and what the role node has set up for it."""
+    if uninstall.system == "heartbeat":
+        Tools(uninstall.run, {"state": "absent", "program": [], "config_dir": "", "unit": ""}).apply()
+    apply.remove_system(uninstall)
+    for change in list_node_changes(uninstall):
+        node_apply.apply_change(uninstall.run, change)
+    for directory in DIRECTORIES:
+        with contextlib.suppress(OSError):
+            os.rmdir(directory)
+    apply.finish_uninstall(uninstall)
+
+
+def run_step(run: Run, step: str, system: str, footprint: Footprint, deletes_data: bool) -> Arguments:
+    """Return the result of the module. Raises HostError, ValidationError and OSError."""
+    if step == "record":
+        record.record_system(run, system, footprint)
+        # Otherwise a node that the plan leaves alone would count as changed.
+        return {"changed": False}
+    recorded = record.read_record()
+    if step == "secrets":
+        own = recorded.systems[system].footprint if system in recorded.systems else footprint
+        paths = apply.remove_secrets(run, system, own)
+        return {"changed": bool(paths), "paths": paths}
+    if system not in recorded.systems and record.has_role_files(footprint):
+        record.add_system(run, recorded, system, footprint)
+    node_packages = node_apply.read_record().get("packages", {}).get("wanted", {})
+    uninstall = Uninstall(run, recorded, system, deletes_data, node_packages)
+    if step == "read":
+        return read_state(uninstall)
+    is_here = system in recorded.systems or system in recorded.leftovers
+    if is_here:
+        {"prepare": apply.prepare_stop, "stop": apply.stop_system, "remove": remove_system}[step](uninstall)
+    return {"changed": is_here}
+
+
+def main() -> None:
+    """Run the module."""
+    steps = ["record", "secrets", "read", "prepare", "stop", "remove"]
+    module = AnsibleModule(
+        argument_spec={
+            "system": {"type": "str", "required": True},
+            "step": {"type": "str", "choices": steps, "required": True},
+            "footprint": {"type": "dict", "default": {}},
+            "delete_data": {"type": "bool", "default": False},
+        },
+        supports_check_mode=True,
+    )
+    if os.geteuid():
+        module.fail_json(msg=NEEDS_ROOT)
+    os.umask(0o022)
+
+    def run(command: Sequence[str]) -> tuple[int, str, str]:
+        result: tuple[int, str, str] = module.run_command([*node_state.ENV, *command], expand_user_and_vars=False)
+        return result
+
+    params = module.params
+    step, footprint = "read" if module.check_mode else params["step"], Footprint(**params["footprint"])
+    try:
+        module.exit_json(**run_step(run, step, params["system"], footprint, params["delete_data"]))
+    except (HostError, ValidationError, OSError) as error:
+        advice = "" if step == "secrets" else ". Correct that, then run this again. It goes on where it has stopped."
+        module.fail_json(msg=f"{error}{advice}")
+
+
+if __name__ == "__main__":
+    main()

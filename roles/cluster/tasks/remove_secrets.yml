@@ -1,0 +1,26 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# For cluster_leavers: hosts that have left the cluster, and are stopped.
+- name: Remove the secrets from nodes that have left the cluster
+  steadfast.ha.cluster_uninstall:
+    system: "{{ cluster_system }}"
+    step: secrets
+    footprint: "{{ __cluster_plan.footprints[inventory_hostname] }}"
+  delegate_to: "{{ item }}"
+  loop: "{{ cluster_leavers }}"
+  register: __cluster_secrets
+  ignore_unreachable: true
+  # Otherwise an unreachable host ends the play here, with success.
+  any_errors_fatal: false
+  failed_when: false
+
+- name: Warn about nodes that still have the secrets
+  ansible.builtin.debug:
+    msg: >-
+      WARNING: {{ item.item }} has left the cluster, and still has its secrets ({{ item.msg | default('the module has failed') | trim }}).
+      Replace them with steadfast.ha.{{ cluster_system }}_rotate.
+  loop: "{{ __cluster_secrets.results | default([]) | rejectattr('paths', 'defined') | list }}"
+  loop_control:
+    label: "{{ item.item }}"
