@@ -16,3 +16,11 @@
     - name: Plan and run the verb uninstall
       ansible.builtin.import_role: {name: steadfast.ha.pacemaker, tasks_from: verb}
       vars: {ha_verb: uninstall}
+
+- name: Uninstall qnetd
+  hosts: "{{ qnetd | default('pacemaker_qnetd' if 'pacemaker_qnetd' in groups else 'all:!all') }}"
+  become: true
+  gather_facts: false
+  tasks:
+    - name: Remove qnetd unless another cluster uses it
+      ansible.builtin.include_role: {name: steadfast.ha.pacemaker, tasks_from: uninstall_qnetd}

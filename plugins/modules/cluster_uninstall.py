@@ -133,7 +133,7 @@ def run_step(run: Run, step: str, system: str, footprint: Footprint, deletes_dat
         return {"changed": bool(paths), "paths": paths}
     if system not in recorded.systems and record.has_role_files(footprint):
         record.add_system(run, recorded, system, footprint)
-    node_packages = node_apply.read_record().get("packages", {}).get("wanted", {})
+    node_packages: dict[str, bool] = node_apply.read_record().get("packages", {}).get("wanted", {})
     uninstall = Uninstall(run, recorded, system, deletes_data, node_packages)
     if step == "read":
         return read_state(uninstall)

@@ -122,13 +122,23 @@ def test_heartbeat_beside_a_second_system_with_a_replaced_file() -> None:
 
 
 def test_pacemaker_fences_no_node() -> None:
-    with boot("pacemaker") as example:
+    parameters = {"ip": "{{ lab_networks.service.router }}", "token_file": "/etc/steadfast-lab.token"}
+    device = {"name": "power", "agent": "fence_steadfast_lab", "nodes": "{{ pacemaker_members }}"}
+    with boot("pacemaker", pacemaker_fence_devices=[{**device, "parameters": parameters}]) as example:
         before = read_machines(example)
         run_verb(example, "")
+        pair = {"target": "web1,web2", "pacemaker_members": ["web1", "web2"]}
+        run_verb(example, "", **pair, pacemaker_removed_members=["web3"])
+        assert not shell(example, "web3", "find /etc/corosync /var/lib -name 'authkey*' -o -name 'cib.xml'")
         uninstall(example)
+        check_machines(example, before)
+        pair.update(
+            qnetd="web3", pacemaker_qdevice={"host": "{{ hostvars.web3.lab_addresses.service }}", "qnetd": "web3"}
+        )
+        run_verb(example, "", **pair)
+        uninstall(example, **pair)
         assert {node.boots for node in example.lab.state.nodes.values()} == {1}
         check_machines(example, before)
-        run_verb(example, "")
 
 
 REDIS = "REDISCLI_AUTH=$(cat /etc/steadfast-redis/password) redis-cli -c -p 7000"

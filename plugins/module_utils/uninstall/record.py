@@ -170,7 +170,7 @@ def add_system(run: Run, record: Record, system: str, footprint: Footprint) -> l
     entry.paths += existing
     entry.is_stopping = False
     # A former VIP may be an address of the machine by now.
-    current = {key: declared[key] for key in ("addresses", "members", "before_stop")}
+    current = {key: declared[key] for key in ("addresses", "members", "before_stop", "notes")}
     entry.footprint = Footprint(**{**{key: [*known[key], *added[key]] for key in known}, **current})
     for path in () if entry.is_late else expand(new.kernel_settings):
         # A file in /sys lists all values: always [madvise] never

@@ -132,7 +132,7 @@ class Uninstall:
             groups=[own.gr_name for own in grp.getgrall() if own.gr_name in groups and own.gr_gid not in used_ids],
             deleted_data=data if self.deletes_data else [],
             kept_data=kept_data,
-            notes=notes,
+            notes=[*footprint.notes, *notes],
         )
 
     def _split_packages(self, data: Sequence[str], programs: Collection[str]) -> tuple[list[str], list[str]]:

@@ -10,6 +10,9 @@ from typing import TypedDict
 
 from ..pipeline.types import CommonState
 
+#: They might write to the same disk if they started on all nodes.
+SERVICES_NOTE = "the services of the cluster stop, and do not start at boot. Enable them where you still need them"
+
 
 @dataclass(frozen=True)
 class Footprint:
@@ -49,6 +52,8 @@ class Footprint:
     packages: Sequence[str] = ()
     #: If a node had one of these paths and used one of the units, it had a cluster that files cannot bring back.
     cluster_paths: Sequence[str] = ()
+    #: warnings for the plan
+    notes: Sequence[str] = ()
     #: The pipeline sets these two: the members, and the names of the firewall openings.
     members: Sequence[str] = ()
     openings: Sequence[str] = ()

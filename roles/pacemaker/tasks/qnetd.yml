@@ -19,6 +19,19 @@
   register: __pacemaker_qnetd_check
   tags: [install]
 
+- name: Record what the host has now, for an uninstall
+  steadfast.ha.cluster_uninstall:
+    system: qnetd
+    step: record
+    footprint:
+      units: ["{{ pacemaker_qnetd_service_name }}"]
+      packages: "{{ pacemaker_qnetd_packages }}"
+      secrets: ["{{ pacemaker_qnetd_database_dir }}"]
+      users: [coroqnetd]
+      groups: [coroqnetd]
+  when: __pacemaker_qnetd_check.missing | length > 0 and not ansible_check_mode
+  tags: [install]
+
 - name: Install qnetd
   ansible.builtin.include_role:
     name: steadfast.ha.cluster

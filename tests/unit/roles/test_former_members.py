@@ -25,7 +25,10 @@ def test_a_node_that_cannot_be_reached(tmp_path: Path, state: str) -> None:
     here = {
         "ansible_connection": "local",
         "cluster_system": "heartbeat",
-        "__cluster_plan": {"details": {"former_members": [{"name": "gone", "host": "gone", "state": state}]}},
+        "__cluster_plan": {
+            "details": {"former_members": [{"name": "gone", "host": "gone", "state": state}]},
+            "footprints": {"stays": {}},
+        },
         "__cluster_params": {"service_name": "heartbeat"},
     }
     gone = {"ansible_host": "127.0.0.1", "ansible_port": 1}  # nothing listens there
@@ -36,3 +39,4 @@ def test_a_node_that_cannot_be_reached(tmp_path: Path, state: str) -> None:
     output = " ".join((result.stdout + result.stderr).split())
     assert (result.returncode == 0) is (state == "dead"), output
     assert ("gone: no longer a member, but heartbeat runs there" in output) is (state == "active")
+    assert ("steadfast.ha.heartbeat_rotate" in output) is (state == "dead")

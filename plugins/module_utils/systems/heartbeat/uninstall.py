@@ -7,7 +7,7 @@ from __future__ import annotations
 from typing import Optional
 
 from ...pipeline.types import Variables
-from ...uninstall.types import Footprint
+from ...uninstall.types import SERVICES_NOTE, Footprint
 from .types import Config, Params
 
 
@@ -38,4 +38,5 @@ def describe_footprint(variables: Variables, params: Params, _config: Optional[C
         foreign_secrets=[f"{config_dir}/authkeys"],
         users=[params["user"]],
         groups=[params["client_group"]],
+        notes=[SERVICES_NOTE],
     )

@@ -60,17 +60,23 @@ def _drop_needs(recorded: Wanted, system: str) -> Wanted:
     own = needs.pop(system, None)
     if own is None:
         return {}
-    wanted: Wanted = {}
-    for kind in ("sysctl", "selinux"):
-        shared = {name: value for other in needs.values() for name, value in other.get(kind, {}).items()}
-        rest = {name: value for name, value in recorded.get(kind, {}).items() if own.get(kind, {}).get(name) != value}
-        wanted[kind] = {**shared, **rest}
+    sysctl = [other.get("sysctl", {}) for other in needs.values()]
+    selinux = [other.get("selinux", {}) for other in needs.values()]
+    wanted: Wanted = {
+        "sysctl": _drop_settings(recorded.get("sysctl", {}), own.get("sysctl", {}), sysctl),
+        "selinux": _drop_settings(recorded.get("selinux", {}), own.get("selinux", {}), selinux),
+    }
     only_own = set(own).difference(*needs.values())
     if "time" in only_own and not recorded.get("time", {}).get("is_chrony"):
         wanted["time"] = {}
     if "watchdog" in only_own and recorded.get("watchdog", {}).get("module") in own["watchdog"]:
         wanted["watchdog"] = {}
     return {**wanted, "needs": needs}
+
+
+def _drop_settings(present: dict[str, str], own: dict[str, str], others: list[dict[str, str]]) -> dict[str, str]:
+    shared = {name: value for settings in others for name, value in settings.items()}
+    return {**shared, **{name: value for name, value in present.items() if own.get(name) != value}}
 
 
 def _plan_firewall(state: State, system: str, footprint: Footprint, is_last: bool) -> list[Change]:

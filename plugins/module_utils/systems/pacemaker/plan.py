@@ -250,6 +250,9 @@ def _report_undeclared(change: ClusterChange, *, has_work: bool) -> str:
 
 def _list_warnings(change: ClusterChange) -> Iterator[str]:
     """Yield the warnings of a plan: nodes that are stopped, renamed or absent, and resources that run twice."""
+    for node in change.config["change"]["removed_nodes"]:
+        if node["host"] not in change.config["params"]["removed_members"]:
+            yield f"{node['name']} is not touched, and keeps its secrets. Run steadfast.ha.pacemaker_rotate"
     cluster = change.cluster
     yield from list_manual_stops(
         {host: state for host, state in cluster.states.items() if cluster.values[host]["stays_stopped"]}

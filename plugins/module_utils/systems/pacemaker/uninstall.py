@@ -7,10 +7,11 @@ from __future__ import annotations
 from typing import Optional
 
 from ...pipeline.types import Variables
-from ...uninstall.types import Footprint
+from ...uninstall.types import SERVICES_NOTE, Footprint
 from . import layout as paths
 from .types import Config, Params
 
+_QNETD_NOTE = "qnetd is removed, too, if the role has installed it and it serves no other cluster"
 _SET_PROPERTY = ["crm_attribute", "--type=crm_config"]
 
 
@@ -54,4 +55,5 @@ def describe_footprint(_variables: Variables, params: Params, _config: Optional[
         groups=[layout["user_group"]],
         passwords=[layout["user"]] if params["manage_pcs"] else [],
         cluster_paths=[paths.get_key_path(layout)],
+        notes=[SERVICES_NOTE, *([_QNETD_NOTE] if params["qdevice"] else [])],
     )
