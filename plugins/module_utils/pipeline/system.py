@@ -36,7 +36,6 @@ from .types import (
     StateT,
     ValidationT,
     ValuesT,
-    Variables,
 )
 from .verbs import Verb
 
@@ -90,7 +89,7 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     list_drained: Optional[Callable[[Mapping[str, StateT]], Sequence[str]]] = None
     #: Return what the system brings to a host, from its variables without prefix, its params, and its rendered files
     #: if there are any. With this, the system has the verb uninstall.
-    describe_footprint: Optional[Callable[[Variables, ParamsT, Optional[ConfigT]], Footprint]] = None
+    describe_footprint: Optional[Callable[[Any, ParamsT, Optional[ConfigT]], Footprint]] = None
     #: other roles whose variables belong to this system; they keep their prefix
     other_roles: Sequence[str] = ()
     #: subsets of facts that the role's defaults use; they are gathered if the play has not done so

@@ -57,5 +57,5 @@
 - name: Remove the secrets from former members
   ansible.builtin.import_tasks: remove_secrets.yml
   vars:
-    cluster_leavers: "{{ __cluster_plan.details.former_members | map(attribute='host') | list }}"
+    cluster_hosts: "{{ __cluster_plan.details.former_members | map(attribute='host') | list }}"
   when: inventory_hostname == ansible_play_batch[0]

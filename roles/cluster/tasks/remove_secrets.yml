@@ -2,14 +2,14 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# For cluster_leavers: hosts that have left the cluster, and are stopped.
+# For cluster_hosts: hosts that have left the cluster, and are stopped.
 - name: Remove the secrets from nodes that have left the cluster
   steadfast.ha.cluster_uninstall:
     system: "{{ cluster_system }}"
     step: secrets
     footprint: "{{ __cluster_plan.footprints[inventory_hostname] }}"
   delegate_to: "{{ item }}"
-  loop: "{{ cluster_leavers }}"
+  loop: "{{ cluster_hosts }}"
   register: __cluster_secrets
   ignore_unreachable: true
   # Otherwise an unreachable host ends the play here, with success.

@@ -39,5 +39,5 @@
 - name: Remove keystore and certificates from the nodes that have left
   ansible.builtin.include_tasks: "{{ __cluster_shared_tasks }}/remove_secrets.yml"
   vars:
-    cluster_leavers: "{{ __elasticsearch_params.params.leaving }}"
+    cluster_hosts: "{{ __elasticsearch_params.params.leaving }}"
   when: inventory_hostname == __elasticsearch_plan.details.first

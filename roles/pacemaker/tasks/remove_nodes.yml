@@ -19,7 +19,7 @@
     - name: Remove the secrets from former members
       ansible.builtin.include_tasks: "{{ __cluster_shared_tasks }}/remove_secrets.yml"
       vars:
-        cluster_leavers: "{{ __pacemaker_hosts.remove }}"
+        cluster_hosts: "{{ __pacemaker_hosts.remove }}"
 
     # A node that Ansible cannot reach may still run.
     - name: Wait until the cluster sees the former members as offline

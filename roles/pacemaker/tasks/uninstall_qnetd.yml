@@ -19,7 +19,7 @@
   vars:
     __pacemaker_removed: "{{ groups.all | map('extract', hostvars) | map(attribute='__pacemaker_params.params.cluster_name', default='') | list }}"
     __pacemaker_others: >-
-      {{ __pacemaker_qnetd_clients.stdout | regex_findall('(?m)^(?:cluster-|Cluster ")(.*)(?:[.]crt|":)$') | difference(__pacemaker_removed) }}
+      {{ __pacemaker_qnetd_clients.stdout | regex_findall('(?m)^(?:cluster-|Cluster ")(.*)(?:[.]crt|":)$') | reject('in', __pacemaker_removed) | list }}
   block:
     - name: Show the plan for qnetd
       ansible.builtin.debug:

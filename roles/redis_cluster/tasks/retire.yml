@@ -12,5 +12,5 @@
 - name: Remove the password from a node whose last instance has left
   ansible.builtin.include_tasks: "{{ __cluster_shared_tasks }}/remove_secrets.yml"
   vars:
-    cluster_leavers: ["{{ inventory_hostname }}"]
+    cluster_hosts: ["{{ inventory_hostname }}"]
   when: __redis_cluster_config.instances | length == 0

@@ -35,5 +35,5 @@
     apply:
       remote_user: "{{ hostvars[inventory_hostname].ansible_user | default(omit) }}"
   vars:
-    cluster_leavers: ["{{ cluster_turn.host if cluster_turn.host in groups.all else cluster_turn.address }}"]
+    cluster_hosts: ["{{ cluster_turn.host if cluster_turn.host in groups.all else cluster_turn.address }}"]
   when: __tomcat_removal.failure is defined and cluster_turn.members | length > 0

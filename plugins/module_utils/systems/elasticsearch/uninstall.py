@@ -4,9 +4,8 @@
 
 from __future__ import annotations
 
-from typing import Optional
+from typing import Optional, TypedDict
 
-from ...pipeline.types import Variables
 from ...uninstall.types import Footprint
 from . import keystore
 from .local import EXTRACTED_CA, PACKAGE_HOME, Service
@@ -16,7 +15,13 @@ _CONFIG_FILES = ("elasticsearch.yml", "jvm.options", "log4j2.properties", "jvm.o
 _REPOSITORY_FILES = ("/etc/apt/*/steadfast-elasticsearch*", "/etc/yum.repos.d/steadfast-elasticsearch.repo")
 
 
-def describe_footprint(variables: Variables, params: Params, config: Optional[Config]) -> Footprint:
+class _Variables(TypedDict):
+    data_dir: str
+    log_dir: str
+    repository_paths: list[str]
+
+
+def describe_footprint(variables: _Variables, params: Params, config: Optional[Config]) -> Footprint:
     """Return the footprint. A template or ``elasticsearch_config`` can name other directories than the variables."""
     service, config_dir = Service.from_options(params), params["config_dir"]
     is_archive, home = params["install"] == "archive", f"{params['prefix']}/elasticsearch-{params['version']}"
@@ -38,7 +43,6 @@ def describe_footprint(variables: Variables, params: Params, config: Optional[Co
             service.staging_dir,
             service.backup_dir,
         ],
-        foreign_secrets=[f"{config_dir}/certs"],
         package_paths=[config_dir, *([] if is_archive else [PACKAGE_HOME])],
         data=data,
         backups=[path for path in directories if path not in data],

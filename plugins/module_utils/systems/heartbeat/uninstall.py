@@ -4,14 +4,17 @@
 
 from __future__ import annotations
 
-from typing import Optional
+from typing import Optional, TypedDict
 
-from ...pipeline.types import Variables
 from ...uninstall.types import SERVICES_NOTE, Footprint
 from .types import Config, Params
 
 
-def describe_footprint(variables: Variables, params: Params, _config: Optional[Config]) -> Footprint:
+class _Variables(TypedDict):
+    vip_groups: list[dict[str, list[dict[str, str]]]]
+
+
+def describe_footprint(variables: _Variables, params: Params, _config: Optional[Config]) -> Footprint:
     """Return the footprint. The module cluster_uninstall itself puts the tools of Linux-HA back."""
     config_dir, metrics_dir = params["config_dir"], params["metrics_textfile_directory"]
     units = [f"{params['service_name']}{suffix}.service" for suffix in ("-metrics", "")]

@@ -4,14 +4,18 @@
 
 from __future__ import annotations
 
-from typing import Optional
+from typing import Optional, TypedDict
 
-from ...pipeline.types import Variables
 from ...uninstall.types import Footprint
 from .types import Config, Params
 
 
-def describe_footprint(variables: Variables, params: Params, _config: Optional[Config]) -> Footprint:
+class _Variables(TypedDict):
+    instances: list[dict[str, list[dict[str, str]]]]
+    maintenance_file: str
+
+
+def describe_footprint(variables: _Variables, params: Params, _config: Optional[Config]) -> Footprint:
     """Return the footprint."""
     unit, account = f"{params['service_name']}.service", params["script_user"].split()
     return Footprint(

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Collection, Mapping
-from typing import Any, Optional
+from typing import Optional
 
 from ...uninstall.types import Footprint
 from .change import DAEMON_RELOAD, Change, get_before, get_recorded
@@ -21,15 +21,13 @@ DIRECTORIES = ("/etc/steadfast", "/usr/local/lib/steadfast")
 def plan_undo(state: State, system: str, footprint: Footprint, others: Mapping[str, Footprint]) -> list[PlannedChange]:
     """Return the changes in their order. ``others`` are the other systems in the record of the node."""
     state = {**state, "is_unsafe_allowed": True}
-    recorded: Mapping[str, Any] = get_recorded(state)
+    recorded = get_recorded(state)
     unknown = {*members.list_running_systems(state), *recorded.get("needs", {})} - {system, *others}
     is_last = not (others or unknown)
     # The members of a system that is not in the record may be any.
     leaving = set() if unknown else set(footprint.members).difference(*(other.members for other in others.values()))
-    wanted: dict[str, object] = {
-        **({"hosts": {}, "ssh": {}} if is_last else _drop_members(get_recorded(state), system, leaving)),
-        **_drop_needs(get_recorded(state), system),
-    }
+    wanted = Wanted(hosts={}, ssh={}) if is_last else _drop_members(recorded, system, leaving)
+    wanted.update(_drop_needs(recorded, system))
     changes = [_to_planned("firewall", change, None) for change in _plan_firewall(state, system, footprint, is_last)]
     if is_last and get_before(state).get("ssh", {}).get("is_key_new"):
         files = dict.fromkeys([members.KEY, members.KEY.removesuffix(".pub")], "")

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 from typing import Optional
 
-from ...pipeline.types import Variables
 from ...uninstall.types import SERVICES_NOTE, Footprint
 from . import layout as paths
 from .types import Config, Params
@@ -15,7 +14,7 @@ _QNETD_NOTE = "qnetd is removed, too, if the role has installed it and it serves
 _SET_PROPERTY = ["crm_attribute", "--type=crm_config"]
 
 
-def describe_footprint(_variables: Variables, params: Params, _config: Optional[Config]) -> Footprint:
+def describe_footprint(_variables: object, params: Params, _config: Optional[Config]) -> Footprint:
     """Return the footprint."""
     layout = params["layout"]
     services, cib_dir = layout["services"], layout["cib_dir"]

@@ -4,16 +4,21 @@
 
 from __future__ import annotations
 
-from typing import Optional
+from typing import Optional, TypedDict
 
-from ...pipeline.types import Variables
 from ...uninstall.types import Footprint
 from .types import NodeConfig, Params
 
 _HUGE_PAGES = "/sys/kernel/mm/transparent_hugepage/enabled"
 
 
-def describe_footprint(variables: Variables, params: Params, _config: Optional[NodeConfig]) -> Footprint:
+class _Variables(TypedDict):
+    instances: list[dict[str, int]]
+    source_prefix: str
+    transparent_hugepages: str
+
+
+def describe_footprint(variables: _Variables, params: Params, _config: Optional[NodeConfig]) -> Footprint:
     """Return the footprint."""
     layout, config_dir, data_dir = params["layout"], params["config_dir"], params["data_dir"]
     ports = [instance["port"] for instance in variables["instances"]]

@@ -4,9 +4,8 @@
 
 from __future__ import annotations
 
-from typing import Optional
+from typing import Optional, TypedDict
 
-from ...pipeline.types import Variables
 from ...uninstall.types import Footprint
 from .mod_jk.types import Layout
 from .types import Config, Params
@@ -14,7 +13,18 @@ from .types import Config, Params
 _SECRET_FILES = ("conf/server.xml", "conf/environment", "conf/Catalina/localhost/*.xml", ".previous.json")
 
 
-def describe_footprint(variables: Variables, params: Params, _config: Optional[Config]) -> Footprint:
+class _Variables(TypedDict):
+    instances: list[dict[str, str]]
+    base_dir: str
+    application_dir: str
+    config_dir: str
+    user: str
+    mod_jk_build_dir: str
+    mod_jk_disabled_sites: list[str]
+    mod_jk_source: dict[str, str]
+
+
+def describe_footprint(variables: _Variables, params: Params, _config: Optional[Config]) -> Footprint:
     """Return the footprint of a Tomcat, a balancer, or a host that is both."""
     tomcat, balancer = params["tomcat"], params["balancer"]
     bases = [f"{variables['base_dir']}/{instance['name']}" for instance in variables["instances"] if tomcat]
@@ -42,7 +52,7 @@ def describe_footprint(variables: Variables, params: Params, _config: Optional[C
     )
 
 
-def _list_apache_paths(variables: Variables, layout: Layout) -> list[str]:
+def _list_apache_paths(variables: _Variables, layout: Layout) -> list[str]:
     enabled_dir = layout["sites_dir"].replace("-available", "-enabled")
     sites = f"{layout['sites_dir']}/{layout['site_prefix']}steadfast-*.conf"
     files = [layout["conf_file"], layout["load_file"], layout["generated_file"], sites]
