@@ -158,6 +158,27 @@ DATA = {
     ),
     "tomcat": ("/var/lib/steadfast-tomcat/instances/main", "tomcat", f"echo 4711 >{LOG}", f"cat {LOG}"),
 }
+#: system -> the variables with which its third node leaves, and a secret of that node
+LEAVING = {
+    "redis_cluster": (
+        {
+            "redis_cluster_leaving": ["db3:7000", "db3:7001"],
+            "redis_cluster_replicas": 0,
+            "redis_cluster_allow_data_move": True,
+            "redis_cluster_allow_unsafe_change": True,
+            "redis_cluster_anti_affinity": "preferred",
+        },
+        "/etc/steadfast-redis/password",
+    ),
+    "elasticsearch": (
+        {"elasticsearch_leaving": ["es3"], "elasticsearch_allow_data_move": True},
+        "/etc/elasticsearch/elasticsearch.keystore",
+    ),
+    "tomcat": (
+        {"target": "app1:app2", "tomcat_members": ["app1", "app2"], "tomcat_drain_seconds": 1},
+        "/etc/steadfast-tomcat/ajp-secret",
+    ),
+}
 
 
 @pytest.mark.parametrize("system", DATA)
@@ -171,6 +192,11 @@ def test_data_stays_until_it_is_named(system: str) -> None:
         assert shell(example, node, f"id -un {owner}; find {directory} -nouser -o -nogroup").split() == [owner]
         run_verb(example, "")
         assert "4711" in shell(example, node, read)
+        leaving, secret = LEAVING[system]
+        shell(example, example.nodes[2], f"test -e {secret}")
+        run_verb(example, "", **leaving)
+        assert not has_changed(run_verb(example, "", **leaving))
+        shell(example, example.nodes[2], f"test ! -e {secret}")
         run_verb(example, "uninstall", ha_confirm=True)
         uninstall(example, ha_delete_data=system)
         check_machines(example, before)

@@ -28,7 +28,7 @@ from .record import (
     write_record,
 )
 from .removal import DATED_SUFFIXES, Uninstall, is_inside
-from .types import Footprint
+from .types import Footprint, Removal
 
 #: Longer than the roles' own units wait for a clean stop. Pacemaker would wait for half an hour.
 _STOP_TIMEOUT_S = 330
@@ -87,6 +87,12 @@ def remove_system(uninstall: Uninstall) -> None:
         if path.startswith("/proc/sys/"):
             # Another file may ask for a value by now.
             run(["/lib/systemd/systemd-sysctl", f"--prefix={path}"])
+    _restore_accounts(run, entry, removal)
+
+
+def _restore_accounts(run: Run, entry: Entry, removal: Removal) -> None:
+    for user, options in entry.users.items():
+        run(["usermod", *options, user])  # It refuses a user who is gone, or has processes.
     for user, password_hash in entry.passwords.items():
         _set_password_hash(run, user, password_hash)
     for user in removal["users"]:

@@ -41,6 +41,8 @@ class Entry:
     #: path -> value, and user -> hash
     kernel_settings: dict[str, str] = field(default_factory=dict)
     passwords: dict[str, str] = field(default_factory=dict)
+    #: each user that existed -> the options of usermod that bring back its group, home and shell
+    users: dict[str, list[str]] = field(default_factory=dict)
     #: whether the role had set the system up before there was a record
     is_late: bool = False
     #: see ``Footprint.cluster_paths``
@@ -178,6 +180,8 @@ def add_system(run: Run, record: Record, system: str, footprint: Footprint) -> l
     for user in new.passwords:
         shadow = re.search(rf"(?m)^{re.escape(user)}:([^:]*)", read_text("/etc/shadow"))
         entry.passwords[user] = shadow[1] if shadow and not entry.is_late else "!"
+    for account in (account for account in pwd.getpwall() if account.pw_name in new.users):
+        entry.users[account.pw_name] = ["-g", str(account.pw_gid), "-d", account.pw_dir, "-s", account.pw_shell]
     record.new_users += [name for name in new.users if not has_account(pwd.getpwnam, name)]
     record.new_groups += [name for name in new.groups if not has_account(grp.getgrnam, name)]
     parents = {str(parent) for pattern in (*patterns, *new.directories) for parent in Path(pattern).parents}
