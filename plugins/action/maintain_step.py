@@ -112,6 +112,7 @@ class ActionModule(ActionBase):
         }
         # verify only warns about such a node. But it has not come back, or a reboot would start it.
         stopped = ", ".join(name for name, state in states.items() if not state["running"])
+        stopped = stopped or ", ".join(system.list_stopped(states) if system.list_stopped else ())
         return {
             "systems": {**self._variables.get("__maintain_status", {}).get("systems", {}), system.name: status},
             "error": f"{system.name} does not run on {stopped}. Start it there first." if stopped else "",

@@ -10,7 +10,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Generic, Literal, Optional
 
@@ -85,6 +85,8 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     verbs: Mapping[str, Verb[ParamsT, StateT, ValuesT, ConfigT, ValidationT]] = field(default_factory=dict)
     #: For maintain, if ``list_served`` does not say it: return how much a node serves. 0 means that it is idle.
     count_served: Optional[Callable[[StateT], int]] = None
+    #: For systems with several daemons on a node: return the names of those that were stopped by hand.
+    list_stopped: Optional[Callable[[Mapping[str, StateT]], Iterable[str]]] = None
     #: Return the hosts that are drained, by the verb or by hand.
     list_drained: Optional[Callable[[Mapping[str, StateT]], Sequence[str]]] = None
     #: Return what the system brings to a host, from its variables without prefix, its params, and its rendered files

@@ -12,7 +12,9 @@
   rescue:
     - name: Record why the stage has failed
       ansible.builtin.set_fact:
-        __maintain_failure: "{{ ansible_failed_result.msg | default('') }}"
+        __maintain_failure: >-
+          {{ ("the task '" ~ ansible_failed_task.name | default('without a name', true) ~ "' has failed: ") if __maintain_stage.name == 'work' else ''
+          }}{{ ansible_failed_result.msg | default('') }}
 
 # Every host fails, so that none goes on to the next node.
 - name: Stop if the stage has failed

@@ -26,7 +26,7 @@ def check_health(states: Mapping[str, State]) -> Health:
         if (ports := [port for port, instance in state["instances"].items() if instance["is_drained"]])
     ]
     problems = [*node_problems, *list_cluster_problems(states)]
-    stopped = [describe_stopped_by_hand(name) for name in _find_stopped_members(states)]
+    stopped = [describe_stopped_by_hand(name) for name in find_stopped_members(states)]
     if problems or not any(state["cluster"] for state in states.values()):
         problems = [*stopped, *problems]
     else:
@@ -36,7 +36,7 @@ def check_health(states: Mapping[str, State]) -> Health:
 
 def list_cluster_problems(states: Mapping[str, State]) -> list[str]:
     """Return what the nodes find wrong with the cluster, apart from the members that were stopped by hand."""
-    stopped, problems = set(_find_stopped_members(states).values()), []
+    stopped, problems = set(find_stopped_members(states).values()), []
     for state in states.values():
         if report := state["cluster"]:
             silent = {node.get("id") for node in report["nodes"].values() if not node["reachable"]}
@@ -53,7 +53,7 @@ def describe_stopped_by_hand(name: str, *, is_member: bool = True) -> str:
     )
 
 
-def _find_stopped_members(states: Mapping[str, State]) -> dict[str, str]:
+def find_stopped_members(states: Mapping[str, State]) -> dict[str, str]:
     """Return name -> node id of the cluster members that an operator has stopped.
 
     A standalone instance has no replica, so its node reports it as a problem.

@@ -10,7 +10,7 @@ from ...pipeline.types import Arguments, StateQuery
 from ...pipeline.verbs import Verb
 from . import backup, config, handover, verbs
 from .drill import describe_drill
-from .health import check_health, list_drained, list_served
+from .health import check_health, find_stopped_members, list_drained, list_served
 from .params import parse_params
 from .plan import plan_change
 from .rules import check_configs
@@ -64,6 +64,7 @@ REDIS_CLUSTER: System[Params, State, Values, NodeConfig, Validation] = System(
         "restore": Verb(backup.plan_restore, "render"),
     },
     count_served=lambda state: sum(bool(instance["slots"]) for instance in state["instances"].values()),
+    list_stopped=find_stopped_members,
     list_drained=list_drained,
     logs="the journal of the instances (by default: journalctl -u 'steadfast-redis@*')",
     list_packages=list_packages,

@@ -10,7 +10,7 @@ from ...pipeline.verbs import Verb
 from . import drain, verbs
 from .config import TEMPLATES, list_secrets, render_config
 from .drill import describe_drill
-from .health import check_health, list_client_ports, list_drained, list_served
+from .health import check_health, list_client_ports, list_drained, list_served, list_stopped_by_hand
 from .params import parse_params
 from .plan import list_packages, plan_change
 from .rules import check_configs
@@ -52,6 +52,7 @@ TOMCAT = System[Params, State, Values, Config, Validation](
         "rotate": Verb(verbs.plan_rotate, "validate"),
     },
     count_served=lambda state: len(state["instances"]) + bool(state["balancer"]),
+    list_stopped=list_stopped_by_hand,
     list_drained=list_drained,
     logs="'journalctl -u steadfast-tomcat@NAME', mod_jk.log and Apache's error log",
     list_client_ports=list_client_ports,
