@@ -6,6 +6,11 @@ release_summary: >-
   Six systems from Jinja templates, and a drill in one command for each of them.
 major_changes:
   - New roles ``keepalived``, ``pacemaker``, ``redis_cluster``, ``elasticsearch``, ``tomcat`` and ``mod_jk``.
+  - All systems have the playbooks ``SYSTEM_drain``, ``_undrain``, ``_restart``, ``_rotate`` and ``_uninstall``, and where they apply ``_move``,
+    ``_backup`` and ``_restore``. Their variables are the same, such as ``ha_node``.
+  - The playbook ``maintain`` patches and reboots the nodes of all clusters, one at a time.
+  - The secrets are removed from a node that leaves its cluster.
+  - heartbeat daemon - ``hbctl drain`` keeps all groups off a node, also after a reboot.
   - Each configuration file comes from a template that you can replace.
   - Each run tests the new files on all nodes, and prints a plan with the effect on clients, before it changes a node.
   - A step that can lose data or give two holders is refused without consent. What was stopped or drained by hand stays so.
@@ -29,6 +34,10 @@ bugfixes:
   - role drill - the values of ``drill_power_environment`` are no longer hidden in all later output.
   - role tomcat - compiled JSPs are removed when the version of Tomcat has changed.
 breaking_changes:
+  - The playbooks take ``ha_node``, ``ha_resource`` and ``ha_backup``, in place of ``node``, ``resource``, ``redis_cluster_backup_dir`` and
+    ``elasticsearch_repository``.
+  - The playbooks ``heartbeat_switch`` and ``redis_cluster_failover`` are now ``SYSTEM_move``. ``pacemaker_standby`` is ``pacemaker_drain``.
+    ``elasticsearch_rolling_restart`` and ``elasticsearch_snapshot`` are ``elasticsearch_restart`` and ``elasticsearch_backup``.
   - role elasticsearch - accepts only Elastic's key for the repository. For a mirror with its own key, set ``elasticsearch_repository_key_fingerprint``.
   - role elasticsearch - the unit allows a system call that searches of version 9 need. The first run restarts the nodes one at a time.
   - role heartbeat - refuses files that it did not write. Set ``heartbeat_keep_config`` or ``heartbeat_replace_config``.
@@ -44,6 +53,8 @@ breaking_changes:
   - The variables ``gameday_drills``, ``gameday_seed`` and ``gameday_dir`` are now ``drill_gameday``, ``drill_seed`` and ``drill_report_dir``.
   - The variable ``drill_lead_ms`` is now ``drill_baseline_ms``. ``drill_max_downtime`` replaces ``drill_fault_seconds`` and ``drill_away_seconds``.
 removed_features:
+  - The playbook ``tomcat_rolling_deploy``. Change ``tomcat_applications``, and run the main playbook.
+  - The variables ``elasticsearch_restart_older_than``, ``elasticsearch_snapshot_name`` and ``pacemaker_rotate_*``.
   - role elasticsearch - version 6.
   - The command line of the drill, the probe ``stream``, the comparison with an earlier report, and the module ``failover_clock``.
   - The filters ``node_hosts``, ``node_openings``, ``node_authorized_keys`` and ``node_known_hosts``.
