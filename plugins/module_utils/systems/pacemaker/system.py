@@ -15,6 +15,7 @@ from .params import parse_params
 from .plan import plan_change
 from .predictions import PREDICTED_VERBS
 from .types import Params
+from .uninstall import describe_footprint
 from .values import compute_values
 from .verb_plans import VERBS
 
@@ -47,6 +48,7 @@ PACEMAKER = System(
     render_config=render_config,
     check_configs=check_configs,
     plan_change=plan_change,
+    describe_footprint=describe_footprint,
     check_health=check_health,
     list_missing=list_missing,
     list_served=list_served_addresses,
