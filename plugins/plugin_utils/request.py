@@ -12,8 +12,8 @@ from ..module_utils.pipeline.verbs import parse_request
 from .systems import SYSTEMS, AnySystem
 from .variables import load_options, resolve_variables
 
-#: Shared variables that no verb reads.
-_OTHER_VARIABLES = ("ha_client_ports", "ha_no_log", "ha_system")
+#: Variables with similar names that no verb reads.
+_OTHER_VARIABLES = ("ha_client_ports", "ha_no_log", "ha_system", "pacemaker_secrets")
 #: prefix -> how similar a name has to be. A name with the prefix of a role has to be equal.
 _CUTOFFS = {"ha_": 0.8, "": 0.9}
 
