@@ -9,3 +9,4 @@
     rolespec_validate: false
   vars:
     cluster_system: tomcat
+    __cluster_plan_file: plan_both_roles
