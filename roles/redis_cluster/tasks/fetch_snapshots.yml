@@ -9,37 +9,54 @@
     ports: "{{ __redis_cluster_plan.details.snapshots[inventory_hostname] }}"
   register: __redis_cluster_saved
 
+# A former backup in this directory stays as it is until all new files are on the controller.
 - name: Create the backup directory
   ansible.builtin.file:
-    path: "{{ __redis_cluster_plan.details.directory }}"
+    path: "{{ __redis_cluster_plan.details.directory }}/.steadfast-incomplete"
     state: directory
     mode: "0700"
   delegate_to: localhost
   become: false
   run_once: true
-  when: __redis_cluster_plan.details.directory is not directory
 
 - name: Fetch the RDB snapshots to the controller
   ansible.builtin.fetch:
     src: "{{ __redis_cluster_saved.snapshots[item] }}"
-    dest: "{{ __redis_cluster_plan.details.directory }}/{{ inventory_hostname }}-{{ item }}.rdb"
+    dest: "{{ __redis_cluster_plan.details.directory }}/.steadfast-incomplete/{{ inventory_hostname }}-{{ item }}.rdb"
     flat: true
   loop: "{{ __redis_cluster_saved.snapshots | list }}"
 
 - name: Make the snapshots readable for their owner only
   ansible.builtin.file:
-    path: "{{ __redis_cluster_plan.details.directory }}/{{ inventory_hostname }}-{{ item }}.rdb"
+    path: "{{ __redis_cluster_plan.details.directory }}/.steadfast-incomplete/{{ inventory_hostname }}-{{ item }}.rdb"
     mode: "0600"
   loop: "{{ __redis_cluster_saved.snapshots | list }}"
   delegate_to: localhost
   become: false
 
-# Last, because a restore takes only the snapshots that this file names. A directory that is used again may have older ones.
+# A restore takes only the snapshots that this file names. A directory that is used again may have older ones.
 - name: Write the list of shards into the backup directory
   ansible.builtin.copy:
     content: "{{ {'shards': __redis_cluster_plan.details.shards} | to_nice_json }}\n"
-    dest: "{{ __redis_cluster_plan.details.directory }}/shards.json"
+    dest: "{{ __redis_cluster_plan.details.directory }}/.steadfast-incomplete/shards.json"
     mode: "0600"
+  delegate_to: localhost
+  become: false
+  run_once: true
+
+- name: Move the complete backup into place
+  ansible.builtin.command:
+    argv: "{{ ['mv', '-f', '--'] + __redis_cluster_plan.details.files + ['shards.json', '..'] }}"
+    chdir: "{{ __redis_cluster_plan.details.directory }}/.steadfast-incomplete"
+  changed_when: true
+  delegate_to: localhost
+  become: false
+  run_once: true
+
+- name: Remove the directory for incomplete backups
+  ansible.builtin.file:
+    path: "{{ __redis_cluster_plan.details.directory }}/.steadfast-incomplete"
+    state: absent
   delegate_to: localhost
   become: false
   run_once: true

@@ -29,10 +29,11 @@ def plan_backup(cluster: RedisCluster) -> Plan:
         host: [int(port) for port, instance in state["instances"].items() if instance["slots"]]
         for host, state in cluster.states.items()
     }
+    files = [f"{host}-{port}.rdb" for host, ports in snapshots.items() for port in ports]
     return Plan(
         steps=[Step(shard["master"], "take a snapshot", f"backup to {directory}") for shard in shards],
         tasks=["fetch_snapshots"],
-        details={"directory": directory, "shards": shards, "snapshots": snapshots},
+        details={"directory": directory, "shards": shards, "snapshots": snapshots, "files": files},
         expected=build_expected(cluster),
         outcome=f"Backup complete. To restore it, run steadfast.ha.redis_cluster_restore -e ha_backup={directory}",
     )
