@@ -58,7 +58,7 @@ def watch(example: Example, title: str, outage_ms: int = 2500) -> AbstractContex
 
 
 def test_a_drain_outlasts_restarts_and_the_main_playbook(example: Example) -> None:
-    # A peer without power holds up one page of the others for 5 s.
+    # A peer without power can hold up one page of the others for 5 s.
     with watch(example, "Drain, undrain", 7700):
         run_verb(example, "drain", ha_node="app1")
         for node in ("app1", "lb2"):
