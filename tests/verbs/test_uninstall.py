@@ -89,7 +89,10 @@ def test_keepalived_that_has_crashed() -> None:
         assert "ha_confirm=yes" in run_verb(example, "uninstall", fails=True)
         assert "/etc/keepalived/keepalived.conf" in run_verb(example, "uninstall", "--check", ha_confirm=True)
         check_machines(example, installed)
-        run_verb(example, "", target="web1", keepalived_members=["web1"], keepalived_allow_unsafe_change=True)
+        inventory = example.directory / "inventory.yml"
+        inventory.write_text(re.sub(r" +web2: null\n", "", inventory.read_text()))
+        run_verb(example, "", keepalived_allow_unsafe_change=True)
+        example.write_inventory()
         shell(example, "web2", "test ! -e /etc/keepalived/keepalived.conf")
         # The VIPs stay on the interface.
         shell(example, "web1", "rm /usr/sbin/keepalived; for s in STOP KILL; do systemctl kill -s $s keepalived; done")

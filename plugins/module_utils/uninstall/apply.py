@@ -103,8 +103,11 @@ def _restore_accounts(run: Run, entry: Entry, removal: Removal) -> None:
 
 def _remove_data(uninstall: Uninstall, directory: str) -> None:
     backups = expand(uninstall.entry.footprint.backups)
+    if directory in backups:
+        return
+    staying = [*backups, *expand(path for other in uninstall.others for path in (*other.data, *other.backups))]
     for path in map(str, Path(directory).iterdir()) if uninstall.deletes_data and os.path.isdir(directory) else ():
-        if not any(is_inside(backup, path) for backup in backups):
+        if not any(is_inside(kept, path) for kept in staying):
             _remove_path(path)
     if directory not in uninstall.entry.paths:
         with contextlib.suppress(OSError):  # a mount point, or not empty
@@ -172,13 +175,14 @@ def remove_secrets(run: Run, system: str, footprint: Footprint) -> list[str]:
     """
     if running := list_running(run, footprint.units):
         raise HostError(f"{running[0]} still runs there")
-    secrets = [*footprint.secrets, *footprint.foreign_secrets]
-    patterns = [pattern + suffix for pattern in secrets for suffix in ("", *DATED_SUFFIXES)]
+    patterns = [pattern + suffix for pattern in footprint.secrets for suffix in ("", *DATED_SUFFIXES)]
     paths = expand([*patterns, *(get_copy_path(system, pattern) for pattern in footprint.secrets)])
     for path in paths:
         _remove_path(path)
     for user in footprint.passwords:
         _set_password_hash(run, user, "!")
+    if foreign := expand(footprint.foreign_secrets):
+        raise HostError(f"the role removes only its own files, and did not write {', '.join(foreign)}")
     return paths
 
 

@@ -97,6 +97,11 @@ def expand(patterns: Iterable[str]) -> list[str]:
     return sorted({os.path.normpath(path) for pattern in patterns for path in glob.glob(pattern)})
 
 
+def list_filled(patterns: Iterable[str]) -> list[str]:
+    """Return the directories that have a file."""
+    return [path for path in expand(patterns) if any(files for _path, _directories, files in os.walk(path))]
+
+
 def is_directory(path: str) -> bool:
     """Return whether a path is a directory, and not a link to one."""
     return os.path.isdir(path) and not os.path.islink(path)
@@ -170,6 +175,8 @@ def add_system(run: Run, record: Record, system: str, footprint: Footprint) -> l
     recorded = expand(_list_patterns(entry.footprint))
     existing = [path for path in expand(patterns) if path not in recorded and not _is_ours(path, entry.is_late)]
     entry.paths += existing
+    # A directory such as /srv or /var/log is not ours alone.
+    added["backups"] += [path for path in list_filled(new.data) if path in existing]
     entry.is_stopping = False
     # A former VIP may be an address of the machine by now.
     current = {key: declared[key] for key in ("addresses", "members", "before_stop", "notes")}

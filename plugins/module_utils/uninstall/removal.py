@@ -26,6 +26,7 @@ from .record import (
     is_directory,
     list_addresses,
     list_enabled,
+    list_filled,
     list_running,
 )
 from .types import Footprint, Removal
@@ -98,7 +99,8 @@ class Uninstall:
         """Return all that is left to do. Raises HostError and OSError."""
         footprint, record = self.entry.footprint, self.record
         units = [*footprint.units, *footprint.last_units]
-        data, backups = _list_filled(footprint.data), _list_filled(footprint.backups)
+        backups = list_filled(footprint.backups)
+        data = [path for path in list_filled(footprint.data) if path not in backups]
         kept_data = [] if self.deletes_data else data
         programs, user_ids = _read_processes(units)
         going, staying = self._split_packages([*kept_data, *backups], programs)
@@ -111,7 +113,7 @@ class Uninstall:
         groups = set() if keeps_accounts else set(footprint.groups).intersection(record.new_groups)
         groups -= {name for other in self.others for name in other.groups}
         used_ids = {user.pw_gid for user in pwd.getpwall() if user.pw_name not in users}
-        notes = [f"the backups in {path} stay, with the user that owns them" for path in backups]
+        notes = [f"{path} stays with its owner: it has backups, or had files before" for path in backups]
         notes += [f"the package {name} stays: it is in use, on hold, or would delete data" for name in staying]
         if self.entry.is_late:
             unknown = [path for path in self.entry.paths if path not in data and os.path.lexists(path)]
@@ -162,11 +164,6 @@ def _normalize(addresses: Sequence[str]) -> set[str]:
         with contextlib.suppress(ValueError):  # a host name
             normalized.add(str(ipaddress.ip_address(address.partition("/")[0])))
     return normalized
-
-
-def _list_filled(patterns: Sequence[str]) -> list[str]:
-    """Return the directories that have a file."""
-    return [path for path in expand(patterns) if any(files for _path, _directories, files in os.walk(path))]
 
 
 def _describe_file(path: str) -> tuple[object, ...]:

@@ -32,7 +32,7 @@ class Footprint:
     paths: Sequence[str] = ()
     #: like ``paths``; these also go from a node that leaves the cluster
     secrets: Sequence[str] = ()
-    #: the operator's files, which go only from a node that leaves the cluster
+    #: where the operator may have secrets. They stay, and are named when the node leaves the cluster.
     foreign_secrets: Sequence[str] = ()
     #: directories that go only if they are empty
     directories: Sequence[str] = ()

@@ -20,7 +20,7 @@
   ansible.builtin.debug:
     msg: >-
       WARNING: {{ item.item }} has left the cluster, and still has its secrets ({{ item.msg | default('the module has failed') | trim }}).
-      Replace them with steadfast.ha.{{ cluster_system }}_rotate.
+      Replace them with steadfast.ha.{{ cluster_system }}_rotate{{ ' -e ha_secrets=ca' if cluster_system == 'elasticsearch' else '' }}.
   loop: "{{ __cluster_secrets.results | default([]) | rejectattr('paths', 'defined') | list }}"
   loop_control:
     label: "{{ item.item }}"

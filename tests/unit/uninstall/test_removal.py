@@ -111,6 +111,15 @@ def test_data_goes_only_on_request_and_backups_never(machine: Machine) -> None:
     assert set(machine.read()) == {"home/data/saved/rows"}
 
 
+def test_data_of_others_is_never_deleted(machine: Machine) -> None:
+    machine.write({"srv/mine": "1"})
+    machine.record(data=["srv", "data"])
+    machine.record("db", data=["data/db"])
+    machine.write({"data/rows": "1", "data/db/rows": "1"})
+    machine.uninstall(deletes_data=True)
+    assert set(machine.read()) == {"srv/mine", "data/db/rows"}
+
+
 def test_without_an_early_record_only_files_with_our_header_go(machine: Machine) -> None:
     machine.write({"conf": OURS, "key": "unknown"})
     machine.running.add("web.service")

@@ -16,7 +16,6 @@ _REPOSITORY_FILES = ("/etc/apt/*/steadfast-elasticsearch*", "/etc/yum.repos.d/st
 
 
 class _Variables(TypedDict):
-    data_dir: str
     log_dir: str
     repository_paths: list[str]
 
@@ -25,7 +24,7 @@ def describe_footprint(variables: _Variables, params: Params, config: Optional[C
     """Return the footprint. A template or ``elasticsearch_config`` can name other directories than the variables."""
     service, config_dir = Service.from_options(params), params["config_dir"]
     is_archive, home = params["install"] == "archive", f"{params['prefix']}/elasticsearch-{params['version']}"
-    data = [*config["data_dir"], config["log_dir"]] if config else [variables["data_dir"], variables["log_dir"]]
+    data = [*config["data_dir"], config["log_dir"]] if config else [*params["data_dir"], variables["log_dir"]]
     directories = config["directories"] if config else variables["repository_paths"]
     return Footprint(
         units=[service.unit_name],
@@ -43,6 +42,7 @@ def describe_footprint(variables: _Variables, params: Params, config: Optional[C
             service.staging_dir,
             service.backup_dir,
         ],
+        foreign_secrets=[f"{config_dir}/certs/*"],
         package_paths=[config_dir, *([] if is_archive else [PACKAGE_HOME])],
         data=data,
         backups=[path for path in directories if path not in data],

@@ -60,7 +60,9 @@ def read_state(run: Run, arguments: InfoArguments) -> State:
     try:
         cluster, problems_of_reachable = _read_cluster(arguments, member)
     except (CommandError, OSError) as error:
-        problems.append(f"cannot read the cluster: {error}")
+        # A node whose instances have left has no password file.
+        if not (arguments["ports"] == [] and isinstance(error, FileNotFoundError)):
+            problems.append(f"cannot read the cluster: {error}")
     memory = read_memory_limit(read_text)
     return State(
         running=any(instance["running"] for instance in instances.values())
