@@ -46,7 +46,8 @@ prerequisites: ## Install missing Debian packages (sudo when not root)
 	@$(TOOLS)/prerequisites $(PACKAGES)
 
 # These need no browser and no linter. So they also work on Ubuntu, which has other names for them.
-demo gameday molecule: PACKAGES := --lab
+molecule: PACKAGES := --lab
+demo gameday: PACKAGES := $(if $(filter elasticsearch tomcat,$(SYSTEM)),--lab,--base)
 
 setup: prerequisites ## Make .venv with the pinned tools, link the checkout as steadfast.ha
 	@$(TOOLS)/venv
