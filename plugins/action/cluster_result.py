@@ -4,17 +4,26 @@
 
 from __future__ import annotations
 
+from typing import TypedDict
+
 from ansible.utils.display import Display
 
-from ..plugin_utils.no_log import Result
+from ..module_utils.pipeline.verbs import VerbResult
 from ..plugin_utils.step import StepAction
 from ..plugin_utils.variables import to_builtin
+
+
+class TaskResult(TypedDict):
+    """See RETURN in ``modules/cluster_result.py``."""
+
+    changed: bool
+    result: VerbResult
 
 
 class ActionModule(StepAction):
     _requires_connection = False
 
-    def run_step(self) -> Result:
+    def run_step(self) -> TaskResult:
         plan, is_check = to_builtin(self.get_result("plan")), bool(self._task.check_mode)
         would_change = is_check and bool(plan["all_steps"])
         outcome = (
@@ -22,7 +31,7 @@ class ActionModule(StepAction):
         )
         if outcome and "__maintain_node" not in self.task_vars:
             Display().display(outcome)
-        result = {
+        result: VerbResult = {
             "system": self.system.name,
             "verb": self.request.verb,
             "check_mode": is_check,

@@ -8,13 +8,18 @@ Every host has to fail, so that a rescue goes on with all of them. With ``run_on
 from __future__ import annotations
 
 import time
-from typing import NoReturn, Optional
+from typing import NoReturn, Optional, TypedDict
 
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 
-from ..module_utils.pipeline.types import Variables
-from ..plugin_utils.batch import list_batch
+from ..module_utils.pipeline.maintenance import Stage, list_batch
+
+_PlayVariables = TypedDict(
+    "_PlayVariables",
+    {"inventory_hostname": str, "ansible_play_batch": list[str], "__maintain_stage": Stage},
+    total=False,
+)
 
 #: Ansible starts the hosts one after the other, and prints results as they come. So the first host waits.
 _DELAY_PER_HOST_S = 0.3
@@ -30,13 +35,13 @@ class StopError(AnsibleActionFail):
 class ActionModule(ActionBase):
     _requires_connection = False
 
-    def run(self, tmp: Optional[str] = None, task_vars: Optional[Variables] = None) -> NoReturn:
+    def run(self, tmp: Optional[str] = None, task_vars: Optional[_PlayVariables] = None) -> NoReturn:
         """Raise AnsibleActionFail."""
         super().run(tmp, task_vars)
         reason = self.validate_argument_spec(argument_spec={"msg": {"type": "str", "required": True}})[1]["msg"]
         if task_vars is None:
             raise StopError(reason)
-        first_host, *other_hosts = list_batch(task_vars)
+        first_host, *other_hosts = list_batch(task_vars["ansible_play_batch"], task_vars.get("__maintain_stage"))
         if task_vars["inventory_hostname"] != first_host:
             raise StopError(f"The run stops on all hosts. {first_host} has the reason.")
         time.sleep(min(_DELAY_PER_HOST_S * len(other_hosts), _LONGEST_DELAY_S))

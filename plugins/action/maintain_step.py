@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import dataclasses
 import os
-from typing import Optional
+from typing import Optional, TypedDict
 
 from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
@@ -19,7 +19,7 @@ from ..module_utils.pipeline import maintenance
 from ..module_utils.pipeline.errors import ValidationError, find_nearest, format_list, raise_errors
 from ..module_utils.pipeline.plan import format_steps
 from ..module_utils.pipeline.types import Variables
-from ..plugin_utils.no_log import Result
+from ..module_utils.pipeline.verbs import VerbResult
 from ..plugin_utils.request import check_extra_names
 from ..plugin_utils.systems import SYSTEMS
 from ..plugin_utils.variables import Option, load_options, resolve_variables, to_builtin
@@ -29,10 +29,27 @@ _ROLES = (*maintenance.DRAIN_ORDER, "mod_jk")
 _MEMBER_VARIABLES = ("group", "members", "absent_members", "leaving", "balancers", "balancer_group")
 
 
+class TaskResult(TypedDict, total=False):
+    """What the steps return."""
+
+    error: str
+    changed: bool
+    stages: list[maintenance.Stage]
+    # settings
+    clusters: list[maintenance.Members]
+    nodes: list[str]
+    tasks_file: str
+    work: str
+    # status
+    systems: dict[str, maintenance.Status]
+    # plan
+    result: VerbResult
+
+
 class ActionModule(ActionBase):
     _requires_connection = False
 
-    def run(self, tmp: Optional[str] = None, task_vars: Optional[Variables] = None) -> Result:
+    def run(self, tmp: Optional[str] = None, task_vars: Optional[Variables] = None) -> TaskResult:
         """Run the step that the argument ``step`` names."""
         super().run(tmp, task_vars)
         self._variables = task_vars or {}
@@ -43,7 +60,7 @@ class ActionModule(ActionBase):
         except ValidationError as error:
             return {"error": format_list("Nothing was changed.", error.messages)}
 
-    def _read_settings(self) -> Result:
+    def _read_settings(self) -> TaskResult:
         """Return the clusters, and what each node has to do. Raises ValidationError."""
         hostvars, play_hosts = self._variables["hostvars"], to_builtin(self._variables["ansible_play_batch"])
         options = load_options(["maintain"])
@@ -99,7 +116,7 @@ class ActionModule(ActionBase):
             raise ValidationError(f"maintain_tasks: {path} has to be a list of tasks, without 'hosts:' and 'tasks:'")
         return path
 
-    def _read_status(self) -> Result:
+    def _read_status(self) -> TaskResult:
         """Return what the systems do on this host, after the health check of one more cluster."""
         stage, host = to_builtin(self._variables["__maintain_stage"]), self._variables["inventory_hostname"]
         system = SYSTEMS[stage["system"]]()
@@ -118,7 +135,7 @@ class ActionModule(ActionBase):
             "error": f"{system.name} does not run on {stopped}. Start it there first." if stopped else "",
         }
 
-    def _plan_turns(self) -> Result:
+    def _plan_turns(self) -> TaskResult:
         """Print the plan, and return its stages. Check mode only tries whether each node could be drained."""
         settings, hostvars = to_builtin(self._variables["__maintain_settings"]), self._variables["hostvars"]
         statuses = {host: to_builtin(hostvars[host]["__maintain_status"]["systems"]) for host in settings["nodes"]}
@@ -133,5 +150,5 @@ class ActionModule(ActionBase):
             stages = [{**stage, "advice": "Nothing was changed."} for stage in tried]
             outcome = "Nothing was changed, and your tasks did not run. To carry out this plan, run without --check."
         rows = [dataclasses.asdict(step) for step in steps]
-        result = {"verb": "maintain", "check_mode": is_check, "steps": rows, "outcome": outcome}
+        result: VerbResult = {"verb": "maintain", "check_mode": is_check, "steps": rows, "outcome": outcome}
         return {"changed": is_check, "stages": stages, "result": result}

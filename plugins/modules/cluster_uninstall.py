@@ -69,11 +69,11 @@ paths:
 import contextlib
 import os
 from collections.abc import Sequence
+from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError, Run
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT, ValidationError
-from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.types import Arguments
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.tools import Tools
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.node import apply as node_apply
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.node import state as node_state
@@ -82,6 +82,13 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.node.uninstal
 from ansible_collections.steadfast.ha.plugins.module_utils.uninstall import apply, record
 from ansible_collections.steadfast.ha.plugins.module_utils.uninstall.removal import Uninstall
 from ansible_collections.steadfast.ha.plugins.module_utils.uninstall.types import Footprint, UninstallState
+
+
+class StepResult(TypedDict, total=False):
+    """The result of a step that changes the node."""
+
+    changed: bool
+    paths: list[str]
 
 
 def list_node_changes(uninstall: Uninstall) -> list[PlannedChange]:
@@ -120,7 +127,7 @@ def remove_system(uninstall: Uninstall) -> None:
     apply.finish_uninstall(uninstall)
 
 
-def run_step(run: Run, step: str, system: str, footprint: Footprint, deletes_data: bool) -> Arguments:
+def run_step(run: Run, step: str, system: str, footprint: Footprint, deletes_data: bool) -> UninstallState | StepResult:
     """Return the result of the module. Raises HostError, ValidationError and OSError."""
     if step == "record":
         record.record_system(run, system, footprint)

@@ -92,7 +92,6 @@ data:
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
-from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.types import Arguments
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch import health
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.arguments import LOGIN, run_on_node
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.local import (
@@ -102,6 +101,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch
 )
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.snapshots import read_snapshots
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.state import read_state
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.types import State
 
 
 def main() -> None:
@@ -130,7 +130,7 @@ def main() -> None:
         supports_check_mode=True,
     )
 
-    def read(node: Node) -> Arguments:
+    def read(node: Node) -> State:
         node = choose_login(node, module.params["former_password"])
         is_accepted = module.params["expect"] == "healthy_or_stopped" and node.describe_manual_stop()
         state = read_state(node, rules["nothing" if is_accepted else module.params["expect"]], module.params["wait"])

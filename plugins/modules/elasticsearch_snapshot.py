@@ -79,9 +79,9 @@ documents:
 """
 
 import time
+from typing import Optional, TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.types import Arguments
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.api import Client
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.arguments import LOGIN, run_on_node
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.local import Node
@@ -97,7 +97,18 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch
 )
 
 
-def take_snapshot(module: AnsibleModule, client: Client) -> Arguments:
+class SnapshotResult(TypedDict, total=False):
+    """See RETURN."""
+
+    changed: bool
+    msg: str
+    snapshot: str
+    seconds: float
+    age_seconds: int
+    documents: dict[str, dict[str, Optional[int]]]
+
+
+def take_snapshot(module: AnsibleModule, client: Client) -> SnapshotResult:
     """Take a snapshot. Fails the module if it is not complete."""
     params = module.params
     name = params["name"] or time.strftime("steadfast-%Y%m%dt%H%M%Sz", time.gmtime()).lower()
@@ -113,7 +124,7 @@ def take_snapshot(module: AnsibleModule, client: Client) -> Arguments:
     return {"changed": True, "snapshot": name, "seconds": round(time.monotonic() - started_at, 1)}
 
 
-def restore_snapshot(module: AnsibleModule, client: Client) -> Arguments:
+def restore_snapshot(module: AnsibleModule, client: Client) -> SnapshotResult:
     """Restore indices under their own names. Fails the module if a shard is not restored."""
     params, started_at = module.params, time.monotonic()
     if not params["name"]:
@@ -126,7 +137,7 @@ def restore_snapshot(module: AnsibleModule, client: Client) -> Arguments:
     return {"changed": True, "snapshot": params["name"], "seconds": round(time.monotonic() - started_at, 1)}
 
 
-def check_restore(module: AnsibleModule, client: Client) -> Arguments:
+def check_restore(module: AnsibleModule, client: Client) -> SnapshotResult:
     """Restore a snapshot beside the live indices, count its documents, and remove it. Fails the module on a loss."""
     params = module.params
     repository = params["repository"]
@@ -138,7 +149,7 @@ def check_restore(module: AnsibleModule, client: Client) -> Arguments:
         module.fail_json(msg=f"no complete snapshot in {repository}; wanted: {requested_name}, available: {available}")
         raise AssertionError("fail_json does not return")
     name = str(snapshot["snapshot"])
-    result: dict[str, object] = {
+    result: SnapshotResult = {
         "snapshot": name,
         "age_seconds": int(time.time() - int(snapshot.get("start_time_in_millis") or 0) / 1000),
     }
@@ -160,7 +171,7 @@ def check_restore(module: AnsibleModule, client: Client) -> Arguments:
         problems = list_failures(response) + check_document_counts(documents)
     finally:
         remove_restored_indices(client)
-    result.update(documents=documents, seconds=round(time.monotonic() - started_at, 1))
+    result.update({"documents": documents, "seconds": round(time.monotonic() - started_at, 1)})
     if not names:
         problems.append("the snapshot contains no index. Check the option indices")
     if problems:
@@ -187,7 +198,7 @@ def main() -> None:
         supports_check_mode=True,
     )
 
-    def run_action(node: Node) -> Arguments:
+    def run_action(node: Node) -> SnapshotResult:
         action, summary = actions[module.params["state"]]
         result = action(module, node.client)
         return {**result, "msg": f"Snapshot {result['snapshot']} {summary.format(**result)}"}

@@ -8,9 +8,9 @@ from collections.abc import Collection, Iterable, Mapping
 from typing import Any, Optional
 
 from ..module_utils.pipeline.errors import ValidationError, group_by_message, raise_errors
+from ..module_utils.pipeline.maintenance import list_batch
 from ..module_utils.pipeline.members import check_all_present
 from ..module_utils.pipeline.types import Cluster, Variables
-from .batch import list_batch
 from .no_log import Result
 from .step import StepAction
 from .variables import to_builtin
@@ -26,7 +26,8 @@ _ADDRESS_VARIABLES = ("ansible_host", "node_cluster_address")
 def read_results(action: StepAction, variable: str, hosts: Optional[Iterable[str]] = None) -> dict[str, Result]:
     """Return host -> registered result, for the hosts on which that task has succeeded. The default is the batch."""
     hostvars = action.task_vars["hostvars"]
-    hosts = list_batch(action.task_vars) if hosts is None else hosts
+    if hosts is None:
+        hosts = list_batch(action.task_vars["ansible_play_batch"], action.task_vars.get("__maintain_stage"))
     results = {str(host): hostvars[host].get(variable) for host in hosts if host in hostvars}
     return {
         host: to_builtin(result)

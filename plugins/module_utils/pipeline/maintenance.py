@@ -9,10 +9,11 @@ from typing import Literal, TypedDict
 
 from .errors import ValidationError, raise_errors, suggest
 from .plan import Step
-from .types import Variables
 
 #: The order in which a node is drained: first the addresses, so that no new client arrives.
 DRAIN_ORDER = ("keepalived", "heartbeat", "pacemaker", "tomcat", "redis_cluster", "elasticsearch")
+#: the variables of one host that name members: each a list of hosts, or the name of a group
+MemberLists = Mapping[str, Sequence[str]]
 #: the task files of the role maintain
 StageName = Literal["verify", "mark", "drain", "work", "undrain", "unmark"]
 
@@ -45,7 +46,13 @@ class Stage(Members):
     advice: str
 
 
-def find_clusters(hostvars: Mapping[str, Variables], groups: Mapping[str, Sequence[str]]) -> list[Members]:
+def list_batch(batch: Sequence[str], stage: Stage | None) -> list[str]:
+    """Return the hosts that run a task together: those of the stage, or without one that is left, the whole batch."""
+    hosts = [str(host) for host in batch]
+    return [host for host in hosts if stage and host in stage["hosts"]] or hosts
+
+
+def find_clusters(hostvars: Mapping[str, MemberLists], groups: Mapping[str, Sequence[str]]) -> list[Members]:
     """Return the clusters that these hosts are members of, as the defaults of the roles find them."""
     clusters: list[Members] = []
     for system in DRAIN_ORDER:
@@ -53,7 +60,7 @@ def find_clusters(hostvars: Mapping[str, Variables], groups: Mapping[str, Sequen
             members, absent = _list_members(system, variables, groups), variables.get(f"{system}_absent_members", [])
             if system == "tomcat":
                 group = variables.get("tomcat_balancer_group")
-                balancers = groups.get(group, []) if group else _list_members("mod_jk", variables, groups)
+                balancers = groups.get(str(group), []) if group else _list_members("mod_jk", variables, groups)
                 members += variables.get("tomcat_balancers", balancers)
                 absent = [*absent, *variables.get("mod_jk_absent_members", [])]
             hosts = {*members} - {*absent, *variables.get(f"{system}_leaving", [])}
@@ -67,8 +74,8 @@ def find_clusters(hostvars: Mapping[str, Variables], groups: Mapping[str, Sequen
     return clusters
 
 
-def _list_members(role: str, variables: Variables, groups: Mapping[str, Sequence[str]]) -> list[str]:
-    return list(variables.get(f"{role}_members", groups.get(variables.get(f"{role}_group", role), [])))
+def _list_members(role: str, variables: MemberLists, groups: Mapping[str, Sequence[str]]) -> list[str]:
+    return list(variables.get(f"{role}_members", groups.get(str(variables.get(f"{role}_group", role)), [])))
 
 
 def select_clusters(clusters: Sequence[Members], play_hosts: Sequence[str], node: str) -> list[Members]:
@@ -92,7 +99,7 @@ def select_clusters(clusters: Sequence[Members], play_hosts: Sequence[str], node
     return selected
 
 
-def check_none_absent(inventories: Sequence[Variables]) -> list[str]:
+def check_none_absent(inventories: Sequence[MemberLists]) -> list[str]:
     """Return an error for each absent member. A drained node still votes, but one that reboots does not."""
     return [
         f"{name}: {host} is down. If another node reboots, the cluster may lose its quorum. Bring {host} back. "

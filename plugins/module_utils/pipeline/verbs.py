@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Generic, Literal
+from typing import Generic, Literal, TypedDict
 
 from .errors import ValidationError, raise_errors, suggest
 from .plan import Plan
@@ -38,6 +38,18 @@ class Verb(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     needs: Literal["state", "values", "render", "validate"] = "state"
     #: Whether a member that is neither reached nor declared as absent stops the run.
     needs_all_members: bool = True
+
+
+class VerbResult(TypedDict, total=False):
+    """``ha_result``. ``docs/systems/day-two.md`` explains the keys."""
+
+    system: str
+    verb: str
+    check_mode: bool
+    steps: list[dict[str, str]]
+    warnings: list[str]
+    health: str
+    outcome: str
 
 
 def parse_request(system: str, verb: str, phase: str, variables: Variables) -> Request:

@@ -57,11 +57,17 @@ class Nodes:
                 self.require_successor(host)
         return order_nodes(hosts, dict.fromkeys(hosts, "restart"), self.held)
 
-    def describe_restart(self, host: str, returning: Sequence[str]) -> Step:
-        """Return the step that restarts a host. ``returning`` is what goes to it afterwards."""
-        moves = [describe_move(self.held[host])] if self.held[host] else []
-        moves += [describe_move(returning, host)] if returning else []
-        return Step(host, "restart", REQUESTED, ", then ".join(moves) or "nothing")
+    def describe_restarts(self, returning: Mapping[str, Sequence[str]]) -> list[Step]:
+        """Return the steps. ``returning``: each host in its order -> what goes to it afterwards, unless drained."""
+        steps, returned = [], list[str]()
+        for host, names in returning.items():
+            held = [name for name in self.held[host] if name not in returned]
+            moves = [describe_move(held)] if held else []
+            if names and host not in self.drained:
+                moves.append(describe_move(names, host))
+                returned += names
+            steps.append(Step(host, "restart", REQUESTED, ", then ".join(moves) or "nothing"))
+        return steps
 
     def _explain_not_ready(self, host: str) -> str:
         if host in self.drained:

@@ -13,6 +13,8 @@ from .types import Action, Findings
 
 #: node -> the addresses or groups that it holds
 Held = Mapping[str, Sequence[str]]
+#: the reason in the plan for a node that leaves
+FORMER_MEMBER = "it is no longer a member; its secrets are removed, and its software stays"
 
 
 def order_nodes(members: Sequence[str], actions: Mapping[str, Action], held: Held) -> list[str]:

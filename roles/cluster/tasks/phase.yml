@@ -6,7 +6,7 @@
   ansible.builtin.include_tasks: "{{ __cluster_system_tasks }}/{{ __cluster_plan_file | default('plan') }}.yml"
 
 - name: Carry out the plan
-  ansible.builtin.import_tasks: main.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/main.yml"
 
 - name: Go on with the next phase, if the plan has one
   ansible.builtin.include_tasks: "{{ __cluster_shared_tasks }}/next_phase.yml"

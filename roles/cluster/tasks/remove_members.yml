@@ -55,7 +55,7 @@
       run_once: true
 
 - name: Remove the secrets from former members
-  ansible.builtin.import_tasks: remove_secrets.yml
+  ansible.builtin.include_tasks: "{{ __cluster_shared_tasks }}/remove_secrets.yml"
   vars:
     cluster_hosts: "{{ __cluster_plan.details.former_members | map(attribute='host') | list }}"
   when: inventory_hostname == ansible_play_batch[0]

@@ -4,18 +4,22 @@
 
 # All nodes finish a task before the next begins. So no node is fenced, and no former daemon starts beside one of ours.
 - name: Disable the start at boot, and prepare the cluster for its stop
-  steadfast.ha.cluster_uninstall: &uninstall
+  steadfast.ha.cluster_uninstall:
     system: "{{ cluster_system }}"
     step: prepare
-    footprint: "{{ lookup('ansible.builtin.vars', '__' ~ cluster_system ~ '_state').footprint }}"
-    delete_data: "{{ __cluster_plan.details.delete_data }}"
+    footprint: &footprint "{{ lookup('ansible.builtin.vars', '__' ~ cluster_system ~ '_state').footprint }}"
+    delete_data: &delete_data "{{ __cluster_plan.details.delete_data }}"
 
 - name: Stop the cluster, and remove its VIPs
   steadfast.ha.cluster_uninstall:
-    <<: *uninstall
+    system: "{{ cluster_system }}"
     step: stop
+    footprint: *footprint
+    delete_data: *delete_data
 
 - name: Remove what the roles have brought, and restore what they have replaced
   steadfast.ha.cluster_uninstall:
-    <<: *uninstall
+    system: "{{ cluster_system }}"
     step: remove
+    footprint: *footprint
+    delete_data: *delete_data

@@ -11,7 +11,7 @@
         __cluster_phase: ""
 
     - name: Run the first phase
-      ansible.builtin.import_tasks: phase.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/phase.yml"
 
     - name: Show the result
       steadfast.ha.cluster_result:

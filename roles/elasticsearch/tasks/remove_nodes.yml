@@ -37,7 +37,9 @@
   when: inventory_hostname == __elasticsearch_plan.details.first
 
 - name: Remove keystore and certificates from the nodes that have left
-  ansible.builtin.include_tasks: "{{ __cluster_shared_tasks }}/remove_secrets.yml"
+  ansible.builtin.include_role:
+    name: steadfast.ha.cluster
+    tasks_from: remove_secrets
   vars:
     cluster_hosts: "{{ __elasticsearch_params.params.leaving }}"
   when: inventory_hostname == __elasticsearch_plan.details.first

@@ -33,7 +33,7 @@
       See GET _cluster/settings.
   vars:
     __elasticsearch_failed: >-
-      {{ ansible_play_hosts | intersect(__elasticsearch_params.params.members) | map('extract', hostvars, '__elasticsearch_write')
+      {{ ansible_play_hosts | select('in', __elasticsearch_params.params.members) | map('extract', hostvars, '__elasticsearch_write')
          | reject('skipped') | rejectattr('is_done', 'defined') | list }}
   when: __elasticsearch_failed | length > 0
 

@@ -71,6 +71,11 @@
           ansible.builtin.fail:
             msg: "{{ __keepalived_timers.error }}"
 
+    # Otherwise the next task prints "FAILED - RETRYING" in each good run.
+    - name: Wait for the chosen time
+      ansible.builtin.wait_for:
+        timeout: "{{ [__keepalived_moment | int + 1 - now(fmt='%s') | int, 0] | max }}"
+
     - name: Wait until the reload timer has run
       ansible.builtin.command:
         argv: [systemctl, show, --property=LoadState, --value, "{{ __keepalived_timer }}.timer"]

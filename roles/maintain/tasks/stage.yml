@@ -25,7 +25,7 @@
           + __maintain_failures | reject('search', 'The run stops on all hosts') | list) | select | unique | join(' ') }}
       -- {{ __maintain_stage.advice }}
   vars:
-    __maintain_lost: "{{ __maintain_stage.hosts | difference(ansible_play_hosts) }}"
+    __maintain_lost: "{{ __maintain_stage.hosts | reject('in', ansible_play_hosts) | list }}"
     __maintain_failures: >-
       {{ __maintain_stage.hosts | map('extract', hostvars) | selectattr('__maintain_failure', 'defined') | map(attribute='__maintain_failure') | list }}
   when: (__maintain_lost + __maintain_failures) | length > 0

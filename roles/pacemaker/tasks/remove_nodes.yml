@@ -17,7 +17,9 @@
       failed_when: false
 
     - name: Remove the secrets from former members
-      ansible.builtin.include_tasks: "{{ __cluster_shared_tasks }}/remove_secrets.yml"
+      ansible.builtin.include_role:
+        name: steadfast.ha.cluster
+        tasks_from: remove_secrets
       vars:
         cluster_hosts: "{{ __pacemaker_hosts.remove }}"
 

@@ -10,7 +10,9 @@
     ports: "{{ __redis_cluster_plan.details.retired[inventory_hostname] }}"
 
 - name: Remove the password from a node whose last instance has left
-  ansible.builtin.include_tasks: "{{ __cluster_shared_tasks }}/remove_secrets.yml"
+  ansible.builtin.include_role:
+    name: steadfast.ha.cluster
+    tasks_from: remove_secrets
   vars:
     cluster_hosts: ["{{ inventory_hostname }}"]
   when: __redis_cluster_config.instances | length == 0

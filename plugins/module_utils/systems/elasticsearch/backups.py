@@ -89,7 +89,7 @@ def _locate_backup(cluster: ElasticsearchCluster) -> tuple[str, str, str]:
             "the cluster has no snapshot repository. Declare one in elasticsearch_snapshot_repositories, and run "
             "steadfast.ha.elasticsearch"
         )
-    repository, _, name = (location or (repositories[0] if len(repositories) == 1 else "")).partition("/")
+    repository, _slash, name = (location or (repositories[0] if len(repositories) == 1 else "")).partition("/")
     if repository not in repositories:
         raise ValidationError(f"ha_backup has to name a snapshot repository, not {suggest(location, repositories)}")
     if not re.fullmatch(r"([a-z0-9][a-z0-9._-]*)?", name):

@@ -5,14 +5,24 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Optional
+from typing import Optional, TypedDict
 
-from ...pipeline.types import Arguments
 from .api import ApiError, Client
 from .types import Snapshot
 
 #: of the names under which a drill restores; nothing else has names that begin so
 PREFIX = "steadfast-restore-drill-"
+
+
+class RequestBody(TypedDict, total=False):
+    """The body of a request for a snapshot or a restore."""
+
+    indices: str
+    include_global_state: bool
+    include_aliases: bool
+    rename_pattern: str
+    rename_replacement: str
+    index_settings: dict[str, int]
 
 
 def read_snapshots(client: Client, repository: str) -> dict[str, list[Snapshot]]:
@@ -24,7 +34,7 @@ def read_snapshots(client: Client, repository: str) -> dict[str, list[Snapshot]]
     return snapshots
 
 
-def build_snapshot_request(indices: Sequence[str]) -> Arguments:
+def build_snapshot_request(indices: Sequence[str]) -> RequestBody:
     """Return the body for a snapshot of indices only: templates and settings come from the inventory."""
     return {"indices": ",".join(indices), "include_global_state": False}
 
@@ -37,7 +47,7 @@ def choose_snapshot(snapshots: Sequence[Snapshot], name: str) -> Optional[Snapsh
     return max(complete_snapshots, key=lambda row: int(row.get("start_time_in_millis") or 0), default=None)
 
 
-def build_restore_request(indices: Sequence[str], prefix: str) -> Arguments:
+def build_restore_request(indices: Sequence[str], prefix: str) -> RequestBody:
     """Return the body that restores beside the live indices: other names, no aliases, no replicas."""
     return {
         "indices": ",".join(indices),

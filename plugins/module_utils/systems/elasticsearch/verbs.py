@@ -8,7 +8,6 @@ from collections.abc import Mapping
 
 from ...pipeline.errors import ValidationError, group_by_message, raise_errors
 from ...pipeline.plan import Plan, Step, Turn
-from ...pipeline.types import Arguments
 from . import health
 from .allocation import ALLOCATION, EXCLUDED, LIMIT
 from .plan import describe_restart_effect
@@ -136,7 +135,7 @@ def _get_member_name(cluster: ElasticsearchCluster, master: str) -> str:
     return cluster.states[host]["name"]
 
 
-def _expect_stopped(cluster: ElasticsearchCluster) -> dict[str, Arguments]:
+def _expect_stopped(cluster: ElasticsearchCluster) -> dict[str, dict[str, list[str]]]:
     """Return ``Plan.expected``, so that the health check does not wait for nodes that were stopped by hand."""
     stopped = [host for host, state in cluster.states.items() if state["manual_stop"]]
     return {host: {"absent": [*cluster.shared_params["absent_members"], *stopped]} for host in cluster.states}

@@ -148,7 +148,7 @@ def _check_hooks(variables: Variables) -> list[str]:
     ]
 
 
-def _build_hook(directory: str, hook: Variables, host_input: HostInput) -> FileEntry:
+def _build_hook(directory: str, hook: dict[str, str], host_input: HostInput) -> FileEntry:
     path = [f"{directory}/{hook['name']}"]
     if hook["state"] == "absent":
         return {"path": path, "state": "absent"}

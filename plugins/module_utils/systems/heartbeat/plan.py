@@ -15,7 +15,7 @@ from ...pipeline.plan import Plan, Step, Turn, shorten_reasons
 from .config import HARESOURCES, describe_foreign_files
 from .health import describe_group, list_drained, list_pauses
 from .migration.plan import is_migration, plan_migration
-from .types import FormerMember, HeartbeatCluster
+from .types import BOOT_UNIT_SUFFIX, FormerMember, HeartbeatCluster
 
 
 class Details(TypedDict):
@@ -59,12 +59,17 @@ def plan_change(cluster: HeartbeatCluster) -> Plan:
     order.sort(key=lambda host: not (actions[host] == "reload" and validations[host]["starting_services"]))
     former_members = _find_former_members(cluster)
     install_steps = [
-        Step(host, "install support files", shorten_reasons(validation["missing"]))
+        Step(
+            host,
+            "install support files",
+            shorten_reasons(validation["missing"]),
+            _describe_disabled(validation["missing"]),
+        )
         for host, validation in validations.items()
         if validation["missing"]
     ]
     removal_steps = [
-        Step(name, "stop heartbeat", "it is no longer a member", _describe_effect(_list_held_by(cluster, name), []))
+        Step(name, "stop heartbeat", vips.FORMER_MEMBER, _describe_effect(_list_held_by(cluster, name), []))
         for name in (member["name"] for member in former_members)
     ]
     metrics_steps = [
@@ -89,6 +94,12 @@ def plan_change(cluster: HeartbeatCluster) -> Plan:
         expected={host: {"absent": [*_list_absent(cluster, host), *stopped]} for host in validations if stopped},
         new_hosts=[host for host, validation in validations.items() if validation["is_new"]],
     )
+
+
+def _describe_disabled(missing: list[str]) -> str:
+    """Return what clients notice when the cluster takes over services that started at boot."""
+    units = [text.removesuffix(BOOT_UNIT_SUFFIX) for text in missing if text.endswith(BOOT_UNIT_SUFFIX)]
+    return f"{', '.join(units)} is disabled, and will run only on the holder" if units else "nothing"
 
 
 def _check_foreign_files(cluster: HeartbeatCluster) -> list[str]:

@@ -15,7 +15,7 @@ from ...host.files import find_differing, read_text
 from ...host.process import Run
 from ...pipeline.types import Unmet
 from .tools import Tools
-from .types import Config
+from .types import BOOT_UNIT_SUFFIX, Config
 
 UNIT_PROPERTIES = ("ActiveState", "DropInPaths", "FragmentPath", "LoadState", "MainPID", "UnitFileState")
 
@@ -30,7 +30,7 @@ def find_missing(run: Run, config: Config, boot_units: Sequence[str]) -> list[st
     missing += [f"file {path}" for path in find_differing([*config["support_files"], *config["hook_files"]])]
     if Tools(run, config["tools"]).list_pending():
         missing.append("cl_status and the other tools of Linux-HA")
-    return missing + [f"{name} must not start at boot by itself" for name in boot_units]
+    return missing + [name + BOOT_UNIT_SUFFIX for name in boot_units]
 
 
 def find_unknown_units(run: Run, config: Config) -> list[Unmet]:

@@ -14,6 +14,8 @@ from ...pipeline.types import Action, Cluster, CommonParams, CommonValidation, D
 from .status import Status
 
 Direction = Literal["", "forward", "back"]
+#: follows the name of a unit in ``Validation.missing``
+BOOT_UNIT_SUFFIX = " must not start at boot by itself"
 #: one of ``Validation.reasons``
 NOT_LOADED = "the daemon has not loaded the configuration that is in its files"
 

@@ -9,7 +9,6 @@ import math
 from ...pipeline import vip_verbs
 from ...pipeline.errors import ValidationError, raise_errors, suggest
 from ...pipeline.plan import Plan, Step, Turn
-from ...pipeline.types import Arguments
 from ...pipeline.verbs import Verb
 from ...pipeline.vip_verbs import REQUESTED, Nodes, describe_move
 from .health import describe_group, list_drained, list_served
@@ -78,10 +77,7 @@ def plan_restart(cluster: HeartbeatCluster) -> Plan:
     nodes, expected = _read_nodes(cluster), _build_expected(cluster)
     order = nodes.order_restarts(cluster.request.node)
     vip_verbs.require_no_pending_changes(_SYSTEM, {host: cluster.validations[host]["reasons"] for host in order})
-    steps = [
-        nodes.describe_restart(host, [] if host in nodes.drained else _list_returning(cluster.states[host]))
-        for host in order
-    ]
+    steps = nodes.describe_restarts({host: _list_returning(cluster.states[host]) for host in order})
     turns = []
     for host in order:
         turns.append(Turn(host, {host: {}}, ["hand_over", "restart"]))
@@ -144,7 +140,7 @@ def _build_plan(cluster: HeartbeatCluster, steps: list[Step], turns: list[Turn],
     return Plan(steps=steps, tasks=tasks, turns=turns, expected=_build_expected(cluster), outcome=outcome)
 
 
-def _build_expected(cluster: HeartbeatCluster) -> dict[str, Arguments]:
+def _build_expected(cluster: HeartbeatCluster) -> dict[str, dict[str, list[str]]]:
     """Return arguments for heartbeat_info on each running host. No verb starts a node, so none waits for one."""
     statuses = {host: state["status"] for host, state in cluster.states.items() if state["running"]}
     running = {status["node"] for status in statuses.values()}

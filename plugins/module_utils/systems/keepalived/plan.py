@@ -88,10 +88,7 @@ def plan_change(cluster: KeepalivedCluster) -> Plan:
         package_steps=package_steps,
         package_tasks=package_tasks,
         steps=[
-            *(
-                Step(name, "stop keepalived", "it is no longer a member", _describe_removal(cluster))
-                for name in former_members
-            ),
+            *(Step(name, "stop keepalived", vips.FORMER_MEMBER, _describe_removal(cluster)) for name in former_members),
             *(_describe_step(cluster, host, is_all_at_once) for host in order),
         ],
         tasks=tasks,

@@ -83,10 +83,7 @@ def plan_restart(cluster: KeepalivedCluster) -> Plan:
     order = nodes.order_restarts(cluster.request.node)
     vip_verbs.require_no_pending_changes(_SYSTEM, {host: cluster.validations[host]["reasons"] for host in order})
     return Plan(
-        steps=[
-            nodes.describe_restart(host, [] if host in nodes.drained else _list_returning(cluster, host))
-            for host in order
-        ],
+        steps=nodes.describe_restarts({host: _list_returning(cluster, host) for host in order}),
         tasks=["rolling"],
         turns=[Turn(host, {host: {}}, ["restart", "wait_healthy"]) for host in order],
         outcome=f"keepalived was restarted on {', '.join(order)}.",

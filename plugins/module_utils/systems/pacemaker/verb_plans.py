@@ -5,11 +5,11 @@
 from __future__ import annotations
 
 import dataclasses
+from typing import TypedDict
 
 from ...pipeline import vip_verbs
 from ...pipeline.errors import ValidationError, raise_errors
 from ...pipeline.plan import Plan, Step, Turn, shorten_reasons
-from ...pipeline.types import Arguments
 from ...pipeline.verbs import Verb
 from ...pipeline.vip_verbs import REQUESTED, Nodes
 from .corosync.parser import index_nodes
@@ -21,6 +21,11 @@ from .serving import CANNOT_START, get_own_name, list_available_nodes
 from .types import PacemakerCluster, State
 
 _SYSTEM = "pacemaker"
+
+
+class _InfoArguments(TypedDict):
+    absent: list[str]
+    predicts: dict[str, str]
 
 
 def plan_drain(cluster: PacemakerCluster) -> Plan:
@@ -124,7 +129,7 @@ def _build_step(cluster: PacemakerCluster, host: str) -> Step:
     return Step(host, verb, REQUESTED, shorten_reasons(state["prediction"]["effects"]) or "nothing")
 
 
-def _build_expected(state: State) -> Arguments:
+def _build_expected(state: State) -> _InfoArguments:
     """Return arguments for pacemaker_info. These verbs start no node, so they wait for none that is offline."""
     return {"absent": [name for name, node in state["nodes"].items() if not node["online"]], "predicts": {}}
 

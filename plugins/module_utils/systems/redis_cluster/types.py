@@ -102,9 +102,8 @@ class Params(CommonParams):
     password: str
     former_passwords: list[str]
     user_passwords: list[str]
-    #: the content of the password file of the node, or ''
+    #: the node's password file, or ''; and the lines of its file ``rotation`` (see ``passwords.py``)
     stored_password: str
-    #: the lines of its file ``rotation``; see ``passwords.py``
     stored_rotation: list[str]
     tls_enabled: bool
     tls_cert_file: str

@@ -35,9 +35,7 @@ def plan_drain(cluster: TomcatCluster) -> Plan:
         if host != node and own["balancer"] and not own["balancer"]["problems"] and own["balancer"]["running"]
     ]
     if vips := list_vips(states[node]):
-        advice = (
-            f"It has {vips[0]}. To move that, drain {node} in the system of the VIP, such as with keepalived_drain."
-        )
+        advice = f"It has {vips[0]}. To move that, drain {node} in keepalived, heartbeat or Pacemaker, too."
     elif any(list_vips(states[host]) for host in others):
         advice = "Another balancer has the VIP."
     else:

@@ -4,12 +4,13 @@
 
 from __future__ import annotations
 
+from typing import TypedDict
+
 from ...host.availability import PackageRequest, build_request
 from ...pipeline.plan import Plan, Step
-from ...pipeline.types import Arguments
 from .health import list_stopped_by_hand
 from .rolling import RollingChange
-from .types import Config, Params, TomcatCluster, Validation
+from .types import Config, Expected, Params, TomcatCluster, Validation
 
 #: what the checks of the files need
 _PACKAGES = ("Tomcat", "Apache", "mod_jk", "applications")
@@ -43,7 +44,14 @@ def plan_change(cluster: TomcatCluster) -> Plan:
     )
 
 
-def build_expected(cluster: TomcatCluster) -> dict[str, Arguments]:
+class InfoArguments(TypedDict):
+    """For the module tomcat_info in the health check."""
+
+    expected: Expected
+    absent: list[str]
+
+
+def build_expected(cluster: TomcatCluster) -> dict[str, InfoArguments]:
     """Return ``Plan.expected``."""
     return {
         host: {"expected": config["expected"], "absent": cluster.values[host]["absent"]}

@@ -67,6 +67,12 @@ def find_free_port(address: str = "127.0.0.1") -> int:
         return int(sock.getsockname()[1])
 
 
+_LISTEN_ADVICE = (
+    ". 'ss -ltnp' names the program. If none of your sites has this port, remove its Listen line from Apache's own "
+    "/etc/apache2/ports.conf or /etc/httpd/conf/httpd.conf"
+)
+
+
 def find_conflicts(
     listeners: Iterable[Listener], present: Iterable[sockets.Listener], own_pids: Collection[int]
 ) -> list[str]:
@@ -74,6 +80,7 @@ def find_conflicts(
     foreign = [sock for sock in present if set(sock["pids"]).isdisjoint(own_pids)]
     return [
         f"the {listener.kind} port {listener.port} is used by another program. Stop it, or choose another port"
+        + (_LISTEN_ADVICE if listener.kind == "Listen" else "")
         for listener in listeners
         if any(sock["port"] == listener.port and is_overlapping(listener.address, sock["address"]) for sock in foreign)
     ]

@@ -84,6 +84,7 @@ def check_takeover(rollout: Rollout, batch: Batch, reason: str) -> None:
             for name, use in workers.items()
             if use["activation"] != "active"
         )
+        inactive += "If that node is drained, run steadfast.ha.tomcat_undrain for it. " if inactive else ""
         raise ValidationError(
             f"{', '.join(batch.ids)} has to restart ({reason}), but no other Tomcat can take {what}: the inventory has "
             "none that is healthy, active and reached by the balancers. The service and its sessions would end. "

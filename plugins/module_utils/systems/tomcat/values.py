@@ -231,7 +231,7 @@ def _choose_secret(cluster: TomcatCluster, in_workers: Sources) -> str:
     if not secret and on_tomcats and "ajp" in list_rotated(cluster.request):
         # Also after an interruption. The balancers speak to each Tomcat with the secret that it has.
         secret = secrets.token_hex(24)
-    advice = "Set that variable, or run steadfast.ha.tomcat_rotate"
+    advice = "If steadfast.ha.tomcat_rotate was interrupted, run it again. Otherwise set that variable"
     secret = secret or _require_same_value(
         "tomcat_ajp_secret is not set, and the AJP secret", on_tomcats or on_balancers, advice
     )

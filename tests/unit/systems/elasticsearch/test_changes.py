@@ -72,6 +72,7 @@ HARMLESS: Values = {
     "drain_timeout": 9,
     "snapshot_indices": ["a"],
     "snapshot_timeout": 9,
+    "former_password": "hunter1",
 }
 #: The variable, a new value, and the effect in the plan or the refusal. HOST is the name of each host.
 CHANGES: list[tuple[str, object, str]] = [
