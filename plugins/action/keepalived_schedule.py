@@ -27,13 +27,13 @@ class ActionModule(StepAction):
 
     def run_step(self) -> Schedule:
         hosts = [str(host) for host in self.get_result("plan")["details"]["reloading"]]
-        old_document, now = [host for host in hosts if host in self.task_vars["ansible_play_hosts"]], int(time.time())
+        present, now = [host for host in hosts if host in self.task_vars["ansible_play_hosts"]], int(time.time())
         if self.arguments["moment"] is None:
-            readings = read_results(self, "__keepalived_clock", old_document)
+            readings = read_results(self, "__keepalived_clock", present)
             clocks = {host: Clock(*map(int, result["stdout"].split())) for host, result in readings.items()}
             return {"moment": choose_reload_time(hosts, now), "error": check_clocks(clocks, now)}
         failures = {
             host: None if result.get("rc") == 0 else str(result.get("stderr") or result.get("msg")).rstrip(".")
-            for host, result in read_results(self, "__keepalived_timer_set", old_document).items()
+            for host, result in read_results(self, "__keepalived_timer_set", present).items()
         }
         return {"error": check_timers(hosts, failures, self.arguments["moment"], now)}

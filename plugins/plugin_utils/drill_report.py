@@ -99,6 +99,9 @@ def add_to_report(arguments: ReportArguments) -> ReportReply:
     directory, now_ns = arguments["report_dir"], time.time_ns()
     run = read_run(arguments)
     report = load_report(directory) or create_report(arguments["title"], now_ns)
+    if report["title"] != arguments["title"] and report["title"].startswith("Failover drill: "):
+        # The default title names one system, but the report has the runs of several now.
+        report["title"] = "Failover drill"
     report["about"].update({key: str(value) for key, value in arguments.get("about", {}).items()})
     write_report(directory, add_run(report, run, now_ns))
     return {"verdict": run["verdict"], "result": render_result(run)}
