@@ -44,17 +44,19 @@
   hosts: "{{ qnetd | default('pacemaker_qnetd') }}"
   become: true
   gather_facts: false
+  vars:
+    __members: "{{ query('ansible.builtin.inventory_hostnames', target | default('pacemaker')) }}"
   roles:
     - role: steadfast.ha.node
       vars:
-        node_members: "{{ ansible_play_hosts_all + groups[target | default('pacemaker')] }}"
+        node_members: "{{ ansible_play_hosts_all + __members }}"
         __node_openings_of_play:
           - name: qnetd
             protocol: tcp
             port: >-
-              {{ groups[target | default('pacemaker')] | map('extract', hostvars) | map(attribute='pacemaker_qdevice', default={})
+              {{ __members | map('extract', hostvars) | map(attribute='pacemaker_qdevice', default={})
                  | map(attribute='port', default=5403) | map('int') | unique | sort }}
-            from: "{{ groups[target | default('pacemaker')] }}"
+            from: "{{ __members }}"
 
 - name: Check the vote of the quorum device
   hosts: *with_qnetd

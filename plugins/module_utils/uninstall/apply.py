@@ -14,6 +14,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from ..host import network, systemd
+from ..host.files import read_text
 from ..host.process import HostError, Run, run_checked
 from . import packages
 from .record import (
@@ -82,6 +83,8 @@ def remove_system(uninstall: Uninstall) -> None:
     for directory in set(expand(entry.footprint.data)).difference(removal["kept_data"]):
         _remove_data(uninstall, directory)
     for path, value in entry.kernel_settings.items():
+        if read_text(path) == value:
+            continue
         with contextlib.suppress(OSError):  # Read-only in a container, and so never changed.
             Path(path).write_text(value, encoding="utf-8")
         if path.startswith("/proc/sys/"):
@@ -110,8 +113,10 @@ def _remove_data(uninstall: Uninstall, directory: str) -> None:
         if not any(is_inside(kept, path) for kept in staying):
             _remove_path(path)
     if directory not in uninstall.entry.paths:
-        with contextlib.suppress(OSError):  # a mount point, or not empty
-            os.rmdir(directory)
+        for path, _directories, _files in os.walk(directory, topdown=False):
+            if not any(is_inside(path, kept) for kept in staying):
+                with contextlib.suppress(OSError):  # a mount point, or not empty
+                    os.rmdir(path)
 
 
 def _remove_packages(uninstall: Uninstall, names: Sequence[str]) -> None:

@@ -97,9 +97,16 @@ def expand(patterns: Iterable[str]) -> list[str]:
     return sorted({os.path.normpath(path) for pattern in patterns for path in glob.glob(pattern)})
 
 
-def list_filled(patterns: Iterable[str]) -> list[str]:
-    """Return the directories that have a file."""
-    return [path for path in expand(patterns) if any(files for _path, _directories, files in os.walk(path))]
+def list_filled(patterns: Iterable[str], ignored: Iterable[str] = ()) -> list[str]:
+    """Return the directories that have a file outside of the ``ignored`` paths."""
+    prefixes = tuple(f"{path}/" for path in ignored)
+    return [
+        path
+        for path in expand(patterns)
+        if any(
+            not f"{parent}/{name}/".startswith(prefixes) for parent, _names, files in os.walk(path) for name in files
+        )
+    ]
 
 
 def is_directory(path: str) -> bool:

@@ -100,7 +100,9 @@ class Uninstall:
         footprint, record = self.entry.footprint, self.record
         units = [*footprint.units, *footprint.last_units]
         backups = list_filled(footprint.backups)
-        data = [path for path in list_filled(footprint.data) if path not in backups]
+        # The directory of a Tomcat instance also has files of the role, which are no data.
+        own_paths = self.list_paths([*footprint.paths, *footprint.secrets])
+        data = [path for path in list_filled(footprint.data, own_paths) if path not in backups]
         kept_data = [] if self.deletes_data else data
         programs, user_ids = _read_processes(units)
         going, staying = self._split_packages([*kept_data, *backups], programs)

@@ -36,7 +36,11 @@ def describe_footprint(variables: _Variables, params: Params, _config: Optional[
             *filter(None, [variables["maintenance_file"]]),
         ],
         secrets=[f"{params['config_dir']}/keepalived.conf"],
-        kernel_settings=[f"/proc/sys/{name.replace('.', '/')}" for name in params["sysctl"]],
+        kernel_settings=[
+            *(f"/proc/sys/{name.replace('.', '/')}" for name in params["sysctl"]),
+            # The daemon sets it, and takes it back only at a clean stop.
+            "/proc/sys/net/ipv4/conf/*/promote_secondaries",
+        ],
         users=account[:1],
         groups=account[-1:],
         packages=params["packages"],
