@@ -69,7 +69,7 @@ def find_free_port(address: str = "127.0.0.1") -> int:
 
 _LISTEN_ADVICE = (
     ". 'ss -ltnp' names the program. If none of your sites has this port, remove its Listen line from Apache's own "
-    "/etc/apache2/ports.conf or /etc/httpd/conf/httpd.conf"
+    "ports.conf or httpd.conf"
 )
 
 

@@ -77,7 +77,7 @@ EFFECTS: dict[str, list[tuple[Any, ...]]] = {
     "hbctl_path": [("./other/hbctl", INSTALL)],
     "user": [("no-such-user", INSTALL)],
     "client_group": [("no-such-group", INSTALL)],
-    "service_units": [(["boots.service"], INSTALL)],
+    "service_units": [(["boots.service"], "^(n. install support files: boots.service is disabled[^;]*(; |$))+$")],
     "notify_files": [([{"name": "token", "content": "abc"}], INSTALL)],
     "notify_hooks": [([{"name": "mail", "content": "#!/bin/sh"}], "install .*n1 reload: nothing$")],
     "metrics_textfile_directory": [("/srv/metrics", "^n1 change metrics: nothing; n2 change metrics: nothing$")],
