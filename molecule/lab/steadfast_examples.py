@@ -116,16 +116,16 @@ class Example:
         """Remove the lab, if there is one."""
         subprocess.run([HERE / "lab", "down", "--lab", self.lab_name], check=False, capture_output=True)
 
+    def list_options(self) -> list[str]:
+        """Return the options for each run of the operator."""
+        replacements = HERE / "examples" / f"{self.system}.yml"
+        return ["-e", f"@{replacements}"] * replacements.exists() + ["-e", "@variables.yml"] * bool(self.variables)
+
     def start_playbook(self, *arguments: str, by_lab: bool = False) -> subprocess.Popen[str]:
         """Start ansible-playbook as the operator would; or ``by_lab``, from outside and with all machines."""
         inventories = [str(self._lab_inventory)] if by_lab else ["inventory.yml", "lab-inventory.yml"]
         network = [] if by_lab else ["nsenter", "--net", f"--target={self.lab.state.nodes['client'].pid}"]
-        replacements = HERE / "examples" / f"{self.system}.yml"
-        options = (
-            ["-e", "ansible_connection=steadfast_lab ansible_user=root"]
-            if by_lab
-            else ["-e", f"@{replacements}"] * replacements.exists() + ["-e", "@variables.yml"] * bool(self.variables)
-        )
+        options = ["-e", "ansible_connection=steadfast_lab ansible_user=root"] if by_lab else self.list_options()
         environment = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}
         environment.update(
             ANSIBLE_COLLECTIONS_PATH=str(self.directory / "collections"),

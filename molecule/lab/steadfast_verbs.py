@@ -12,12 +12,15 @@ import signal
 import time
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
+from typing import TypeVar
 
 from steadfast_examples import ARTEFACT, HERE, Example
 
+_ExampleT = TypeVar("_ExampleT", bound=Example)
+
 
 @contextmanager
-def open_example(example: Example) -> Iterator[Example]:
+def open_example(example: _ExampleT) -> Iterator[_ExampleT]:
     """Build the cluster, and remove it afterwards. With ``STEADFAST_KEEP=1`` it stays, and the next run uses it."""
     keeps, marker = bool(os.environ.get("STEADFAST_KEEP")), example.directory / "is-built"
     try:

@@ -57,7 +57,7 @@ def read_listeners(run: Run) -> list[Listener]:
     """Return the TCP and UDP sockets of this node that wait for clients. Without root, owners are missing."""
     output = run(["ss", "--no-header", "--listening", "--numeric", "--tcp", "--udp", "--processes", "--extended"])[1]
     pids = {pid for _name, pid in _PROCESS.findall(output)}
-    return parse_listeners(output, {pid: _read_unit_name(pid) for pid in pids})
+    return parse_listeners(output, {pid: read_unit_name(pid) for pid in pids})
 
 
 def parse_listeners(output: str, units: dict[str, str]) -> list[Listener]:
@@ -140,6 +140,7 @@ def _normalize_address(host: str) -> str:
     return str(ipaddress.IPv6Address(host).ipv4_mapped or host) if ":" in host else host
 
 
-def _read_unit_name(pid: str) -> str:
+def read_unit_name(pid: str) -> str:
+    """Return the service that a process belongs to, without its suffix; or ''."""
     units = re.findall(r"/([^/\n]+)\.service(?=/|$)", read_text(f"/proc/{pid}/cgroup"), re.MULTILINE)
     return units[-1] if units else ""

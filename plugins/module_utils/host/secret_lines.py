@@ -15,7 +15,7 @@ from collections.abc import Collection
 _MARK = "Diffs hide secrets after these starts of lines:"
 _MARK_LINE = re.compile(rf"(?m)^(?:#|<!--) {_MARK}((?: \d+:\w+)+)(?: -->)?\n")
 #: Text that is probably followed by a secret. "token" alone is a timeout of corosync.
-_BEFORE_SECRET = re.compile(
+SECRET_AFTER_KEYWORD = re.compile(
     r"""(?ix)
     (   (?: \w*(?:passw(?:or)?d|passphrase|secret|api[_-]?key) | \b(?:\w+_)?(?:pass|pwd) | requirepass | masterauth
             | [\w-][_-]token | \bbearer ) ["']? (?:[ \t]*[=:][ \t]*|[ \t]+(?=[^\s{=:-])) ["']?
@@ -37,7 +37,7 @@ def is_plain_value(value: str) -> bool:
 
 def mask_after_keywords(text: str) -> str:
     """Return the text with *** after ``DB_PASSWORD=``, ``--token``, the user in a URL, and the like."""
-    return _BEFORE_SECRET.sub(r"\1***", text)
+    return SECRET_AFTER_KEYWORD.sub(r"\1***", text)
 
 
 def format_secret_mark(text: str, secrets: Collection[str]) -> str:

@@ -1,0 +1,100 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Clusters that are built by hand, with the shell scripts in ``tests/estates``. No role touches them before a test."""
+
+from __future__ import annotations
+
+import json
+import os
+import shutil
+import subprocess
+from dataclasses import dataclass
+from pathlib import Path
+
+import yaml
+from steadfast_examples import HERE, ROOT, Example
+
+#: Each secret of an estate has this text.
+SECRET_MARK = "Zq7x"
+_VAULT = "--vault-password-file=vault-password"
+
+
+@dataclass(frozen=True)
+class Estate(Example):
+    """The machines of an example. Its inventory has only hosts: no group, and no variable of a role."""
+
+    purpose: str = "estate"
+
+    def build(self) -> None:
+        """Boot the machines, and build the healthy cluster. Raises RuntimeError."""
+        self.boot()
+        self.run_script("build.sh")
+
+    def write_inventory(self) -> None:
+        """Write the operator's files."""
+        super().write_inventory()
+        hosts = {"all": {"hosts": dict.fromkeys(self.nodes)}}
+        (self.directory / "inventory.yml").write_text(yaml.safe_dump(hosts), encoding="utf-8")
+        (self.directory / "vault-password").write_text(os.urandom(12).hex(), encoding="utf-8")
+
+    def list_options(self) -> list[str]:
+        """Return the options for each run: the password of the vault, and the directory that adopt has written."""
+        return [_VAULT, *(f"--inventory={path}" for path in self.directory.glob("adopted/*/inventory.yml"))]
+
+    def run_script(self, name: str) -> None:
+        """Run ``build.sh`` or ``plant.sh``. Raises RuntimeError."""
+        lab = yaml.safe_load(self._lab_inventory.read_text(encoding="utf-8"))["all"]
+        service, program = lab["vars"]["lab_networks"]["service"], self.directory / "exec"
+        program.write_text(f'#!/bin/sh\nnode=$1; shift\nexec {HERE}/lab exec --lab {self.lab_name} "$node" -- "$@"\n')
+        program.chmod(0o755)
+        variables = {"LAB_EXEC": str(program), "ESTATE_DIR": str(self.directory), "ROUTER": service["router"]}
+        variables.update(VIP=service["vips"][0], VIP2=service["vips"][1])
+        for host in self.nodes:
+            addresses = lab["hosts"][host]["lab_addresses"]
+            variables.update({f"IP_{host}": addresses["service"], f"IP2_{host}": addresses["cluster"]})
+        result = subprocess.run(
+            ["bash", name],
+            cwd=ROOT / "tests" / "estates" / self.system,
+            env={**os.environ, **variables},
+            stdin=subprocess.DEVNULL,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            text=True,
+            check=False,
+        )
+        if result.returncode:
+            raise RuntimeError(f"{name} ended with {result.returncode}:\n{result.stdout[-5000:]}")
+
+    def adopt(self) -> str:
+        """Run adopt, and return the value for ``target``. Raises AssertionError if a secret shows."""
+        self.forget_adoption()
+        check_no_secret(self.check_playbook("steadfast.ha.adopt", "-vvv"), self.directory / "adopted")
+        (inventory,) = self.directory.glob("adopted/*/inventory.yml")
+        return str(next(iter(yaml.safe_load(inventory.read_text(encoding="utf-8")))))
+
+    def forget_adoption(self) -> None:
+        """Remove what adopt has written, so that the next runs have no variables again."""
+        shutil.rmtree(self.directory / "adopted", ignore_errors=True)
+
+
+def run_checkup(example: Example) -> dict[str, str]:
+    """Return each rule that fires -> its evidence, one ``HOST LOCATION TEXT`` a line.
+
+    Raises AssertionError if a secret shows, or unless there is exactly one cluster.
+    """
+    check_no_secret(example.check_playbook("steadfast.ha.checkup", "-vvv"), example.directory / "checkup")
+    report = json.loads((example.directory / "checkup" / "report.json").read_text(encoding="utf-8"))
+    if [cluster["system"] for cluster in report["clusters"]] != [example.system]:
+        raise AssertionError(f"The clusters are {report['clusters']}; not checked: {report['not_checked']}")
+    return {
+        finding["rule"]: "\n".join(f"{fact['host']} {fact['location']} {fact['text']}" for fact in finding["evidence"])
+        for finding in report["findings"]
+    }
+
+
+def check_no_secret(output: str, directory: Path) -> None:
+    """Raise AssertionError if the output of a run, or a file in the directory, has a secret of an estate."""
+    texts = {str(path): path.read_text(encoding="utf-8") for path in directory.rglob("*") if path.is_file()}
+    marks = (SECRET_MARK, SECRET_MARK.encode().hex())
+    if leaks := [name for name, text in {"output": output, **texts}.items() if any(mark in text for mark in marks)]:
+        raise AssertionError(f"A secret is in {leaks}")
