@@ -13,6 +13,8 @@ version_added: 0.1.0
 description:
   - Asks every declared instance, and every other member that they know of, and compares that with what is declared.
   - Without O(nodes) it needs no arguments. It finds the instances of this node, and expects the members that they know.
+  - That includes instances that the role did not make. It takes their password from their files.
+  - With only one entry in O(nodes), it expects the members that this instance knows.
   - Changes nothing. With O(write_test) it writes one key on every master, and deletes it again.
 author: the steadfast.ha authors (@steadfast-ha)
 attributes:
@@ -27,7 +29,7 @@ options:
   nodes:
     required: false
   ports:
-    description: Instances of this node that have to run. Without it and O(nodes), all that the role has made here.
+    description: Instances of this node that have to run. Without it and O(nodes), all that it finds.
     type: list
     elements: int
   service_name:

@@ -48,6 +48,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.host.process import H
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster import apply
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.instance import change
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.instance.found import find_foreign
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.instance.local import LocalInstance
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.instance.sandbox import ConfigRejected
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.resp import CommandError
@@ -73,6 +74,7 @@ def retire_instance(module: AnsibleModule, local: LocalInstance) -> None:
 
 def save_snapshot(module: AnsibleModule, local: LocalInstance) -> str:
     """Let an instance write an RDB snapshot, and return its path."""
+    local = find_foreign(module.run_command, local.layout, [local.port]).get(local.port, local)
     return change.save_snapshot(local, module.params["rollback_dir"] or "")
 
 

@@ -55,6 +55,7 @@ KERNEL = [("sysctl", {"net.core.somaxconn": 4096}), ("manage_selinux", False)]
 WITHOUT_EFFECT = {
     "allowed_repairs": "consent for steps that the plan names",
     "allow_unsafe_change": "consent for steps that the plan names",
+    "replace_config": "consent for steps that the plan names",
     "move_batch": "the pace of a move that another variable asks for",
     "move_pause": "the pace of a move that another variable asks for",
     "settle_timeout": "how long the run waits",

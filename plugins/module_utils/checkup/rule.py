@@ -66,6 +66,12 @@ class FoundCluster(Generic[DetailsT]):
         """The members that run."""
         return [member for member in self.members if member.pid]
 
+    def get_failure_domain(self, host: str) -> str:
+        """Return the hosts that fail together with this one. If all do, a common rule says so; then only this one."""
+        own = self.machines[host]["physical_id"]
+        together = [other for other in self.hosts if own and self.machines[other]["physical_id"] == own]
+        return " and ".join(together) if 0 < len(together) < len(self.hosts) else host
+
     @property
     def others(self) -> list[Member[DetailsT]]:
         """The members of the other clusters of this system."""

@@ -76,6 +76,22 @@ def parse_units(output: str) -> dict[str, Unit]:
     return units
 
 
+def list_commands(run: Run, *words: str) -> dict[str, list[str]]:
+    """Return service -> its ExecStart, for those with one of these words in their name or their file."""
+    files = [*Path(ADMIN_DIR).glob("*.service"), *Path(ADMIN_DIR).glob("*.wants/*.service")]
+    names = {
+        file.name for file in files if "@." not in file.name and any(word in read_text(str(file)) for word in words)
+    }
+    patterns = [pattern for word in words for pattern in (f"{word}.service", f"*{word}*.service")]
+    units = read_units(run, [*sorted(names), *patterns], "ExecStart")
+    return {name: command for name, unit in units.items() if (command := parse_command(unit))}
+
+
+def parse_command(unit: Unit) -> list[str]:
+    """Return the words of the property ExecStart. systemd prints them without their quotes."""
+    return unit.get("ExecStart", "").partition("argv[]=")[2].partition(" ; ")[0].split()
+
+
 def get_main_pid(unit: Unit) -> int:
     """Return the id of the main process, or 0. Needs the property MainPID."""
     return int(unit.get("MainPID") or 0)

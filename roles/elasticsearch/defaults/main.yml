@@ -19,6 +19,7 @@ elasticsearch_source: {}
 elasticsearch_repository_url: https://artifacts.elastic.co
 elasticsearch_repository_key_fingerprint: 46095ACC8548582C1A2699A9D27D666CD88E42B4
 elasticsearch_prefix: /opt
+elasticsearch_home: ""
 elasticsearch_java_packages: []
 elasticsearch_java_home: "{{ '/usr' if elasticsearch_java_packages else '' }}"
 elasticsearch_plugins: []

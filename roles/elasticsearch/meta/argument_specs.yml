@@ -101,6 +101,10 @@ argument_specs:
         type: path
         default: /opt
         description: Directory below which archives are unpacked, each into a directory of its version.
+      elasticsearch_home:
+        type: str
+        default: ""
+        description: Directory of an archive that is unpacked already. Then the role needs no O(elasticsearch_source), and cannot upgrade.
       elasticsearch_java_packages:
         type: list
         default: []

@@ -16,8 +16,9 @@
         group: "{{ elasticsearch_service_group }}"
         system: true
         create_home: false
-        home: /nonexistent
-        shell: /usr/sbin/nologin
+        # The user of an adopted node may be one that people log in with.
+        home: "{{ omit if elasticsearch_replace_config | bool and __elasticsearch_state.version else '/nonexistent' }}"
+        shell: "{{ omit if elasticsearch_replace_config | bool and __elasticsearch_state.version else '/usr/sbin/nologin' }}"
 
     - name: Create the directories of Elasticsearch
       steadfast.ha.node_files:

@@ -91,6 +91,7 @@ redis_cluster_allow_data_move: false
 redis_cluster_move_batch: 100
 redis_cluster_move_pause: 0
 redis_cluster_allow_unsafe_change: false
+redis_cluster_replace_config: false
 redis_cluster_settle_timeout: 60
 
 # The ports that the role node opens

@@ -402,6 +402,11 @@ argument_specs:
         type: bool
         default: false
         description: Carry out a change that interrupts clients or loses keys, and restart instances although the cluster is not healthy?
+      redis_cluster_replace_config:
+        type: bool
+        default: false
+        description:
+          - Take over the declared instances that this role did not make, and accept a short password. C(steadfast.ha.adopt) sets it.
       redis_cluster_settle_timeout:
         type: int
         default: 60

@@ -7,6 +7,7 @@
     system: redis_cluster
     # The name of the group may be known only to the play that built the cluster.
     members: "{{ ansible_play_hosts_all }}"
+    extra: {is_verifying: true}
   register: __redis_cluster_params
 
 # The cluster is compared with the instances of the inventory. The next two tasks list them.

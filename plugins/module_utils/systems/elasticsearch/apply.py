@@ -17,8 +17,9 @@ from ...host import systemd
 from ...host.files import read_text, write_atomically
 from ...pipeline.errors import ValidationError
 from ...pipeline.templates import format_location
+from ...uninstall.record import forbid_return
 from . import disk, health, install, keystore, pkcs12, settings, state
-from .local import EXTRACTED_CA, PACKAGE_HOME, ROLE_MARK, Node, Service, read_version
+from .local import EXTRACTED_CA, PACKAGE_HOME, ROLE_MARK, Node, Service, locate_node, read_version
 from .types import Config
 
 _TEST_HEAP_MIB = 512
@@ -33,7 +34,7 @@ class _Locations(TypedDict):
 
 def list_desired_files(config: Config) -> dict[str, str]:
     """Return path -> text of the files that the role writes, with those of an archive that is unpacked."""
-    vendor_files = {name: read_text(f"{config['home']}/config/{name}") for name in _VENDOR_FILES}
+    vendor_files = {name: read_text(f"{config['vendor_dir']}/{name}") for name in _VENDOR_FILES}
     vendor_files["jvm.options"] = settings.relocate_jvm_paths(
         vendor_files["jvm.options"], config["data_dir"][0], config["log_dir"]
     )
@@ -129,7 +130,9 @@ def run_test_node(node: Node, config: Config) -> None:
         os.makedirs(home, exist_ok=True)
         binds.append(f"{staging}/package{home}:{home}")
     heap = min(config["heap"] // 2**20, _TEST_HEAP_MIB)
-    test_node = replace(node, service=replace(node.service, service_name=f"{node.service.service_name}-trial"))
+    test_node = replace(
+        node, server=None, service=replace(node.service, service_name=f"{node.service.service_name}-trial")
+    )
     test_unit = test_node.service.unit_name
     unit = Path("/run/systemd/system", test_unit)
     unit.write_text(
@@ -184,6 +187,9 @@ def back_up_and_stop(node: Node) -> None:
 def install_files(node: Node, config: Config, arguments: str, is_wiped: bool) -> None:
     """Give the stopped node its staged files, and move its data. Raises ValidationError."""
     config_dir, data_dirs, staging = config["config_dir"], node.data_dirs, node.service.staging_dir
+    is_upgraded = read_version(node.home) != config["version"]
+    if is_upgraded or disk.plan_moves(data_dirs, config["data_dir"])[0]:
+        forbid_return("elasticsearch")
     # only the data that the node would start with: its id was confirmed
     for directory in (
         disk.read_identities([*disk.plan_moves(data_dirs, config["data_dir"])[0], *config["data_dir"]])
@@ -245,6 +251,7 @@ def restore_files(node: Node, wait_s: float) -> str:
         Path(path).unlink(missing_ok=True)
     files = {path: copy.read_bytes() for path, copy in backup_by_path.items() if copy.exists()}
     _replace_files(node, previous, files, backup, node.data_dirs)
+    node = locate_node(replace(node), may_be_other_unit=False)
     if is_stopped_by_hand:
         return "It has its previous files back, and stays stopped"
     Path(node.service.arguments_file).touch()

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 from ...pipeline.errors import NEEDS_ROOT, ValidationError
 from ...pipeline.types import Arguments
 from .api import ApiError
-from .local import Node, Service
+from .local import Node, Service, locate_node
 
 if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule
@@ -29,9 +29,9 @@ def run_on_node(module: AnsibleModule, work: Callable[[Node], Arguments]) -> Non
         module.fail_json(msg=NEEDS_ROOT)
     options = module.params.get("config", module.params)
     try:
-        result = work(
-            Node(module.run_command, options["user"], options["password"] or "", Service.from_options(options))
-        )
+        node = Node(module.run_command, options["user"], options["password"] or "", Service.from_options(options))
+        # A step that writes files keeps to the unit of the variables.
+        result = work(locate_node(node, may_be_other_unit="config" not in module.params))
     except (ValidationError, ApiError, OSError) as error:
         result = {"failed": True, "msg": str(error)}
     # With the password "elastic", Ansible would turn every path into /var/lib/********search.

@@ -46,7 +46,7 @@ def render_config(host: ElasticsearchHost, render: Render) -> Config:
     files = {file["path"]: file["content"] for file in ([options, yml] if reads_options_dir else [yml])}
     is_archive = params["install"] == "archive"
     unit_values: UnitValues = {
-        "home": f"{params['prefix']}/elasticsearch-{version}" if is_archive else PACKAGE_HOME,
+        "home": (params["home"] or f"{params['prefix']}/elasticsearch-{version}") if is_archive else PACKAGE_HOME,
         "arguments_file": service.arguments_file,
         "data_dirs": data_dirs,
         "writable_dirs": [*data_dirs, *log_dirs, *repository_dirs],
@@ -60,7 +60,7 @@ def render_config(host: ElasticsearchHost, render: Render) -> Config:
     sources = {
         f"{service.download_dir}/{plugin['name']}.zip": plugin for plugin in params["plugins"] if "checksum" in plugin
     }
-    if params["install"] != "repository":
+    if params["install"] != "repository" and not params["home"]:
         sources[download] = params["source"]
     return {
         "yml": yml,
@@ -76,6 +76,8 @@ def render_config(host: ElasticsearchHost, render: Render) -> Config:
         "files": files,
         "version": version,
         "home": unit_values["home"],
+        "vendor_dir": config_dir if params["home"] else f"{unit_values['home']}/config",
+        "replace_config": params["replace_config"],
         "config_dir": config_dir,
         "data_dir": data_dirs,
         "log_dir": log_dirs[0],

@@ -25,6 +25,10 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         raise ValidationError(
             "The elected master is not among these nodes. Run the drill on all hosts of the Elasticsearch cluster"
         )
+    if nodes := [node for node, own in query.states.items() if not own["service_name"]]:
+        raise ValidationError(
+            f"On {', '.join(nodes)}, a drill could not start Elasticsearch again. Give it a systemd unit"
+        )
     state = query.states[holder]
     limit = state["cluster_settings"].get(ALLOCATION, "all")
     if limit.lower() != "all":

@@ -14,11 +14,13 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, fields, replace
 from functools import cached_property
 
+from ...checkup.node import Node as Host
 from ...host import systemd
 from ...host.files import read_text
 from ...host.listeners import Listener, is_listening_at, read_tcp_listeners
 from ...pipeline.errors import ValidationError
 from .api import ApiError, Client, Credentials, Unreachable, Untrusted
+from .found import Server, find_servers
 from .members import ANY_ADDRESS
 from .parser import parse_settings
 from .schema import to_list
@@ -110,6 +112,8 @@ class Node:
     user: str = ""
     password: str = ""
     service: Service = Service()
+    #: what its process says, if the role has not written its unit
+    server: Server | None = None
 
     def run_checked(self, *command: str, **options: str | None) -> str:
         """Run a command and return its output. Raises ValidationError with its error."""
@@ -121,7 +125,11 @@ class Node:
     @cached_property
     def unit(self) -> systemd.Unit:
         """Properties of the unit."""
-        return systemd.read_unit(self.run, self.service.unit_name, *_PROPERTIES.split())
+        unit = systemd.read_unit(self.run, self.service.unit_name, *_PROPERTIES.split())
+        if self.server and not (self.server.unit and unit.get("User")) and os.path.exists(f"/proc/{self.server.pid}"):
+            # It was started by hand, or by an init script.
+            return {**unit, "ActiveState": "active", "MainPID": str(self.server.pid), "UID": str(self.server.uid)}
+        return unit
 
     @property
     def unit_text(self) -> str:
@@ -150,17 +158,22 @@ class Node:
     @property
     def home(self) -> str:
         """The directory of the program."""
-        return self.get_variable("ES_HOME", PACKAGE_HOME)
+        return self.get_variable("ES_HOME", self.server.home if self.server else PACKAGE_HOME)
 
     @property
     def config_dir(self) -> str:
         """The directory of the configuration."""
-        return self.get_variable("ES_PATH_CONF", PACKAGE_CONFIG)
+        return self.server.config_dir if self.server else self.get_variable("ES_PATH_CONF", PACKAGE_CONFIG)
 
     @cached_property
     def settings(self) -> Settings:
         """The settings in the node's elasticsearch.yml."""
-        return parse_settings(read_text(f"{self.config_dir}/elasticsearch.yml"))
+        return {**parse_settings(read_text(self.config_file)), **(self.server.options if self.server else {})}
+
+    @property
+    def config_file(self) -> str:
+        """The path of elasticsearch.yml."""
+        return f"{self.config_dir}/{self.server.product if self.server else 'elasticsearch'}.yml"
 
     @property
     def data_dirs(self) -> list[str]:
@@ -219,6 +232,23 @@ class Node:
             "--output=cat",
         ]
         return find_cause(self.run(command)[1])
+
+
+def attach_server(node: Node, server: Server) -> Node:
+    """Return the node with the unit and the paths of a server that was found."""
+    name = server.unit.removesuffix(".service") or node.service.service_name
+    return replace(node, server=server, service=replace(node.service, service_name=name))
+
+
+def locate_node(node: Node, *, may_be_other_unit: bool) -> Node:
+    """Return the node. If the role has not written its unit, with what its process says."""
+    if ROLE_MARK in node.unit_text or node.is_masked:
+        return node
+    servers = [server for server in find_servers(Host(node.run)) if systemd.REVISION not in server.environment]
+    own = [server for server in servers if server.unit == node.service.unit_name]
+    if not own and may_be_other_unit and node.service.service_name == Service.service_name:
+        own = [server for server in servers if server.product == "elasticsearch"]
+    return attach_server(node, own[0]) if len(own) == 1 else node
 
 
 def choose_login(node: Node, former_password: str | None) -> Node:

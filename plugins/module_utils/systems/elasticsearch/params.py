@@ -152,6 +152,8 @@ def _check_values(variables: Variables) -> list[str]:
 
 def _check_paths(variables: Variables) -> list[str]:
     errors = [] if variables["data_dir"] else ["elasticsearch_data_dir is empty. Name at least one directory"]
+    if variables["home"] and variables["install"] != "archive":
+        errors.append("elasticsearch_home needs elasticsearch_install=archive")
     # Root copies files from there, and empties its subdirectories.
     work_dir = f"{variables['work_dir']}/"
     errors += [
@@ -167,7 +169,7 @@ def _check_paths(variables: Variables) -> list[str]:
         )
     return errors + [
         f"elasticsearch_{key}: {error}"
-        for key in ("data_dir", *_DIRECTORIES, "repository_paths")
+        for key in ("data_dir", "home", *_DIRECTORIES, "repository_paths")
         for path in to_list(variables[key])
         for error in check_directory(path, variables["unit_extra"])
     ]
@@ -197,7 +199,7 @@ def _check_sources(variables: Variables) -> list[str]:
     """Return the errors in the url, file and checksum of the program and of each plugin."""
     errors = check_unique("elasticsearch_plugins", [plugin.get("name") for plugin in variables["plugins"]])
     sources = {f"plugins {item.get('name')}": item for item in variables["plugins"] if set(item) != {"name"}}
-    sources.update({} if variables["install"] == "repository" else {"source": variables["source"]})
+    sources.update({} if variables["install"] == "repository" or variables["home"] else {"source": variables["source"]})
     if not re.fullmatch(r"[0-9A-Fa-f]{40}", variables["repository_key_fingerprint"]):
         errors.append("elasticsearch_repository_key_fingerprint must have 40 hexadecimal digits, without blanks")
     keys = ("name", "url", "file", "checksum")

@@ -245,24 +245,30 @@ def check_discovery(config: Config, members: Sequence[Member]) -> Findings:
     return Findings([f"{place}: the seed hosts lack the master-eligible node {missing}. Add it"])
 
 
-def check_recovery(config: Config, members: Sequence[Member]) -> Findings:
-    """Check that gateway.recover_after_* does not ask for more nodes than the cluster has.
-
-    After all nodes were down, the cluster opens its indices only when it has so many. Source: "Local gateway".
-    """
+def list_recovery_limits(settings: Settings, members: Sequence[Member]) -> list[tuple[str, int, int]]:
+    """Return name, value and the number of such nodes, for each gateway.recover_after_* that spares no node."""
     counts = {
         "gateway.recover_after_nodes": sum(is_data_node(member) or is_master_eligible(member) for member in members),
         "gateway.recover_after_data_nodes": sum(map(is_data_node, members)),
         "gateway.recover_after_master_nodes": sum(map(is_master_eligible, members)),
     }
+    limits = [
+        (name, int(value), count) for name, count in counts.items() if (value := str(settings.get(name))).isdigit()
+    ]
+    return [(name, needed, count) for name, needed, count in limits if needed > count or needed == count > 1]
+
+
+def check_recovery(config: Config, members: Sequence[Member]) -> Findings:
+    """Check that gateway.recover_after_* does not ask for more nodes than the cluster has.
+
+    After all nodes were down, the cluster opens its indices only when it has so many. Source: "Local gateway".
+    """
     errors, warnings = [], []
-    for name, count in counts.items():
-        value = str(config["settings"].get(name, ""))
-        needed = int(value) if value.isdigit() else 0
+    for name, needed, count in list_recovery_limits(config["settings"], members):
         recovery_setting = f"{locate_setting(config, name)}: {name} is {needed}, and the cluster has {count} such nodes"
         if needed > count:
             errors.append(f"{recovery_setting}. After a power cut, it would never serve again. Lower this setting")
-        elif needed == count > 1:
+        else:
             warnings.append(f"{recovery_setting}. After a power cut, it serves only when all are back")
     return Findings(errors, warnings)
 
@@ -274,16 +280,22 @@ def check_majority(members: Sequence[Member], leaving: Sequence[str]) -> list[st
     return ["node.roles (elasticsearch_node_roles): the cluster needs a node with the role 'master' that stays"]
 
 
+def check_foreign(params: Params, state: State) -> list[str]:
+    """Return an error for a node that the role did not make, unless the run may take it over."""
+    if not state["is_foreign"] or (params["replace_config"] and state["service_name"] == params["service_name"]):
+        return []
+    return [
+        "an Elasticsearch cluster runs here that this role did not make. To take it over, run steadfast.ha.adopt. It "
+        "writes the variables, with elasticsearch_service_name and elasticsearch_replace_config=true"
+    ]
+
+
 def check_running_node(config: Config, params: Params, state: State) -> list[str]:
     """Return the errors of a change to an existing node: upgrade path, foreign files, settings that split it off."""
     settings, present = config["settings"], state["settings"]
     errors = check_upgrade_path(config["version"], state["version"]) if state["master"] else []
     errors += [] if errors else check_old_indices(config["version"], state["index_versions"])
-    if state["is_foreign"] and not params["replace_config"]:
-        errors.append(
-            "the node has data, and a configuration that this role did not write. To replace the configuration, set "
-            "elasticsearch_replace_config=true; a dated copy is kept"
-        )
+    errors += check_foreign(params, state)
     port = str(get_transport_port(settings))
     pairs = {
         "cluster.name": (state["cluster_name"], settings["cluster.name"]),

@@ -125,7 +125,7 @@ def read_state(node: Node, check: Callable[[NodeView], list[str]], wait_s: float
         "unreachable_members": find_unreachable_members(view),
         "data": data,
         "joined": service.joined_file if os.path.exists(service.joined_file) else joined_unit,
-        "service_name": service.service_name,
+        "service_name": "" if node.server and not node.server.unit else service.service_name,
         "memory": {"bytes": memory.bytes, "source": memory.source},
         "interfaces": interfaces,
         "default_interface": network.read_default_interface(node.run),

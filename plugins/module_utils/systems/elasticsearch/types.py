@@ -75,6 +75,7 @@ class Params(CommonParams, ServiceOptions):
     install: str
     source: Source
     prefix: str
+    home: str
     java_packages: list[str]
     #: what the distribution needs to download and unpack Elasticsearch
     tool_packages: list[str]
@@ -198,6 +199,7 @@ class Snapshot(TypedDict, total=False):
 class State(View, CommonState):
     """The result of the module elasticsearch_info."""
 
+    #: empty for a server that was started by hand
     service_name: str
     is_listening: bool
     #: where other hosts reach its HTTP port
@@ -330,6 +332,9 @@ class Config(ServiceOptions):
     files: dict[str, str]
     version: str
     home: str
+    #: where jvm.options and log4j2.properties are taken from
+    vendor_dir: str
+    replace_config: bool
     config_dir: str
     data_dir: list[str]
     log_dir: str

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from typing import Optional, TypedDict
 
-from ...uninstall.types import Footprint
+from ...uninstall.types import RETURN_NOTE, Footprint
 from . import keystore
 from .local import EXTRACTED_CA, PACKAGE_HOME, Service
 from .types import Config, Params
@@ -26,6 +26,7 @@ def describe_footprint(variables: _Variables, params: Params, config: Optional[C
     is_archive, home = params["install"] == "archive", f"{params['prefix']}/elasticsearch-{params['version']}"
     data = [*config["data_dir"], config["log_dir"]] if config else [*params["data_dir"], variables["log_dir"]]
     directories = config["directories"] if config else variables["repository_paths"]
+    is_adopted = params["replace_config"]
     return Footprint(
         units=[service.unit_name],
         paths=[
@@ -49,5 +50,14 @@ def describe_footprint(variables: _Variables, params: Params, config: Optional[C
         users=[service.service_user],
         groups=[service.service_group],
         packages=[*params["java_packages"], *([] if is_archive else ["elasticsearch"])],
-        cluster_paths=[f"{data[0]}/node*"],
+        owned_directories=[
+            config_dir,
+            f"{config_dir}/jvm.options.d",
+            f"{params['home'] or PACKAGE_HOME}/plugins",
+            *directories,
+        ]
+        if is_adopted
+        else [],
+        cluster_paths=[] if is_adopted else [f"{data[0]}/node*"],
+        notes=[RETURN_NOTE] if is_adopted else [],
     )

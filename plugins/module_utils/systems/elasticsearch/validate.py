@@ -19,7 +19,7 @@ from ...pipeline.errors import ValidationError
 from . import disk, install, keystore, objects, pkcs12
 from .api import ApiError, Unreachable
 from .apply import list_desired_files
-from .heap import OPTION
+from .heap import OPTION, split_heap
 from .local import EXTRACTED_CA, ROLE_MARK, Node, read_version
 from .types import ApiObject, Config, Identity, Settings, Validation
 from .upgrade import check_upgrade_path
@@ -66,6 +66,10 @@ def validate_config(node: Node, config: Config) -> Validation:
     reasons = reasons or _list_restart_reasons(node, config)
 
     is_installed = read_version(config["home"]) == config["version"]
+    if not is_installed and config["download"].endswith(".tar.gz") and config["download"] not in config["sources"]:
+        errors.append(
+            f"elasticsearch_home has no version {config['version']}. To install it, set elasticsearch_source instead"
+        )
     needed_files = [f"{node.service.download_dir}/{name}.zip" for name in missing_plugins] + (
         [] if is_installed else [config["download"]]
     )
@@ -77,6 +81,11 @@ def validate_config(node: Node, config: Config) -> Validation:
     steps += _list_missing_prerequisites(node, config, will_start=bool(reasons))
     finish = [] if reasons else _list_finish_steps(node, config)
     reasons += _list_boot_changes(node, config) if reasons and systemd.is_running(node.unit) else []
+    changes = (
+        [f"these settings change: {', '.join(changed_settings)}"]
+        if node.server and node.server.pid and changed_settings
+        else []
+    )
     if config["is_leaving"] or (config["is_stopped_by_hand"] and node.is_masked):
         errors, reasons, steps, finish, diffs = [], [], [], [], {}
     changed_objects = (
@@ -85,7 +94,12 @@ def validate_config(node: Node, config: Config) -> Validation:
     return {
         "errors": errors,
         "unmet": [],
-        "warnings": [*_check_certificates(node, config), *stores.warnings, *(in_memory[path] for path in in_use)],
+        "warnings": [
+            *changes,
+            *_check_certificates(node, config),
+            *stores.warnings,
+            *(in_memory[path] for path in in_use),
+        ],
         "is_pending": bool(reasons or steps or finish or changed_objects),
         "diffs": [diff for diff in diffs.values() if diff],
         "action": "none" if not reasons else "restart" if systemd.is_running(node.unit) else "start",
@@ -170,7 +184,15 @@ def _check_port_and_heap_conflicts(node: Node, config: Config) -> list[str]:
         for path in sorted(glob.glob(f"{config['config_dir']}/jvm.options.d/*.options"))
         for line in read_text(path).splitlines()
         if path not in config["files"] and not line.startswith("#") and any(map(OPTION.match, line.split()))
+        if not (config["replace_config"] and _is_same_heap(line, config["heap"]))
     ]
+
+
+def _is_same_heap(line: str, heap_bytes: int) -> bool:
+    try:
+        return bool(split_heap(str(heap_bytes), line.split()))
+    except ValidationError:
+        return False
 
 
 def _check_certificates(node: Node, config: Config) -> list[str]:

@@ -20,6 +20,7 @@ from .members import (
     resolve_address,
 )
 from .objects import VARIABLES
+from .rules import check_foreign
 from .schema import to_list
 from .types import ElasticsearchCluster, Member, Params, State, Values
 
@@ -78,6 +79,7 @@ def _describe_absent_member(cluster: ElasticsearchCluster, host: str) -> Member:
 def _compute_host_values(params: Params, state: State, members: list[Member], absent: list[Member]) -> Values:
     """Return the addresses, seed hosts, heap and certificates of one host. Raises ValidationError."""
     host, ca_dir, memory = params["host"], params["ca_dir"], state["memory"]
+    raise_errors(check_foreign(params, state))
     if not params["version"]:
         raise ValidationError("elasticsearch_version is not set. Set it to an exact version, such as 9.5.3")
     address = resolve_address(host, "address", params["address"], state)
@@ -142,7 +144,11 @@ def _check_local_files(cluster: ElasticsearchCluster) -> list[str]:
 
     Ansible searches for a relative path later. The node checks every file again.
     """
-    sources = [params["source"] for params in cluster.params.values() if params["install"] != "repository"]
+    sources = [
+        params["source"]
+        for params in cluster.params.values()
+        if params["install"] != "repository" and not params["home"]
+    ]
     sources += [plugin for params in cluster.params.values() for plugin in params["plugins"]]
     files = {(source["file"], source["checksum"]) for source in sources if os.path.isabs(source.get("file", ""))}
     return [error for path, checksum in sorted(files) for error in check_checksum(path, checksum, path)]

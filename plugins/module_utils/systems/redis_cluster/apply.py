@@ -9,8 +9,10 @@ from dataclasses import replace
 
 from ...host.process import Run
 from .arguments import build_credentials
+from .instance.adoption import adopt_instance
 from .instance.change import InstanceChange
 from .instance.drain import set_drained
+from .instance.found import find_foreign
 from .instance.local import LocalInstance, load_rendered_files
 from .instance.sandbox import run_test_server
 from .instance.tls import switch_tls
@@ -26,7 +28,10 @@ def apply_action(
     """
     instance = _find_instance(node, port)
     change = InstanceChange(run, node, instance)
-    if action == "start":
+    if action.startswith("restart") and (former := find_foreign(run, node["layout"], [port]).get(port)):
+        if action == "restart_now":
+            adopt_instance(run, node, instance, former)
+    elif action == "start":
         change.start(preparations)
     elif action == "take_over":
         change.take_over()

@@ -8,6 +8,7 @@ import os
 from typing import Optional
 
 from ...pipeline.types import Arguments
+from .client_files import read_client_file
 from .resp import Credentials
 from .topology.desired import DEFAULT_THRESHOLD, DesiredTopology, build_desired_topology
 from .types import Connection, Goal, TlsArgument
@@ -55,8 +56,7 @@ def build_credentials(connection: Connection, password: str = "") -> Credentials
     Raises OSError if the password file cannot be read.
     """
     if not password and (path := connection.get("password_file")):
-        with open(path, encoding="utf-8") as file:
-            password = file.readline().rstrip("\n")
+        password = read_client_file(path).partition("\n")[0]
     tls = connection.get("tls") or TlsArgument()
     return Credentials(
         username=connection.get("username", "default"),

@@ -33,6 +33,10 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         raise ValidationError(
             "The drill found no Redis master that serves slot 0. Run the playbook redis_cluster first"
         )
+    if nodes := sorted({node for node, own in instances.values() if own["is_foreign"] and not own["unit"]}):
+        raise ValidationError(
+            f"On {', '.join(nodes)}, a drill could not start Redis again. Give each instance a systemd unit"
+        )
     holder, master = holders[0]
     shard = next(shard for shard in cluster["shards"] if cluster["nodes"][shard["master"]]["id"] == master["id"])
     ids = [cluster["nodes"][name]["id"] for name in shard["replicas"]]

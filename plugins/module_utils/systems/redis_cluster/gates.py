@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from ...pipeline.errors import ValidationError, group_by_message
 from ...pipeline.plan import shorten_reasons
 from ...pipeline.types import Action
-from .health import advise_undrain, describe_stopped_by_hand, list_cluster_problems
+from .health import advise_undrain, check_foreign, describe_stopped_by_hand, list_cluster_problems, list_foreign
 from .instance.data import describe_member
 from .instance.formats import can_read_format, get_server_format
 from .params import get_client_port
@@ -61,7 +61,10 @@ def list_instances(cluster: RedisCluster) -> list[PlannedInstance]:
 
 def require_cluster(cluster: RedisCluster, *, allows_standalone: bool = False) -> None:
     """Raise ValidationError unless there is something for a verb to work on."""
-    if not any(params["stored_password"] for params in cluster.params.values()):
+    if errors := check_foreign(cluster):
+        if cluster.request.verb != "backup":
+            raise ValidationError(*errors)
+    elif not any(params["stored_password"] for params in cluster.params.values()):
         raise ValidationError("Redis is not set up on these nodes. Run steadfast.ha.redis_cluster first")
     if not any(state["running"] for state in cluster.states.values()):
         raise ValidationError("No instance runs. Run steadfast.ha.redis_cluster first")
@@ -138,6 +141,11 @@ def check_change(
             f"{message}. To accept this, run once with -e redis_cluster_allow_unsafe_change=true" for message in unsafe
         ]
     errors = [*group_by_message(by_instance), *_check_tls_ports(cluster), *starts.errors]
+    if list_foreign(cluster.states) and not any(instance.starts_with_data for instance in instances):
+        errors += [
+            f"The role takes over only a healthy cluster that is as declared: {text}"
+            for text in preview["cluster_problems"] or preview["steps"]
+        ]
     is_loss_planned = "lose_data" in params["allowed_repairs"] and bool(starts.backed_up - starts.overwritten)
     # The preview also sees replicas on hosts outside of this run. Their keys cannot be counted or copied.
     errors += [

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from ...pipeline.types import Health
-from .types import State
+from .types import RedisCluster, State
 
 
 def check_health(states: Mapping[str, State]) -> Health:
@@ -64,6 +64,30 @@ def find_stopped_members(states: Mapping[str, State]) -> dict[str, str]:
         for port, instance in state["instances"].items()
         if instance["is_stopped_by_hand"] and not any(f"@{port}.service" in problem for problem in state["problems"])
     }
+
+
+def list_foreign(states: Mapping[str, State]) -> list[str]:
+    """Return HOST:PORT of the instances that the role did not make, and has not taken over."""
+    return [
+        f"{host}:{port}"
+        for host, state in states.items()
+        for port, own in state["instances"].items()
+        if own["is_foreign"]
+    ]
+
+
+def check_foreign(cluster: RedisCluster) -> list[str]:
+    """Return an error if there are instances that the role did not make, unless this run may take them over."""
+    names, params = list_foreign(cluster.states), cluster.shared_params
+    declared = {f"{host}:{entry['port']}" for host, own in cluster.params.items() for entry in own["instances"]}
+    if not names or (
+        params["replace_config"] and declared >= set(names) and not (params["state"] or cluster.request.verb)
+    ):
+        return []
+    return [
+        f"A Redis Cluster runs here that this role did not make: {', '.join(names)}. To take it over, run "
+        "steadfast.ha.adopt, and then steadfast.ha.redis_cluster with the variables that it writes"
+    ]
 
 
 def advise_undrain(node: str) -> str:

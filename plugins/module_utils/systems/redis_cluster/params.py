@@ -118,6 +118,15 @@ def parse_params(host_input: HostInput) -> Params:
         _check_related_variables,
     ):
         errors += check(checked)
+    # A cluster that exists has its password already, and its clients have it, too.
+    exists = variables["replace_config"] or variables.get("is_verifying") or host_input.request.verb == "backup"
+    password = str(variables["password"] or "")
+    weak = (
+        check_password_strength("redis_cluster_password", password)
+        if exists and password and password.isprintable()
+        else []
+    )
+    errors = [error for error in errors if error not in weak]
     raise_errors(errors)
 
     ports = [instance["port"] for instance in variables["instances"]]
@@ -132,10 +141,11 @@ def parse_params(host_input: HostInput) -> Params:
         "instances": [instance for instance in variables["instances"] if instance["port"] not in leaving_ports],
         "leaving_ports": leaving_ports,
         "layout": select_keys(Layout, variables),
-        "password": str(variables["password"] or ""),
+        "password": password,
         "user_passwords": [str(password) for user in variables["users"] for password in user.get("passwords", ())],
         "stored_password": host_input.read_node_file(f"{variables['config_dir']}/password").decode().rstrip("\n"),
-        "warnings": [
+        "warnings": weak
+        + [
             f"{password_name} is a number, and its digits are used. Put it in quotes: "
             "YAML changes a number that starts with 0"
             for password_name, password in _list_passwords(checked)

@@ -13,6 +13,7 @@ from ...pipeline.templates import format_location
 from ...pipeline.types import Findings
 from . import memory, risks
 from .acl import Acl, parse_acl
+from .health import check_foreign
 from .parser import Config, FileError, IncludeReader, parse_config, quote_word
 from .topology.desired import BUS_OFFSET
 from .types import InstanceConfig, NodeConfig, RedisCluster
@@ -47,7 +48,7 @@ _NOT_FROM_INCLUDES = {
 }
 _PATH_DIRECTIVES = ("dir", "aclfile", "unixsocket")
 #: Directive -> the server's default. If members differ in these, a failover changes how the cluster behaves.
-_SHARED_DEFAULTS = {
+SHARED_DEFAULTS = {
     "cluster-node-timeout": "15000",
     "cluster-require-full-coverage": "yes",
     "cluster-allow-reads-when-down": "no",
@@ -62,6 +63,8 @@ _START_OPTIONS = ("--supervised", "--daemonize")
 
 def check_configs(cluster: RedisCluster) -> Findings:
     """Apply all rules to the rendered files of all hosts. Included files are checked on the node, by validate."""
+    if refusals := check_foreign(cluster):
+        return Findings(refusals)
     errors: dict[str, list[str]] = {}
     warnings: dict[str, list[str]] = {}
     configs: dict[str, Config] = {}
@@ -245,7 +248,7 @@ def check_restart_delay(config: Config, service: Service) -> Iterator[FileError]
     if config.get("cluster-enabled") != "yes" or config.get("appendonly") == "yes":
         return
     node_timeout, delay = (
-        config.get("cluster-node-timeout", _SHARED_DEFAULTS["cluster-node-timeout"]),
+        config.get("cluster-node-timeout", SHARED_DEFAULTS["cluster-node-timeout"]),
         service.find("RestartSec"),
     )
     if service.find("Restart").value in ("", "no") or not node_timeout.isdigit():
@@ -315,7 +318,7 @@ def find_config_warnings(config: Config) -> Iterator[FileError]:
 
 def _find_differences(config: Config, first_name: str, first: Config) -> Iterator[FileError]:
     """Yield a warning for each cluster-wide directive that has another value than on the first instance."""
-    for name, default in _SHARED_DEFAULTS.items():
+    for name, default in SHARED_DEFAULTS.items():
         value, first_value = config.get(name, default), first.get(name, default)
         if value != first_value:
             yield config.make_error(name, f"{name} is {value}, but {first_value} on {first_name}. Make it equal on all")

@@ -14,20 +14,37 @@ from ...host.memory import read_memory_limit
 from ...host.packages import detect_os_family
 from ...host.process import Run
 from ...host.selinux import has_selinux
+from ...pipeline.errors import ValidationError
 from ...pipeline.types import Findings, select_keys
 from .acl import check_logins, parse_acl
 from .arguments import build_credentials, parse_desired_topology
 from .health import describe_stopped_by_hand
 from .instance import drain, guard
 from .instance.aof import has_damaged_aof
-from .instance.local import LocalInstance, list_ports, read_saved_nodes
+from .instance.found import find_foreign
+from .instance.local import LocalInstance, list_ports
 from .replies import NodeLine, parse_fields, parse_nodes
 from .resp import Client, CommandError, Credentials, Unreachable
 from .topology.desired import DesiredTopology, Instance
 from .topology.discovery import read_views
 from .topology.report import check_bus_ports, check_writes, describe_cluster, list_problems_of_reachable
 from .topology.slots import format_ranges
-from .types import ClusterReport, InfoArguments, InstanceState, Layout, MemoryState, State
+from .types import ClusterReport, Connection, InstanceState, Layout, MemoryState, State
+
+#: those of redis_cluster_instances if it is not set
+_DEFAULT_PORTS = [6379]
+
+
+class InfoArguments(Connection, total=False):
+    """The options of the module redis_cluster_info."""
+
+    service_name: str
+    unit_dir: str
+    runtime_dir: str
+    ports: Optional[list[int]]
+    absent: list[str]
+    write_test: bool
+    check_majority: bool
 
 
 def read_state(run: Run, arguments: InfoArguments) -> State:
@@ -36,6 +53,9 @@ def read_state(run: Run, arguments: InfoArguments) -> State:
     ports = arguments["ports"]
     if ports is None:
         ports = [] if arguments["nodes"] else list_ports(layout)
+    is_undeclared = not arguments["nodes"] and arguments["ports"] in (None, _DEFAULT_PORTS) and not list_ports(layout)
+    foreign = find_foreign(run, layout, ports) if ports or is_undeclared else {}
+    ports = list(foreign) if foreign and is_undeclared else ports
     problems: list[str] = []
     warnings: list[str] = []
     if arguments["ports"] is None and not ports and not arguments["nodes"]:
@@ -44,9 +64,9 @@ def read_state(run: Run, arguments: InfoArguments) -> State:
     instances: dict[str, InstanceState] = {}
     member = None
     for port in ports:
-        local = LocalInstance(layout, port)
+        local = foreign.get(port) or LocalInstance(layout, port)
         instance, findings = _read_instance(run, local, write_test=arguments["write_test"])
-        instances[str(port)] = instance
+        instances[str(port)] = {**instance, "is_foreign": local.is_foreign}
         problems += findings.errors
         # A drill names no ports. It must not begin without the instance.
         if arguments["ports"] is None and instance["is_stopped_by_hand"] and not findings.errors:
@@ -85,6 +105,7 @@ def create_stopped_instance(node_id: str = "") -> InstanceState:
         running=False,
         stopped=True,
         is_stopped_by_hand=False,
+        is_foreign=False,
         server="",
         tls_port=0,
         id=node_id,
@@ -108,7 +129,7 @@ def create_stopped_instance(node_id: str = "") -> InstanceState:
 def _read_instance(run: Run, local: LocalInstance, *, write_test: bool = False) -> tuple[InstanceState, Findings]:
     """Return the state of an instance, and what is wrong with it."""
     logins, errors, warnings = Findings(), list[str](), list[str]()
-    saved = read_saved_nodes(local.written.config.get("dir"))
+    saved = local.read_nodes()
     state = create_stopped_instance(next((line.id for line in saved if line.is_myself), ""))
     state["is_drained"] = state["starts_drained"] = starts_drained = drain.starts_drained(local)
     try:
@@ -156,7 +177,10 @@ def _compare_with_files(client: Client, local: LocalInstance) -> tuple[list[str]
     config, errors, warnings = local.written.config, [], []
     password = client.call("CONFIG", "GET", "masterauth")[-1]
     is_changed = password not in (config.get("masterauth"), local.started.config.get("masterauth"))
-    if is_changed and not parse_acl(local.written.acl_text).accepts(config.get("masteruser", "default"), password):
+    if local.is_foreign:
+        if client.credentials.password and not password:
+            errors.append("masterauth is not set, so the instance cannot log in at a master. Set it")
+    elif is_changed and not parse_acl(local.written.acl_text).accepts(config.get("masteruser", "default"), password):
         errors.append(
             "masterauth was changed, so the instance cannot log in at a master again. Run the playbook redis_cluster"
         )
@@ -189,6 +213,8 @@ def _explain_stopped_instance(local: LocalInstance, *, is_by_hand: bool) -> list
     A cluster member that was stopped by hand gets no error here. The check of the cluster judges that.
     """
     config = local.written.config
+    if local.is_foreign:
+        return [f"{local.unit} does not run. See 'journalctl -u {local.unit}'"]
     if is_by_hand:
         is_standalone = bool(local.written.config_text) and config.get("cluster-enabled") != "yes"
         return [describe_stopped_by_hand(local.unit, is_member=False)] if is_standalone else []
@@ -205,6 +231,7 @@ def _describe_running_instance(info: dict[str, str], lines: tuple[NodeLine, ...]
         running=True,
         stopped=False,
         is_stopped_by_hand=False,
+        is_foreign=False,
         server=f"{info.get('server_name', 'redis')} {info.get('valkey_version') or info['redis_version']}",
         tls_port=tls_port,
         id=myself.id if myself else "",
@@ -232,13 +259,24 @@ def _read_cluster(
 
     Return the report, and ``problems_of_reachable``.
     """
-    if arguments["nodes"]:
-        desired, credentials = parse_desired_topology(arguments), build_credentials(arguments)
+    layout_errors: list[str] = []
+    if len(arguments["nodes"] or ()) == 1:
+        credentials = build_credentials(arguments)
+        with Client(arguments["nodes"][0]["host"], arguments["nodes"][0]["port"], credentials) as client:
+            desired = _infer_topology(parse_nodes(client.call("CLUSTER", "NODES")), allows_failed=False)
+    elif arguments["nodes"]:
+        try:
+            desired = parse_desired_topology(arguments)
+        except ValidationError as error:
+            relaxed: InfoArguments = {**arguments, "anti_affinity": "preferred"}
+            desired, layout_errors = parse_desired_topology(relaxed), error.messages
+        credentials = member.read_peer_credentials() if member and member.is_foreign else build_credentials(arguments)
         if member and not credentials.renamed:
             credentials = replace(credentials, renamed=member.started.config.renamed_commands)
     elif member:
         credentials = member.read_peer_credentials()
-        desired = _infer_topology(member, credentials, allows_failed=bool(arguments["absent"]))
+        desired = _infer_topology(_read_known_members(member, credentials), allows_failed=bool(arguments["absent"]))
+        desired = replace(desired, needs_anti_affinity=member.is_foreign and len(desired.machines) > 1)
     else:
         return None, []
     check_majority = arguments["check_majority"] and bool(arguments["nodes"])
@@ -248,21 +286,25 @@ def _read_cluster(
     # A firewall may open the bus to members only.
     if arguments["write_test"] and member and not report["problems"]:
         failed_tests += check_bus_ports(topology)
-    report["problems"] += failed_tests
+    report["problems"] += failed_tests + layout_errors
     if arguments["nodes"]:
         # The option names the instances that are down.
         return report, report["problems"]
     return report, list_problems_of_reachable(desired, views) + failed_tests
 
 
-def _infer_topology(member: LocalInstance, credentials: Credentials, *, allows_failed: bool) -> DesiredTopology:
-    """Derive the expected topology from the members that a local instance knows. Used without an inventory."""
+def _read_known_members(member: LocalInstance, credentials: Credentials) -> tuple[NodeLine, ...]:
     with member.connect() as client:
         lines = parse_nodes(client.call("CLUSTER", "NODES"))
     if credentials.uses_tls:
         # On a Unix socket, CLUSTER NODES has the ports without TLS. nodes.conf has the TLS ports.
-        ports = {line.id: line.port for line in read_saved_nodes(member.started.config.get("dir"))}
+        ports = {line.id: line.port for line in member.read_nodes()}
         lines = tuple(replace(line, port=ports.get(line.id, line.port)) for line in lines)
+    return lines
+
+
+def _infer_topology(lines: tuple[NodeLine, ...], *, allows_failed: bool) -> DesiredTopology:
+    """Derive the expected topology from the members that an instance knows. Used without an inventory."""
     instances = [
         Instance(line.address, line.host, line.port, line.host, is_down=allows_failed and line.is_failing)
         for line in lines

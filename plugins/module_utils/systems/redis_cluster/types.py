@@ -84,6 +84,7 @@ class Params(CommonParams):
     allowed_repairs: list[str]
     allow_data_move: bool
     allow_unsafe_change: bool
+    replace_config: bool
     flavour: str
     packages: list[str]
     build_packages: list[str]
@@ -149,18 +150,6 @@ class Connection(TypedDict, total=False):
     renamed: dict[str, str]
     connect_timeout: float
     timeout: float
-
-
-class InfoArguments(Connection, total=False):
-    """The options of the module redis_cluster_info."""
-
-    service_name: str
-    unit_dir: str
-    runtime_dir: str
-    ports: Optional[list[int]]
-    absent: list[str]
-    write_test: bool
-    check_majority: bool
 
 
 class Goal(TypedDict):
@@ -230,6 +219,8 @@ class InstanceState(TypedDict):
     #: Nothing listens on its socket. An instance that hangs or rejects the password is neither running nor stopped.
     stopped: bool
     is_stopped_by_hand: bool
+    #: the role has not made it
+    is_foreign: bool
     #: such as 'redis 7.0.15'; empty unless it runs
     server: str
     tls_port: int
@@ -344,6 +335,7 @@ class NodeConfig(TypedDict):
     address: str
     enabled: bool
     manages_instances: bool
+    foreign_ports: list[int]
     is_coordinator: bool
     connection: Connection
     goal: Goal

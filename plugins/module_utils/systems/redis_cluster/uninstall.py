@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from typing import Optional, TypedDict
 
-from ...uninstall.types import Footprint
+from ...uninstall.types import RETURN_NOTE, Footprint
 from .types import NodeConfig, Params
 
 _HUGE_PAGES = "/sys/kernel/mm/transparent_hugepage/enabled"
@@ -42,6 +42,7 @@ def describe_footprint(variables: _Variables, params: Params, _config: Optional[
         ],
         data=[*(f"{data_dir}/{port}" for port in ports), f"{data_dir}/before-2*"],
         kernel_settings=[] if variables["transparent_hugepages"] == "unmanaged" else [_HUGE_PAGES],
+        notes=[RETURN_NOTE] if params["replace_config"] else [],
         users=[params["service_user"], params["flavour"]],
         groups=[params["service_user"], params["flavour"]],
     )

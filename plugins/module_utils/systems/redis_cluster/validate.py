@@ -7,7 +7,7 @@ from __future__ import annotations
 import os
 import pwd
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
 from ...host.certificates import check_expiry
@@ -17,13 +17,17 @@ from ...host.process import Run
 from ...pipeline.errors import ValidationError
 from ...pipeline.types import Unmet
 from .arguments import build_credentials, parse_desired_topology
+from .instance.adoption import validate_adoption
+from .instance.found import FoundInstance, find_foreign
 from .instance.local import is_unit_enabled, list_ports, load_rendered_files
-from .instance.validate import validate_instance
+from .instance.sandbox import ConfigRejected
+from .instance.validate import InstanceResult, describe_start, validate_instance
+from .resp import CommandError
 from .topology.discovery import read_views
 from .topology.planner import plan_goal
 from .topology.reconcile import GOSSIP_SECONDS, create_empty_preview, find_connection_errors, preview_changes
 from .topology.report import build_report
-from .types import NodeConfig, Preview, Server, Validation
+from .types import InstanceConfig, NodeConfig, Preview, Server, Validation
 
 #: A diff hides what follows these words in redis.conf. Only the start has to fit, in case of a typing error.
 _SECRET_DIRECTIVES = (r"masterau\w*", r"primaryau\w*", r"requirep\w*", "rename-command", r"[\w-]*-pass\w*", "user")
@@ -50,7 +54,7 @@ def validate_node(run: Run, config: NodeConfig) -> Validation:
     )
     if config["manages_instances"]:
         _validate_node_files(run, config, validation)
-        _validate_instances(config, validation)
+        _validate_instances(run, config, validation)
         validation["warnings"] += _check_certificates(run, config)
     if config["is_coordinator"] and config["connection"]["nodes"] and not validation["errors"]:
         validation["preview"] = preview_topology(config)
@@ -139,16 +143,33 @@ def _validate_node_files(run: Run, config: NodeConfig, validation: Validation) -
     is_enabled, is_new = is_unit_enabled(config["layout"], server["package_unit"]), not list_ports(config["layout"])
     is_active = (is_enabled or is_new) and run(["systemctl", "is-active", server["package_unit"]])[0] == 0
     validation["disables_package_unit"] = is_enabled and not is_active
-    if is_new and is_active:
+    if is_new and is_active and not config["foreign_ports"]:
         validation["errors"].append(
             f"{server['package_unit']} runs here, with data that this role does not manage. "
             "Stop and disable it, or run the cluster on another machine"
         )
 
 
-def _validate_instances(config: NodeConfig, validation: Validation) -> None:
+def _validate_foreign(
+    config: NodeConfig, instance: InstanceConfig, foreign: Mapping[int, FoundInstance]
+) -> InstanceResult:
+    port = instance["port"]
+    try:
+        result = validate_adoption(config, instance, foreign[port], foreign.values())
+    except (ConfigRejected, CommandError, OSError) as error:
+        result = InstanceResult(describe_start(foreign[port].config), [str(error)])
+    result.errors = [f"instance {port} cannot be taken over: {error}" for error in result.errors]
+    result.warnings = [f"instance {port}: {'; '.join(result.warnings)}"] if result.warnings else []
+    return result
+
+
+def _validate_instances(run: Run, config: NodeConfig, validation: Validation) -> None:
+    foreign = find_foreign(run, config["layout"], config["foreign_ports"]) if config["foreign_ports"] else {}
     for instance in config["instances"]:
-        result = validate_instance(config, instance, is_installed=validation["is_installed"])
+        if instance["port"] in foreign:
+            result = _validate_foreign(config, instance, foreign)
+        else:
+            result = validate_instance(config, instance, is_installed=validation["is_installed"])
         validation["instances"][str(instance["port"])] = result.validation
         validation["errors"] += result.errors
         validation["warnings"] += result.warnings

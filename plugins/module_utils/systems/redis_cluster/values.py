@@ -10,7 +10,7 @@ import time
 from ...pipeline.errors import ValidationError, raise_errors
 from .arguments import parse_desired_topology
 from .handover import select_failovers
-from .health import list_drained
+from .health import check_foreign, list_drained
 from .params import get_client_port
 from .passwords import choose_passwords
 from .topology.desired import REPAIRS
@@ -22,7 +22,9 @@ def compute_values(cluster: RedisCluster) -> dict[str, Values]:
     raise_errors(_check_shared_variables(cluster))
     password, rotation = choose_passwords(cluster)
     date = time.strftime("%Y%m%dT%H%M%S")
-    is_cluster = cluster.shared_params["mode"] == "cluster"
+    # The variables do not describe a cluster that is not adopted. It is compared with the members that it knows.
+    is_declared = not check_foreign(cluster)
+    is_cluster = cluster.shared_params["mode"] == "cluster" and is_declared
     nodes = [node for member in cluster.members for node in _list_nodes(cluster, member)] if is_cluster else []
     goal = _build_goal(cluster)
     if is_cluster:
@@ -40,6 +42,7 @@ def compute_values(cluster: RedisCluster) -> dict[str, Values]:
     operation = cluster.shared_params["state"]
     left_stopped = [f"{host}:{port}" for host in cluster.params for port in _list_ports_left_stopped(cluster, host)]
     has_unlinked = not all(instance["is_linked"] or name in left_stopped for name, instance in instances.items())
+    is_applying = not operation and cluster.request.verb in ("", "restart", "rotate")
     needs_repair = operation == "present" and has_unlinked
     return {
         host: Values(
@@ -52,7 +55,7 @@ def compute_values(cluster: RedisCluster) -> dict[str, Values]:
             stopped=[name for name, instance in instances.items() if instance["stopped"]],
             left_stopped=_list_ports_left_stopped(cluster, host),
             counts_keys=has_unlinked,
-            manages_instances=(not operation and cluster.request.verb in ("", "restart", "rotate")) or needs_repair,
+            manages_instances=is_declared and (is_applying or needs_repair),
             rollback_dir=f"{params['data_dir']}/before-{date}",
         )
         for host, params in cluster.params.items()

@@ -19,6 +19,7 @@ from typing import Optional
 from ....host.files import read_text, write_atomically
 from ....host.process import HostError, Run, poll
 from ....host.systemd import mark_stop, read_journal, systemctl
+from ....uninstall.record import forbid_return
 from ..parser import Config, parse_config
 from ..replies import parse_fields, parse_nodes
 from ..resp import Client, CommandError
@@ -27,7 +28,7 @@ from ..topology.transfer import call_all
 from ..types import InstanceConfig, NodeConfig, Preparation
 from ..unit import BOOT_MARKS
 from .aof import has_damaged_aof
-from .compare import ServerSettings, compare_instance
+from .compare import ServerSettings, compare_instance, get_program_and_user
 from .data import back_up_data_files, prepare_files
 from .guard import remove_record
 from .local import LocalInstance, load_rendered_files
@@ -90,6 +91,10 @@ class InstanceChange:
                 client.call("BGREWRITEAOF")
                 _wait_until_idle(client)
             difference = compare_instance(self._desired, tested, self._local.read_running_state(client))
+        if os.path.islink(self._instance["required"]["dir"]) and get_program_and_user(
+            self._desired
+        ) != get_program_and_user(self._local.started):
+            forbid_return("redis_cluster")
         self.start()
         settings = [["CONFIG", "SET", *pair] for pair in difference.settings_by_hand.items()]
         with LocalInstance(self._node["layout"], self._local.port, self._node["passwords"]).connect() as client:
@@ -105,6 +110,8 @@ class InstanceChange:
         local = self._local
         with local.connect() as client:
             difference = compare_instance(self._desired, tested, local.read_running_state(client))
+            if "appendonly" in difference.settings and os.path.islink(self._instance["required"]["dir"]):
+                forbid_return("redis_cluster")
             if difference.loads_users:
                 # The group of the server that runs now. It may not be the wanted one yet.
                 self._write_acl(grp.getgrgid(os.stat(local.runtime_dir).st_gid).gr_name)

@@ -103,7 +103,7 @@ def compare_instance(desired: InstanceFiles, tested: Optional[ServerSettings], r
         for name, default in TRANSPORT.items()
     )
     is_same_build = tested is not None and tested.info["redis_build_id"] == current.info["redis_build_id"]
-    if not is_same_build or _get_program_and_user(desired) != _get_program_and_user(started):
+    if not is_same_build or get_program_and_user(desired) != get_program_and_user(started):
         difference.replaces_server = True
         difference.restart_reasons.append("another server program")
     if parse_revision(desired.unit_text) != parse_revision(started.unit_text):
@@ -249,7 +249,7 @@ def find_exceeded_limits(
             yield f"{name} {limit} is less than the instance uses now ({current.info[usage]})"
 
 
-def _get_program_and_user(files: InstanceFiles) -> tuple[list[str], str]:
+def get_program_and_user(files: InstanceFiles) -> tuple[list[str], str]:
     """Return the program that the unit starts, and the user that runs it."""
     service = parse_service(files.unit_text, port=0)
     return service.find("ExecStart").words[:1], service.find("User").value

@@ -49,9 +49,9 @@ def is_unit_enabled(layout: Layout, unit: str) -> bool:
     return bool(glob.glob(f"{layout['unit_dir']}/*.wants/{unit}"))
 
 
-def read_saved_nodes(data_dir: str) -> tuple[NodeLine, ...]:
+def read_saved_nodes(data_dir: str, name: str = "nodes.conf") -> tuple[NodeLine, ...]:
     """Return the members in the nodes.conf of an instance; none if the file is missing or damaged."""
-    lines = read_text(f"{data_dir}/nodes.conf").splitlines() if data_dir else []
+    lines = read_text(f"{data_dir}/{name}").splitlines() if data_dir else []
     try:
         return parse_nodes("\n".join(line for line in lines if "@" in line))
     except ValueError:
@@ -79,6 +79,9 @@ class LocalInstance:
     ``written`` has the files on disk, which are empty for a new instance. ``started`` has them as of its last start.
     Without ``passwords``, it logs in with those in its own files.
     """
+
+    #: whether somebody else has set it up
+    is_foreign = False
 
     def __init__(self, layout: Layout, port: int, passwords: Sequence[str] = ()) -> None:
         self.layout, self.port = layout, port
@@ -130,6 +133,10 @@ class LocalInstance:
         }
         paths["password_file"] = f"{os.path.dirname(self.config_path)}/password"
         return {name: path for name, path in paths.items() if os.path.exists(path)}
+
+    def read_nodes(self) -> tuple[NodeLine, ...]:
+        """Return the members that it has saved."""
+        return read_saved_nodes(self.written.config.get("dir") or self.started.config.get("dir"))
 
     def connect(self) -> Client:
         """Log in with the first password that is accepted. Raises CommandError, Unreachable."""

@@ -48,7 +48,7 @@ class InstanceResult:
 def validate_instance(node: NodeConfig, instance: InstanceConfig, *, is_installed: bool) -> InstanceResult:
     """Apply the rules with the included files, test the files with the real server, and compare with what runs."""
     desired = load_rendered_files(instance)
-    result = InstanceResult(_describe_start(desired.config))
+    result = InstanceResult(describe_start(desired.config))
     result.errors = check_instance(node, instance, read_include) or format_errors(
         instance, check_bind(desired.config, node["address"])
     )
@@ -151,7 +151,7 @@ def _try_bind(address: str, port: int) -> int:
     return 0
 
 
-def _describe_start(desired: Config) -> InstanceValidation:
+def describe_start(desired: Config) -> InstanceValidation:
     """Return the validation of an instance that does not run, and so has to be started."""
     myself = next((line for line in read_saved_nodes(desired.get("dir")) if line.is_myself), None)
     return InstanceValidation(

@@ -1,0 +1,196 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Works out the variables with which the role runs an Elasticsearch cluster that exists. Pure."""
+
+from __future__ import annotations
+
+import json
+import posixpath
+import re
+from collections.abc import Iterator, Mapping
+
+from ....checkup.adoption import Adoption, Value
+from ....pipeline.errors import ValidationError, group_by_message, raise_errors
+from ..heap import OPTION
+from ..local import PACKAGE_HOME
+from ..parser import parse_config, parse_settings
+from ..schema import MANAGED, REMOVED, parse_version, to_list
+from ..settings import (
+    SECURITY,
+    SEED_HOSTS,
+    TRANSPORT_HOSTS,
+    TRANSPORT_PORTS,
+    format_settings,
+    get_first_setting,
+    get_http_port,
+    get_roles,
+    get_transport_port,
+)
+from ..types import Settings
+from .read import Export
+from .rules import Cluster, Node
+
+#: The role's template writes these from variables, with the same meaning.
+_DECLARED = (
+    *"cluster.name node.name node.roles node.master node.data node.ingest path.data path.logs path.repo".split(),
+    *("network.host", "network.publish_host", "http.port", "bootstrap.memory_lock", *TRANSPORT_PORTS, *SEED_HOSTS),
+)
+#: These have no effect on a cluster that exists, from version 7 on.
+_DROPPED = ("cluster.initial_master_nodes", "discovery.zen.minimum_master_nodes")
+_SECRET = r"[\w.-]*(?:password|passphrase|secret|token|_key|[Aa]uthorization)"
+
+
+def adopt_cluster(cluster: Cluster, exports: Mapping[str, Export]) -> Adoption:
+    """Return the variables, and a template for each node whose settings they cannot say. Raises ValidationError."""
+    raise_errors(group_by_message({node.host: list(_check_node(cluster, node)) for node in cluster.members}))
+    adoption = Adoption("elasticsearch")
+    adoption.variables.update(
+        elasticsearch_members=cluster.hosts,
+        elasticsearch_replace_config=True,
+        elasticsearch_memory_percent=100,
+        elasticsearch_sysctl={},
+    )
+    variables, notes = {}, {}
+    for node in cluster.members:
+        export = exports[node.label]
+        written = {**parse_settings(export["text"]), **export["options"]}
+        settings = _complete_settings(node, export, written)
+        variables[node.host] = {
+            **_declare_service(adoption, node, export),
+            **_declare_settings(node, settings),
+            **_declare_rest(adoption, node, export, settings),
+        }
+        notes[node.host] = list(_list_notes(node, export, written))
+    for name in variables[cluster.hosts[0]]:
+        adoption.set_by_host(f"elasticsearch_{name}", {host: own[name] for host, own in variables.items()})
+    if password := max(export["password"] for export in exports.values()):
+        adoption.variables["elasticsearch_password"] = adoption.add_secret("password", password)
+    adoption.notes += group_by_message(notes)
+    adoption.notes.append(
+        "Plugins, the keystore, cluster settings, templates, repositories and users are not declared, and stay"
+    )
+    return adoption
+
+
+def _check_node(cluster: Cluster, node: Node) -> Iterator[str]:
+    parse_version(node.version)
+    view, names = node.details["view"], [other.details["view"]["name"] for other in cluster.members]
+    yield from node.config_errors
+    if node.instance:
+        yield "it has several nodes, and adopt declares one for each host"
+    if ": 401 " not in view["error"] and all(names) and sorted(names) != view["members"]:
+        yield f"its cluster has the nodes {', '.join(view['members']) or '(none)'}, and the hosts have {', '.join(names)}. Adopt needs all nodes of one cluster"
+    elif view["error"] and ": 401 " not in view["error"]:
+        yield view["error"]
+
+
+def _complete_settings(node: Node, export: Export, written: Settings) -> Settings:
+    """Return the settings, with the values that the role has to know written out."""
+    settings = {name: value for name, value in written.items() if name not in _DROPPED}
+    settings["cluster.name"] = node.cluster_name
+    settings["node.name"] = node.details["view"]["name"] or settings.get("node.name", node.host)
+    for kind in ("data", "logs"):
+        paths = [posixpath.join(export["home"], path) for path in to_list(settings.get(f"path.{kind}", kind))]
+        settings[f"path.{kind}"] = paths if paths[1:] else paths[0]
+    return settings
+
+
+def _declare_service(adoption: Adoption, node: Node, export: Export) -> dict[str, Value]:
+    unit, environment, is_package = export["unit"], dict(export["environment"]), export["home"] == PACKAGE_HOME
+    options = [word for word in environment.pop("ES_JAVA_OPTS", "").split() if not OPTION.match(word)]
+    extra = [f"Environment={json.dumps(f'{name}={value}')}".replace("%", "%%") for name, value in environment.items()]
+    extra += [f"MemoryMax={unit['MemoryMax']}"] if unit["MemoryMax"] != "infinity" else []
+    paths = [
+        export["home"],
+        export["config_dir"],
+        *(path for kind in ("data", "logs", "repo") for path in to_list(node.details["settings"].get(f"path.{kind}"))),
+    ]
+    extra += ["ProtectHome=false"] if any(path.startswith("/home/") for path in paths) else []
+    return {
+        "version": node.version,
+        "install": "repository" if is_package else "archive",
+        "home": "" if is_package else export["home"],
+        "config_dir": export["config_dir"],
+        "java_home": export["java_home"],
+        "heap": export["heap"],
+        "jvm_options": [
+            adoption.add_secret("option", word) if re.search(_SECRET, word.lower()) else word for word in options
+        ],
+        "service_name": node.units[0].removesuffix(".service"),
+        "service_user": export["user"],
+        "service_group": export["group"],
+        "enabled": unit["UnitFileState"] == "enabled",
+        "limit_nofile": int(unit["LimitNOFILE"].replace("infinity", "1048576")),
+        "limit_nproc": int(unit["LimitNPROC"].replace("infinity", "1048576")),
+        "unit_extra": adoption.add_secret("unit", "\n".join(extra)) if environment else "\n".join(extra),
+    }
+
+
+def _declare_settings(node: Node, settings: Settings) -> dict[str, Value]:
+    name = str(settings["node.name"])
+    address = node.details["view"]["transports"].get(name, "").rpartition(":")[0].strip("[]")
+    return {
+        "cluster_name": settings["cluster.name"],
+        "node_name": name,
+        # Without node.roles, a node has all roles of its version.
+        "node_roles": get_roles(settings)
+        if "node.roles" in settings
+        else node.details["nodes"].get(name, get_roles(settings)),
+        "address": address or to_list(get_first_setting(settings, TRANSPORT_HOSTS, "_local_"))[0],
+        "bind": to_list(settings.get("network.host", "_local_")),
+        "http_port": get_http_port(settings),
+        "transport_port": get_transport_port(settings),
+        "data_dir": settings["path.data"],
+        "log_dir": settings["path.logs"],
+        "repository_paths": to_list(settings.get("path.repo")),
+        "memory_lock_enabled": settings.get("bootstrap.memory_lock") == "true",
+    }
+
+
+def _needs_template(settings: Settings) -> list[str]:
+    """Return the settings that variables cannot say in the same way."""
+    return [
+        name
+        for name, value in settings.items()
+        if name not in (*_DECLARED, *_DROPPED) and (name, value) != (SECURITY, "false")
+        if name in (*MANAGED, *REMOVED)
+        or name.startswith("xpack.security.")
+        or re.fullmatch(_SECRET, name)
+        or "@" in str(value)
+    ]
+
+
+def _declare_rest(adoption: Adoption, node: Node, export: Export, settings: Settings) -> dict[str, Value]:
+    if not _needs_template(settings):
+        return {
+            "config": {name: value for name, value in settings.items() if name not in _DECLARED},
+            "config_template": "elasticsearch.yml.j2",
+        }
+    text = re.sub(rf"(?m)^(?={'|'.join(_DROPPED)})", "#", export["text"].rstrip("\n") + "\n")
+    text += format_settings({name: value for name, value in settings.items() if name not in parse_settings(text)})
+    # Comments and layout are kept, unless a value has to be written in another way.
+    text = text if _parse_strictly(text) == settings else format_settings(settings)
+    secret_value = rf"(?m){_SECRET}[\"']?[ \t]*:[ \t]+(\S.*)$"
+    return {
+        "config": {},
+        "config_template": adoption.add_template(f"{node.host}-elasticsearch.yml", text, secret_value),
+    }
+
+
+def _parse_strictly(text: str) -> Settings:
+    try:
+        return parse_config({"path": "", "template": "", "text": text, "content": text})[0]
+    except ValidationError:
+        return {}
+
+
+def _list_notes(node: Node, export: Export, written: Settings) -> Iterator[str]:
+    yield f"the role's unit replaces {node.units[0]}. Its user, Java, heap and limits are declared; see --check --diff for the rest"
+    yield from (f"{path} stays in force" for path in export["unit"]["DropInPaths"].split())
+    yield from (f"{name} is left out: a cluster that exists does not need it" for name in _DROPPED if name in written)
+    if names := _needs_template(written):
+        yield f"its elasticsearch.yml became a template, because of {', '.join(names)}. Change its settings there"
+    else:
+        yield "the seed hosts will be all master-eligible members"
+    if node.details["view"]["error"]:
+        yield "the password of the user elastic is not on the node. Set elasticsearch_password before the first run"

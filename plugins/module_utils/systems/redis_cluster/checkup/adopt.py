@@ -1,0 +1,194 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Works out the variables with which the role runs a Redis Cluster that exists. Pure."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterator, Mapping
+
+from ....checkup.adoption import Adoption, Value
+from ....checkup.types import Member
+from ....pipeline.errors import group_by_message, raise_errors
+from ..acl import index_users, parse_acl
+from ..instance.adoption import SECRET_DIRECTIVE
+from ..params import MANAGED_DIRECTIVES, check_password_strength
+from ..parser import parse_config
+from ..rules import check_acl
+from ..topology.model import Topology
+from ..topology.slots import SLOTS
+from ..validate import check_version
+from .read import DEFAULTS, Details, Export
+from .rules import Cluster, merge_views
+
+#: CONFIG REWRITE may have written unixsocketperm, which would open the role's socket.
+_MANAGED = {*" ".join(MANAGED_DIRECTIVES.values()).split(), "unixsocketperm"}
+#: Each line of these counts, not only the last.
+_REPEATED = ("rename-command", "loadmodule", "client-output-buffer-limit")
+
+
+def adopt_cluster(cluster: Cluster, exports: Mapping[str, Export]) -> Adoption:
+    """Return the variables. Running values win over those of the files. Raises ValidationError."""
+    topology, adoption = merge_views(cluster), Adoption("redis_cluster")
+    errors = group_by_message(
+        {member.label: list(_check_instance(member, exports[member.label])) for member in cluster.members}
+    )
+    errors += [
+        f"{own.name} was not read. Start it, add its host, or let the cluster forget it"
+        for own in topology.list_joined()
+        if not own.is_alive
+    ]
+    password, *others = {export["password"] for export in exports.values()}
+    raise_errors([*errors, *(["The instances have different passwords. Make them equal"] if others else [])])
+
+    variables = {member.label: _declare_host(adoption, member, exports[member.label]) for member in cluster.members}
+    for own in topology.members.values():
+        variables[own.name]["address"] = own.view.myself.host
+    first = {host: next(member.label for member in cluster.members if member.host == host) for host in cluster.hosts}
+    raise_errors(
+        f"{member.label} and {first[member.host]} differ in what redis_cluster_{name} sets for a whole host. Make them equal"
+        for member in cluster.members
+        for name, value in variables[member.label].items()
+        if value != variables[first[member.host]][name]
+    )
+    shared: dict[str, Value] = {
+        "members": cluster.hosts,
+        "replace_config": True,
+        "password": adoption.add_secret("password", password),
+        **_declare_topology(topology),
+        "memory_percent": 100,
+        "sysctl": {},
+        "transparent_hugepages": "unmanaged",
+    }
+    adoption.variables.update({f"redis_cluster_{name}": value for name, value in shared.items()})
+    for name in variables[cluster.members[0].label]:
+        adoption.set_by_host(f"redis_cluster_{name}", {host: variables[label][name] for host, label in first.items()})
+    _declare_instances(adoption, cluster, topology, exports)
+    adoption.notes += [
+        f"{text} later, with steadfast.ha.redis_cluster_rotate"
+        for text in check_password_strength("The password", password)
+    ]
+    adoption.notes += group_by_message(
+        {member.label: list(_list_notes(member, exports[member.label])) for member in cluster.members}
+    )
+    return adoption
+
+
+def _check_instance(member: Member[Details], export: Export) -> Iterator[str]:
+    yield from export["obstacles"]
+    yield from check_version(f"version {member.version}")
+    if not export["password"]:
+        yield "it has no password, and the role needs one. Set requirepass and masterauth, and give it to the clients"
+    elif export["users"] and any(check_acl(parse_acl("\n".join(export["users"])), export["password"])):
+        yield "the role needs a password for each user, and all rights for the user default. See ACL LIST"
+
+
+def _declare_topology(topology: Topology) -> dict[str, Value]:
+    shards = [topology.list_shard_members(master) for master in topology.list_serving_masters()]
+    is_separate = all(len({own.name.rpartition(":")[0] for own in shard}) == len(shard) for shard in shards)
+    return {
+        "masters": len(shards),
+        "replicas": min(map(len, shards), default=1) - 1,
+        "anti_affinity": "required" if is_separate else "preferred",
+    }
+
+
+def _declare_host(adoption: Adoption, member: Member[Details], export: Export) -> dict[str, Value]:
+    """Return the variables that all instances of a host share, without their prefix."""
+    values, unit = export["values"], export["unit"]
+    save = values["save"].split()
+    return {
+        "flavour": os.path.basename(export["binary"]).removesuffix("-server"),
+        "binary": export["binary"],
+        "service_user": export["user"],
+        "bind": values["bind"].split(),
+        "protected_mode": values["protected-mode"] == "yes",
+        "node_timeout": int(member.details["settings"]["cluster-node-timeout"]),
+        "require_full_coverage": values["cluster-require-full-coverage"] == "yes",
+        "appendonly": values["appendonly"] == "yes",
+        "append_fsync": values["appendfsync"],
+        "save_points": [" ".join(pair) for pair in zip(save[::2], save[1::2])],
+        "maxmemory_policy": values["maxmemory-policy"],
+        "limit_nofile": int(unit["LimitNOFILE"].replace("infinity", "1048576")),
+        "memory_max": unit["MemoryMax"].replace("infinity", ""),
+        "users": [
+            {
+                "name": name,
+                "enabled": "on" in rules,
+                "password_hashes": [adoption.add_secret("hash", rule[1:]) for rule in rules if rule.startswith("#")],
+                "rules": " ".join(rule for rule in rules if rule not in ("on", "off", "nopass") and rule[0] != "#"),
+            }
+            for name, rules in index_users(export["users"]).items()
+            if name != "default"
+        ],
+    }
+
+
+def _declare_instances(adoption: Adoption, cluster: Cluster, topology: Topology, exports: Mapping[str, Export]) -> None:
+    configs = {member.label: _declare_directives(adoption, member, exports[member.label]) for member in cluster.members}
+    common = {
+        name: value
+        for name, value in configs[cluster.members[0].label].items()
+        if all(own.get(name) == value for own in configs.values())
+    }
+    masters = topology.list_serving_masters()
+    weights = {
+        own.name: len(master.slots) * len(masters) / SLOTS
+        for master in masters
+        for own in topology.list_shard_members(master)
+    }
+    instances: dict[str, list[Value]] = {host: [] for host in cluster.hosts}
+    for member in cluster.members:
+        entry: dict[str, Value] = {
+            "port": int(member.instance),
+            "maxmemory": exports[member.label]["values"]["maxmemory"],
+        }
+        if round(weights.get(member.label, 1), 2) != 1:
+            entry["weight"] = round(weights[member.label], 5)
+        if config := {name: value for name, value in configs[member.label].items() if name not in common}:
+            entry["config"] = config
+        instances[member.host].append(entry)
+    adoption.variables["redis_cluster_config"] = common
+    adoption.set_by_host("redis_cluster_instances", instances)
+
+
+def _declare_directives(adoption: Adoption, member: Member[Details], export: Export) -> dict[str, Value]:
+    """Return the directives that have no variable of their own."""
+    config, directives = parse_config(export["config"]), dict[str, Value]()
+    for name in (name for name in config.names if name not in _MANAGED):
+        lines = [line.format().partition(" ")[2] for line in config.find_all(name)]
+        lines = [adoption.add_secret("directive", line) if SECRET_DIRECTIVE.fullmatch(name) else line for line in lines]
+        if name.replace("slave", "replica") not in member.details["unsaved"]:
+            directives[name] = lines if name in _REPEATED else lines[-1]
+    for name in (name for name in member.details["unsaved"] if name not in _MANAGED):
+        value = export["values"][name]
+        directives[name] = adoption.add_secret("directive", value) if SECRET_DIRECTIVE.fullmatch(name) else value
+    # A drain sets it, and a line in the role's file would override that.
+    if directives.get("cluster-replica-no-failover") == DEFAULTS["cluster-replica-no-failover"]:
+        del directives["cluster-replica-no-failover"]
+    if _is_volatile(export):
+        directives["shutdown-on-sigterm"] = "save"
+    return directives
+
+
+def _is_volatile(export: Export) -> bool:
+    return export["values"]["appendonly"] == "no" and not export["values"]["save"]
+
+
+def _list_notes(member: Member[Details], export: Export) -> Iterator[str]:
+    values = export["values"]
+    yield (
+        f"steadfast-redis@{member.instance}.service replaces {member.units[0]}, and starts at boot. Of the former unit, "
+        f"only User, LimitNOFILE and MemoryMax are declared. The data stays in {values['dir']}"
+    )
+    for name, instead in (
+        ("logfile", "it logs to the journal"),
+        ("pidfile", "systemd knows the process"),
+        ("unixsocket", "clients have to use TCP"),
+        ("masteruser", "replicas log in as default"),
+    ):
+        if values[name]:
+            yield f"{name} {values[name]} is not kept: {instead}"
+    yield from (f"{text}. The running value is declared" for text in member.details["unsaved"].values())
+    if _is_volatile(export):
+        yield "shutdown-on-sigterm save is added, so that its keys outlast an uninstall"

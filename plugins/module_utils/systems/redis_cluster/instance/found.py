@@ -1,0 +1,204 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Finds the cluster members of this node by their processes and units, whoever has set them up."""
+
+from __future__ import annotations
+
+import contextlib
+import glob
+import os
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from typing import Optional
+
+from ....checkup.node import Node, Process
+from ....host import systemd
+from ....host.files import read_text
+from ....host.process import Run
+from ....pipeline.templates import format_mark
+from ..parser import Config, Directive, parse_config
+from ..replies import NodeLine, parse_fields
+from ..resp import Client, CommandError, Credentials, Unreachable
+from ..types import Layout
+from .compare import InstanceFiles
+from .local import LocalInstance, read_include, read_saved_nodes
+
+PROGRAMS = ("redis-server", "valkey-server")
+#: The server overwrites its command line. If no unit names its file, these places are searched.
+_CONFIG_PLACES = [
+    f"{parent}/*{name}*{below}.conf"
+    for parent in ("/etc", "/usr/local", "/usr/local/etc", "/opt", "/srv", "/data")
+    for name in ("redis", "valkey")
+    for below in ("", "/*", "/*/*", "/*/*/*")
+]
+
+
+class FoundInstance(LocalInstance):
+    """A member with any layout. It is asked at ``address`` by TCP. ``pid`` is 0 if it is stopped."""
+
+    def __init__(self, config: Config, port: int, unit: str, pid: int = 0, address: str = "") -> None:
+        self.port, self.unit, self.pid, self.address = port, unit, pid, address
+        self.config, self.config_path = config, config.path
+        self.written = self.started = InstanceFiles(config)
+        paths = {directive.path for directive in config.directives}
+        self.is_foreign = not any(format_mark("redis_cluster") in read_text(path) for path in paths)
+
+    @property
+    def nodes_path(self) -> str:
+        """The file in which it keeps its id, and what it knows of the cluster."""
+        return os.path.normpath(
+            os.path.join(self.config.get("dir"), self.config.get("cluster-config-file", "nodes.conf"))
+        )
+
+    @property
+    def drop_in(self) -> str:
+        """The file that keeps its unit from starting after the role has taken it over."""
+        return f"{systemd.ADMIN_DIR}/{self.unit}.d/steadfast-replaced.conf"
+
+    @property
+    def client_files(self) -> dict[str, str]:
+        """The files with which a client on this node reaches the cluster. See ``read_client_file``."""
+        files = {name: path for name, path in super().client_files.items() if name != "password_file"}
+        with self.connect() as client:
+            for line in filter(None, map(self.config.find, ("masterauth", "requirepass"))):
+                if line.path and line.value == client.credentials.password:
+                    files["password_file"] = f"{line.path}#{line.name}"
+        return files
+
+    def is_stopped_by_hand(self, _run: Run) -> bool:
+        """Return False: only the role tells its own stops from those of an operator."""
+        return False
+
+    def read_nodes(self) -> tuple[NodeLine, ...]:
+        """Return the members that it has saved."""
+        return read_saved_nodes(*os.path.split(self.nodes_path))
+
+    def connect(self) -> Client:
+        """Log in with the first password of its files that is accepted. Raises CommandError, Unreachable."""
+        if not self.pid:
+            raise Unreachable(f"{self.unit} does not run", is_refused=True)
+        config = self.config
+        credentials = Credentials(
+            uses_tls=config.get("tls-port") == str(self.port),
+            cert_file=config.get("tls-cert-file"),
+            key_file=config.get("tls-key-file"),
+            # The socket belongs to this process.
+            verifies_certificate=False,
+            renamed=config.renamed_commands,
+        )
+        for user, password in self.list_logins():
+            with contextlib.suppress(CommandError), contextlib.ExitStack() as stack:
+                login = replace(credentials, username=user, password=password)
+                client = stack.enter_context(Client(self.address, self.port, login))
+                client.call("INFO", "server")
+                stack.pop_all()
+                client.credentials = replace(login, verifies_certificate=True)
+                return client
+        raise CommandError(
+            f"no password in {config.path} is accepted"
+            if config.path
+            else "its redis.conf was not found, and it needs a login"
+        )
+
+    def list_logins(self) -> list[tuple[str, str]]:
+        """Return each user with a password that the files have in clear text."""
+        config = self.config
+        logins = [
+            ("default", config.get("requirepass")),
+            (config.get("masteruser", "default"), config.get("masterauth")),
+        ]
+        for line in (*config.find_all("user"), *parse_config(read_text(config.get("aclfile"))).find_all("user")):
+            logins += [(line.arguments[0], rule[1:]) for rule in line.arguments if rule.startswith(">")]
+        return list(dict.fromkeys([*logins, ("default", "")]))
+
+
+def find_instances(node: Node) -> dict[int, FoundInstance]:
+    """Return port -> member, for those that run, and for stopped ones that have a unit and have been in a cluster."""
+    commands = systemd.list_commands(node.run, *PROGRAMS)
+    processes = node.find_processes(*PROGRAMS)
+    units, instances = [process.unit for process in processes], {}
+    for unit in (unit for unit in commands if unit not in units):
+        config = parse_command_line(commands[unit])
+        if config.get("cluster-enabled") == "yes":
+            stopped = FoundInstance(config, _get_port(config), unit)
+            if len(stopped.read_nodes()) > 1 and not os.path.exists(stopped.drop_in):
+                instances[stopped.port] = stopped
+    for process in processes:
+        # One that was started from a shell is in the unit of sshd or cron.
+        has_unit = units.count(process.unit) == 1 and (
+            process.unit in commands or re.search("redis|valkey", process.unit)
+        )
+        with contextlib.suppress(FileNotFoundError, ProcessLookupError):  # It has just ended.
+            own = process if has_unit else replace(process, unit="")
+            if instance := _inspect_process(node, own, commands.get(own.unit, process.arguments)):
+                instances[instance.port] = instance
+    return dict(sorted(instances.items()))
+
+
+def find_foreign(run: Run, layout: Layout, ports: Sequence[int]) -> dict[int, FoundInstance]:
+    """Return the members that the role did not make. It does not search if each of ``ports`` has a unit of the role."""
+    own = [port for port in ports if os.path.lexists(f"{layout['unit_dir']}/{layout['service_name']}@{port}.service")]
+    instances = {} if ports and len(own) == len(ports) else find_instances(Node(run))
+    return {port: instance for port, instance in instances.items() if instance.is_foreign and port not in own}
+
+
+def parse_command_line(words: Sequence[str]) -> Config:
+    """Return the configuration of ``redis-server FILE --NAME VALUE``, with included files. Options have no path."""
+    start = next((index for index, word in enumerate(words) if word.endswith(PROGRAMS)), len(words))
+    first, *options = re.split(r"(?:^| )--", " ".join(words[start + 1 :]))
+    path = first if first.startswith("/") else ""
+    file, extra = parse_config(read_text(path), path, read_include), parse_config("\n".join(options), "", read_include)
+    return Config(path, (*file.directives, *extra.directives), (*file.errors, *extra.errors))
+
+
+def _get_port(config: Config) -> int:
+    ports = (config.get("port", "6379"), config.get("tls-port"))
+    return next((int(port) for port in ports if port.isdecimal() and int(port)), 0)
+
+
+def _inspect_process(node: Node, process: Process, command: Sequence[str]) -> Optional[FoundInstance]:
+    """Return the member, or None for a server that is not in cluster mode."""
+    sockets = [entry for entry in node.listeners if process.pid in entry["pids"] and entry["protocol"] == "tcp"]
+    ports, directory = {entry["port"] for entry in sockets}, os.readlink(f"/proc/{process.pid}/cwd")
+    if len(ports) < 2:  # It has no bus.
+        return None
+
+    def describe(config: Config) -> FoundInstance:
+        port = _get_port(config) if _get_port(config) in ports else min(ports)
+        wildcards = {"*": "127.0.0.1", "0.0.0.0": "127.0.0.1", "::": "::1"}
+        addresses = [wildcards.get(entry["address"], entry["address"]) for entry in sockets if entry["port"] == port]
+        config = replace(config, directives=(*config.directives, Directive("dir", (directory,), "", 0)))
+        address = min(addresses, key=lambda address: address not in wildcards.values())
+        return FoundInstance(config, port, process.unit, process.pid, address)
+
+    instance = describe(parse_command_line(command) if process.unit else Config())
+    if not instance.config_path:
+        configs = [config for config in _search_configs(process.pid, directory) if _get_port(config) in ports]
+        for candidate in (instance, *map(describe, configs)):
+            with contextlib.suppress(CommandError, Unreachable), candidate.connect() as client:
+                path = parse_fields(client.call("INFO", "server"))["config_file"]
+                instance = describe(_read_config(process.pid, path)) if path else candidate
+                break
+    is_member = "[cluster]" in " ".join(process.arguments) or instance.config.get("cluster-enabled") == "yes"
+    return instance if is_member else None
+
+
+def _search_configs(pid: int, directory: str) -> Iterator[Config]:
+    near = [f"{glob.escape(directory)}/{place}*.conf" for place in ("", "[0-9]*/", "../", "../conf/", "../etc/")]
+    return (_read_config(pid, path) for pattern in (*near, *_CONFIG_PLACES) for path in sorted(glob.glob(pattern)))
+
+
+def _read_config(pid: int, path: str) -> Config:
+    """Read only what the process may read itself: any user can start one with this name, and wait for a password."""
+    process = os.stat(f"/proc/{pid}")
+
+    def is_readable(name: str) -> bool:
+        file = os.stat(name)
+        return process.st_uid in (0, file.st_uid) or bool(
+            file.st_mode & (0o044 if file.st_gid == process.st_gid else 0o004)
+        )
+
+    config = parse_config(read_text(path), path, read_include) if os.path.isfile(path) else Config()
+    paths = {config.get("aclfile"), *(directive.path for directive in config.directives)}
+    return config if all(map(is_readable, filter(os.path.exists, paths))) else Config()
