@@ -79,7 +79,7 @@ def _check_node(cluster: Cluster, node: Node) -> Iterator[str]:
     if node.instance:
         yield "it has several nodes, and adopt declares one for each host"
     if ": 401 " not in view["error"] and all(names) and sorted(names) != view["members"]:
-        yield f"its cluster has the nodes {', '.join(view['members']) or '(none)'}, and the hosts have {', '.join(names)}. Adopt needs all nodes of one cluster"
+        yield f"adopt needs all nodes of one cluster. It has {view['members']}, and the hosts have {names}"
     elif view["error"] and ": 401 " not in view["error"]:
         yield view["error"]
 
@@ -185,7 +185,7 @@ def _parse_strictly(text: str) -> Settings:
 
 
 def _list_notes(node: Node, export: Export, written: Settings) -> Iterator[str]:
-    yield f"the role's unit replaces {node.units[0]}. Its user, Java, heap and limits are declared; see --check --diff for the rest"
+    yield f"the role's unit replaces {node.units[0]}. User, Java, heap and limits stay. See --check --diff"
     yield from (f"{path} stays in force" for path in export["unit"]["DropInPaths"].split())
     yield from (f"{name} is left out: a cluster that exists does not need it" for name in _DROPPED if name in written)
     if names := _needs_template(written):

@@ -157,7 +157,7 @@ def _check_room(_cluster: Cluster, node: Node) -> Iterator[Outcome]:
     for name, row in rows.items():
         size, free = int(row["disk.indices"] or 0), int(sum(room.values()) - room[name])
         if len(rows) > 1 and size > free:
-            text = f"{name} has {size / 2**20:.1f} MB of shards; the others have {free >> 20} MB up to the watermark {watermark}"
+            text = f"{name} has {size / 2**20:.1f} MB; the others have {free >> 20} MB up to the low watermark"
             yield Evidence("", text, "GET _cat/allocation")
 
 

@@ -46,7 +46,7 @@ def adopt_cluster(cluster: Cluster, exports: Mapping[str, Export]) -> Adoption:
         variables[own.name]["address"] = own.view.myself.host
     first = {host: next(member.label for member in cluster.members if member.host == host) for host in cluster.hosts}
     raise_errors(
-        f"{member.label} and {first[member.host]} differ in what redis_cluster_{name} sets for a whole host. Make them equal"
+        f"{member.label} and {first[member.host]} need one redis_cluster_{name}, and differ. Make them equal"
         for member in cluster.members
         for name, value in variables[member.label].items()
         if value != variables[first[member.host]][name]
@@ -178,7 +178,7 @@ def _is_volatile(export: Export) -> bool:
 def _list_notes(member: Member[Details], export: Export) -> Iterator[str]:
     values = export["values"]
     yield (
-        f"steadfast-redis@{member.instance}.service replaces {member.units[0]}, and starts at boot. Of the former unit, "
+        f"steadfast-redis@{member.instance}.service replaces {member.units[0]}, and starts at boot. Of that, "
         f"only User, LimitNOFILE and MemoryMax are declared. The data stays in {values['dir']}"
     )
     for name, instead in (

@@ -182,6 +182,16 @@ def _check_memory(cluster: Cluster) -> Iterator[Outcome]:
             )
 
 
+def _check_shard_memory(cluster: Cluster) -> Iterator[Outcome]:
+    topology, members = merge_views(cluster), {member.label: member for member in _list_answering(cluster)}
+    limits = {label: parse_size(member.details["settings"]["maxmemory"]) for label, member in members.items()}
+    for master in topology.list_serving_masters():
+        for replica in topology.list_replicas(master.id):
+            if 0 < limits[replica.name] < limits.get(master.name, 0):
+                text = f"maxmemory is {limits[replica.name] >> 20} MB, and {limits[master.name] >> 20} MB on its master"
+                yield _cite(members[replica.name], text, "maxmemory")
+
+
 def _check_overcommit(cluster: Cluster) -> Iterator[Outcome]:
     for host in cluster.hosts:
         value = cluster.machines[host]["sysctl"].get("vm.overcommit_memory")
@@ -332,6 +342,15 @@ RULES: Sequence[Rule[Details]] = (
         "Correct the file, or the running value with CONFIG SET",
         "Redis configuration manual",
         _for_each(_check_unsaved),
+    ),
+    Rule(
+        "replica-smaller",
+        "medium",
+        "A replica may use less memory than its master",
+        "After a failover it evicts keys, or refuses writes",
+        "Give all instances of a shard the same maxmemory",
+        "Redis replication manual",
+        _check_shard_memory,
     ),
     Rule(
         "overcommit-off",

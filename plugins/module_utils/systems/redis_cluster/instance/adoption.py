@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Replaces the unit of an instance that somebody else has set up with that of the role.
 
-The data stays in its directory, and ``DATA_DIR/PORT`` becomes a link to that. The uninstall undoes what is recorded here.
+The data stays in its directory, and ``DATA_DIR/PORT`` becomes a link to that. The uninstall undoes this.
 """
 
 from __future__ import annotations
@@ -54,7 +54,7 @@ def find_obstacles(
         f"{other.config.get('dir')}/".startswith(f"{directory}/") for other in neighbours if other is not former
     )
     if is_shared or re.fullmatch(r"/[^/]*|/(home|root|tmp)/.*", directory):
-        yield f"its dir is {directory}. The role needs a directory for this instance alone, outside of /home, /root and /tmp"
+        yield f"its dir is {directory}. The role needs one for it alone, outside of /home, /root and /tmp"
     if os.path.dirname(former.nodes_path) != directory:
         yield f"{former.nodes_path} is not in its dir. Move it to {directory}"
     yield from (f"{path} is in the way. Move it away" for path in _list_renames(former) if os.path.lexists(path))

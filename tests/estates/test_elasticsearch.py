@@ -1,0 +1,108 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""An Elasticsearch cluster that was built by hand is checked, drilled, adopted and given back, in this order."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+import pytest
+from steadfast_estates import SECRET_MARK, Estate, run_checkup
+from steadfast_verbs import has_changed, open_example, run_verb, watch_clients
+
+#: build.sh edits elasticsearch.yml after the start.
+TRUE_FINDINGS = {"one-machine", "restart-pending"}
+PROBE = {
+    "name": "documents",
+    "kind": "elasticsearch",
+    "target": "{{ hostvars.es1.lab_addresses.service }}",
+    "port": 9200,
+    "seeds": ["{{ hostvars.es2.lab_addresses.service }}:9200", "{{ hostvars.es3.lab_addresses.service }}:9200"],
+    "shards": 3,
+    "interval_ms": 1000,
+    "timeout_ms": 30000,
+}
+#: those of the verb move
+BUDGETS = {"documents": {"outage_ms": 0, "blind_ms": 10000, "lost_writes": 0}}
+
+
+@pytest.fixture(scope="module")
+def estate() -> Iterator[Estate]:
+    with open_example(Estate("elasticsearch")) as opened:
+        yield opened
+
+
+def shell(estate: Estate, node: str, command: str) -> str:
+    return estate.lab.execute(node, "bash", "-c", command)[1].strip()
+
+
+def list_findings(estate: Estate) -> dict[str, str]:
+    """Containers have the swap of their host."""
+    findings = run_checkup(estate)
+    has_swap = (
+        shell(estate, "es1", "sed 1d /proc/swaps") and int(shell(estate, "es1", "cat /proc/sys/vm/swappiness")) > 1
+    )
+    assert bool(findings.pop("heap-can-swap", "")) == bool(has_swap)
+    return findings
+
+
+def describe_nodes(estate: Estate) -> list[str]:
+    command = (
+        "find /opt/elasticsearch/{config,plugins} /etc/systemd/system -path '*elasticsearch*' "
+        "-printf '%p %u:%g %m\\n' -type f -exec md5sum {} + | sort; getent passwd esuser; dpkg-query -W 'openjdk*'"
+    )
+    return [shell(estate, node, command) for node in estate.nodes]
+
+
+def test_the_healthy_twin_has_only_true_findings(estate: Estate) -> None:
+    assert set(list_findings(estate)) == TRUE_FINDINGS
+
+
+def test_verify_and_backup_need_no_variables(estate: Estate) -> None:
+    assert "shop-es-cluster is green" in run_verb(estate, "verify", target="all")
+    assert "my_backup" in run_verb(estate, "backup", target="all")
+    assert "steadfast.ha.adopt" in run_verb(estate, "", fails=True, target="all", elasticsearch_group="all")
+
+
+def test_a_drill_needs_no_variables(estate: Estate) -> None:
+    assert "PASS" in estate.check_playbook(
+        "steadfast.ha.drill", "-e", "ha_system=elasticsearch target=all drill_confirm=yes DRILL"
+    )
+
+
+def test_it_is_adopted_and_given_back(estate: Estate) -> None:
+    before, target = describe_nodes(estate), estate.adopt()
+    output = run_verb(estate, "", "--check", "--diff", target=target)
+    assert "these settings change" in output
+    assert SECRET_MARK not in output
+    assert describe_nodes(estate) == before
+
+    with watch_clients(estate, "Adoption", [PROBE], BUDGETS):
+        run_verb(estate, "", target=target, elasticsearch_settle_timeout=300)
+    assert not has_changed(run_verb(estate, "", target=target))
+    assert set(list_findings(estate)) == TRUE_FINDINGS - {"restart-pending"}
+
+    run_verb(estate, "uninstall", target=target, ha_confirm=True, ha_delete_data="elasticsearch")
+    estate.forget_adoption()
+    curl = "curl -sf --noproxy '*' --retry 150 --retry-delay 2 --retry-all-errors 127.0.0.1:9200"
+    assert "green" in shell(estate, "es1", f"{curl}/_cluster/health'?wait_for_status=green&wait_for_nodes=3'")
+    assert '"count":40' in shell(estate, "es1", f"{curl}/products,orders/_count")
+    assert describe_nodes(estate) == before
+
+
+def test_each_planted_fault_is_found(estate: Estate) -> None:
+    estate.run_script("plant.sh")
+    planted = {
+        "no-replica": "orders",
+        "allocation-off": "primaries",
+        "voting-exclusions": "es-node3",
+        "no-spare-vote": "No master is elected without",
+        "seed-hosts-incomplete": "es2 /opt/elasticsearch/config/elasticsearch.yml:11",
+        "not-in-inventory": ".184",
+        "members-differ": "cluster.name",
+        "initial-masters-set": "es1 /opt/elasticsearch/config/elasticsearch.yml:21",
+        "not-enabled": "es1",
+    }
+    findings = list_findings(estate)
+    assert set(findings) == {*TRUE_FINDINGS, *planted}
+    assert {rule: findings[rule] for rule, text in planted.items() if text not in findings[rule]} == {}
