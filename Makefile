@@ -53,7 +53,7 @@ setup: prerequisites ## Make .venv with the pinned tools, link the checkout as s
 	@$(TOOLS)/venv
 
 ##@ Check
-.PHONY: test test-all examples verbs machines selinux matrix matrix-sample lint ansible-lint unit plays rendered simulation integration soak fuzz bench compare-runs workflows sanity molecule format
+.PHONY: test test-all examples verbs estates machines selinux matrix matrix-sample lint ansible-lint unit plays rendered simulation integration soak fuzz bench compare-runs workflows sanity molecule format
 # QUICK is `make test`, fastest first. EVERYTHING is for CI. `~`: in the background, with idle processor time.
 # `=`: two at a time, the longest first. Redis and Elasticsearch run alone: on a busy machine their probes see false outages.
 QUICK := setup build lint+unit ~ansible-lint simulation integration =scenario:heartbeat
@@ -67,7 +67,7 @@ SYSTEMS := heartbeat keepalived pacemaker elasticsearch tomcat_mod_jk redis_clus
 VERSIONS := plays plays@ansible=oldest rendered \
 	$(foreach line,oldest newest,$(SYSTEMS:%=scenario:%@ansible=$(line)@full=0@release=)) \
 	$(foreach major,7 8,scenario:elasticsearch@elasticsearch=$(major)@full=0@release=)
-SELDOM := workflows site =scenario:pacemaker_pair =scenario:heartbeat_devices =scenario:node =scenario:tutorials $(VERSIONS) examples verbs machines selinux matrix
+SELDOM := workflows site =scenario:pacemaker_pair =scenario:heartbeat_devices =scenario:node =scenario:tutorials $(VERSIONS) examples verbs estates machines selinux matrix
 test: ## Run the checks that a change must pass, fastest first; CI=1 adds the rest of the scenarios, and checks that take long
 	@MINUTES=1 SEED=1 WITHOUT=lab python3 $(TOOLS)/stages.py $(if $(CI),$(EVERYTHING),$(QUICK))
 
@@ -130,6 +130,9 @@ examples: $(BUILD) ## The first example of each page, built from its text and dr
 
 verbs: $(BUILD) ## Each verb and a patch night on the same examples, while a client watches (root): make verbs [EXAMPLE=keepalived]
 	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider tests/verbs $(EXAMPLE:%=-k %)
+
+estates: $(BUILD) ## Check up and adopt clusters that shell scripts have built (root): make estates [EXAMPLE=keepalived]
+	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider tests/estates $(EXAMPLE:%=-k %)
 
 machines: $(BUILD) ## The same examples with the firewalls and network managers of EL and Ubuntu (root): make machines [EXAMPLE=keepalived]
 	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider tests/machines/test_delivered.py $(EXAMPLE:%=-k %)

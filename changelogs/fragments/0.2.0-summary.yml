@@ -6,6 +6,7 @@ release_summary: >-
   Six systems from Jinja templates, and a drill in one command for each of them.
 major_changes:
   - New roles ``keepalived``, ``pacemaker``, ``redis_cluster``, ``elasticsearch``, ``tomcat`` and ``mod_jk``.
+  - The playbook ``checkup`` reports what will hurt on a bad day in any cluster of the six systems. ``adopt`` writes the variables to take it over.
   - All systems have the playbooks ``SYSTEM_drain``, ``_undrain``, ``_restart``, ``_rotate`` and ``_uninstall``, and where they apply ``_move``,
     ``_backup`` and ``_restore``. Their variables are the same, such as ``ha_node``.
   - The playbook ``maintain`` patches and reboots the nodes of all clusters, one at a time.

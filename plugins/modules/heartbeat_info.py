@@ -16,6 +16,10 @@ description:
 author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: steadfast.ha.reading
 options:
+  linux_ha:
+    description: Whether to read the C daemon of Linux-HA if that runs. Otherwise it is reported as a problem.
+    type: bool
+    default: false
   runtime_dir:
     description: Directory of the daemon's control socket.
     type: path
@@ -78,6 +82,10 @@ link_devices:
   elements: str
   returned: when the daemon answers and the file can be parsed
   sample: [eth0]
+is_linux_ha:
+  description: Whether the daemon is the C one of Linux-HA.
+  type: bool
+  returned: when the daemon answers
 is_disabled:
   description: Whether the unit of the daemon is disabled at boot.
   type: bool
@@ -160,13 +168,19 @@ status:
     node: node1
 """
 
+import functools
 import os
+from collections.abc import Sequence
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.daemon.control.client import send_request
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.health import Expected
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.state import Installation, read_state
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.state import (
+    Installation,
+    ask_either_daemon,
+    read_state,
+)
 
 
 def main() -> None:
@@ -181,15 +195,22 @@ def main() -> None:
             "absent": {"type": "list", "elements": "str", "default": []},
             "groups": {"type": "list", "elements": "str"},
             "configuration_hash": {"type": "str", "default": ""},
+            "linux_ha": {"type": "bool", "default": False},
         },
         supports_check_mode=True,
     )
     arguments = module.params
     expected = Expected(arguments["absent"], arguments["groups"], arguments["configuration_hash"])
+
+    def run(command: Sequence[str]) -> tuple[int, str, str]:
+        code, output, error_output = module.run_command(list(command))
+        return code, output, error_output
+
+    ask = functools.partial(send_request, runtime_directory=arguments["runtime_dir"], timeout_s=arguments["timeout"])
     try:
         state = read_state(
-            lambda command: module.run_command(list(command)),
-            lambda request: send_request(request, arguments["runtime_dir"], arguments["timeout"]),
+            run,
+            ask_either_daemon(run, ask, arguments["config_dir"]) if arguments["linux_ha"] else ask,
             expected,
             arguments["wait"],
             Installation(arguments["service_name"], arguments["config_dir"]),

@@ -18,7 +18,9 @@ def build_machine(host: str, number: int) -> Machine:
         "physical_id": host,
         "machine_id": host,
         "hypervisor": "",
-        "interfaces": {"eth0": [{"address": f"192.0.2.{10 + number}", "prefix": 24, "scope": "global", "label": "eth0"}]},
+        "interfaces": {
+            "eth0": [{"address": f"192.0.2.{10 + number}", "prefix": 24, "scope": "global", "label": "eth0"}]
+        },
         "mtus": {"eth0": 1500},
         "addresses": {},
         "sysctl": {"vm.overcommit_memory": "1", "net.ipv4.conf.all.promote_secondaries": "1"},

@@ -38,6 +38,10 @@ class Adoption:
     secrets: dict[str, str] = field(default_factory=dict)
     #: what is left alone because it cannot be declared, and what the first run will change
     notes: list[str] = field(default_factory=list)
+    #: the playbook that takes the cluster over, if it is not the main one
+    playbook: str = ""
+    #: the playbook and the options that bring the former files back, if that is not uninstall
+    undo: str = ""
 
     def add_secret(self, noun: str, secret: str) -> Expression:
         """Return ``{{ vault_SYSTEM_NOUN }}``. Another secret with the same noun gets a number."""

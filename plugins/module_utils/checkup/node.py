@@ -64,7 +64,9 @@ class Node:
             if process.name in names and argument in " ".join(process.arguments)
         }
         self.skipped.update(process.name for process in matches.values() if process.is_in_container)
-        return [process for process in matches.values() if process.parent not in matches and not process.is_in_container]
+        return [
+            process for process in matches.values() if process.parent not in matches and not process.is_in_container
+        ]
 
     def digest(self, text: str) -> str:
         """Return what shows that two hosts have the same text, and nothing else. It is '' for ''."""
@@ -93,7 +95,9 @@ def read_processes() -> list[Process]:
         except OSError:
             continue  # It has ended.
         if rest and (arguments := read_arguments(pid)):
-            processes.append(Process(pid, int(rest.split()[1]), name, arguments, unit and f"{unit}.service", is_in_container))
+            processes.append(
+                Process(pid, int(rest.split()[1]), name, arguments, unit and f"{unit}.service", is_in_container)
+            )
     return processes
 
 

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Generic, Literal, TypeVar, Union
@@ -26,6 +27,12 @@ class Evidence:
     text: str
     #: ``FILE:LINE``, or the command that shows it
     location: str = ""
+
+    @classmethod
+    def parse(cls, host: str, message: str) -> Evidence:
+        """Return the first sentence of a message of the pipeline, which may begin with ``FILE:LINE: ``."""
+        match = re.match(r"(\S+:\d+): (.*)", message)
+        return cls(host, re.split(r"\. (?=[A-Z])", match[2] if match else message)[0], match[1] if match else "")
 
 
 @dataclass(frozen=True)

@@ -4,8 +4,8 @@
 
 from __future__ import annotations
 
-from typing import Generic, TypedDict, TypeVar
 from dataclasses import dataclass, field
+from typing import Generic, TypedDict, TypeVar
 
 from ..host.network import Interfaces
 
@@ -37,6 +37,10 @@ class Member(Generic[DetailsT]):
     version: str = ""
     #: each name or address by which it knows a member -> where that is written, as ``FILE:LINE`` or a command
     peers: dict[str, str] = field(default_factory=dict)
+    #: those of ``peers`` that it never resolves, such as the node names of heartbeat
+    labels: list[str] = field(default_factory=list)
+    #: its own names in the cluster, if they may differ from those of its host
+    aliases: list[str] = field(default_factory=list)
     #: what its firewall has to let in: ``tcp/7000``, ``udp/5405``, ``vrrp``
     ports: list[str] = field(default_factory=list)
     #: the addresses that can move to it, with their prefix lengths

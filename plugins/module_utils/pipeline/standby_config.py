@@ -22,6 +22,11 @@ _INCONCLUSIVE = re.compile(
 )
 
 
+def is_inconclusive(error: str) -> bool:
+    """Return whether the error of a configuration test may go away with the takeover."""
+    return bool(_INCONCLUSIVE.search(error))
+
+
 def list_units(host: str, offers: Offers) -> list[str]:
     """Return the units that serve on other nodes. A program that another unit has started may read other files."""
     return sorted(
@@ -42,11 +47,11 @@ def check_config_tests(results: Mapping[str, Mapping[str, str]]) -> Findings:
     for host, own in results.items():
         for unit, error in own.items():
             cause = f"'{' '.join(TEST_COMMANDS[unit])}' says: {error}"
-            if _INCONCLUSIVE.search(error):
+            if is_inconclusive(error):
                 warnings.append(f"{host}: not checked whether {unit} would start in a takeover. {cause}")
             elif error:
                 outcomes = [other[unit] for other in results.values() if unit in other]
-                has_standby = any(not outcome or _INCONCLUSIVE.search(outcome) for outcome in outcomes)
+                has_standby = any(not outcome or is_inconclusive(outcome) for outcome in outcomes)
                 (warnings if has_standby else errors).append(
                     f"{host}: {unit} would not start in a takeover. Correct its configuration. {cause}"
                 )

@@ -79,7 +79,7 @@ def check_machine(
     ``conflict_severity``: for a VIP that is also configured statically, and for a client that needs the C daemon.
     """
     diagnostics: list[Diagnostic] = []
-    diagnostics.extend(_check_services(loaded, machine, config_directory))
+    diagnostics.extend(check_services(loaded, machine, config_directory))
     diagnostics.extend(_check_clients(loaded, machine))
     diagnostics.extend(check_api_clients(loaded, machine, conflict_severity))
     diagnostics.extend(_check_crm(loaded, machine))
@@ -106,7 +106,8 @@ def _list_vips(loaded: LoadResult) -> list[tuple[Group, Address]]:
     return [(group, address) for group in loaded.groups for address in group.addresses()]
 
 
-def _check_services(loaded: LoadResult, machine: Machine, config_directory: str) -> list[Diagnostic]:
+def check_services(loaded: LoadResult, machine: Machine, config_directory: str) -> list[Diagnostic]:
+    """Check that the machine has each service of haresources."""
     diagnostics = []
     for group in loaded.groups:
         for service in group.services():

@@ -14,10 +14,12 @@ from .types import State
 
 #: No timer says how long a service needs to stop and to start. This is what each one gets, in milliseconds.
 _SERVICE_MS = 1500
+#: Linux-HA starts and stops each address by shell scripts, and waits for its peer's timers of one second.
+_LINUX_HA_MS, _LINUX_HA_ADDRESS_MS = 4000, 1500
 #: the default of ``heartbeat_monitor_interval``, for a daemon that is too old to report it
 _MONITOR_MS = 2000
 #: agents and units that write to storage which both nodes can reach
-_STORAGE = re.compile(r"(?i)filesystem|drbd|lvm|raid|iscsi|zfs|\.mount$")
+STORAGE = re.compile(r"(?i)filesystem|drbd|lvm|raid|iscsi|zfs|\.mount$")
 
 
 def describe_drill(query: DrillQuery[State]) -> Profile:
@@ -36,6 +38,10 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     services_ms = _SERVICE_MS * len(names)
     restart = f"{', '.join(names)} must start on the other node" if names else ""
     move = Bound(REACTION_MS + services_ms, restart) if names else NO_OUTAGE
+    is_linux_ha = any(node_state.get("is_linux_ha") for node_state in query.states.values())
+    if is_linux_ha:
+        scripts_ms = _LINUX_HA_MS + _LINUX_HA_ADDRESS_MS * len(service.offer["addresses"])
+        move = Bound(scripts_ms + services_ms, "Linux-HA stops the whole group before its peer starts it")
     deadtime_ms, keepalive_ms = state["timers_ms"]["deadtime"], state["timers_ms"]["keepalive"]
     silence = Bound(
         deadtime_ms + move.outage_ms,
@@ -51,12 +57,12 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
             ", and ".join(filter(None, [format_timer("heartbeat_keepalive", keepalive_ms), restart])),
         ),
     }
-    if names:
+    if names and not is_linux_ha:
         monitor_ms = state["timers_ms"].get("monitor_interval", _MONITOR_MS)
         cause = f"{format_timer('heartbeat_monitor_interval', monitor_ms)}, and two checks must fail"
         bounds[Effect.SERVICE] = Bound(2 * monitor_ms + move.outage_ms, cause)
     storage = [
-        entry["name"] for group in groups for entry in group.get("services", ()) if _STORAGE.search(entry["name"])
+        entry["name"] for group in groups for entry in group.get("services", ()) if STORAGE.search(entry["name"])
     ]
     return Profile(
         summary=service.summary,
@@ -66,7 +72,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
             node: f"{query.get_variable(node, 'heartbeat_service_name') or 'heartbeat'}.service"
             for node in query.states
         },
-        log_reader="key-value",
+        log_reader="any" if is_linux_ha else "key-value",
         probes=service.probes,
         optional_probes=service.optional_probes,
         bounds={service.holder: bounds},
@@ -76,7 +82,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
             for group in groups
             for entry in group.get("services", ())
         },
-        cleanup_command="hbctl cleanup",
+        cleanup_command="" if is_linux_ha else "hbctl cleanup",
         data_risk=f"without fencing, {storage[0]} then runs on two nodes" if storage else "",
         warning=f"A node that is cut off and not fenced goes on running {', '.join(names)}." if names else "",
     )

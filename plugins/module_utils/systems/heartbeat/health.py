@@ -114,6 +114,8 @@ def check_health(states: Mapping[str, State]) -> Health:
         for host, state in states.items()
         if state.get("is_disabled")
     ]
+    if any(state.get("is_linux_ha") for state in states.values()):
+        warnings.append("not checked: Linux-HA does not report whether a service runs, so only their ports were asked")
     return Health(problems, summary, warnings).add(check_manual_stops(states))
 
 

@@ -8,7 +8,7 @@ import functools
 import os
 import re
 from collections.abc import Sequence
-from typing import NamedTuple, Optional, TypedDict
+from typing import Any, NamedTuple, Optional, TypedDict
 
 from ...daemon.config.load import load_directory, read_node_name
 from ...daemon.config.model import Failback, Group
@@ -20,6 +20,7 @@ from ...pipeline.types import StateQuery
 from .boot_units import find_boot_units
 from .config import MARK
 from .health import Expected, find_node_problems
+from .migration import linux_ha
 from .status import (
     Ask,
     Status,
@@ -46,6 +47,7 @@ class StateArguments(TypedDict):
     absent: list[str]
     service_name: str
     config_dir: str
+    linux_ha: bool
 
 
 class Installation(NamedTuple):
@@ -65,7 +67,29 @@ def build_state_arguments(query: StateQuery[Params]) -> StateArguments:
         "absent": [name.lower() for name in (*query.absent, *names) if name],
         "service_name": query.get_variable(query.host, "heartbeat_service_name") or _DEFAULT.service_name,
         "config_dir": query.get_variable(query.host, "heartbeat_config_dir") or _DEFAULT.config_dir,
+        # For verify and drills. A migration asks it by itself, and the verbs cannot steer it.
+        "linux_ha": not (query.request.verb or (query.params and query.params["migration"])),
     }
+
+
+def ask_either_daemon(run: Run, ask: Ask, config_dir: str) -> Ask:
+    """Return a function that asks Linux-HA while that runs, and otherwise our daemon."""
+
+    def answer(request: dict[str, str]) -> Any:
+        node = read_node_name(config_dir)
+        configuration = load_directory(config_dir, node).configuration if find_linux_ha_pid() else None
+        if configuration is None:
+            return ask(request)
+        if request["command"] == "status":
+            return linux_ha.read_status(run, configuration, node)
+        return {
+            "times_ms": {
+                "deadtime": configuration.settings.deadtime_ms,
+                "keepalive": configuration.settings.keepalive_ms,
+            }
+        }
+
+    return answer
 
 
 def read_state(
@@ -89,6 +113,7 @@ def read_state(
         daemon["service_errors"] = _check_service_units(run, daemon["status"], installation.config_dir, files.groups)
         unit = systemd.read_unit(run, f"{installation.service_name}.service", "UnitFileState")
         daemon["is_disabled"] = unit.get("UnitFileState") == "disabled"
+        daemon["is_linux_ha"] = bool(find_linux_ha_pid())
         if files.settings:
             returning = files.groups if files.settings.auto_failback is not Failback.OFF else ()
             daemon["failback_groups"] = [group.key for group in returning if group.preferred == daemon["node"]]

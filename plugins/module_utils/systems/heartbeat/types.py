@@ -99,6 +99,8 @@ class RunningState(_NodeState, total=False):
     link_devices: list[str]
     #: whether its unit is disabled at boot
     is_disabled: bool
+    #: whether the daemon is the C one
+    is_linux_ha: bool
     #: the keys of the groups that return to this node when it comes back
     failback_groups: list[str]
     status: Status

@@ -22,7 +22,9 @@ def compute_values(cluster: HeartbeatCluster) -> dict[str, Values]:
     """
     if not cluster.shared_params["migration"]:
         linux_ha = {
-            host: [LINUX_HA_RUNS] for host, state in cluster.states.items() if LINUX_HA_RUNS in state["problems"]
+            host: [LINUX_HA_RUNS]
+            for host, state in cluster.states.items()
+            if LINUX_HA_RUNS in state["problems"] or state.get("is_linux_ha")
         }
         raise_errors(group_by_message(linux_ha))
     zipapp_sha256 = zipapp.build_zipapp(zipapp.find_sources()).sha256

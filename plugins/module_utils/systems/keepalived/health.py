@@ -71,7 +71,7 @@ def _check_nodes(states: Mapping[str, State]) -> Health:
     names = sorted({name for state in running.values() for name in state["instances"]})
     for name in names:
         problems += _check_instance(name, running)
-    problems += [problem for node in running for problem in _check_standby(node, running)]
+    problems += [problem for node in running for problem in check_standby(node, running)]
     nodes_by_hash: dict[str, list[str]] = {}
     for node, state in running.items():
         if state["shared_hash"] != OWN_TEMPLATE:
@@ -82,7 +82,8 @@ def _check_nodes(states: Mapping[str, State]) -> Health:
     if len(running) > 1 and set(nodes_by_hash) == {""}:
         warnings.append(
             "not checked: this role did not write keepalived.conf, so the files were not compared. Of the running "
-            "instances, router id, addresses, version and advert interval were compared"
+            "instances, router id, addresses, version and advert interval were compared. steadfast.ha.checkup "
+            "examines the files"
         )
     if running and not names:
         message = (
@@ -123,12 +124,12 @@ def list_ready_nodes(states: Mapping[str, State]) -> list[str]:
             state["is_in_maintenance"]
             or state["problems"]
             or _is_blocked_by_arp_check(state)
-            or any(_check_standby(node, states))
+            or any(check_standby(node, states))
         )
     ]
 
 
-def _check_standby(node: str, states: Mapping[str, State]) -> Iterator[str]:
+def check_standby(node: str, states: Mapping[str, State]) -> Iterator[str]:
     """Yield the services that listen at all addresses on the master, and only at other ones than the VIP here.
 
     A master that listens only at the VIP is not compared: some programs bind an address when it appears.

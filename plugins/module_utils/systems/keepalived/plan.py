@@ -116,7 +116,8 @@ def _check_foreign_files(cluster: KeepalivedCluster) -> list[str]:
     return [
         f"{host} runs with {state['config_file']}, which this role did not write"
         + (f". It moves {', '.join(state['vips'])}" if state["vips"] else "")
-        + ". To replace it, set keepalived_replace_config=true; a dated copy is kept"
+        + ". To replace it, set keepalived_replace_config=true; a dated copy is kept. To keep its settings, run "
+        "steadfast.ha.adopt"
         for host, state in cluster.states.items()
         if state["is_foreign"] and not cluster.params[host]["replace_config"]
     ]

@@ -8,6 +8,7 @@ import ipaddress
 import itertools
 from collections.abc import Iterator, Mapping, Sequence
 
+from ...host.network import Interfaces
 from ...pipeline.errors import group_by_message, suggest
 from ...pipeline.types import Findings
 from .changes import list_advert_differences, list_protocol_differences
@@ -46,7 +47,10 @@ def check_configs(cluster: KeepalivedCluster) -> Findings:
     }
     if unreadable:
         return Findings(group_by_message(errors), [*warnings, *(f"not checked: {entry}" for entry in unreadable)])
-    disagreements = list(check_agreement(routers, cluster.states))
+    priorities = _check_priorities(routers, cluster.states)
+    interfaces = {host: state["interfaces"] for host, state in cluster.states.items()}
+    disagreements = [*check_agreement(routers), *priorities.errors, *check_peers(routers, interfaces)]
+    warnings += priorities.warnings
     if not cluster.shared_params["allow_unsafe_change"]:
         disagreements += _check_segments(routers, cluster.states)
     return Findings(group_by_message(errors) or disagreements, [*warnings, *_check_tracking(cluster, routers)])
@@ -63,13 +67,18 @@ def _check_tracking(cluster: KeepalivedCluster, routers: Routers) -> list[str]:
     return group_by_message(warnings)
 
 
-def check_agreement(routers: Routers, states: Mapping[str, State]) -> Iterator[str]:
-    """Yield the reasons why the nodes would not elect exactly one master for each instance."""
+def _index_routers(routers: Routers) -> dict[str, dict[str, Router]]:
+    """Return the name of each instance -> host -> its block."""
     by_name: dict[str, dict[str, Router]] = {}
     for host, host_routers in routers.items():
         for router in host_routers:
             by_name.setdefault(router["name"], {})[host] = router
-    for name, by_host in by_name.items():
+    return by_name
+
+
+def check_agreement(routers: Routers) -> Iterator[str]:
+    """Yield the differences because of which the nodes would not elect exactly one master for each instance."""
+    for name, by_host in _index_routers(routers).items():
         (first_host, first), *_others = by_host.items()
         if missing := [host for host in routers if host not in by_host]:
             yield f"{first_host}: {get_location(first)}: {name} is missing on {', '.join(missing)}. All members need it"
@@ -84,16 +93,28 @@ def check_agreement(routers: Routers, states: Mapping[str, State]) -> Iterator[s
                     f"{host}: {get_location(router, 'virtual_ipaddress_excluded')}: {name} has other excluded "
                     f"addresses than on {first_host}, so a failover would lose some. Make them equal"
                 )
+
+
+def _check_priorities(routers: Routers, states: Mapping[str, State]) -> Findings:
+    """Return equal priorities. If the nodes run with them already, that is a warning: the higher address wins."""
+    errors, warnings = list[str](), list[str]()
+    for name, by_host in _index_routers(routers).items():
         for (host, router), (other_host, other) in itertools.combinations(by_host.items(), 2):
             if router["priority"] == other["priority"]:
-                yield (
+                running = [states[node]["instances"].get(name) for node in (host, other_host)]
+                is_in_use = all(instance and instance["priority"] == router["priority"] for instance in running)
+                (warnings if is_in_use else errors).append(
                     f"{other_host}: {get_location(other, 'priority')}: {name} has the same priority "
                     f"{other['priority']} as on {host}. Give each node its own"
                 )
+    return Findings(errors, warnings)
+
+
+def check_peers(routers: Routers, interfaces: Mapping[str, Interfaces]) -> Iterator[str]:
+    """Yield the members that a node sends no adverts to."""
+    for name, by_host in _index_routers(routers).items():
         for (host, router), (other_host, other) in itertools.permutations(by_host.items(), 2):
-            local_addresses = [
-                entry["address"] for entry in states[other_host]["interfaces"].get(other["interface"], [])
-            ]
+            local_addresses = [entry["address"] for entry in interfaces[other_host].get(other["interface"], [])]
             addresses = {other["unicast_src_ip"], *local_addresses} - set(list_vips([other]))
             if router["unicast_peers"] and addresses.isdisjoint(router["unicast_peers"]):
                 yield (
@@ -121,7 +142,7 @@ def _check_segments(routers: Routers, states: Mapping[str, State]) -> Iterator[s
         for first, router in itertools.product(routers[first_host], routers[host]):
             pairs = list(itertools.product(list_networks(first_host, first), list_networks(host, router)))
             is_multicast = first["name"] == router["name"] and not router["unicast_peers"]
-            if is_multicast and pairs and not any(_is_same_segment(*pair) for pair in pairs):
+            if is_multicast and pairs and not any(is_same_segment(*pair) for pair in pairs):
                 yield (
                     f"{host}: {get_location(router, 'interface')}: {router['interface']} has no network in common with "
                     f"{first['interface']} on {first_host}, so both would become master of {router['name']}. Correct "
@@ -168,7 +189,7 @@ def _check_other_groups(routers: Sequence[Router], state: State, others: Sequenc
             f"{entry['address']}/{entry['prefix']}" for entry in state["interfaces"].get(router["interface"], [])
         ]
         if any(
-            _is_same_segment(*pair)
+            is_same_segment(*pair)
             for pair in itertools.product([*local_addresses, *router["addresses"]], other["networks"])
         ):
             yield (
@@ -178,7 +199,8 @@ def _check_other_groups(routers: Sequence[Router], state: State, others: Sequenc
             )
 
 
-def _is_same_segment(first: str, second: str) -> bool:
+def is_same_segment(first: str, second: str) -> bool:
+    """Return whether two addresses with prefix lengths are in one network."""
     networks = [ipaddress.ip_network(text, strict=False) for text in (first, second)]
     if any(network.num_addresses == 1 or network.is_link_local for network in networks):
         return False

@@ -27,7 +27,7 @@ from .routers import list_vips, read_routers
 from .types import Params, State
 
 #: keepalived's built-in defaults
-_DEFAULT_CONFIG_DIR, _DEFAULT_PID_FILE = "/etc/keepalived", "/run/keepalived.pid"
+DEFAULT_CONFIG_DIR, _DEFAULT_PID_FILE = "/etc/keepalived", "/run/keepalived.pid"
 #: Seconds to wait for the dump. Without VRRP, as for virtual servers alone, there is no process that writes one.
 _DUMP_TIMEOUT_S, _SHORT_DUMP_TIMEOUT_S = 5.0, 1.0
 _NEIGHBOUR_TIMEOUT_S = 3.0
@@ -54,7 +54,7 @@ def build_state_arguments(query: StateQuery[Params]) -> StateArguments:
     """Return the arguments for the module keepalived_info."""
     return {
         "service_name": query.get_variable(query.host, "keepalived_service_name") or "keepalived",
-        "config_dir": query.get_variable(query.host, "keepalived_config_dir") or _DEFAULT_CONFIG_DIR,
+        "config_dir": query.get_variable(query.host, "keepalived_config_dir") or DEFAULT_CONFIG_DIR,
     }
 
 
@@ -80,7 +80,7 @@ def find_daemon(config_file: str) -> int:
     pid = read_text(_DEFAULT_PID_FILE).strip()
     arguments = read_arguments(int(pid)) if pid.isdecimal() else []
     is_keepalived = bool(arguments) and os.path.basename(arguments[0]) == "keepalived"
-    options = parse_options(arguments, f"{_DEFAULT_CONFIG_DIR}/keepalived.conf")
+    options = parse_options(arguments, f"{DEFAULT_CONFIG_DIR}/keepalived.conf")
     return int(pid) if is_keepalived and options.config_file == config_file else 0
 
 

@@ -147,7 +147,11 @@ def _check_other_daemon(config: Config) -> list[str]:
 
 def check_scripts(run: Run, document: Document, config: Config) -> list[str]:
     """Return a warning for each check that cannot run. Version 2.2 does not find them in its own test."""
-    role_files = [path for entry in config["support_files"] for path in entry["path"]]
+    return find_blocked_scripts(run, document, [path for entry in config["support_files"] for path in entry["path"]])
+
+
+def find_blocked_scripts(run: Run, document: Document, role_files: Sequence[str] = ()) -> list[str]:
+    """Return why checks cannot run, except for the programs that the role has yet to install."""
     default_user = get_value(merge_blocks(document.statements, "global_defs"), "script_user", "root")
     warnings = []
     for check in find_all(document.statements, "vrrp_script"):

@@ -18,11 +18,12 @@ from typing import TypedDict
 
 from ...host import network, systemd
 from ...host.files import read_text
+from ...host.machine import list_update_timers, read_machine_id
 from ...host.packages import detect_os_family, find_missing
 from ...host.process import Run
 from ...host.selinux import has_selinux, read_path_aliases
 from ...pipeline.types import StateQuery
-from . import apply, host_firewall, risks
+from . import apply, host_firewall
 from .change import get_recorded
 from .prerequisites import clock, disks, kernel, managers, members, networks, selinux, updates
 from .types import Clock, Connection, Disk, Link, Needs, Params, Selinux, State
@@ -109,8 +110,8 @@ def read_state(run: Run, requested: Mapping[str, Sequence[str]]) -> State:
         "os_family": detect_os_family(),
         "hostname": platform.node(),
         "is_container": os.path.exists("/run/systemd/container"),
-        "machine_id": risks.read_machine_id(),
-        "has_automatic_updates": risks.has_automatic_updates(run),
+        "machine_id": read_machine_id(),
+        "has_automatic_updates": bool(list_update_timers(run)),
         "has_selinux": has_selinux(),
         "programs": [program for program in _PROGRAMS if shutil.which(program, path=PATH)],
         "files": {path: apply.read_file(path) for path in paths},

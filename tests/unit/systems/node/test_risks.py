@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from module_utils.host import machine as host_machine
 from module_utils.pipeline.types import Cluster
 from module_utils.systems.node import risks
 
@@ -36,8 +37,8 @@ def test_a_guest_of_hyper_v_knows_its_machine(tmp_path: Path, monkeypatch: pytes
     (tmp_path / "pool").write_text(
         "".join(key.ljust(512, "\0") + value.ljust(2048, "\0") for key, value in records.items())
     )
-    monkeypatch.setattr(risks, "_HYPER_V_VALUES", str(tmp_path / "pool"))
-    assert risks.read_machine_id() == "hv1"
+    monkeypatch.setattr(host_machine, "_HYPER_V_VALUES", str(tmp_path / "pool"))
+    assert host_machine.read_machine_id() == "hv1"
 
 
 @pytest.mark.parametrize(("days", "timer_status", "expected"), [("1", 0, True), ("0", 0, False), ("1", 3, False)])
@@ -47,4 +48,4 @@ def test_debian_installs_updates_if_the_setting_and_the_timer_are_on(
     results = {"apt-config": (0, f"DAYS='{days}'\n", ""), "systemctl": (timer_status, "", "")}
     with monkeypatch.context() as patch:
         patch.setattr("os.path.exists", lambda path: path == "/usr/bin/unattended-upgrade")
-        assert risks.has_automatic_updates(lambda command: results[command[0]]) is expected
+        assert bool(host_machine.list_update_timers(lambda command: results[command[0]])) is expected

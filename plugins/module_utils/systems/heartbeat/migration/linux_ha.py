@@ -9,11 +9,13 @@ import re
 from collections.abc import Container, Mapping, Sequence
 from typing import Optional
 
+from ....daemon.config.fingerprint import hash_cluster_settings, hash_configuration
 from ....daemon.config.model import Configuration, Failback, Group
 from ....daemon.config.this_machine import ThisMachine
 from ....host.files import read_text
 from ....host.process import Run
 from ..config import MARK
+from ..status import SCHEMA_VERSION, GroupStatus, Status
 
 #: created again at each start, also by ``heartbeat -r``, which keeps the process id
 _SOCKET = "/run/heartbeat/register"
@@ -70,6 +72,35 @@ def read_holdings(run: Run, configuration: Configuration, node: str) -> Mapping[
     present = {vip.ip for group in configuration.groups for vip in group.addresses() if machine.find_vip_label(vip)}
     is_legacy = configuration.settings.auto_failback is Failback.LEGACY
     return {group.key: is_held(group, node, rscstatus, present, is_legacy) for group in configuration.groups}
+
+
+def read_status(run: Run, configuration: Configuration, node: str) -> Status:
+    """Return what the C daemon reports, in the form of our daemon's status. So one set of rules judges both."""
+    states = {name: run_cl_status(run, "nodestatus", name) or "unknown" for name in configuration.settings.nodes}
+    own_state, holdings = states.pop(node, "unknown"), read_holdings(run, configuration, node)
+    peer = next((name for name, state in states.items() if state == "active"), None)
+    groups: list[GroupStatus] = [
+        {
+            "key": group.key,
+            "state": {True: "held", False: "idle", None: "moving"}[holdings[group.key]],
+            "holder": peer if holdings[group.key] is False else node,
+            "addresses": [address.bare_ip() for address in group.addresses()],
+            # It does not watch them. The client check of verify asks their ports.
+            "services": [
+                {"name": service.name, "id": service.label(), "state": "running"} for service in group.services()
+            ],
+        }
+        for group in configuration.groups
+    ]
+    return {
+        "schema_version": SCHEMA_VERSION,
+        "node": node,
+        "state": own_state,
+        "configuration_hash": hash_configuration(configuration),
+        "cluster_hash": hash_cluster_settings(configuration),
+        "groups": groups,
+        "peers": [{"name": name, "state": state} for name, state in states.items()],
+    }
 
 
 def is_held(group: Group, node: str, rscstatus: str, present: Container[str], is_legacy: bool) -> Optional[bool]:

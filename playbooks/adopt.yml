@@ -1,0 +1,17 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# Changes nothing on the hosts: ansible-playbook -i INVENTORY steadfast.ha.adopt --ask-vault-pass
+- name: Check the inventory
+  ansible.builtin.import_playbook: plays/check_hosts.yml
+  vars:
+    __target: &hosts "{{ target | default('all') }}"
+
+- name: Adopt the clusters on the hosts
+  hosts: *hosts
+  become: true
+  gather_facts: false
+  tasks:
+    - name: Write the variables of each cluster
+      ansible.builtin.import_role: {name: steadfast.ha.checkup, tasks_from: adopt, rolespec_validate: false}

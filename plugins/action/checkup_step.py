@@ -1,0 +1,201 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Action checkup_step: the steps of the role checkup. Changes nothing on a node.
+
+Errors are returned, because most steps run once. The next task fails on every host.
+"""
+
+from __future__ import annotations
+
+import dataclasses
+import json
+import os
+import secrets
+import shlex
+import time
+from pathlib import Path
+from typing import Any, Optional, TypedDict
+
+import jinja2
+from ansible import context
+from ansible.errors import AnsibleError
+from ansible.plugins.action import ActionBase
+from ansible.utils.display import Display
+
+from ..module_utils.checkup.report import Acceptance, Estate, Report, build_report, check_acceptances, list_rules
+from ..module_utils.checkup.systems import CHECKUPS
+from ..module_utils.checkup.text import format_report, format_summary
+from ..module_utils.pipeline.errors import ValidationError, format_list, raise_errors, suggest
+from ..plugin_utils import adopt_directory
+from ..plugin_utils.no_log import run_hidden
+from ..plugin_utils.variables import ROLES, find_misspelt, load_options, resolve_variables, to_builtin
+
+#: options of this run that the next commands need, too -> their names in Ansible
+_OPTIONS = {"-i": "inventory", "--vault-password-file": "vault_password_files", "--vault-id": "vault_ids"}
+_SWITCHES = {"--ask-vault-pass": "ask_vault_pass", "--ask-become-pass": "become_ask_pass", "--ask-pass": "ask_pass"}
+
+
+class Settings(TypedDict):
+    """The checked variables."""
+
+    systems: list[str]
+    salt: str
+    accepted: list[Acceptance]
+    fail_on: str
+    report_dir: str
+    adopt_dir: str
+
+
+class TaskResult(TypedDict, total=False):
+    """What the steps return."""
+
+    error: str
+    changed: bool
+    settings: Settings
+    #: a ``Survey`` as JSON, so that Ansible does not search each of its strings for Jinja
+    survey: str
+    #: whether the hosts have to be read a second time
+    is_in_doubt: bool
+    result: object
+    _ansible_no_log: bool
+
+
+class ActionModule(ActionBase):
+    def run(self, tmp: Optional[str] = None, task_vars: Any = None) -> TaskResult:
+        """Run the step that the argument ``step`` names."""
+        self._variables = task_vars
+        steps = {
+            "settings": self._check_settings,
+            "read": self._read_host,
+            "export": lambda: self._read_host(has_exports=True),
+            "compare": self._compare_hosts,
+            "report": self._write_report,
+            "adopt": self._adopt_clusters,
+        }
+        super().run(tmp, task_vars)
+        spec = {"step": {"type": "str", "required": True, "choices": list(steps)}}
+        try:
+            return {"error": "", **steps[self.validate_argument_spec(argument_spec=spec)[1]["step"]]()}
+        except ValidationError as error:
+            return {"error": format_list("No host was changed.", error.messages)}
+        except OSError as error:
+            return {"error": f"{error}. Name another directory with checkup_report_dir or adopt_dir"}
+
+    @property
+    def _settings(self) -> Settings:
+        settings: Settings = json.loads(json.dumps(to_builtin(self._variables["__checkup_settings"]["settings"])))
+        return settings
+
+    def _check_settings(self) -> TaskResult:
+        options = load_options(["checkup"])
+        options.update(ha_system={"type": "str"})
+        raise_errors(find_misspelt([name for name in self._variables if name.startswith(("ch", "ad", "ha_"))], options))
+        values = resolve_variables(options, self._variables, self._templar.template)
+        raise_errors(check_acceptances(values["checkup_accepted"], CHECKUPS))
+        if (system := values.get("ha_system")) and system not in CHECKUPS:
+            raise ValidationError(f"ha_system: unknown system {suggest(system, CHECKUPS)}")
+        settings = Settings(
+            systems=[system] if system else list(CHECKUPS),
+            salt=secrets.token_hex(16),
+            accepted=values["checkup_accepted"],
+            fail_on=values["checkup_fail_on"],
+            report_dir=os.path.expanduser(values["checkup_report_dir"]),
+            adopt_dir=os.path.expanduser(values.get("adopt_dir") or "adopted"),
+        )
+        return {"settings": settings, "_ansible_no_log": True}
+
+    def _read_host(self, *, has_exports: bool = False) -> TaskResult:
+        """A host that cannot be read stays in the play: it is a finding."""
+        arguments = {"salt": self._settings["salt"], "systems": self._settings["systems"], "export": has_exports}
+        started_at = time.time()
+        try:
+            result = to_builtin(run_hidden(self, "steadfast.ha.checkup_info", arguments, self._variables))
+        except AnsibleError as error:
+            return {"error": " ".join(str(error).split())}
+        if "survey" not in result:
+            return {"error": (result.get("module_stderr", "").strip() or result["msg"]).splitlines()[-1]}
+        clock = result["survey"]["machine"]["clock"]
+        clock[:] = [clock[0] - started_at, clock[1] - time.time()]
+        return {"survey": json.dumps(result["survey"]), "_ansible_no_log": True}
+
+    def _collect_estate(self) -> Estate:
+        surveys, silent_hosts = {}, {}
+        for host in json.loads(json.dumps(to_builtin(self._variables["ansible_play_hosts_all"]))):
+            variables = self._variables["hostvars"].raw_get(host)
+            results = [variables.get(name, {}) for name in ("__checkup_second_reading", "__checkup_reading")]
+            result = results[0] if "error" in results[0] else results[1]
+            if "survey" in result:
+                surveys[host] = json.loads(result["survey"])
+            else:
+                silent_hosts[host] = str(result.get("error") or result.get("msg") or "it does not answer")
+        checkups = {name: CHECKUPS[name] for name in self._settings["systems"]}
+        return Estate(checkups, surveys, silent_hosts, _format_command())
+
+    def _compare_hosts(self) -> TaskResult:
+        names = {rule.name for rule in list_rules(CHECKUPS) if rule.is_transient}
+        return {"is_in_doubt": any(finding.rule in names for finding in build_report(self._collect_estate()).findings)}
+
+    def _write_report(self) -> TaskResult:
+        settings = self._settings
+        report, directory = build_report(self._collect_estate(), settings["accepted"]), Path(settings["report_dir"])
+        content = json.dumps(dataclasses.asdict(report), indent=1)
+        directory.mkdir(parents=True, exist_ok=True)
+        (directory / "report.json").write_text(f"{content}\n", encoding="utf-8")
+        (directory / "report.html").write_text(render_page(report), encoding="utf-8")
+        Display().display(f"\n{format_report(report, str(directory / 'report.html'))}\n")
+        fails = settings["fail_on"] != "never" and (report.list_open(settings["fail_on"]) or not report.clusters)
+        error = f"checkup_fail_on is {settings['fail_on']}. {format_summary(report)} See {directory / 'report.html'}"
+        return {"result": json.loads(content), "error": error if fails else ""}
+
+    def _adopt_clusters(self) -> TaskResult:
+        estate, errors, notes = self._collect_estate(), [], {}
+        for cluster in estate.find_clusters():
+            directory = Path(self._settings["adopt_dir"], cluster.name)
+            try:
+                adopt_directory.check_is_new(directory)
+                adoption = adopt_directory.adopt_cluster(estate, cluster)
+                files = adopt_directory.format_files(adoption, cluster.hosts, directory, self._encrypt)
+            except ValidationError as error:
+                errors += [f"{cluster.name} was not written: {message}" for message in error.messages]
+                continue
+            instructions = adopt_directory.format_instructions(adoption, directory, estate.command)
+            if not self._task.check_mode:
+                adopt_directory.write_directory(
+                    directory, {**files, "README.md": f"# {cluster.name}\n\n{instructions}"}
+                )
+            verb = "Would write" if self._task.check_mode else "Wrote"
+            Display().display(
+                f"\n{verb} {directory} for {', '.join(cluster.hosts)}. No host was changed.\n{instructions}"
+            )
+            notes[str(directory)] = adoption.notes
+        raise_errors(errors if errors or notes else ["No cluster was found. steadfast.ha.checkup shows what was read"])
+        return {"result": {"directories": notes}}
+
+    def _encrypt(self, text: str) -> str:
+        if not self._loader._vault.secrets:
+            raise ValidationError(
+                "it has secrets, which are only written encrypted. Choose a password, and add --ask-vault-pass or "
+                "--vault-password-file FILE"
+            )
+        return str(self._loader._vault.encrypt(text).decode())
+
+
+def render_page(report: Report) -> str:
+    """Return the report as one HTML page, which loads nothing else."""
+    source = (ROLES / "checkup" / "templates" / "report.html.j2").read_text(encoding="utf-8")
+    template = jinja2.Environment(autoescape=True, trim_blocks=True, undefined=jinja2.StrictUndefined).from_string(
+        source
+    )
+    return template.render(report=report, summary=format_summary(report), created=time.strftime("%Y-%m-%d %H:%M %Z"))
+
+
+def _format_command() -> str:
+    words = ["ansible-playbook"]
+    for option, name in _OPTIONS.items():
+        words += [
+            word
+            for value in context.CLIARGS.get(name) or ()
+            for word in (option, value.removeprefix(f"{os.getcwd()}/"))
+        ]
+    words += ["-u", context.CLIARGS["remote_user"]] if context.CLIARGS.get("remote_user") else []
+    return shlex.join([*words, *(switch for switch, name in _SWITCHES.items() if context.CLIARGS.get(name))])

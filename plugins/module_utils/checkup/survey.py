@@ -1,0 +1,55 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Reads all systems of a host in one go."""
+
+from __future__ import annotations
+
+import dataclasses
+import time
+from collections.abc import Mapping
+from typing import Any, TypedDict
+
+from ..host.process import HostError
+from .machine import read_machine
+from .node import Node
+from .rule import Checkup
+from .types import Machine, Member
+
+
+class Survey(TypedDict):
+    """What the module checkup_info returns."""
+
+    machine: Machine
+    #: system -> the fields of each ``Member``
+    members: dict[str, list[Any]]
+    #: Only for adopt, and with secrets: system -> the export of each member, in their order.
+    exports: dict[str, list[object]]
+    #: system -> why it could not be read
+    errors: dict[str, str]
+    #: the programs that run in containers of this host
+    skipped: list[str]
+
+
+def read_survey(node: Node, checkups: Mapping[str, Checkup[Any, Any]], *, has_exports: bool = False) -> Survey:
+    """Return this host with its members. A system that cannot be read does not hide the others."""
+    started_at, exports, errors = time.time(), {}, {}
+    members: dict[str, list[Member[object]]] = {}
+    for system, checkup in checkups.items():
+        try:
+            members[system] = list(checkup.read_members(node))
+            exports[system] = [checkup.read_export(node, member) for member in members[system] if has_exports]
+        except (HostError, OSError) as error:
+            errors[system] = node.mask(str(error))
+        except Exception as error:  # Other people's files can have anything. The message might quote a secret.
+            errors[system] = f"its files or answers have a form that is not understood ({type(error).__name__})"
+    all_members = [member for entries in members.values() for member in entries]
+    for member in all_members:
+        member.config_errors = list(map(node.mask, member.config_errors))
+        member.not_checked = list(map(node.mask, member.not_checked))
+    return {
+        "machine": read_machine(node, all_members, started_at),
+        "members": {system: list(map(dataclasses.asdict, entries)) for system, entries in members.items()},
+        "exports": exports,
+        "errors": errors,
+        "skipped": sorted(node.skipped),
+    }

@@ -1,0 +1,12 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The check-up of keepalived."""
+
+from __future__ import annotations
+
+from ....checkup.rule import Checkup
+from .adopt import adopt_cluster, read_export
+from .read import list_variables, read_members
+from .rules import RULES
+
+CHECKUP = Checkup(read_members, RULES, read_export, adopt_cluster, list_variables)

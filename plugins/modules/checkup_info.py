@@ -1,0 +1,79 @@
+#!/usr/bin/python
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Module checkup_info: finds the members of clusters on a host."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: checkup_info
+short_description: Find the members of clusters on a host
+version_added: 0.2.0
+description:
+  - Internal. M(steadfast.ha.checkup_step) runs it.
+author: the steadfast.ha authors (@steadfast-ha)
+extends_documentation_fragment: steadfast.ha.reading
+options:
+  systems:
+    description: The systems to look for.
+    type: list
+    elements: str
+    required: true
+  salt:
+    description: Random text. With it, hosts can show that their secrets are equal.
+    type: str
+    required: true
+  export:
+    description: Whether to add files and secrets, for an adoption.
+    type: bool
+    default: false
+"""
+
+EXAMPLES = r"""
+- name: Look for keepalived
+  steadfast.ha.checkup_info:
+    systems: [keepalived]
+    salt: "{{ salt }}"
+  no_log: true
+"""
+
+RETURN = r"""
+survey:
+  description: The machine, its members, and what could not be read.
+  type: dict
+  returned: success
+"""
+
+import os
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.checkup.node import Node
+from ansible_collections.steadfast.ha.plugins.module_utils.checkup.survey import read_survey
+from ansible_collections.steadfast.ha.plugins.module_utils.checkup.systems import CHECKUPS
+from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
+
+_PREFIX = ("env", "LC_ALL=C", "timeout", "--kill-after=5", "30")
+
+
+def main() -> None:
+    """Run the module."""
+    module = AnsibleModule(
+        argument_spec={
+            "systems": {"type": "list", "elements": "str", "required": True},
+            "salt": {"type": "str", "required": True},
+            "export": {"type": "bool", "default": False},
+        },
+        supports_check_mode=True,
+    )
+    if os.geteuid():
+        module.fail_json(msg=NEEDS_ROOT)
+    node = Node(
+        lambda command: module.run_command([*_PREFIX, *command], expand_user_and_vars=False), module.params["salt"]
+    )
+    checkups = {name: CHECKUPS[name] for name in module.params["systems"]}
+    module.exit_json(changed=False, survey=read_survey(node, checkups, has_exports=module.params["export"]))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,49 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+argument_specs:
+  main:
+    short_description: Find the clusters on the hosts, and what will hurt on a bad day
+    description:
+      - Needs no variable, and installs and changes nothing. With C(ha_system), it looks for that system only.
+    options:
+      checkup_fail_on:
+        type: str
+        default: never
+        choices: [never, high, medium]
+        description: The lowest severity of a finding that fails the run. With V(high) or V(medium), it also fails if it finds no cluster.
+      checkup_accepted:
+        type: list
+        elements: dict
+        default: []
+        description: Risks that you know and accept. They stay in the report, and do not fail the run. Set this for all hosts.
+        options:
+          rule:
+            type: str
+            required: true
+            description: The name of the rule, as the report shows it.
+          reason:
+            type: str
+            required: true
+            description: Why you accept the risk.
+          cluster:
+            type: str
+            default: ""
+            description: The name of the cluster, as the report shows it. Empty means all.
+          host:
+            type: str
+            default: ""
+            description: The host of the evidence. Empty means all.
+      checkup_report_dir:
+        type: str
+        default: checkup
+        description: The directory on the controller for C(report.html) and C(report.json).
+  adopt:
+    short_description: Write the variables with which the roles would build these clusters
+    description:
+      - Changes nothing on the hosts. With C(ha_system), it adopts that system only.
+    options:
+      adopt_dir:
+        type: str
+        description: The directory on the controller that gets a new directory for each cluster. Without it, that is C(adopted).
