@@ -79,7 +79,7 @@ def test_a_missing_file_may_come_with_a_file_system() -> None:
     assert [isinstance(outcome, NotChecked) for outcome in outcomes] == [True, False]
 
 
-NFT = "chain input {\ntype filter hook input priority 0; policy drop;\niif lo accept\nct state established,related accept\n"
+NFT = "chain input {\ntype filter hook input priority 0; policy drop;\niif lo accept\nct state established accept\n"
 
 
 @pytest.mark.parametrize(

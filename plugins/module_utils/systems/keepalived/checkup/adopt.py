@@ -157,7 +157,7 @@ def _declare_file(
     global_defs, routers = merge_blocks(document.statements, "global_defs"), member.details["routers"]
     bodies = [instance.block for instance in find_all(document.statements, "vrrp_instance")]
     return {
-        "router_id": get_value(global_defs, "router_id"),
+        "router_id": get_value(global_defs, "router_id", cluster.machines[member.host]["hostname"]),
         "script_security_enabled": bool(find_all(global_defs, "enable_script_security")),
         "global_extra": _format_lines(global_defs, "router_id", "script_user", "enable_script_security"),
         "scripts": [
