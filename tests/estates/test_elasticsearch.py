@@ -11,7 +11,7 @@ from steadfast_estates import SECRET_MARK, Estate, run_checkup
 from steadfast_verbs import has_changed, open_example, run_verb, watch_clients
 
 #: build.sh edits elasticsearch.yml after the start.
-TRUE_FINDINGS = {"one-machine", "restart-pending"}
+TRUE_FINDINGS = {"restart-pending"}
 PROBE = {
     "name": "documents",
     "kind": "elasticsearch",
@@ -66,7 +66,7 @@ def test_verify_and_backup_need_no_variables(estate: Estate) -> None:
 
 def test_a_drill_needs_no_variables(estate: Estate) -> None:
     assert "PASS" in estate.check_playbook(
-        "steadfast.ha.drill", "-e", "ha_system=elasticsearch target=all drill_confirm=yes DRILL"
+        "steadfast.ha.drill", "-e", "ha_system=elasticsearch target=all drill_confirm=yes drill_fault=stop"
     )
 
 
@@ -98,10 +98,10 @@ def test_each_planted_fault_is_found(estate: Estate) -> None:
         "voting-exclusions": "es-node3",
         "no-spare-vote": "No master is elected without",
         "seed-hosts-incomplete": "es2 /opt/elasticsearch/config/elasticsearch.yml:11",
-        "not-in-inventory": ".184",
+        "member-unknown": ".184",
         "members-differ": "cluster.name",
         "initial-masters-set": "es1 /opt/elasticsearch/config/elasticsearch.yml:21",
-        "not-enabled": "es1",
+        "no-start-at-boot": "es1",
     }
     findings = list_findings(estate)
     assert set(findings) == {*TRUE_FINDINGS, *planted}

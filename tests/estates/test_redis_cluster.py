@@ -15,7 +15,7 @@ from steadfast_verbs import has_changed, open_example, run_verb, watch_clients
 PASSWORD = f"{SECRET_MARK}jijiji1"
 #: Containers have the kernel settings of their host.
 OF_KERNEL = set() if Path("/proc/sys/vm/overcommit_memory").read_text("ascii") == "1\n" else {"overcommit-off"}
-TRUE_FINDINGS = {"one-machine", "no-backup", "writes-without-replica", *OF_KERNEL}
+TRUE_FINDINGS = {"no-backup", "writes-without-replica", *OF_KERNEL}
 PROBE = {
     "name": "keys",
     "kind": "redis",
@@ -69,7 +69,7 @@ def test_one_address_is_enough_for_the_module(estate: Estate) -> None:
 
 def test_a_drill_needs_no_variables(estate: Estate) -> None:
     output = estate.check_playbook(
-        "steadfast.ha.drill", "-e", "ha_system=redis_cluster target=all drill_confirm=yes DRILL"
+        "steadfast.ha.drill", "-e", "ha_system=redis_cluster target=all drill_confirm=yes drill_fault=stop"
     )
     assert "PASS" in output
     assert SECRET_MARK not in output
@@ -110,7 +110,7 @@ def test_each_planted_fault_is_found(estate: Estate) -> None:
         "no-persistence": "db1 /usr/local/redis_cluster/7000/redis.conf:12",
         "restarts-without-data": "redis_7000.service has Restart=on-failure",
         "settings-not-saved": "db3 /usr/local/redis_cluster/7000/redis.conf:10 port 7000: requirepass",
-        "not-enabled": "redis_7001",
+        "no-start-at-boot": "redis_7001",
     }
     findings = run_checkup(estate)
     assert set(findings) == {*TRUE_FINDINGS, *planted}
@@ -122,4 +122,4 @@ def test_instances_are_found_that_are_stopped_or_have_no_unit(estate: Estate) ->
     shell(estate, "db3", "systemctl stop redis_7001")
     findings = run_checkup(estate)
     assert "7001/redis.conf:12" in findings["replica-smaller"]
-    assert findings["not-running"].startswith("db3")
+    assert findings["member-stopped"].startswith("db3")

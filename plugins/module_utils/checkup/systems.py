@@ -7,11 +7,15 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from ..systems.elasticsearch.checkup.system import CHECKUP as ELASTICSEARCH
 from ..systems.heartbeat.checkup.system import CHECKUP as HEARTBEAT
 from ..systems.keepalived.checkup.system import CHECKUP as KEEPALIVED
+from ..systems.redis_cluster.checkup.system import CHECKUP as REDIS_CLUSTER
 from .rule import Checkup
 
 CHECKUPS: Mapping[str, Checkup[Any, Any]] = {
     "keepalived": KEEPALIVED,
     "heartbeat": HEARTBEAT,
+    "redis_cluster": REDIS_CLUSTER,
+    "elasticsearch": ELASTICSEARCH,
 }
