@@ -41,6 +41,8 @@ def format_report(report: Report, page_path: str) -> str:
         for finding in report.list_open()
     ]
     gaps = [f"Not checked, because {reason}." for reason in dict.fromkeys(gap.reason for gap in report.not_checked)]
+    unread = [fact for finding in report.list_open() if not finding.cluster for fact in finding.evidence]
+    gaps[:0] = [f"{fact.host} was not read: {fact.text}" for fact in unread]
     paragraphs = [
         _format_table(("cluster", "hosts", "serving"), clusters) or "No cluster was found on the hosts that were read.",
         _format_table(("severity", "cluster", "hosts", "finding", "rule"), findings),
