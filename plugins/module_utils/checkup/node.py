@@ -30,6 +30,11 @@ class Process:
     #: whether it runs in a container of this host, and so has other files
     is_in_container: bool
 
+    @property
+    def is_root(self) -> bool:
+        """Whether root has started it. Any user can give a process any name, so run no program of another one."""
+        return "\nUid:\t0\t" in read_text(f"/proc/{self.pid}/status")
+
 
 @dataclass
 class Node:

@@ -5,6 +5,10 @@
 from __future__ import annotations
 
 import dataclasses
+import os
+import shutil
+import subprocess
+import tempfile
 from pathlib import Path
 from typing import Any
 
@@ -15,6 +19,7 @@ import yaml
 from ansible_collections.steadfast.ha.plugins.action.checkup_step import render_page
 from ansible_collections.steadfast.ha.plugins.module_utils.checkup import adoption, report, rule, survey, text, types
 from ansible_collections.steadfast.ha.plugins.module_utils.checkup.node import Node
+from ansible_collections.steadfast.ha.plugins.module_utils.checkup.systems import CHECKUPS
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
 from ansible_collections.steadfast.ha.plugins.plugin_utils import adopt_directory
 from checkup_world import build_machine
@@ -101,3 +106,24 @@ def test_no_file_is_overwritten(tmp_path: Path) -> None:
     with pytest.raises(OSError, match=r"not empty|exists"):
         adopt_directory.write_directory(tmp_path / "x", {"a/b": "second"})
     assert [path.read_text() for path in tmp_path.rglob("b")] == ["first"]
+
+
+@pytest.mark.parametrize(
+    "name", ["keepalived", "heartbeat", "corosync", "pacemakerd", "apache2", "redis-server", "java"]
+)
+def test_no_reader_runs_the_program_of_another_user(name: str) -> None:
+    commands: list[str] = []
+
+    def run(command: Any) -> tuple[int, str, str]:
+        commands.append(" ".join(command))
+        return 1, "", ""
+
+    with tempfile.TemporaryDirectory() as directory:
+        os.chmod(directory, 0o755)
+        program = shutil.copy("/bin/cat", f"{directory}/{name}")
+        with subprocess.Popen([program], stdin=subprocess.PIPE, user=os.getuid() or 65534) as process:
+            node = Node(run)
+            vars(node)["_processes"] = [own for own in node.find_processes(name) if own.pid == process.pid]
+            assert node.find_processes(name)
+            survey.read_survey(node, CHECKUPS)
+    assert [command for command in commands if directory in command or f"/proc/{process.pid}/" in command] == []

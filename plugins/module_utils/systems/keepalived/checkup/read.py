@@ -45,7 +45,7 @@ class Details(FileSummary):
 
 def read_members(node: Node) -> list[Member[Details]]:
     """Return each running keepalived; or the one that is installed and has a configuration."""
-    processes = node.find_processes("keepalived")
+    processes = [process for process in node.find_processes("keepalived") if process.is_root]
     if not processes and shutil.which("keepalived"):
         processes = [Process(0, 0, "keepalived", [], "keepalived.service", is_in_container=False)]
     members = [_read_member(node, process) for process in processes]
