@@ -16,7 +16,7 @@ import yaml
 from ..module_utils.checkup.adoption import Adoption, Expression, Value
 from ..module_utils.checkup.common_rules import Cluster, check_stopped, check_unknown_peers
 from ..module_utils.checkup.report import Estate
-from ..module_utils.pipeline.errors import ValidationError, raise_errors
+from ..module_utils.pipeline.errors import ValidationError, group_by_message, raise_errors
 
 #: Returns a text as Ansible Vault encrypts it. Raises ValidationError.
 Encrypt = Callable[[str], str]
@@ -62,6 +62,7 @@ def adopt_cluster(estate: Estate, cluster: Cluster) -> Adoption:
         survey = estate.surveys[member.host]
         pairs = zip(survey["members"][cluster.system], survey["exports"][cluster.system])
         exports[member.label] = next(export for fields, export in pairs if fields["details"] is member.details)
+    raise_errors(group_by_message({label: [export] for label, export in exports.items() if isinstance(export, str)}))
     return estate.checkups[cluster.system].adopt(cluster, exports)
 
 

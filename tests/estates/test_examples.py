@@ -11,7 +11,7 @@ from steadfast_verbs import open_example
 
 FINDINGS = {
     "keepalived": {"arp-not-repeated"},
-    "heartbeat": {"one-link", "client-network-not-checked"},
+    "heartbeat": {"single-link", "client-network-not-checked"},
 }
 
 

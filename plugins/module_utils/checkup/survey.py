@@ -22,7 +22,7 @@ class Survey(TypedDict):
     machine: Machine
     #: system -> the fields of each ``Member``
     members: dict[str, list[Any]]
-    #: Only for adopt, and with secrets: system -> the export of each member, in their order.
+    #: Only for adopt, and with secrets: system -> the export of each member, in their order, or why it has none.
     exports: dict[str, list[object]]
     #: system -> why it could not be read
     errors: dict[str, str]
@@ -37,7 +37,7 @@ def read_survey(node: Node, checkups: Mapping[str, Checkup[Any, Any]], *, has_ex
     for system, checkup in checkups.items():
         try:
             members[system] = list(checkup.read_members(node))
-            exports[system] = [checkup.read_export(node, member) for member in members[system] if has_exports]
+            exports[system] = [_read_export(node, checkup, member) for member in members[system] if has_exports]
         except (HostError, OSError) as error:
             errors[system] = node.mask(str(error))
         except Exception as error:  # Other people's files can have anything. The message might quote a secret.
@@ -53,3 +53,11 @@ def read_survey(node: Node, checkups: Mapping[str, Checkup[Any, Any]], *, has_ex
         "errors": errors,
         "skipped": sorted(node.skipped),
     }
+
+
+def _read_export(node: Node, checkup: Checkup[Any, Any], member: Member[object]) -> object:
+    """An error concerns only the cluster of this member."""
+    try:
+        return checkup.read_export(node, member)
+    except (HostError, OSError) as error:
+        return node.mask(str(error))

@@ -30,7 +30,7 @@ FILES = {
 EXAMPLES: dict[str, tuple[str, str, Any]] = {
     "node-name-wrong": ("", "", {"node": "a.example.com"}),
     "two-holders": ("", "", {"holds_all": True}),
-    "one-link": (" eth1", "", {}),
+    "single-link": (" eth1", "", {}),
     "link-down": ("", "", {"dead_links": ["eth1 to b"]}),
     "service-not-checked": ("service_restarts 2", "", {}),
     "client-network-not-checked": ("respawn", "#", {}),

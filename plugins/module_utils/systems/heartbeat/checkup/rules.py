@@ -127,7 +127,7 @@ RULES: Sequence[Rule[Details]] = (
         is_transient=True,
     ),
     Rule(
-        "one-link",
+        "single-link",
         "high",
         "The members have only one link",
         "One cable or switch gives two holders",
