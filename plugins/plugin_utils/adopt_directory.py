@@ -20,6 +20,8 @@ from ..module_utils.pipeline.errors import ValidationError, group_by_message, ra
 
 #: Returns a text as Ansible Vault encrypts it. Raises ValidationError.
 Encrypt = Callable[[str], str]
+#: The members reach each other already, so the role node has nothing to add.
+_NODE_VARIABLES = {"node_manage_hosts": False, "node_manage_firewall": False}
 
 
 class _Dumper(yaml.SafeDumper):
@@ -73,7 +75,7 @@ def format_files(adoption: Adoption, hosts: Sequence[str], directory: Path, encr
     location = {f"adopted_{adoption.system}_dir": str(directory.absolute())} if adoption.files else {}
     files = {
         "inventory.yml": format_yaml(groups),
-        f"group_vars/{group}/main.yml": format_yaml({**location, **adoption.variables}),
+        f"group_vars/{group}/main.yml": format_yaml({**location, **_NODE_VARIABLES, **adoption.variables}),
         **{f"host_vars/{host}.yml": format_yaml(variables) for host, variables in adoption.host_variables.items()},
         **adoption.files,
     }

@@ -40,7 +40,8 @@ def format_report(report: Report, page_path: str) -> str:
         )
         for finding in report.list_open()
     ]
-    gaps = [f"Not checked, because {reason}." for reason in dict.fromkeys(gap.reason for gap in report.not_checked)]
+    subjects = {gap.reason: gap.rule or "a part" for gap in report.not_checked}
+    gaps = [f"Not checked: {subject}, because {reason}." for reason, subject in subjects.items()]
     unread = [fact for finding in report.list_open() if not finding.cluster for fact in finding.evidence]
     gaps[:0] = [f"{fact.host} was not read: {fact.text}" for fact in unread]
     paragraphs = [
