@@ -52,8 +52,10 @@ class ActionModule(StepAction):
         return {**facts, "params": params, "variables": variables, "errors": [], "_ansible_no_log": self.is_hidden}
 
     def _assume_members(self) -> list[str]:
-        """Without its group, verify takes the hosts of the play. Raises ValidationError if some may be left out."""
+        """Without its group, verify and backup take the hosts of the play. Raises ValidationError with --limit."""
         members: list[str] = self.arguments["members"]
+        if self.request.verb == "backup":
+            members = to_builtin(self.task_vars["ansible_play_hosts_all"])
         if members and self.system.needs_all_members and self.task_vars.get("ansible_limit"):
             name = self.system.name
             raise ValidationError(

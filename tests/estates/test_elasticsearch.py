@@ -66,7 +66,7 @@ def test_verify_and_backup_need_no_variables(estate: Estate) -> None:
 
 def test_a_drill_needs_no_variables(estate: Estate) -> None:
     assert "PASS" in estate.check_playbook(
-        "steadfast.ha.drill", "-e", "ha_system=elasticsearch target=all drill_confirm=yes drill_fault=stop"
+        "steadfast.ha.drill", "-e", "ha_system=elasticsearch target=all drill_confirm=yes drill_fault=service_stop"
     )
 
 
@@ -82,8 +82,11 @@ def test_it_is_adopted_and_given_back(estate: Estate) -> None:
     assert not has_changed(run_verb(estate, "", target=target))
     assert set(list_findings(estate)) == TRUE_FINDINGS - {"restart-pending"}
 
-    run_verb(estate, "uninstall", target=target, ha_confirm=True, ha_delete_data="elasticsearch")
+    # The record on the nodes decides, also without the adopted variables.
     estate.forget_adoption()
+    run_verb(
+        estate, "uninstall", target="all", elasticsearch_group="all", ha_confirm=True, ha_delete_data="elasticsearch"
+    )
     curl = "curl -sf --noproxy '*' --retry 150 --retry-delay 2 --retry-all-errors 127.0.0.1:9200"
     assert "green" in shell(estate, "es1", f"{curl}/_cluster/health'?wait_for_status=green&wait_for_nodes=3'")
     assert '"count":40' in shell(estate, "es1", f"{curl}/products,orders/_count")

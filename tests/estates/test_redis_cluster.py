@@ -69,7 +69,7 @@ def test_one_address_is_enough_for_the_module(estate: Estate) -> None:
 
 def test_a_drill_needs_no_variables(estate: Estate) -> None:
     output = estate.check_playbook(
-        "steadfast.ha.drill", "-e", "ha_system=redis_cluster target=all drill_confirm=yes drill_fault=stop"
+        "steadfast.ha.drill", "-e", "ha_system=redis_cluster target=all drill_confirm=yes drill_fault=service_stop"
     )
     assert "PASS" in output
     assert SECRET_MARK not in output
@@ -92,8 +92,11 @@ def test_it_is_adopted_and_given_back(estate: Estate) -> None:
     assert set(run_checkup(estate)) == TRUE_FINDINGS
 
     shell(estate, "db1", "redis-cli -c -p 7000 set cart:201 item-201")
-    run_verb(estate, "uninstall", target=target, ha_confirm=True, ha_delete_data="redis_cluster")
+    # The record on the nodes decides, also without the adopted variables.
     estate.forget_adoption()
+    run_verb(
+        estate, "uninstall", target="all", redis_cluster_group="all", ha_confirm=True, ha_delete_data="redis_cluster"
+    )
     run_verb(estate, "verify", target="all")
     assert describe_nodes(estate) == before
     assert shell(estate, "db1", "seq -f 'get cart:%g' 201 | redis-cli -c -p 7000 | grep -c item-") == "201"

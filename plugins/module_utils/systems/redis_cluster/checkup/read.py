@@ -86,7 +86,7 @@ class Export(TypedDict):
 def read_members(node: Node) -> list[Member[Details]]:
     """Return the instances that are in a cluster."""
     members = [_read_member(node, instance) for instance in find_instances(node).values()]
-    # One that has left its cluster, or has never joined one, serves nobody.
+    # One that has left its cluster, or has never joined one, serves no client.
     return [member for member in members if len(member.keys) > 1 or member.is_serving or member.not_checked]
 
 

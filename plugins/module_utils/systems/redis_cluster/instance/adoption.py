@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Replaces the unit of an instance that somebody else has set up with that of the role.
+"""Replaces the unit of an instance that was set up by hand with that of the role.
 
 The data stays in its directory, and ``DATA_DIR/PORT`` becomes a link to that. The uninstall undoes this.
 """

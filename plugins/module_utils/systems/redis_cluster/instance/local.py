@@ -80,7 +80,7 @@ class LocalInstance:
     Without ``passwords``, it logs in with those in its own files.
     """
 
-    #: whether somebody else has set it up
+    #: whether it was set up without the role
     is_foreign = False
 
     def __init__(self, layout: Layout, port: int, passwords: Sequence[str] = ()) -> None:
