@@ -9,7 +9,11 @@ from steadfast_estates import run_checkup
 from steadfast_examples import Example
 from steadfast_verbs import open_example
 
+#: These depend on the kernel, which containers share with their host. The tests of the estates check them.
+OF_KERNEL = {"overcommit-off", "heap-can-swap"}
 FINDINGS = {
+    "redis_cluster": {"no-backup", "writes-without-replica"},
+    "elasticsearch": {"no-backup"},
     "keepalived": {"arp-not-repeated"},
     "heartbeat": {"single-link", "client-network-not-checked"},
 }
@@ -18,4 +22,4 @@ FINDINGS = {
 @pytest.mark.parametrize("system", FINDINGS)
 def test_the_findings_of_an_example(system: str) -> None:
     with open_example(Example(system, purpose="checkup")) as example:
-        assert set(run_checkup(example)) == FINDINGS[system]
+        assert set(run_checkup(example)) - OF_KERNEL == FINDINGS[system]

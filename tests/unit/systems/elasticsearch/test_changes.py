@@ -44,6 +44,7 @@ HARMLESS: Values = {
     "repository_url": "https://mirror.example",
     "repository_key_fingerprint": "A" * 40,
     "prefix": "/srv/a",
+    "home": "/srv/a/es",
     "java_packages": ["a"],
     "java_home": "/srv/b",
     "heap": "1g",

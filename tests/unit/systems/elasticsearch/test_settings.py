@@ -187,7 +187,7 @@ def test_every_variable_of_a_node_reaches_its_files(tmp_path: Path) -> None:
     new_values = {
         "source": {**source, "url": "v"}, "heap": "1g", "config": {"node.attr.a": 1}, "keystore": {"a": "b"},
         "node_roles": ["master"], "transport_tls": TLS, "http_tls": TLS, "repository_paths": ["/r"], "bind": ["::"],
-        "install": "package", "enabled": False, "memory_lock_enabled": True,
+        "install": "package", "home": "/opt/es", "enabled": False, "memory_lock_enabled": True,
         "unit_dir": "/run/systemd/system", "runtime_dir": "/run/es", "jvm_options": ["-Xss2m"],
     }  # fmt: skip
     resolved = {"node_name": "es1", "transport_address": "10.0.0.1", "java_home": ""}

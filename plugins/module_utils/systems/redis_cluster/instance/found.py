@@ -121,6 +121,8 @@ def find_instances(node: Node) -> dict[int, FoundInstance]:
     for unit in (unit for unit in commands if unit not in units):
         config = parse_command_line(commands[unit])
         if config.get("cluster-enabled") == "yes":
+            parent = systemd.read_unit(node.run, unit, "WorkingDirectory").get("WorkingDirectory", "").lstrip("!-")
+            config = _set_dir(config, os.path.join("/", parent, config.get("dir")))
             stopped = FoundInstance(config, _get_port(config), unit)
             if len(stopped.read_nodes()) > 1 and not os.path.exists(stopped.drop_in):
                 instances[stopped.port] = stopped
@@ -152,6 +154,11 @@ def parse_command_line(words: Sequence[str]) -> Config:
     return Config(path, (*file.directives, *extra.directives), (*file.errors, *extra.errors))
 
 
+def _set_dir(config: Config, directory: str) -> Config:
+    """Most files have ``dir ./``."""
+    return replace(config, directives=(*config.directives, Directive("dir", (directory,), "", 0)))
+
+
 def _get_port(config: Config) -> int:
     ports = (config.get("port", "6379"), config.get("tls-port"))
     return next((int(port) for port in ports if port.isdecimal() and int(port)), 0)
@@ -168,9 +175,8 @@ def _inspect_process(node: Node, process: Process, command: Sequence[str]) -> Op
         port = _get_port(config) if _get_port(config) in ports else min(ports)
         wildcards = {"*": "127.0.0.1", "0.0.0.0": "127.0.0.1", "::": "::1"}
         addresses = [wildcards.get(entry["address"], entry["address"]) for entry in sockets if entry["port"] == port]
-        config = replace(config, directives=(*config.directives, Directive("dir", (directory,), "", 0)))
         address = min(addresses, key=lambda address: address not in wildcards.values())
-        return FoundInstance(config, port, process.unit, process.pid, address)
+        return FoundInstance(_set_dir(config, directory), port, process.unit, process.pid, address)
 
     instance = describe(parse_command_line(command) if process.unit else Config())
     if not instance.config_path:
