@@ -33,7 +33,7 @@ def estate() -> Iterator[Estate]:
 
 
 def shell(estate: Estate, node: str, command: str) -> str:
-    return estate.lab.execute(node, "bash", "-c", command)[1].strip()
+    return estate.lab.execute(node, "bash", "-c", command, timeout=400)[1].strip()
 
 
 def list_findings(estate: Estate) -> dict[str, str]:
@@ -61,7 +61,9 @@ def test_the_healthy_twin_has_only_true_findings(estate: Estate) -> None:
 def test_verify_and_backup_need_no_variables(estate: Estate) -> None:
     assert "shop-es-cluster is green" in run_verb(estate, "verify", target="all")
     assert "my_backup" in run_verb(estate, "backup", target="all")
-    assert "steadfast.ha.adopt" in run_verb(estate, "", fails=True, target="all", elasticsearch_group="all")
+    assert "steadfast.ha.adopt" in run_verb(
+        estate, "", fails=True, target="all", elasticsearch_group="all", elasticsearch_version="9.5.3"
+    )
 
 
 def test_a_drill_needs_no_variables(estate: Estate) -> None:

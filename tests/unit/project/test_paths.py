@@ -24,6 +24,7 @@ EXCEPTIONS = {
     "pacemaker/layout.py": "defaults of variables",
     "pacemaker/templates/link.j2": "the state of the agent has to be gone after a reboot",
     "elasticsearch/local.py": "defaults for modules that run without the role, and the layout of the package",
+    "elasticsearch/found.py": "the layout of the package",
     "elasticsearch/params.py": "names the default in a message",
     "keepalived/state.py": "default for drills, which run without the role",
     "tomcat/state.py": "default for modules that run without the role",

@@ -48,10 +48,16 @@ def find_servers(host: Host) -> list[Server]:
         if match := _PROGRAM.fullmatch(commands[unit][0]):
             words = shlex.split(systemd.read_unit(host.run, unit, "Environment").get("Environment", ""))
             environment = dict(word.split("=", 1) for word in words)
-            config_dir = environment.get("ES_PATH_CONF", f"{match[1]}/config")
+            config_dir = _get_config_dir(match[1], environment)
             if config_dir not in [server.config_dir for server in servers]:
                 servers.append(Server(unit, match[1], config_dir, environment=environment))
     return servers
+
+
+def _get_config_dir(home: str, environment: Mapping[str, str]) -> str:
+    return environment.get(
+        "ES_PATH_CONF", "/etc/elasticsearch" if home == "/usr/share/elasticsearch" else f"{home}/config"
+    )
 
 
 def _inspect_process(process: Process, unit: str, product: str) -> Server:
@@ -66,7 +72,7 @@ def _inspect_process(process: Process, unit: str, product: str) -> Server:
     return Server(
         unit=unit,
         home=home,
-        config_dir=paths.get("conf") or environment.get("ES_PATH_CONF", f"{home}/config"),
+        config_dir=paths.get("conf") or _get_config_dir(home, environment),
         pid=process.pid,
         uid=os.stat(f"/proc/{process.pid}").st_uid,
         environment=environment,
