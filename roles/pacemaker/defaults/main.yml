@@ -104,6 +104,7 @@ pacemaker_maintenance: false
 # Changes
 pacemaker_reset_members: []
 pacemaker_removed_members: []
+pacemaker_adopted: false
 pacemaker_replace_config: false
 pacemaker_settle_timeout: 180
 

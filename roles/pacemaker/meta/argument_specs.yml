@@ -1092,6 +1092,10 @@ argument_specs:
           - Hosts that have left the group, and that the role may take out of the cluster. Their resources move, the cluster software is stopped and
             disabled there, and their files are set aside as dated copies.
           - A node that still runs is removed only if it is named here. An offline node is removed from the cluster anyway, but its machine is not touched.
+      pacemaker_adopted:
+        type: bool
+        default: false
+        description: Has somebody else built this cluster? C(steadfast.ha.adopt) sets it. Keep it, so that an uninstall leaves the cluster running.
       pacemaker_replace_config:
         type: bool
         default: false

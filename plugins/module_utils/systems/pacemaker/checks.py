@@ -24,8 +24,12 @@ def check_configs(cluster: PacemakerCluster) -> Findings:
     for host, config in cluster.configs.items():
         file, params, values = config["corosync_conf"], cluster.params[host], cluster.values[host]
         parsed = parse_rendered(file)
+        file_errors, tolerated = list(rules.find_errors(parsed)), list[Finding]()
+        if params["adopted"] and cluster.states[host]["quorate"] and config["change"]["action"] in ("none", "write"):
+            # The cluster runs with these settings.
+            file_errors, tolerated = [], file_errors
         # a broken nodelist would only add misleading errors about members
-        findings = list(rules.find_errors(parsed)) or [
+        findings = file_errors or [
             *_check_members(parsed, values),
             *_check_node_ids(parsed, values),
         ]
@@ -33,7 +37,9 @@ def check_configs(cluster: PacemakerCluster) -> Findings:
             file, [*findings, *_check_against_variables(parsed, params), *_check_firewall_ports(parsed, params)]
         )
         errors[host] += _compare_with_coordinator(cluster, host)
-        warnings[host] = _format_findings(file, [*rules.find_warnings(parsed), *_check_addresses(parsed, params)])
+        warnings[host] = _format_findings(
+            file, [*tolerated, *rules.find_warnings(parsed), *_check_addresses(parsed, params)]
+        )
     return Findings(group_by_message(errors), group_by_message(warnings))
 
 

@@ -51,15 +51,15 @@ def check_node(
     absent_names = {name.lower() for name in absent}
     expected = expected_nodes or [name for name in state["nodes"] if name.lower() not in absent_names]
     findings = [
-        *_check_corosync(state, expected),
+        *check_corosync(state, expected),
         *check_status(state, expected, wants_fencing=wants_fencing),
-        *_check_cluster_properties(state),
+        *check_cluster_properties(state),
         *check_local_resources(state),
         *check_declared_resources(state, expected_resources or {}),
     ]
     if awaited := list_awaited_nodes(state):
         # that no resource runs, and that these nodes are unclean, are only consequences
-        links = [finding for finding in _check_corosync(state, expected) if finding.kind == "nodes"]
+        links = [finding for finding in check_corosync(state, expected) if finding.kind == "nodes"]
         findings = [Finding("nodes", _describe_wait_for_all(awaited)), *links]
     moves = [
         f"a move has left the constraint {name}. Remove it with steadfast.ha.pacemaker_clear -e ha_resource={resource}"
@@ -100,6 +100,16 @@ def _list_lost_redundancy(state: State) -> Iterator[str]:
     """Yield a warning for each setting that prevents a failover, such as standby or an unmanaged resource."""
     if len(state["nodes"]) == 1:
         yield "the cluster has one node, so nothing can fail over"
+    yield from list_switches(state)
+    for name, resource in state["resources"].items():
+        if resource["target_role"] == "Stopped" and not resource["active"]:
+            yield f"{name} is stopped (target-role), and serves no clients. 'pcs resource enable' starts it"
+    for name in state["cib"]["paused_monitors"]:
+        yield f"a monitor of {name} is disabled, so a failure may go unnoticed"
+
+
+def list_switches(state: State) -> Iterator[str]:
+    """Yield a warning for each node in standby or maintenance, and for each unmanaged resource."""
     for name, node in state["nodes"].items():
         if node["standby"] or node["maintenance"]:
             switch = "standby" if node["standby"] else "maintenance"
@@ -114,10 +124,6 @@ def _list_lost_redundancy(state: State) -> Iterator[str]:
         )
         if not resource["managed"] and not state["maintenance_mode"] and not is_node_in_maintenance:
             yield f"{name} is unmanaged (is-managed or maintenance), so it is neither restarted nor moved"
-        if resource["target_role"] == "Stopped" and not resource["active"]:
-            yield f"{name} is stopped (target-role), and serves no clients. 'pcs resource enable' starts it"
-    for name in state["cib"]["paused_monitors"]:
-        yield f"a monitor of {name} is disabled, so a failure may go unnoticed"
 
 
 def check_health(states: Mapping[str, State]) -> Health:
@@ -246,7 +252,7 @@ def _format_reason(failure: Failure) -> str:
     return f" ({failure['reason']})" if failure["reason"] else ""
 
 
-def _check_corosync(state: State, expected: Collection[str]) -> Iterator[Finding]:
+def check_corosync(state: State, expected: Collection[str]) -> Iterator[Finding]:
     """Yield the problems of corosync: links that are down, a file that is not loaded, a lost quorum device."""
     corosync = state["corosync"]
     keys, file = corosync["loaded"], corosync["file"]
@@ -275,7 +281,7 @@ def _check_corosync(state: State, expected: Collection[str]) -> Iterator[Finding
         )
 
 
-def _check_cluster_properties(state: State) -> Iterator[Finding]:
+def check_cluster_properties(state: State) -> Iterator[Finding]:
     """Yield a finding for each cluster property that disables failover or probes, such as maintenance-mode."""
     if state["maintenance_mode"]:
         is_left_over = state["cib"]["in_run_maintenance"]

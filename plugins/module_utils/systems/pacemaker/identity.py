@@ -128,6 +128,10 @@ def identify_cluster(cluster: PacemakerCluster) -> Identity:
             "The cluster files on these hosts do not match the inventory. If they are your cluster, do not reset it: "
             "set pacemaker_cluster_name, and pacemaker_node_name of each host, to the old names for one run"
         )
+        if any(
+            machine.state["running"] and not machine.state["corosync"]["file"]["is_managed"] for machine in machines
+        ):
+            errors.append("If a cluster runs here that this role did not make, take it over with steadfast.ha.adopt")
     raise_errors(errors)
     if not cluster_machines:
         return Identity(machines[0].host, resets)

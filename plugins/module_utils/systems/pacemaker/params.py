@@ -20,6 +20,7 @@ from .cib.schema import parse_boolean
 from .cib.types import Clone, Configuration, Group, Primitive, WebServer
 from .layout import DEFAULT_LAYOUT, Layout, get_key_path
 from .types import Params, VariableParams
+from .uninstall import check_former_files
 
 #: what ``ha_secrets`` can name
 _SECRETS = ("key", "password", "certificate")
@@ -72,6 +73,8 @@ def parse_params(host_input: HostInput) -> Params:
     raise_errors(errors)
 
     layout, request = select_keys(Layout, variables), host_input.request
+    if params["adopted"] and request.verb == "uninstall":
+        raise_errors(check_former_files(layout, host_input.read_node_file))
     return {
         **params,
         "layout": layout,

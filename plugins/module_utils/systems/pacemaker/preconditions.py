@@ -136,10 +136,15 @@ def _check_machines(change: ClusterChange) -> Iterator[str]:
             )
         file = state["corosync"]["file"]
         is_foreign = not file["is_managed"] and (file["error"] or (file["keys"] and Machine(host, params, state).keys))
-        if is_foreign and not cluster.values[host]["reset_reason"] and not params["replace_config"]:
+        if (
+            is_foreign
+            and not cluster.values[host]["reset_reason"]
+            and not (params["replace_config"] or params["adopted"])
+        ):
             yield (
-                f"{host}: this role did not write {get_config_path(params['layout'])}. "
-                "To replace it, set pacemaker_replace_config=true; a dated copy is kept"
+                f"{host}: a cluster runs here that this role did not make. To take it over, run steadfast.ha.adopt. "
+                f"To replace {get_config_path(params['layout'])} with your variables, "
+                "set pacemaker_replace_config=true; a dated copy is kept"
             )
 
 

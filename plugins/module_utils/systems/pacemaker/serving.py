@@ -47,16 +47,7 @@ def check_local_resources(state: State) -> Iterator[Finding]:
         if resource is None:
             continue
         is_holder = get_own_name(state) in resource["nodes"]
-        if local["is_enabled"]:
-            yield Finding(
-                "takeover",
-                f"{local['unit']} starts at boot, so after a reboot {name} runs twice. "
-                f"Run 'systemctl disable {local['unit']}' on this node",
-            )
-        if local["boot_triggers"]:
-            yield Finding("takeover", describe_boot_triggers(name, local))
-        if local["boot_mount"]:
-            yield Finding("takeover", describe_boot_mount(name, local))
+        yield from (Finding("takeover", message) for message in describe_boot_starts(name, local))
         if local["is_active"] is not None and local["is_active"] != is_holder and _is_managed(state, resource):
             yield from _describe_difference(name, local, resource)
         if not is_holder and (_is_banned(state, local) or not state["symmetric"]):
@@ -78,6 +69,19 @@ def list_leftover_addresses(state: State) -> Iterator[str]:
                 f"this node still has {local['address']} ({name}), so two nodes may answer. "
                 f"{advice}: the cluster then stops it on all nodes but one"
             )
+
+
+def describe_boot_starts(name: str, local: LocalResource) -> Iterator[str]:
+    """Yield a message for each way in which this node starts a resource without Pacemaker."""
+    if local["is_enabled"]:
+        yield (
+            f"{local['unit']} starts at boot, so after a reboot {name} runs twice. "
+            f"Run 'systemctl disable {local['unit']}' on this node"
+        )
+    if local["boot_triggers"]:
+        yield describe_boot_triggers(name, local)
+    if local["boot_mount"]:
+        yield describe_boot_mount(name, local)
 
 
 def describe_boot_mount(name: str, local: LocalResource) -> str:

@@ -43,7 +43,7 @@ def parse_status(output: str) -> Status:
     for options in root.findall("summary/cluster_options"):
         status["maintenance_mode"] = _is_true(options, "maintenance-mode")
         status["symmetric"] = options.get("symmetric-cluster") != "false"
-        status["fencing"]["enabled"] = _is_true(options, "stonith-enabled")
+        status["fencing"]["enabled"] = options.get("fencing-enabled", options.get("stonith-enabled")) == "true"
     status["nodes"] = {node.get("name", ""): _parse_node(node) for node in root.findall("nodes/node")}
     status["failures"] = list(map(_parse_failure, root.findall("failures/failure")))
     status["bans"] = list(map(_parse_ban, root.findall("bans/ban")))

@@ -55,6 +55,7 @@ class VariableParams(CommonParams):
     reset_members: list[str]
     removed_members: list[str]
     replace_config: bool
+    adopted: bool
 
 
 class Params(VariableParams):

@@ -4,10 +4,15 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Iterator
 from typing import Optional
 
+from ...uninstall.record import get_copy_path
 from ...uninstall.types import SERVICES_NOTE, Footprint
 from . import layout as paths
+from .cib.elements import LINK_ID_PREFIX
+from .corosync.changes import compare_keys
+from .state import summarize_file
 from .types import Config, Params
 
 _QNETD_NOTE = "qnetd is removed, too, if the role has installed it and it serves no other cluster"
@@ -18,6 +23,21 @@ def describe_footprint(_variables: object, params: Params, _config: Optional[Con
     """Return the footprint."""
     layout = params["layout"]
     services, cib_dir = layout["services"], layout["cib_dir"]
+    files = [
+        paths.get_config_path(layout),
+        paths.get_boot_delay_path(layout),
+        paths.LINK_AGENT_PATH,
+        paths.LINK_FENCE_AGENT_PATH,
+        params["environment_file"],
+    ]
+    if params["adopted"]:
+        return Footprint(
+            paths=files,
+            # only the dated copies that the role makes
+            secrets=[f"{path}.2???????T??????" for path in (paths.get_key_path(layout), cib_dir)],
+            foreign_secrets=["/var/lib/pacemaker/pengine"],
+            notes=["the cluster was adopted. It gets its former files, and goes on with its present CIB and key"],
+        )
     return Footprint(
         # In this order: without fencing, the resources of a lost node would start a second time.
         before_stop=[
@@ -29,11 +49,7 @@ def describe_footprint(_variables: object, params: Params, _config: Optional[Con
         last_units=[services[name] for name in ("qdevice", "corosync", "pcsd")],
         addresses=[address for address in params["expected_resources"].values() if address],
         paths=[
-            paths.get_config_path(layout),
-            paths.get_boot_delay_path(layout),
-            paths.LINK_AGENT_PATH,
-            paths.LINK_FENCE_AGENT_PATH,
-            params["environment_file"],
+            *files,
             f"{layout['config_dir']}/qdevice/net/qnetd.crt",
         ],
         secrets=[
@@ -56,3 +72,18 @@ def describe_footprint(_variables: object, params: Params, _config: Optional[Con
         cluster_paths=[paths.get_key_path(layout)],
         notes=[SERVICES_NOTE, *([_QNETD_NOTE] if params["qdevice"] else [])],
     )
+
+
+def check_former_files(layout: paths.Layout, read_node_file: Callable[[str], bytes]) -> Iterator[str]:
+    """Yield why an adopted cluster could not go on with its former files. It is not stopped for them."""
+    path = paths.get_config_path(layout)
+    copy = get_copy_path("pacemaker", path)
+    present, former = (summarize_file(read_node_file(own).decode(errors="replace"), "") for own in (path, copy))
+    changed = [key for key in compare_keys(present["keys"], former["keys"]) if not key.startswith("logging.")]
+    if present["is_managed"] and changed:
+        yield (
+            f"{', '.join(changed)} changed since the adoption, so this node might not join again with its former file. "
+            f"Declare the nodes and settings of {copy}, and run steadfast.ha.pacemaker first"
+        )
+    if LINK_ID_PREFIX.encode() in read_node_file(paths.get_cib_path(layout)):
+        yield "the CIB uses agents of the role. Run steadfast.ha.pacemaker with pacemaker_link_monitor_enabled=false first"

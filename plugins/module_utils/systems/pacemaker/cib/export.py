@@ -7,11 +7,13 @@ Declaring the export changes nothing but what ``not_expressible`` lists. Secrets
 
 from __future__ import annotations
 
+import contextlib
 import re
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from typing import Optional
 from xml.etree.ElementTree import Element
 
+from ....host.secret_lines import mask_after_keywords
 from ....pipeline.errors import ValidationError
 from .compose import WITHOUT_FENCING, compose_cib
 from .describe import get_object_id
@@ -53,7 +55,11 @@ from .types import (
 class Export:
     """The configuration of a CIB as variables, and what they leave out."""
 
-    def __init__(self, cib: Element) -> None:
+    def __init__(self, cib: Element, *, is_exact: bool = False) -> None:
+        """With ``is_exact``, an object is also left out if a run would change it, or if a value has a secret in it."""
+        self._is_exact = is_exact
+        #: why the role would refuse the variables as a whole, or ''
+        self.refusal = ""
         self.configuration: Configuration = {}
         #: one message for each thing that the variables cannot express
         self.not_expressible: list[str] = []
@@ -62,13 +68,17 @@ class Export:
         self.warnings: list[str] = []
         self._cib = cib
         self._existing = find_existing_objects(cib)
-        self._exportable = _find_exportable_names(cib)
+        self._left_out: set[str] = set()
+        self._exportable = _find_exportable_names(cib, ())
         self._export_properties()
         for resource in cib.findall("configuration/resources/*"):
-            self._export_resource(resource)
+            with self._leave_out_if_refused("resource", resource):
+                self._export_resource(resource)
         self._export_tags(self._export_constraints())
         self._export_fence_levels()
-        self.configuration["alerts"] = list(map(self._export_alert, cib.findall("configuration/alerts/alert")))
+        for alert in cib.findall("configuration/alerts/alert"):
+            with self._leave_out_if_refused("alert", alert):
+                self.configuration["alerts"] = [self._export_alert(alert)]
         self._export_acls()
         self._export_nodes()
         self.not_expressible += self._find_remaining_differences()
@@ -80,12 +90,39 @@ class Export:
         variables.update(pacemaker_default_properties={}, pacemaker_default_resource_defaults={})
         return {**variables, "pacemaker_fence_delay": 0}
 
+    @contextlib.contextmanager
+    def _leave_out_if_refused(self, kind: str, element: Element) -> Iterator[None]:
+        """Let the block export one object into an empty configuration, and add that only if the role accepts it."""
+        whole, self.configuration = self.configuration, {}
+        yield
+        part, self.configuration = self.configuration, whole
+        if reason := self._find_objection(part):
+            self.not_expressible.append(f"{kind} {get_id(element)}, because {reason}")
+            self._left_out.update(map(get_id, element.iter()))
+            self._exportable = _find_exportable_names(self._cib, self._left_out)
+            self.secrets = {owner: names for owner, names in self.secrets.items() if owner not in self._left_out}
+            return
+        for key, entries in part.items():
+            whole.setdefault(key, []).extend(entries)  # type: ignore[misc]  # each key of a part has a list
+
+    def _find_objection(self, part: Configuration) -> str:
+        if self._is_exact and mask_after_keywords(repr(part)) != repr(part):
+            return "a value seems to have a secret in it"
+        try:
+            desired = compose_cib({**part, "without_fencing": WITHOUT_FENCING}, {}, {}, self._existing)
+            changes = merge_cib(self._cib, desired, Scope.ADDITIVE).changes if self._is_exact else ()
+        except ValidationError as error:
+            return f"it would be refused: {error}"
+        return "; ".join(f"a run {change}" for change in changes if "stonith-enabled" not in change)
+
     def _find_remaining_differences(self) -> list[str]:
         """Return what would change in the CIB if the exported variables were applied to it."""
         try:
-            desired = compose_cib(self.configuration, {}, {}, self._existing.for_full_scope())
+            # A fence device that is left out still fences.
+            desired = compose_cib(self.configuration, {}, {}, self._existing)
             changes = merge_cib(self._cib, desired, Scope.FULL).changes
         except ValidationError as error:
+            self.refusal = str(error)
             return [f"everything, because the variables would be refused: {error}"]
         reported = {word.strip(",:") for message in self.not_expressible for word in message.split()}
         return [
@@ -96,7 +133,7 @@ class Export:
 
     def _export_properties(self) -> None:
         properties = self._read_section("crm_config")
-        if parse_boolean(properties.pop("stonith-enabled", None)) is False:
+        if parse_boolean(properties.pop("fencing-enabled", properties.pop("stonith-enabled", None))) is False:
             self.configuration["without_fencing"] = WITHOUT_FENCING
             self.warnings.append(
                 f"Fencing is disabled in this cluster, so the export sets pacemaker_without_fencing: "
@@ -199,11 +236,12 @@ class Export:
         for element in self._cib.findall("configuration/constraints/*"):
             if is_move_constraint(element):
                 continue
-            if find_dependencies(element) <= self._exportable and self._export_constraint(element):
-                exported.add(get_id(element))
-            else:
-                self.not_expressible.append(f"constraint {get_id(element)} ({element.tag})")
-        return exported
+            with self._leave_out_if_refused("constraint", element):
+                if find_dependencies(element) <= self._exportable and self._export_constraint(element):
+                    exported.add(get_id(element))
+                else:
+                    self.not_expressible.append(f"constraint {get_id(element)} ({element.tag})")
+        return exported - self._left_out
 
     def _export_constraint(self, element: Element) -> bool:
         """Add one constraint to the variables. Return False if they cannot express it."""
@@ -236,7 +274,8 @@ class Export:
                 level=int(element.get("index", "0")),
                 devices=element.get("devices", "").split(","),
             )
-            self.configuration.setdefault("fence_levels", []).append(level)
+            with self._leave_out_if_refused("fencing level", element):
+                self.configuration["fence_levels"] = [level]
 
     def _export_alert(self, element: Element) -> Alert:
         name = get_id(element)
@@ -313,10 +352,11 @@ def _is_exportable(resource: Element) -> bool:
     return is_supported and all(map(_is_exportable, find_members(resource)))
 
 
-def _find_exportable_names(cib: Element) -> set[str]:
+def _find_exportable_names(cib: Element, left_out: Collection[str]) -> set[str]:
     """Return the resources and tags that the variables can express."""
     resources = filter(_is_exportable, cib.findall("configuration/resources/*"))
     names = {get_id(element) for resource in resources for element in resource.iter() if element.tag in RESOURCE_TAGS}
+    names.difference_update(left_out)
     taggable = names | set(map(get_id, cib.findall("configuration/constraints/*")))
     return names | {get_id(tag) for tag in cib.findall("configuration/tags/tag") if set(map(get_id, tag)) <= taggable}
 

@@ -51,7 +51,9 @@ class Setup:
 
     def is_disabled(self, name: str) -> bool:
         """Return whether a cluster property is set to false."""
-        return parse_boolean(read_properties(self.cib).get(name)) is False
+        properties = read_properties(self.cib)
+        # Newer versions of Pacemaker have fencing-enabled for stonith-enabled.
+        return parse_boolean(properties.get(name.replace("stonith-", "fencing-"), properties.get(name))) is False
 
     def read_defaults(self, section: str) -> dict[str, str]:
         """Return the pairs of rsc_defaults or op_defaults."""
