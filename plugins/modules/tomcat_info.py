@@ -16,7 +16,7 @@ description:
   - On a balancer, asks Apache for each page that a site sends to Tomcat, under each name, at each address and at each
     worker. Carries a session through all Tomcats and back.
   - Finds ports and secrets in the node's own files. Needs root.
-  - Reads only what the roles C(tomcat) and C(mod_jk) have set up. It says so if it finds nothing of theirs.
+  - Where the roles have set up nothing, it finds Tomcat and Apache by their processes, and the pages by the mounts.
 author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: steadfast.ha.reading
 options:
@@ -40,6 +40,20 @@ options:
     description: The name of the template unit of the instances, without C(@).
     type: str
     default: steadfast-tomcat
+  discovers:
+    description: Whether to look for any Tomcat and Apache on a node on which the roles have set up nothing.
+    type: bool
+    default: true
+  former_units:
+    description: Units of Tomcats that the role is to replace. They are read in any case.
+    type: list
+    elements: str
+    default: []
+  paths:
+    description: Context paths to ask an Apache for that the roles have not set up. Needed with C(JkMount /*).
+    type: list
+    elements: str
+    default: []
   layout:
     description: All keys of C(mod_jk_layout), with absolute paths. Needed to read Apache on a node without a record.
     type: dict
@@ -111,6 +125,9 @@ def main() -> None:
             "expected": {"type": "dict"},
             "record_file": {"type": "path", "default": DEFAULT_RECORD_FILE},
             "service_name": {"type": "str", "default": DEFAULT_SERVICE_NAME},
+            "discovers": {"type": "bool", "default": True},
+            "former_units": {"type": "list", "elements": "str", "default": []},
+            "paths": {"type": "list", "elements": "str", "default": []},
             "layout": {"type": "dict", "default": {}},
         },
         supports_check_mode=True,
@@ -122,6 +139,9 @@ def main() -> None:
         absent=[host.lower() for host in module.params["absent"]],
         service_name=module.params["service_name"],
         layout=module.params["layout"] or None,
+        discovers=module.params["discovers"],
+        former_units=module.params["former_units"],
+        paths=module.params["paths"],
         drained=read_drained(module.params["record_file"]),
     )
     try:

@@ -31,6 +31,7 @@ NEW_NODE = {
     "returned_peers": [],
     "dropped_peers": {},
     "balancer": None,
+    "is_discovered": False,
 }
 
 

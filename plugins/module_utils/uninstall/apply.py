@@ -40,6 +40,7 @@ def prepare_stop(uninstall: Uninstall) -> None:
     run, entry = uninstall.run, uninstall.entry
     if not entry.is_stopping:
         entry.running, entry.enabled = uninstall.list_resumed(), list_enabled(run, entry.enabled)
+        entry.enabled += [unit for unit, was_enabled in entry.predecessors.items() if was_enabled]
         entry.is_stopping = True
         write_record(uninstall.record)
     for command in entry.footprint.before_stop:
@@ -80,6 +81,7 @@ def remove_system(uninstall: Uninstall) -> None:
         _remove_path(path)
     for path in uninstall.list_replaced():
         copy_file(run, get_copy_path(uninstall.system, path), path)
+    _restore_layout(entry)
     for directory in set(expand(entry.footprint.data)).difference(removal["kept_data"]):
         _remove_data(uninstall, directory)
     for path, value in entry.kernel_settings.items():
@@ -91,6 +93,18 @@ def remove_system(uninstall: Uninstall) -> None:
             # Another file may ask for a value by now.
             run(["/lib/systemd/systemd-sysctl", f"--prefix={path}"])
     _restore_accounts(run, entry, removal)
+
+
+def _restore_layout(entry: Entry) -> None:
+    # The links go first. Through them, a second attempt would take a former file for one of the role.
+    for link in filter(os.path.islink, entry.links):
+        os.unlink(link)
+    for path in filter(os.path.lexists, entry.renamed):
+        os.replace(path, entry.renamed[path])
+    for path in filter(is_directory, entry.owners):
+        user_id, group_id, mode = entry.owners[path]
+        os.chown(path, user_id, group_id)
+        os.chmod(path, mode)
 
 
 def _restore_accounts(run: Run, entry: Entry, removal: Removal) -> None:

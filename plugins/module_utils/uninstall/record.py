@@ -49,6 +49,13 @@ class Entry:
     is_foreign: bool = False
     #: whether an uninstall has begun
     is_stopping: bool = False
+    #: Of an adoption: each unit that the role has stopped for one of its own -> whether it started at boot.
+    predecessors: dict[str, bool] = field(default_factory=dict)
+    #: the role's links to data that was there before, and present path -> former path of the files that it has renamed
+    links: list[str] = field(default_factory=list)
+    renamed: dict[str, str] = field(default_factory=dict)
+    #: directory -> its former user id, group id and mode
+    owners: dict[str, list[int]] = field(default_factory=dict)
 
 
 @dataclass
@@ -85,6 +92,14 @@ def write_record(record: Record) -> None:
         write_atomically(f"{RECORD_DIR}/record.json", json.dumps(dataclasses.asdict(record), indent=1).encode(), 0o600)
     else:
         shutil.rmtree(RECORD_DIR, ignore_errors=True)
+
+
+def forbid_return(system: str) -> None:
+    """Let the uninstall refuse an adopted node whose former files no longer fit its data. Raises HostError, OSError."""
+    record = read_record()
+    if (entry := record.systems.get(system)) and (entry.running or entry.predecessors):
+        entry.is_foreign = True
+        write_record(record)
 
 
 def get_copy_path(system: str, path: str = "") -> str:
@@ -182,6 +197,9 @@ def add_system(run: Run, record: Record, system: str, footprint: Footprint) -> l
     recorded = expand(_list_patterns(entry.footprint))
     existing = [path for path in expand(patterns) if path not in recorded and not _is_ours(path, entry.is_late)]
     entry.paths += existing
+    for path in filter(is_directory, new.owned_directories):
+        status = os.stat(path)
+        entry.owners[path] = [status.st_uid, status.st_gid, status.st_mode]
     # A directory such as /srv or /var/log is not ours alone.
     added["backups"] += [path for path in list_filled(new.data) if path in existing]
     entry.is_stopping = False

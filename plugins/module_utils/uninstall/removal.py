@@ -66,7 +66,9 @@ class Uninstall:
 
     def list_resumed(self) -> list[str]:
         """Return the units that ran before. One that was stopped since stays so: it may have a successor."""
-        return self.entry.running if self.entry.is_stopping else list_running(self.run, self.entry.running)
+        if self.entry.is_stopping:
+            return self.entry.running
+        return [*list_running(self.run, self.entry.running), *self.entry.predecessors]
 
     def list_vips(self) -> list[str]:
         """Return the VIPs on this node that no other system may hold."""
@@ -102,7 +104,7 @@ class Uninstall:
         backups = list_filled(footprint.backups)
         # The directory of a Tomcat instance also has files of the role, which are no data.
         own_paths = self.list_paths([*footprint.paths, *footprint.secrets])
-        data = [path for path in list_filled(footprint.data, own_paths) if path not in backups]
+        data = [path for path in list_filled(footprint.data, own_paths) if path not in (*backups, *self.entry.links)]
         kept_data = [] if self.deletes_data else data
         programs, user_ids = _read_processes(units)
         going, staying = self._split_packages([*kept_data, *backups], programs)

@@ -12,6 +12,10 @@ from ..pipeline.types import CommonState
 
 #: They might write to the same disk if they started on all nodes.
 SERVICES_NOTE = "the services of the cluster stop, and do not start at boot. Enable them where you still need them"
+RETURN_NOTE = (
+    "all nodes stop, so clients get no answer until the former units have loaded the data. The former files do not "
+    "have the passwords, settings and members that came after the adoption"
+)
 
 
 @dataclass(frozen=True)
@@ -42,6 +46,8 @@ class Footprint:
     data: Sequence[str] = ()
     #: directories that always stay, and so does their owner
     backups: Sequence[str] = ()
+    #: directories that get their former owner and mode back
+    owned_directories: Sequence[str] = ()
     #: files in /proc/sys and /sys
     kernel_settings: Sequence[str] = ()
     users: Sequence[str] = ()

@@ -34,6 +34,7 @@ mod_jk_packages: []
 mod_jk_source: {}
 mod_jk_manage_selinux: true
 mod_jk_settle_timeout: 30
+mod_jk_context_paths: []
 mod_jk_verify_pages: []
 mod_jk_layout: {}
 mod_jk_build_dir: /usr/local/src/steadfast-mod-jk

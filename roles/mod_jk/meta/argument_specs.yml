@@ -92,6 +92,9 @@ argument_specs:
             type: str
             required: true
             description: Name of the file.
+          file_name:
+            type: str
+            description: The whole name of the file, for a site that exists. Unlike others, it stays if you remove the site here.
           server_name:
             type: str
             description: Name of the host. Without it, it answers for all.
@@ -238,6 +241,11 @@ argument_specs:
         type: int
         default: 30
         description: Seconds within which Apache has to answer with new files, before it gets the former ones back.
+      mod_jk_context_paths:
+        type: list
+        elements: str
+        default: []
+        description: For a drill or the adoption of a balancer that the role has not set up. Paths such as C(/shop), if no C(JkMount) names them.
       mod_jk_verify_pages:
         type: list
         elements: dict

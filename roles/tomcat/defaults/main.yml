@@ -46,6 +46,7 @@ tomcat_home: ""
 tomcat_skeleton_dir: ""
 tomcat_record_file: /var/lib/steadfast-tomcat/expected.json
 tomcat_service_name: steadfast-tomcat
+tomcat_former_units: []
 tomcat_unit_dir: /etc/systemd/system
 tomcat_unit_extra: ""
 tomcat_config_template: server.xml.j2

@@ -70,6 +70,9 @@ argument_specs:
             type: list
             elements: str
             description: Names of O(tomcat_applications) that it serves. By default all.
+          links:
+            type: dict
+            description: Files of the node that the instance uses, as C(conf/NAME) or C(lib/NAME) with the path to link to.
           java_options:
             type: str
             description: Instead of O(tomcat_java_options).
@@ -295,6 +298,11 @@ argument_specs:
         type: str
         default: steadfast-tomcat
         description: Name of the template unit, without C(@). A later change is refused.
+      tomcat_former_units:
+        type: list
+        elements: str
+        default: []
+        description: Units of Tomcats that the instances replace, one at a time. C(steadfast.ha.adopt) sets it for all hosts. An uninstall starts them again.
       tomcat_unit_dir:
         type: path
         default: /etc/systemd/system

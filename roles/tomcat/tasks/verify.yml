@@ -6,11 +6,13 @@
 - name: Check the variables of {{ 'tomcat' | steadfast.ha.load_system }}
   steadfast.ha.cluster_params:
     system: tomcat
+    extra: {play_hosts: "{{ ansible_play_hosts_all }}"}
   register: __tomcat_params
 
 - name: Read the state of the node
   steadfast.ha.cluster_state:
     system: tomcat
+    expected: {discovers: true}
   register: __tomcat_state
 
 - name: Compute the values that depend on several hosts
@@ -18,17 +20,19 @@
     system: tomcat
   register: __tomcat_values
   run_once: true
+  when: __tomcat_is_declared | bool
 
 - name: Render the templates
   steadfast.ha.cluster_render:
     system: tomcat
     always: true
   register: __tomcat_render
+  when: __tomcat_is_declared | bool
 
 - name: Stop if the variables or templates are invalid
   steadfast.ha.cluster_stop:
     msg: "{{ (__tomcat_values.errors + __tomcat_render.errors | default([])) | join('; ') }}"
-  when: __tomcat_render.config is not defined
+  when: __tomcat_is_declared | bool and __tomcat_render.config is not defined
 
 - name: Verify the cluster
   ansible.builtin.include_role:
@@ -36,8 +40,8 @@
     tasks_from: verify
   vars:
     cluster_system: tomcat
-    cluster_expected:
-      expected: "{{ __tomcat_config.expected }}"
-      absent: "{{ __tomcat_values.by_host[inventory_hostname].absent }}"
+    cluster_expected: >-
+      {{ {'expected': __tomcat_config.expected, 'absent': __tomcat_values.by_host[inventory_hostname].absent} if __tomcat_is_declared | bool
+         else {'discovers': true, 'paths': __tomcat_found_paths} }}
     # Longer than a balancer needs to try a failed worker again.
     cluster_wait: 30

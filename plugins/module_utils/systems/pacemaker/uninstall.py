@@ -86,4 +86,4 @@ def check_former_files(layout: paths.Layout, read_node_file: Callable[[str], byt
             f"Declare the nodes and settings of {copy}, and run steadfast.ha.pacemaker first"
         )
     if LINK_ID_PREFIX.encode() in read_node_file(paths.get_cib_path(layout)):
-        yield "the CIB uses agents of the role. Run steadfast.ha.pacemaker with pacemaker_link_monitor_enabled=false first"
+        yield "the CIB uses agents of the role. Run the role with pacemaker_link_monitor_enabled=false first"

@@ -79,6 +79,7 @@ def _render_tomcat(host: Host[Params, State, Values], tomcat: TomcatParams, rend
     return TomcatConfig(
         user=tomcat["user"],
         service_name=params["service_name"],
+        former_units=params["former_units"],
         unit=unit,
         secret=values["secret"],
         secret_file=tomcat["secret_file"],

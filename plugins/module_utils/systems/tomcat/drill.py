@@ -14,7 +14,7 @@ from ...drill.profile import Bound, Effect, Profile
 from ...pipeline.drill import ANY_ANSWER, DrillQuery, format_timer
 from ...pipeline.errors import ValidationError
 from .catalina.state import format_unit
-from .health import collect_instances, list_vips
+from .health import collect_instances, find_instance, list_vips
 from .types import State
 
 #: Milliseconds until a Tomcat has taken a session over, or has sent all sessions to one that returns.
@@ -35,10 +35,14 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     balancer = query.states[balancer_host]["balancer"] if balancer_host else None
     pages = [page for page in balancer["pages"] if page["members"]] if balancer else []
     if balancer is None or not pages:
-        raise ValidationError("No balancer has a page to ask. Add pages to tomcat_applications")
+        raise ValidationError(
+            "No balancer has a page to ask. Add pages to tomcat_applications. "
+            "If the roles have not built this cluster, set mod_jk_context_paths"
+        )
     page = max(pages, key=lambda page: (page["replicated"], page["session"], len(page["members"])))
     instances = collect_instances(query.states)
     workers = [balancer["workers"][name] for name in page["members"] if name in balancer["workers"]]
+    workers = [{**worker, "instance": find_instance(query.states, worker)} for worker in workers]
     # The loss of the balancer that is asked would be another drill.
     workers = sorted(
         (entry for entry in workers if entry["instance"] in instances and instances[entry["instance"]]["answers"]),

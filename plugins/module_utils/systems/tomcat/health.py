@@ -13,6 +13,7 @@ from ...pipeline.errors import group_by_message
 from ...pipeline.types import Findings, Health
 from .ajp import round_packet_size
 from .catalina.types import InstanceState
+from .catalina.war import to_context_path
 from .mod_jk.types import WorkerState
 from .types import State
 
@@ -22,6 +23,30 @@ def collect_instances(states: Mapping[str, State]) -> dict[str, InstanceState]:
     return {
         f"{host}/{name}": instance for host, state in states.items() for name, instance in state["instances"].items()
     }
+
+
+def find_instance(states: Mapping[str, State], worker: WorkerState) -> str:
+    """Return ``HOST/NAME`` behind a worker, or ''. A discovered balancer knows only its address and port."""
+    matches = (
+        f"{host}/{name}"
+        for host, state in states.items()
+        for name, instance in state["instances"].items()
+        if state["is_discovered"] and worker["address"] in state["names"] and worker["port"] == instance["port"]
+    )
+    return worker["instance"] or next(matches, "")
+
+
+def list_carried_pages(states: Mapping[str, State]) -> dict[str, bool]:
+    """Return page -> whether all discovered balancers could carry its session through the Tomcats, which should."""
+    paths = {
+        f"{to_context_path(name)}/"
+        for instance in collect_instances(states).values()
+        for name in instance["applications"]
+        if instance["replication"] and name not in instance["not_replicated"]
+    }
+    balancers = [state["balancer"] for state in states.values() if state["is_discovered"] and state["balancer"]]
+    pages = [page for own in balancers for page in own["pages"] if page["session"] and page["path"] in paths]
+    return {page["path"]: page["replicated"] for page in sorted(pages, key=lambda page: not page["replicated"])}
 
 
 def format_apache_id(host: str) -> str:
@@ -107,11 +132,13 @@ def check_health(states: Mapping[str, State]) -> Health:
     balancers = {host: state["balancer"] for host, state in states.items() if state["balancer"]}
     for host, balancer in balancers.items():
         for name, worker in balancer["workers"].items():
-            if instance := instances.get(worker["instance"]):
+            if instance := instances.get(instance_id := find_instance(states, worker)):
                 differences = _list_differences(worker, instance)
                 problems += [
-                    f"{host}: worker {name} has another {setting} than {worker['instance']}" for setting in differences
+                    f"{host}: worker {name} has another {setting} than {instance_id}" for setting in differences
                 ]
+    lost = [path for path, is_carried in list_carried_pages(states).items() if not is_carried]
+    problems += [f"a session of {path} does not reach all Tomcats. Run steadfast.ha.checkup" for path in lost]
     problems = problems or _check_service(states)
     parts = {
         "Applications": sorted({f"{path}/" for instance in instances.values() for path in instance["serves"]}),

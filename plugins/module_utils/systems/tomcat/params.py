@@ -16,14 +16,17 @@ def parse_params(host_input: HostInput) -> Params:
     variables = host_input.variables
     host = variables["host"]
     is_tomcat, is_balancer = host in variables["members"], host in variables["mod_jk_members"]
-    if not is_tomcat and not is_balancer:
+    # Without any group, verify asks the hosts of the play what they are.
+    assumed = [] if variables["members"] or variables["mod_jk_members"] else variables.get("play_hosts", [])
+    if not is_tomcat and not is_balancer and not assumed:
         raise ValidationError(
             f"this host is neither in the group {variables['group']!r} nor in {variables['mod_jk_group']!r}. If your "
-            "groups have other names, set tomcat_group and mod_jk_group for all hosts"
+            "groups have other names, set tomcat_group and mod_jk_group for all hosts. If a cluster runs here that "
+            "this role did not make, take it over with steadfast.ha.adopt"
         )
     tomcats = variables["members"] if is_tomcat else variables["mod_jk_tomcats"]
     balancers = variables["mod_jk_members"] if is_balancer else variables["balancers"]
-    members = list(dict.fromkeys(tomcats + balancers))
+    members = list(dict.fromkeys(tomcats + balancers + assumed))
     absent = variables["absent_members"] + variables["mod_jk_absent_members"]
     errors = check_unique("tomcat_members", tomcats) + check_unique("mod_jk_members", balancers)
     errors += _check_absent_members(host, absent, members) + check_single_line(
@@ -34,6 +37,11 @@ def parse_params(host_input: HostInput) -> Params:
     for name, source in (("tomcat_archive", variables["archive"]), ("mod_jk_source", variables["mod_jk_source"])):
         if source and not ((source.get("url") or source.get("file")) and ":" in source.get("checksum", "")):
             errors.append(f"{name} needs a source, and a checksum such as sha256:...")
+    errors += [
+        f"tomcat_former_units: write {unit}.service"
+        for unit in variables["former_units"]
+        if not unit.endswith(".service")
+    ]
     raise_errors(errors)
 
     tomcat, tomcat_warnings = parse_tomcat_params(variables) if is_tomcat else (None, [])
@@ -54,6 +62,7 @@ def parse_params(host_input: HostInput) -> Params:
         quiet_seconds=variables["quiet_seconds"],
         status_url=variables["status_url"],
         service_name=variables["service_name"],
+        former_units=variables["former_units"],
         unit_dir=variables["unit_dir"],
         record_file=variables["record_file"],
         declared_secrets={

@@ -17,7 +17,7 @@ from . import safety
 from .catalina.state import describe_server
 from .catalina.types import Peer, Restart
 from .effects import join_effects, list_reload_effects, list_restart_effects
-from .health import collect_instances, list_peers_lacking_writes
+from .health import collect_instances, list_carried_pages, list_peers_lacking_writes
 from .mod_jk.parser import parse_rendered
 from .mod_jk.types import WorkerUse
 from .rollout import Batch, Rollout
@@ -276,6 +276,8 @@ class RollingChange:
                 )
         clustered = [peer["id"] for peer in self._peers if peer["id"] in self.rollout.list_clustered_instances()]
         unchecked = [name for name in clustered if not self.rollout.reports_members(name)]
+        if (carried := list_carried_pages(self._cluster.states)) and all(carried.values()):
+            unchecked = [name for name in unchecked if name not in self.rollout.list_successors()]
         is_down = all(name in self.rollout.targets and not self.rollout.find_serving_state(name) for name in ids)
         if unchecked and not is_down:
             reasons.append(

@@ -8,6 +8,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Optional
 
+from .catalina.state import is_found_unit
 from .catalina.types import InstanceState
 from .health import collect_instances
 from .mod_jk.types import WorkerState, WorkerUse
@@ -91,13 +92,18 @@ class Rollout:
         """Return the instances that run now, and that have the settings with which all will share sessions."""
         return [
             name
-            for name, state in self.instances.items()
-            if name in self.targets and state["answers"] and state["replication"] and not self.has_new_replication(name)
+            for name in dict.fromkeys([*self.instances, *self.list_successors()])
+            if name in self.targets and (state := self.find_serving_state(name))
+            if state["replication"] and not self.has_new_replication(name)
         ]
+
+    def list_successors(self) -> list[str]:
+        """Return the instances that have yet to take the place of a Tomcat that the role has not made."""
+        return [name for batch in self.batches if any(map(is_found_unit, batch.remove)) for name in batch.start]
 
     def reports_members(self, name: str) -> bool:
         """Return whether an instance reports its members now. One from an earlier version of the role does not."""
-        return name in self._restarted or self.instances[name]["membership"] is not None
+        return name in self._restarted or (name in self.instances and self.instances[name]["membership"] is not None)
 
     def find_workers(self, balancer: str, ids: Collection[str]) -> dict[str, WorkerUse]:
         """Return the workers of a balancer for these instances."""

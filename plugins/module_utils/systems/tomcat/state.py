@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Optional
 
+from ...checkup.node import Node
 from ...host import network, systemd
 from ...host.files import read_text
 from ...host.process import Run
@@ -20,6 +21,9 @@ from .catalina import membership
 from .catalina.instances import is_absent
 from .catalina.state import find_instances, format_unit, read_instance
 from .catalina.types import InstanceState
+from .discovery.apache import find_apache
+from .discovery.balancer import read_found_balancer
+from .discovery.tomcats import find_tomcats, read_found_instance
 from .health import format_apache_id
 from .mod_jk.state import read_balancer
 from .mod_jk.types import ExpectedBalancer, Layout
@@ -43,10 +47,37 @@ class Query:
     layout: Optional[Layout]
     #: see ``read_drained``
     drained: Sequence[str] = ()
+    #: whether to look for any Tomcat and Apache on a node without a record
+    discovers: bool = False
+    #: see ``tomcat_former_units``
+    former_units: Sequence[str] = ()
+    #: context paths that a discovered Apache is asked for
+    paths: Sequence[str] = ()
 
 
 def read_state(run: Run, query: Query) -> State:
     """Return the state of this node."""
+    state, node = _read_own_state(run, query), Node(run)
+    has_nothing = query.expected is None and not state["instances"] and not state["balancer"]
+    discovers = query.discovers and has_nothing
+    tomcats = find_tomcats(node) if discovers or query.former_units else []
+    instances = {own.name: read_found_instance(own) for own in tomcats if discovers or own.unit in query.former_units}
+    # Until the last former Tomcat is replaced, only a session that is carried along shows that all share it.
+    apache = find_apache(node) if discovers or (query.former_units and query.expected is None) else None
+    if not instances and not apache:
+        return state
+    problems = [] if has_nothing else state["problems"]
+    problems += [f"instance {name}: {problem}" for name, own in instances.items() for problem in own["problems"]]
+    if apache:
+        state["balancer"] = balancer = read_found_balancer(node, apache, query.paths, query.absent)
+        problems += balancer["problems"]
+        state["not_checked"] += balancer["warnings"]
+    state["instances"].update(instances)
+    state["running"] |= any(own["running"] for own in instances.values()) or bool(apache and apache.pid)
+    return {**state, "problems": list(dict.fromkeys(problems)), "is_discovered": query.expected is None}
+
+
+def _read_own_state(run: Run, query: Query) -> State:
     expected = query.expected
     interfaces = network.read_interfaces(run)
     addresses = [entry["address"] for entries in interfaces.values() for entry in entries if entry["scope"] == "global"]
@@ -99,6 +130,8 @@ def read_state(run: Run, query: Query) -> State:
     not_checked += [f"{unit} does not start at boot. Run there: systemctl enable {unit}" for unit in disabled]
     if expected is None and (instances or balancer):
         not_checked.append("its pages were not checked, because no run of the role has finished on this node")
+    elif expected is None and query.discovers:
+        problems.append("no Tomcat with an AJP connector and no Apache with a JkMount was found here")
     elif expected is None:
         problems.append(
             "the roles tomcat and mod_jk have set up nothing here. This module reads only their own units "
@@ -129,6 +162,7 @@ def read_state(run: Run, query: Query) -> State:
             if expected and state["membership"]
         },
         balancer=balancer,
+        is_discovered=False,
     )
 
 

@@ -28,7 +28,15 @@ def build_state_arguments(query: StateQuery[Params]) -> Arguments:
     else:
         variables = {"service_name": "tomcat_service_name", "record_file": "tomcat_record_file"}
         arguments = {argument: query.get_variable(query.host, name) for argument, name in variables.items()}
-    return {"absent": list(query.absent), **{argument: value for argument, value in arguments.items() if value}}
+    # A run touches no Tomcat that the inventory does not name.
+    discovery: dict[str, object] = {"discovers": False, "former_units": params["former_units"]} if params else {}
+    if not params or params["former_units"]:
+        discovery["paths"] = query.get_variable(query.host, "mod_jk_context_paths") or []
+    return {
+        "absent": list(query.absent),
+        **discovery,
+        **{argument: value for argument, value in arguments.items() if value},
+    }
 
 
 TOMCAT = System[Params, State, Values, Config, Validation](

@@ -34,6 +34,7 @@ class Params(CommonParams):
     quiet_seconds: int
     status_url: str
     service_name: str
+    former_units: list[str]
     unit_dir: str
     record_file: str
     #: variable -> the AJP secret that it sets, or ''
@@ -95,6 +96,8 @@ class State(CommonState):
     dropped_peers: dict[str, list[str]]
     balancer: Optional[BalancerState]
     not_checked: list[str]
+    #: whether it has a Tomcat or an Apache that no run of the role has recorded, and that was found by its process
+    is_discovered: bool
 
 
 class ScheduleEntry(TypedDict):

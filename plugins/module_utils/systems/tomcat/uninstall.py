@@ -35,7 +35,13 @@ def describe_footprint(variables: _Variables, params: Params, _config: Optional[
         paths += [path for archive in tomcat["archives"].values() for path in (archive["path"], archive["deployed"])]
         paths += [f"{base}/webapps/{name}" for base in bases for name in tomcat["archives"]]
         paths += [tomcat["home"] + end for end in ("", ".new", ".tar.gz") if tomcat["archive"]]
+    if balancer:
+        named = [site["file_name"] for site in balancer["sites"] if "steadfast-" not in site["file_name"]]
+        paths += [f"{balancer['layout']['sites_dir']}/{name}" for name in named]
+        paths += [f"{balancer['layout']['sites_dir'].replace('-available', '-enabled')}/{name}" for name in named]
+    former_units = params["former_units"] if tomcat else []
     return Footprint(
+        notes=["all Tomcats stop before the former ones start, so all sessions end"] if former_units else [],
         units=[*apache, f"{params['service_name']}@*.service"],
         shared_units=apache,
         paths=[*paths, *(_list_apache_paths(variables, balancer["layout"]) if balancer else ())],

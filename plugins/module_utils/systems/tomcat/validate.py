@@ -12,6 +12,7 @@ import stat
 import zipfile
 from typing import Optional
 
+from ...checkup.node import Node
 from ...host import systemd
 from ...host.files import FileEntry, hash_file
 from ...host.process import Run
@@ -22,6 +23,7 @@ from .catalina.sandbox import try_instance
 from .catalina.state import find_instances, format_unit, read_server
 from .catalina.types import InstanceConfig, TomcatConfig
 from .changes import list_changes
+from .discovery.tomcats import find_tomcats
 from .file_set import read_path
 from .mod_jk.certificates import check_certificates
 from .mod_jk.service import Apache
@@ -134,7 +136,7 @@ def _check_instances(run: Run, config: TomcatConfig, validation: Validation) -> 
         diffs = file_set.build_diffs([server.secret, _read_live_secret(instance) or ""])
         validation["diffs"] += [diff for diff in diffs if diff not in validation["diffs"]]
         listeners = [listener for listener, _line in server.listeners]
-        unmet = ports.check_listeners(run, listeners, [unit.pid for unit in units.values()]) + _check_java_agents(
+        unmet = _check_ports(run, config, listeners, [unit.pid for unit in units.values()]) + _check_java_agents(
             instance
         )
         errors = [
@@ -146,6 +148,19 @@ def _check_instances(run: Run, config: TomcatConfig, validation: Validation) -> 
             errors = _check_applications(config, instance) or _test_start_if_changed(config, instance, validation)
         validation["errors"] += [f"instance {name}: {error}" for error in errors]
         validation["unmet"] += [{**entry, "message": f"instance {name}: {entry['message']}"} for entry in unmet]
+
+
+def _check_ports(run: Run, config: TomcatConfig, listeners: list[ports.Listener], own_pids: list[int]) -> list[Unmet]:
+    """Return why an instance could not open its ports. The Tomcats that it replaces will close theirs."""
+    if not ports.check_listeners(run, listeners, own_pids):
+        return []
+    tomcats = find_tomcats(Node(run))
+    own_pids = [*own_pids, *(tomcat.pid for tomcat in tomcats if tomcat.unit in config["former_units"])]
+    unmet = ports.check_listeners(run, listeners, own_pids)
+    if unmet != ports.check_listeners(run, listeners, [*own_pids, *(tomcat.pid for tomcat in tomcats)]):
+        message = "a cluster runs here that this role did not make. To take it over, run steadfast.ha.adopt"
+        unmet.insert(0, Unmet(prerequisites=["services"], message=message))
+    return unmet
 
 
 def _read_live_secret(instance: InstanceConfig) -> Optional[str]:

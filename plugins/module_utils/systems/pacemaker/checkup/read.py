@@ -7,6 +7,7 @@ from __future__ import annotations
 import os
 import re
 import tempfile
+from collections.abc import Iterator
 from typing import Optional, TypedDict
 from xml.etree.ElementTree import Element
 
@@ -15,7 +16,8 @@ from ....checkup.types import Member
 from ....host.files import hash_file, read_text
 from ....host.process import HostError
 from ....pipeline.errors import ValidationError
-from ..cib.elements import list_primitives
+from ..cib.elements import get_id, list_primitives, read_pairs
+from ..cib.fencing import read_targets
 from ..cib.rules import Setup, find_violations
 from ..cli import NOT_INSTALLED, Cli, read_cib_from_disk
 from ..corosync.changes import compare_keys
@@ -125,6 +127,7 @@ def describe_member(node: Node, state: State, cib: Optional[Element], path: str,
     violations = _find_file_violations(state, config, path)
     if cib is not None:
         violations["fail-counts"] = [[message, "crm_mon -1 --failcounts"] for message in _list_fail_counts(cib)]
+        violations["fence-wrong-plug"] = [[message, CIB_COMMAND] for message in _list_wrong_plugs(Setup(cib, keys))]
         for violation in find_violations(Setup(cib, keys)):
             violations.setdefault(violation.rule, []).append([violation.message, CIB_COMMAND])
     member = Member(
@@ -181,3 +184,21 @@ def _list_fail_counts(cib: Element) -> list[str]:
         for pair in node.iter("nvpair")
         if (match := re.match(r"fail-count-([^#]+)", pair.get("name", ""))) and pair.get("value", "0") != "0"
     ]
+
+
+def _list_wrong_plugs(setup: Setup) -> Iterator[str]:
+    """Yield where the plug of a node has the name of another node, or is the plug of another node, too."""
+    names, owners = {name.lower() for name in setup.members}, dict[tuple[str, str], str]()
+    for device in setup.devices:
+        parameters = read_pairs(device, "instance_attributes")
+        mapped = dict(re.findall(r"([^\s;:=]+)[:=]([^\s;]+)", parameters.get("pcmk_host_map", "").lower()))
+        address, targets = parameters.get("ip", parameters.get("ipaddr", "")), read_targets(device) or ()
+        for node in sorted(targets):
+            plug = mapped.get(node) or parameters.get("plug", parameters.get("port", "")).lower()
+            # Such a board has no plugs: it switches its own machine.
+            is_board = (
+                re.match(r"fence_(ipmilan|idrac|ilo\d?|imm)$", device.get("type", "")) and "target" not in parameters
+            )
+            owner = owners.setdefault((address, plug), node) if address and (plug or is_board) else node
+            if (victim := plug if plug in names else owner) != node:
+                yield f"{get_id(device)} fences {node} through the plug or board of {victim}"

@@ -176,6 +176,15 @@ RULES: Sequence[Rule[Details]] = (
         is_transient=True,
     ),
     Rule(
+        "fence-wrong-plug",
+        "high",
+        "A fence device switches the wrong node",
+        "A healthy node is switched off, and the failed one runs on",
+        "Correct plug, ip or pcmk_host_map, and fence each node once as a test",
+        _MANUAL,
+        _report_cib("fence-wrong-plug"),
+    ),
+    Rule(
         "fence-race",
         "medium",
         "Two nodes fence each other at the same time",

@@ -152,7 +152,10 @@ def render_instance(params: TomcatParams, values: ServerValues, unit_text: str, 
         logging=logging,
         contexts=contexts,
         membership_files=membership_files,
-        links={f"conf/{name}": f"{params['skeleton']}/{name}" for name in ("web.xml", "catalina.properties")},
+        links={
+            **{f"conf/{name}": f"{params['skeleton']}/{name}" for name in ("web.xml", "catalina.properties")},
+            **params["links"][instance["name"]],
+        },
         revision=revision,
         pages={to_context_path(name): pages[name] for name in names},
     )

@@ -13,7 +13,17 @@ from ansible.module_utils.parsing.convert_bool import boolean
 from ....pipeline.errors import ValidationError, check_single_line, check_unique, raise_errors
 from ....pipeline.types import Variables
 from . import applications, schema, war
-from .types import Application, Attributes, ClassEntry, Distribution, HostSettings, Opening, Source, TomcatParams
+from .types import (
+    OWN_FILES,
+    Application,
+    Attributes,
+    ClassEntry,
+    Distribution,
+    HostSettings,
+    Opening,
+    Source,
+    TomcatParams,
+)
 
 #: Environment variables that the role sets -> what to use instead.
 _MANAGED_ENVIRONMENT: Mapping[str, str] = {
@@ -35,7 +45,7 @@ def parse_tomcat_params(variables: Variables) -> tuple[TomcatParams, list[str]]:
         _check_cluster(variables)
     archive: Source = variables["archive"].copy()
     distribution: Distribution = variables["__tomcat_distribution"]
-    if not (archive or distribution["home_prefix"]):
+    if not (archive or distribution["home_prefix"] or (variables["home"] and variables["former_units"])):
         raise ValidationError(
             "only Debian and Ubuntu have packages of Tomcat that this role can use. Set tomcat_archive"
         )
@@ -55,6 +65,7 @@ def parse_tomcat_params(variables: Variables) -> tuple[TomcatParams, list[str]]:
         user=variables["user"],
         home=home,
         skeleton=variables["skeleton_dir"] or f"{home}/{'conf' if archive else 'skel/conf'}",
+        links={entry["name"]: _parse_links(entry.get("links") or {}) for entry in variables["instances"]},
         base_dir=variables["base_dir"],
         application_dir=variables["application_dir"],
         secret_file=f"{variables['config_dir']}/ajp-secret",
@@ -95,6 +106,16 @@ def parse_settings(variables: Variables, inspected_applications: Sequence[Applic
         applications=list(inspected_applications) or inventory_applications,
         connection_host=variables.get("connection_host") or "",
     )
+
+
+def _parse_links(links: Mapping[str, object]) -> dict[str, str]:
+    for path, target in links.items():
+        if not re.fullmatch(r"(conf|lib)/[^/.][^/]*", path) or path in OWN_FILES or not str(target).startswith("/"):
+            raise ValidationError(
+                f"tomcat_instances: links: {path} must be a name in conf/ or lib/ that the role does not write, "
+                "with an absolute path as its target"
+            )
+    return {path: str(target) for path, target in links.items()}
 
 
 def _list_open_ports(openings: Sequence[Opening]) -> list[str]:

@@ -24,6 +24,11 @@ class ParsedInstance:
     config: InstanceConfig
     server: parser.Server
 
+    @property
+    def paths(self) -> list[str]:
+        """The context paths of its applications."""
+        return list(self.config["pages"])
+
     def locate(self, line: int) -> str:
         """Return host, instance, file and line, as the start of a message."""
         return f"{self.instance['id']}: {format_location(self.config['server_xml'], line)}"

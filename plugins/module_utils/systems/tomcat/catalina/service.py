@@ -12,9 +12,12 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Optional
 
+from ....checkup.node import Node
 from ....host.listeners import has_connections
 from ....host.process import HostError, Run, poll
-from ....host.systemd import systemctl
+from ....host.systemd import starts_at_boot, systemctl
+from ....uninstall.record import read_record, write_record
+from ..discovery.tomcats import find_tomcats, read_found_instance
 from ..file_set import write_path
 from . import membership, state
 from .files import collect_files
@@ -44,13 +47,15 @@ def restart_instances(run: Run, config: TomcatConfig, restart: Restart, timeout_
         for name in file_sets
     }
     marks = {name: f"{instances[name]['base']}/{RESTART_MARK}" for name in file_sets}
+    former_units = list(filter(state.is_found_unit, restart["remove"]))
     try:
+        _record_former_units(run, former_units)
         for name in restart["write"]:
             _remove_unpacked_applications(instances[name]["base"], collect_files(config, name).write())
         # If the run breaks off after the stop, the next one must not take that for the stop of an operator.
         for path in marks.values():
             write_path(path, "")
-    except OSError as error:
+    except (OSError, HostError) as error:
         return f"{error}. No instance was stopped."
     _try_systemctl(run, ["stop"], service_name, names)
     try:
@@ -73,13 +78,34 @@ def restart_instances(run: Run, config: TomcatConfig, restart: Restart, timeout_
     _try_systemctl(run, ["stop"], service_name, restart["start"])
     for name, files in reversed(file_sets.items()):
         _remove_unpacked_applications(instances[name]["base"], files.roll_back())
-    if remaining := _start_instances(run, service_name, {name: {} for name in were_running}, timeout_s):
+    remaining = _start_instances(run, service_name, {name: {} for name in were_running}, timeout_s)
+    if remaining := remaining + _start_former_units(run, former_units, timeout_s):
         result = f"is not healthy: {'; '.join(remaining)}"
     else:
-        result = "runs as it did before" if were_running else "is stopped, as it was before"
+        result = "runs as it did before" if were_running or former_units else "is stopped, as it was before"
         for name in marks.keys() & were_running:
             write_path(marks[name], None)
     return f"{'; '.join(errors)}. It has its former files back, and {result}."
+
+
+def _record_former_units(run: Run, units: Sequence[str]) -> None:
+    """Let an uninstall start these units again. Raises HostError and OSError."""
+    if units and (entry := (record := read_record()).systems.get("tomcat")):
+        entry.predecessors = {**{unit: starts_at_boot(run, unit) for unit in units}, **entry.predecessors}
+        write_record(record)
+
+
+def _start_former_units(run: Run, units: Sequence[str], timeout_s: float) -> list[str]:
+    """Start the Tomcats that were to be replaced, and return the errors."""
+
+    def find_problems() -> list[str]:
+        answering = [
+            own.unit for own in find_tomcats(Node(run)) if own.unit in units and read_found_instance(own)["answers"]
+        ]
+        return [f"{unit} does not answer" for unit in units if unit not in answering]
+
+    _try_systemctl(run, ["start"], "", units)
+    return poll(find_problems, lambda problems: not problems, timeout_s, 0.5) if units else []
 
 
 def remove_instances(run: Run, service_name: str, names: Sequence[str], drain_seconds: float) -> None:
@@ -87,6 +113,7 @@ def remove_instances(run: Run, service_name: str, names: Sequence[str], drain_se
     units = [unit for name, unit in state.find_instances(run, service_name).items() if name in names]
     ajp_ports = [state.read_instance(replace(unit, pid=0), {})["port"] for unit in units]
     poll(lambda: not has_connections(run, ajp_ports), bool, drain_seconds, 0.1)
+    _record_former_units(run, list(filter(state.is_found_unit, names)))
     systemctl(run, "disable", "--now", *(state.format_unit(service_name, name) for name in names))
 
 

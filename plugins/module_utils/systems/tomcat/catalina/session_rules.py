@@ -9,10 +9,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Sequence
+from typing import Protocol, TypeVar
 from xml.etree.ElementTree import Element
 
 from ....pipeline.types import Findings
 from ..ports import is_loopback
+from .parser import Server
 from .rules import ParsedInstance
 from .schema import SEND_FLAGS
 
@@ -23,21 +25,49 @@ _DEFAULT_GROUP = ("228.0.0.4", "45564")
 _FILE_ENDINGS = re.compile(r"(?:\.\*\\\.(?:\w+|\([\w|?]+\))\|?)*")
 
 
-def _find_by_class(parsed: ParsedInstance, class_name: str) -> list[Element]:
+class ServerFile(Protocol):
+    """A server.xml that is rendered, or that was found on a node."""
+
+    @property
+    def server(self) -> Server:
+        """Its settings."""
+
+    @property
+    def paths(self) -> list[str]:
+        """The context paths of its applications."""
+
+    def locate(self, line: int) -> str:
+        """Return the start of a message about a line."""
+
+
+_FileT = TypeVar("_FileT", bound=ServerFile)
+
+
+def find_multicast_group(parsed: ServerFile, cluster: Element) -> str:
+    """Return ``ADDRESS:PORT`` at which any Tomcat of the network can join a cluster, or ''."""
+    membership = next(cluster.iter("Membership"), cluster)
+    is_multicast = membership is cluster or membership.get("className", ".McastService").endswith(".McastService")
+    group = (membership.get("address", _DEFAULT_GROUP[0]), membership.get("port", _DEFAULT_GROUP[1]))
+    is_separate = is_loopback(membership.get("bind", "")) or _find_by_class(parsed, "DomainFilterInterceptor")
+    is_static = cluster.get("channelStartOptions") == "3"
+    return ":".join(group) if is_multicast and not is_separate and not is_static else ""
+
+
+def _find_by_class(parsed: ServerFile, class_name: str) -> list[Element]:
     root = parsed.server.document.root
     return [element for element in root.iter() if element.get("className", "").endswith(f".{class_name}")]
 
 
-def _locate(parsed: ParsedInstance, element: Element) -> str:
+def _locate(parsed: ServerFile, element: Element) -> str:
     """Return instance, file and line of an XML element, as the start of a message."""
     return parsed.locate(parsed.server.document.lines[element])
 
 
-def _list_clusters(instances: Instances) -> list[tuple[ParsedInstance, Element]]:
+def _list_clusters(instances: Sequence[_FileT]) -> list[tuple[_FileT, Element]]:
     return [(parsed, cluster) for parsed in instances for cluster in parsed.server.document.root.iter("Cluster")]
 
 
-def waits_for_copies(parsed: ParsedInstance) -> bool:
+def waits_for_copies(parsed: ServerFile) -> bool:
     """Return whether a user gets a page only when the peers have applied its changes. Tomcat's default is not to."""
     for _parsed, cluster in _list_clusters([parsed]):
         options = cluster.get("channelSendOptions", "8")
@@ -48,7 +78,7 @@ def waits_for_copies(parsed: ParsedInstance) -> bool:
     return True
 
 
-def check_send_options(instances: Instances) -> Findings:
+def check_send_options(instances: Sequence[ServerFile]) -> Findings:
     """Warn if channelSendOptions lets a user get a page before the peers have its session changes."""
     return Findings(
         warnings=[
@@ -60,7 +90,7 @@ def check_send_options(instances: Instances) -> Findings:
     )
 
 
-def check_expiry_on_shutdown(instances: Instances) -> Findings:
+def check_expiry_on_shutdown(instances: Sequence[ServerFile]) -> Findings:
     """Refuse expireSessionsOnShutdown, with which a stopping Tomcat ends the sessions of its peers."""
     return Findings(
         errors=[
@@ -73,7 +103,7 @@ def check_expiry_on_shutdown(instances: Instances) -> Findings:
     )
 
 
-def check_state_transfer(instances: Instances) -> Findings:
+def check_state_transfer(instances: Sequence[ServerFile]) -> Findings:
     """Refuse stateTransferTimeout 0, with which a starting Tomcat does not wait for the sessions."""
     return Findings(
         errors=[
@@ -86,7 +116,7 @@ def check_state_transfer(instances: Instances) -> Findings:
     )
 
 
-def check_valves(instances: Instances) -> Findings:
+def check_valves(instances: Sequence[ServerFile]) -> Findings:
     """Report a cluster that has valves, but lacks ReplicationValve or JvmRouteBinderValve.
 
     Tomcat adds its two valves only to a cluster that has none.
@@ -105,14 +135,14 @@ def check_valves(instances: Instances) -> Findings:
     return Findings(errors, warnings)
 
 
-def check_request_filter(instances: Instances) -> Findings:
+def check_request_filter(instances: Sequence[ServerFile]) -> Findings:
     """Report a filter of the ReplicationValve that matches more than static files.
 
     Tomcat sends no change of a session after a request that the filter of the ReplicationValve matches.
     """
     errors, warnings = [], []
     for parsed in instances:
-        pages = [f"{path}/{name}" for path in parsed.config["pages"] or [""] for name in ("", "index.jsp")]
+        pages = [f"{path}/{name}" for path in parsed.paths or [""] for name in ("", "index.jsp")]
         for valve in _find_by_class(parsed, "ReplicationValve"):
             pattern = valve.get("filter", "")
             start = f"{_locate(parsed, valve)}: changes of a session are not sent after a request for"
@@ -153,18 +183,14 @@ def check_receiver_address(instances: Instances) -> Findings:
     return Findings(errors, warnings)
 
 
-def check_multicast_group(instances: Instances) -> Findings:
+def check_multicast_group(instances: Sequence[ServerFile]) -> Findings:
     """Warn of the default multicast group. Clusters that share a group become one."""
     warnings = []
     for parsed, cluster in _list_clusters(instances):
         membership = next(cluster.iter("Membership"), cluster)
-        is_multicast = membership is cluster or membership.get("className", ".McastService").endswith(".McastService")
-        group = (membership.get("address", _DEFAULT_GROUP[0]), membership.get("port", _DEFAULT_GROUP[1]))
-        is_separate = is_loopback(membership.get("bind", "")) or _find_by_class(parsed, "DomainFilterInterceptor")
-        is_static = cluster.get("channelStartOptions") == "3"
-        if is_multicast and group == _DEFAULT_GROUP and not is_separate and not is_static:
+        if (group := find_multicast_group(parsed, cluster)) == ":".join(_DEFAULT_GROUP):
             warnings.append(
-                f"{_locate(parsed, membership)}: each Tomcat of this network with the default group {':'.join(group)} "
+                f"{_locate(parsed, membership)}: each Tomcat of this network with the default group {group} "
                 "joins this cluster, and gets its sessions. Set another address or port in tomcat_membership_options"
             )
     return Findings(warnings=warnings)

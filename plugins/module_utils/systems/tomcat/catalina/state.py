@@ -39,9 +39,14 @@ class InstanceUnit:
     invocation_id: str
 
 
+def is_found_unit(instance_name: str) -> bool:
+    """Return whether an instance is one that the role has not made. Its name is that of its unit."""
+    return instance_name.endswith(".service")
+
+
 def format_unit(service_name: str, instance_name: str) -> str:
     """Return the name of the unit of an instance."""
-    return f"{service_name}@{instance_name}.service"
+    return instance_name if is_found_unit(instance_name) else f"{service_name}@{instance_name}.service"
 
 
 def read_units(run: Run, unit_names: Sequence[str]) -> dict[str, InstanceUnit]:
@@ -113,12 +118,12 @@ def read_instance(unit: InstanceUnit, pages: Pages) -> InstanceState:
         server = read_server(base)
     except parser.ParseError as error:
         state, problem = (
-            _build_unknown_state(applications),
+            build_unknown_state(applications),
             f"its server.xml cannot be read: line {error.line}: {error}",
         )
     else:
         state = describe_server(server, applications)
-        problem, failing = _request_pages(server, pages) if is_running else ("", {})
+        problem, failing = request_pages(server, pages) if is_running else ("", {})
     if not is_running:
         problem = "it does not run"
     state["running"], state["answers"], state["failing"] = is_running, not problem, failing
@@ -143,7 +148,8 @@ def _lacks_distributable(base: str, application: str) -> bool:
     return not content.errors and not content.is_distributable
 
 
-def _build_unknown_state(applications: Sequence[str]) -> InstanceState:
+def build_unknown_state(applications: Sequence[str]) -> InstanceState:
+    """Return the state of an instance whose server.xml cannot be read."""
     return InstanceState(
         running=False,
         is_stopped_by_hand=False,
@@ -169,7 +175,7 @@ def _build_unknown_state(applications: Sequence[str]) -> InstanceState:
     )
 
 
-def _request_pages(server: parser.Server, pages: Pages) -> tuple[str, dict[str, int]]:
+def request_pages(server: parser.Server, pages: Pages) -> tuple[str, dict[str, int]]:
     """Return what is wrong with the AJP connector, or '', and the pages that fail with their status."""
     address, port = to_local_address(server.address), server.port
     try:

@@ -15,6 +15,8 @@ CONTEXTS = "conf/Catalina/localhost"
 #: below CATALINA_BASE: the role's own application, which reports the members of the cluster, and its context file
 MEMBERSHIP_DIR = "conf/membership"
 MEMBERSHIP_CONTEXT = f"{CONTEXTS}/.steadfast.xml"
+#: what the role writes into conf
+OWN_FILES = ("conf/server.xml", "conf/environment", "conf/logging.properties", "conf/Catalina", MEMBERSHIP_DIR)
 #: below CATALINA_BASE: it exists from the moment at which the role stops an instance until that runs again
 RESTART_MARK = ".restarting"
 
@@ -123,6 +125,8 @@ class TomcatParams(TypedDict):
     home: str
     #: the directory with web.xml and catalina.properties
     skeleton: str
+    #: name of an instance -> path below its directory -> target
+    links: dict[str, dict[str, str]]
     base_dir: str
     application_dir: str
     secret_file: str
@@ -213,6 +217,7 @@ class TomcatConfig(TypedDict):
 
     user: str
     service_name: str
+    former_units: list[str]
     unit: RenderedFile
     secret: str
     secret_file: str

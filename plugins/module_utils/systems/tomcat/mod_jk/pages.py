@@ -41,14 +41,15 @@ def list_pages(
     pages = []
     for site in (site for site in parsed.sites if site.path not in unverified_files):
         if site.host.is_redirect and not site.mounts:
-            pages.append(_describe_page(parsed, site, "/", by_worker))
-        for page in (_describe_page(parsed, site, path, by_worker) for path in paths):
+            pages.append(describe_page(parsed, site, "/", by_worker))
+        for page in (describe_page(parsed, site, path, by_worker) for path in paths):
             if any(page["path"] in by_worker[member]["pages"] for member in page["members"] if member in by_worker):
                 pages.append(page)
     return pages + [_describe_verify_page(parsed, entry, by_worker) for entry in verify_pages]
 
 
-def _describe_page(parsed: ParsedBalancer, site: ParsedSite, path: str, by_worker: Mapping[str, Backend]) -> Page:
+def describe_page(parsed: ParsedBalancer, site: ParsedSite, path: str, by_worker: Mapping[str, Backend]) -> Page:
+    """Return how to ask a site for a path, and which workers get the request."""
     name, host = find_worker(site.rules, path), site.host
     directives = parsed.workers.workers[name].directives if name in parsed.workers.workers else {}
     members = parsed.workers.list_members(name)
@@ -82,7 +83,7 @@ def _describe_verify_page(parsed: ParsedBalancer, entry: VerifyPage, by_worker: 
     def rank_site(site: ParsedSite) -> tuple[bool, bool]:
         return any(fnmatchcase(host, name) for name in site.host.names), bool(find_worker(site.rules, path))
 
-    page = _describe_page(parsed, max(sites, key=rank_site), path, by_worker)
+    page = describe_page(parsed, max(sites, key=rank_site), path, by_worker)
     is_cluster = all(by_worker[member]["cluster_enabled"] for member in page["members"] if member in by_worker)
     return {
         **page,

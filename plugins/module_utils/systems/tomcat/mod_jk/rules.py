@@ -32,7 +32,7 @@ def check_balancer(parsed: ParsedBalancer, conf_where: str, workers_path: str) -
         return Findings(parsed.errors, parsed.warnings)
     errors, warnings = [], list(parsed.warnings)
     for worker in parsed.workers.workers.values():
-        errors += _check_worker(worker, parsed.workers)
+        errors += check_worker(worker, parsed.workers)
         warnings += _check_timeouts(worker)
     warnings += [warning for rule in failover_rules.RULES for warning in rule(parsed.workers).warnings]
     if parsed.main.get("jkworkersfile") != workers_path:
@@ -44,7 +44,7 @@ def check_balancer(parsed: ParsedBalancer, conf_where: str, workers_path: str) -
             "Tomcats. Define it in workers.properties, and mount it here"
         )
     for position, site in enumerate(parsed.all_sites):
-        errors += _check_mounts(site, parsed.workers)
+        errors += check_mounts(site, parsed.workers)
         warnings += _check_site(site)
         for earlier in parsed.all_sites[:position]:
             if earlier is parsed.status_site and earlier.host.port == site.host.port:
@@ -54,7 +54,7 @@ def check_balancer(parsed: ParsedBalancer, conf_where: str, workers_path: str) -
     return Findings(list(dict.fromkeys(errors)), list(dict.fromkeys(warnings)))
 
 
-def _check_worker(worker: Worker, file: WorkersFile) -> list[str]:
+def check_worker(worker: Worker, file: WorkersFile) -> list[str]:
     """Return the errors in the host of a worker, or in the members of a balancer.
 
     Most of these errors would end Apache at a reload. Source: validate() in jk_lb_worker.c.
@@ -88,7 +88,8 @@ def _check_timeouts(worker: Worker) -> list[str]:
     ]
 
 
-def _check_mounts(site: ParsedSite, file: WorkersFile) -> list[str]:
+def check_mounts(site: ParsedSite, file: WorkersFile) -> list[str]:
+    """Return an error for each mount whose worker is unknown, or not listed."""
     errors = []
     for pattern, worker, where in site.mounts:
         if worker == "*" and pattern.startswith("!"):

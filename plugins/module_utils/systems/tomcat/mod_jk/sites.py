@@ -50,6 +50,8 @@ def _complete_site(entry: Site) -> Site:
     site, where = entry.copy(), f"mod_jk_sites {entry['name']}"
     if not re.fullmatch(r"[A-Za-z0-9][A-Za-z0-9_.-]*", site["name"]):
         raise ValidationError(f"{where}: the name of a site may have only letters, digits, dots, - and _")
+    if not re.fullmatch(r"([^/]+\.conf)?", entry.get("file_name", "")):
+        raise ValidationError(f"{where}: file_name must end with .conf, and have no directory")
     site["server_name"] = entry.get("server_name", "").rstrip("/")
     site["server_aliases"] = " ".join(entry["server_aliases"]).split()
     site["document_root"] = entry.get("document_root", "")
@@ -108,12 +110,14 @@ def parse_sites(entries: Sequence[Site], prefix: str) -> list[Site]:
     """
     sites: dict[tuple[str, int, str], Site] = {}
     for site in map(_complete_site, entries):
-        key = (site["address"], site["port"], "".join(list_names(site)[:1]))
+        key = (site["address"], site["port"], site.get("file_name") or "".join(list_names(site)[:1]))
         sites[key] = _merge_sites(sites[key], site) if key in sites else site
     has_several = len(sites) > 1 or any(site["redirect_url"] for site in sites.values())
     for site in sites.values():
         # The first site gets all unknown names. A wildcard must come after the names that it covers.
         names = list_names(site)
         rank = "000-" if not names else "zzz-" if "*" in "".join(names) else ""
-        site["file_name"] = f"{prefix}steadfast-{rank if has_several else ''}{site['name']}.conf"
+        site["file_name"] = (
+            site.get("file_name") or f"{prefix}steadfast-{rank if has_several else ''}{site['name']}.conf"
+        )
     return sorted(sites.values(), key=lambda site: site["file_name"])

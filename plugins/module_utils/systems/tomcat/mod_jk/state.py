@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import Optional
 
 from ....host.listeners import Listener, list_own_addresses, read_tcp_listeners
 from ....host.process import Run
@@ -12,8 +13,8 @@ from .. import ajp, ports
 from ..catalina.instances import is_absent
 from . import drains, sessions, status
 from .failover_rules import get_number
-from .parser import parse_live_files
-from .types import BalancerState, ExpectedBalancer, Page, WorkerState
+from .parser import ParsedBalancer, parse_live_files
+from .types import BalancerState, Duties, ExpectedBalancer, Page, WorkerState
 from .workers_parser import WorkersFile
 
 _FORBIDDEN_CAUSES = (
@@ -30,8 +31,22 @@ def read_balancer(
     ``absent``: hosts and instances that are down on purpose, in lower case. ``drained`` hosts have their own warning.
     """
     parsed = parse_live_files(expected["layout"])
+    members = status.try_read_members(parsed.status_url) if parsed.status_url else None
+    return check_balancer_state(run, expected, parsed, members, absent=absent, addresses=addresses, drained=drained)
+
+
+def check_balancer_state(
+    run: Run,
+    expected: Duties,
+    parsed: ParsedBalancer,
+    all_members: Optional[list[status.Member]],
+    *,
+    absent: Sequence[str],
+    addresses: Sequence[str],
+    drained: Sequence[str] = (),
+) -> BalancerState:
+    """Ask the workers and the pages of a balancer with these files. ``all_members`` is None if Apache is down."""
     url, live, expected_workers = parsed.status_url, parsed.workers.workers, expected["workers"]
-    all_members = status.try_read_members(url) if url else None
     if all_members is None:
         problem = f"Apache does not answer at {url}" if url else "; ".join(parsed.errors) or "mod_jk is not set up"
         return BalancerState(

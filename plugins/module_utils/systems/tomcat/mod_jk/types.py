@@ -255,14 +255,19 @@ class Page(TypedDict):
     read: str
 
 
-class ExpectedBalancer(TypedDict):
+class Duties(TypedDict):
     """What a balancer has to serve."""
 
-    layout: Layout
     workers: dict[str, WorkerUse]
     pages: list[Page]
     #: whether a site has ``verify: false``
     has_unverified_sites: bool
+
+
+class ExpectedBalancer(Duties):
+    """What a balancer of the role has to serve, and where its files are."""
+
+    layout: Layout
 
 
 class WorkerState(TypedDict):

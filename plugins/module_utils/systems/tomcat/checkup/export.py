@@ -1,0 +1,218 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Reads what adopt needs of a Tomcat or an Apache on this node. The result has secrets."""
+
+from __future__ import annotations
+
+import contextlib
+import glob
+import os
+import pwd
+import re
+import shlex
+import zipfile
+import zlib
+from collections.abc import Sequence
+from pathlib import Path
+from typing import TypedDict
+from xml.etree import ElementTree
+
+from ....checkup.node import Node
+from ....checkup.types import Member
+from ....host import systemd
+from ....host.files import hash_file, read_text
+from ....host.process import HostError, read_environment
+from .. import ajp
+from ..catalina import parser
+from ..catalina.types import OWN_FILES
+from ..catalina.war import to_context_path
+from ..discovery.apache import MAIN_FILES, FoundApache, find_apache
+from ..discovery.tomcats import FoundApplication, FoundTomcat, find_tomcats
+from ..ports import to_local_address
+from .read import Details
+
+#: catalina.sh or the role sets these.
+_OWN_OPTIONS = re.compile(
+    r"-D(catalina\.(base|home)|java\.io\.tmpdir|java\.util\.logging\.config\.file|ignore\.endorsed\.dirs|jvmRoute)=|"
+    r"-Djava\.protocol\.handler\.pkgs=org\.apache\.catalina\.webresources$|-Djava\.util\.logging\.manager=org\.apache\.juli|"
+    r"--add-opens=java\.(base/java\.(lang|io|util|util\.concurrent)|rmi/sun\.rmi\.transport)=ALL-UNNAMED"
+)
+#: systemd, a shell or catalina.sh sets these.
+_OWN_ENVIRONMENT = re.compile(
+    r"CATALINA_\w+|JAVA_OPTS|JDK_JAVA_OPTIONS|PATH|(OLD)?PWD|HOME|LOGNAME|USER|SHELL|SHLVL|_|INVOCATION_ID|"
+    r"JOURNAL_STREAM|SYSTEMD_\w+|MEMORY_PRESSURE_\w+|(CACHE|LOGS|STATE|RUNTIME)_DIRECTORY"
+)
+#: They decide what an application can read and write.
+_UNIT_SETTINGS = (
+    "ProtectSystem",
+    "ProtectHome",
+    "PrivateTmp",
+    "ReadWritePaths",
+    "WorkingDirectory",
+    "Group",
+    "SupplementaryGroups",
+    "LimitNOFILE",
+)
+
+
+class TomcatExport(TypedDict):
+    """One Tomcat."""
+
+    base: str
+    home: str
+    user: str
+    server_xml: str
+    secret: str
+    #: kind -> port, as in ``tomcat_ports``
+    ports: dict[str, int]
+    java_options: str
+    environment: dict[str, str]
+    unit_settings: list[str]
+    #: as in ``tomcat_instances``
+    links: dict[str, str]
+    #: name of an application -> path and SHA-256 of its archive
+    archives: dict[str, list[str]]
+    #: those of them whose first page answers
+    answering: list[str]
+    #: name -> <Context> for each other application that server.xml does not have
+    contexts: dict[str, str]
+
+
+class ApacheExport(TypedDict):
+    """One Apache."""
+
+    config_dir: str
+    workers: dict[str, dict[str, str]]
+    listed: list[str]
+    maintain_seconds: int
+    #: the file with JkWorkersFile
+    conf_file: str
+    #: path -> text of the files with directives of mod_jk
+    files: dict[str, str]
+
+
+class Export(TypedDict, total=False):
+    """One member."""
+
+    tomcat: TomcatExport
+    apache: ApacheExport
+
+
+def read_export(node: Node, member: Member[Details]) -> Export:
+    """Return the files and secrets of a member. Raises HostError and OSError."""
+    if not member.pid or not member.units:
+        raise HostError(f"{member.program} has to run, and as a unit of systemd")
+    if member.program == "mod_jk" and (apache := find_apache(node)):
+        if MAIN_FILES.get(apache.unit) != apache.main_file:
+            raise HostError(f"only the Apache of the distribution can be adopted, not that of {apache.main_file}")
+        return {"apache": export_apache(apache)}
+    for tomcat in find_tomcats(node):
+        if tomcat.pid == member.pid:
+            try:
+                return {"tomcat": export_tomcat(node, tomcat)}
+            except (parser.ParseError, zipfile.BadZipFile) as error:
+                raise HostError(f"a file in {tomcat.base} cannot be read: {error}") from None
+    raise HostError(f"{member.program} has ended meanwhile")
+
+
+def export_apache(apache: FoundApache) -> ApacheExport:
+    """Return the workers and the files of an Apache. Raises HostError."""
+    main, file = apache.parsed.main, apache.parsed.workers
+    if main.find("jkworkerproperty") or not main.find("jkworkersfile"):
+        raise HostError("all workers have to be in the JkWorkersFile. Move each JkWorkerProperty there")
+    if apache.parsed.errors:
+        raise HostError("; ".join(apache.parsed.errors))
+    paths = {directive.where.rpartition(":")[0] for directive in apache.list_directives()} - {""}
+    seconds = re.findall(r"(?m)^\s*worker\.maintain\s*=\s*(\d+)", read_text(apache.workers_file))
+    return ApacheExport(
+        config_dir=os.path.dirname(apache.main_file).removesuffix("/conf"),
+        workers={name: worker.directives for name, worker in file.workers.items()},
+        listed=file.listed,
+        maintain_seconds=int(seconds[-1]) if seconds else 60,
+        conf_file=main.find("jkworkersfile")[-1].where.rpartition(":")[0],
+        files={path: read_text(path) for path in sorted(paths)},
+    )
+
+
+def export_tomcat(node: Node, tomcat: FoundTomcat) -> TomcatExport:
+    """Return all that an instance needs to take the place of a Tomcat. Raises HostError, ParseError, BadZipFile."""
+    server = tomcat.server
+    root = server.document.root
+    hosts = [
+        (engine.get("name"), host.get("name"), host.get("appBase", "webapps"))
+        for engine in root.iter("Engine")
+        for host in engine.iter("Host")
+    ]
+    if hosts != [("Catalina", "localhost", "webapps")] or root.get("portOffset"):
+        raise HostError(
+            f"{tomcat.server_file}: the role needs one <Host> localhost with the appBase webapps, and no portOffset"
+        )
+    if any(not context.get("docBase", "").startswith("/") for context in root.iter("Context")):
+        raise HostError(f"{tomcat.server_file}: give each <Context> an absolute docBase first")
+    archives = [application for application in tomcat.applications if _is_plain_archive(application)]
+    others = [own for own in tomcat.applications if own not in archives and own.context_file != tomcat.server_file]
+    # Without a base of its own, Tomcat finds lib in its home.
+    directories = ("conf",) if tomcat.base == tomcat.home else ("conf", "lib")
+    names = [os.path.relpath(path, tomcat.base) for own in directories for path in glob.glob(f"{tomcat.base}/{own}/*")]
+    environment = {
+        name: value for name, value in read_environment(tomcat.pid).items() if not _OWN_ENVIRONMENT.fullmatch(name)
+    }
+    environment["JAVA_HOME"] = os.path.dirname(os.path.dirname(os.path.realpath(f"/proc/{tomcat.pid}/exe")))
+    unit = systemd.read_unit(node.run, tomcat.unit, *_UNIT_SETTINGS)
+    return TomcatExport(
+        base=tomcat.base,
+        home=tomcat.home,
+        user=pwd.getpwuid(os.stat(f"/proc/{tomcat.pid}").st_uid).pw_name,
+        server_xml=read_text(tomcat.server_file),
+        secret=server.secret,
+        ports={"http": -1, **{listener.kind: listener.port for listener, _line in reversed(server.listeners)}},
+        java_options=select_java_options(tomcat.options),
+        environment=environment,
+        unit_settings=[f"{name}={unit[name].lstrip('!')}" for name in _UNIT_SETTINGS if unit.get(name)],
+        links={
+            name: os.path.realpath(f"{tomcat.base}/{name}") for name in sorted(names) if not name.startswith(OWN_FILES)
+        },
+        archives={own.name: [own.archive, hash_file(own.archive)] for own in archives},
+        answering=[own.name for own in archives if _has_first_page(server, own)],
+        contexts={own.name: _format_context(own) for own in others},
+    )
+
+
+def select_java_options(arguments: Sequence[str]) -> str:
+    """Return the operator's options in the command line of a Tomcat. Of two sizes of the heap, Java takes the last."""
+    options = {
+        option[:4] if option.startswith(("-Xms", "-Xmx")) else option: option
+        for option in shlex.split(re.sub(r"(--add-\w+) ", r"\1=", shlex.join(arguments)))
+        if option.startswith("-") and option not in ("-classpath", "-cp") and not _OWN_OPTIONS.match(option)
+    }
+    return shlex.join(options.values())
+
+
+def _is_plain_archive(application: FoundApplication) -> bool:
+    """Return whether an application is just its archive. Nobody has added or changed a file where it is unpacked."""
+    if not application.archive or application.context_file:
+        return False
+    with zipfile.ZipFile(application.archive) as archive:
+        checksums = {entry.filename: entry.CRC for entry in archive.infolist()}
+    files = [path for path in Path(application.directory).rglob("*") if path.is_file()] if application.directory else []
+    return all(
+        (name := str(path.relative_to(application.directory))) in checksums
+        and checksums[name] == zlib.crc32(path.read_bytes())
+        for path in files
+        if path.name != "war-tracker"
+    )
+
+
+def _has_first_page(server: parser.Server, application: FoundApplication) -> bool:
+    with contextlib.suppress(ajp.AjpError):
+        path = f"{to_context_path(application.name)}/"
+        return ajp.get_status(to_local_address(server.address), server.port, path, server.secret) < 400
+    return False
+
+
+def _format_context(application: FoundApplication) -> str:
+    """Return the element with which an application runs from where it is."""
+    text = read_text(application.context_file or f"{application.directory}/META-INF/context.xml")
+    context = parser.parse_xml(text or "<Context/>").root
+    context.attrib.update(path=to_context_path(application.name), docBase=application.directory or application.archive)
+    return ElementTree.tostring(context, encoding="unicode")

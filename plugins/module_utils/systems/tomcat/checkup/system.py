@@ -1,0 +1,13 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Tomcat with mod_jk, for the table of check-ups."""
+
+from __future__ import annotations
+
+from ....checkup.rule import Checkup
+from .adopt import adopt_cluster
+from .export import read_export
+from .read import read_members
+from .rules import RULES
+
+CHECKUP = Checkup(read_members=read_members, rules=RULES, read_export=read_export, adopt=adopt_cluster)

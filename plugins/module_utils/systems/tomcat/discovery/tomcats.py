@@ -1,0 +1,190 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Finds the Tomcats of this node, and their applications."""
+
+from __future__ import annotations
+
+import contextlib
+import glob
+import html
+import os
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+from functools import cached_property
+
+from ....checkup.node import Node
+from ....host import systemd
+from ....host.files import read_text
+from ..catalina import parser
+from ..catalina.state import build_unknown_state, describe_server, request_pages
+from ..catalina.types import InstanceState
+from ..catalina.war import inspect_archive, to_context_path
+
+_OF_TOMCAT = ("manager", "host-manager", "docs", "examples", ".steadfast")
+
+
+@dataclass(frozen=True)
+class FoundApplication:
+    """An application that Tomcat deploys."""
+
+    name: str
+    #: its archive and its directory; one of them may be ''
+    archive: str
+    directory: str
+    #: the file with its <Context>, which may be server.xml; or ''
+    context_file: str
+
+    @property
+    def has_sessions(self) -> bool:
+        """Whether it is more than static files, and not one of Tomcat's own."""
+        has_code = self.archive or os.path.isdir(f"{self.directory}/WEB-INF") or glob.glob(f"{self.directory}/*.jsp")
+        return bool(has_code) and self.name not in _OF_TOMCAT
+
+    @property
+    def descriptor(self) -> str:
+        """Its web.xml, or else the archive with it."""
+        return f"{self.directory}/WEB-INF/web.xml" if self.directory else self.archive
+
+    @property
+    def is_distributable(self) -> bool:
+        """Whether its web.xml has <distributable/>."""
+        if self.directory:
+            return "<distributable" in remove_comments(read_text(self.descriptor))
+        return inspect_archive(self.archive, is_thorough=False).is_distributable
+
+
+@dataclass(frozen=True)
+class FoundTomcat:
+    """A Tomcat. ``server`` and all that follows from it raise ParseError."""
+
+    #: CATALINA_BASE and CATALINA_HOME
+    base: str
+    home: str
+    #: '' if it was started by hand
+    unit: str
+    pid: int
+    #: of Java; they may have secrets
+    options: Sequence[str]
+
+    @property
+    def name(self) -> str:
+        """Its name as an instance. That of a unit keeps its suffix; see ``format_unit``."""
+        return self.unit or os.path.basename(self.base)
+
+    @property
+    def server_file(self) -> str:
+        """The path of server.xml."""
+        return os.path.realpath(f"{self.base}/conf/server.xml")
+
+    @cached_property
+    def properties(self) -> dict[str, str]:
+        """Java's system properties."""
+        in_file = re.findall(r"(?m)^([\w.-]+) *= *(\S+)", read_text(f"{self.base}/conf/catalina.properties"))
+        given = [option[2:].partition("=")[::2] for option in self.options if option.startswith("-D")]
+        return {**dict(given), **dict(in_file), "catalina.base": self.base, "catalina.home": self.home}
+
+    @cached_property
+    def server(self) -> parser.Server:
+        """Its server.xml, with the values of all properties that are known."""
+        text = self._expand(read_text(self.server_file))
+        # Up to version 9, Tomcat also takes the route from a property.
+        if "jvmRoute" in self.properties and "jvmRoute" not in remove_comments(text):
+            text = text.replace("<Engine", f'<Engine jvmRoute="{self.properties["jvmRoute"]}"')
+        return parser.parse_server(text)
+
+    def _expand(self, text: str) -> str:
+        return re.sub(
+            r"\$\{([\w.-]+)(:-[^}]*)?\}",
+            lambda match: html.escape(self.properties[match[1]]) if match[1] in self.properties else match[0],
+            text,
+        )
+
+    def locate(self, line: int) -> str:
+        """Return ``FILE:LINE`` in server.xml."""
+        return f"{self.server_file}:{line}"
+
+    @property
+    def paths(self) -> list[str]:
+        """The context paths of the applications that can have sessions."""
+        return [to_context_path(application.name) for application in self.applications if application.has_sessions]
+
+    @cached_property
+    def applications(self) -> list[FoundApplication]:
+        """The applications of all its hosts."""
+        applications = []
+        for host in self.server.document.root.iter("Host"):
+            app_base = os.path.join(self.base, host.get("appBase", "webapps"))
+            sources = {os.path.basename(path).removesuffix(".war"): ("", "") for path in glob.glob(f"{app_base}/*")}
+            for path in glob.glob(f"{self.base}/conf/*/{host.get('name')}/*.xml"):
+                with contextlib.suppress(parser.ParseError):  # Tomcat does not deploy it either.
+                    context = parser.parse_xml(self._expand(read_text(path))).root
+                    sources[os.path.basename(path).removesuffix(".xml")] = (context.get("docBase", ""), path)
+            for context in host.findall("Context"):
+                name = context.get("path", "").strip("/").replace("/", "#") or "ROOT"
+                sources[name] = (context.get("docBase", ""), self.server_file)
+            for name, (doc_base, context_file) in sorted(sources.items()):
+                path = os.path.join(app_base, doc_base or name)
+                archive = f"{path.removesuffix('.war')}.war"
+                archive, directory = (archive if os.path.isfile(archive) else ""), (path if os.path.isdir(path) else "")
+                if archive or directory:
+                    applications.append(FoundApplication(name, archive, directory, context_file))
+        return applications
+
+
+def remove_comments(text: str) -> str:
+    """Return XML without its comments."""
+    return re.sub(r"(?s)<!--.*?-->", "", text)
+
+
+def find_tomcats(node: Node) -> list[FoundTomcat]:
+    """Return the Tomcats with AJP or a cluster that run, and the stopped ones whose unit has "tomcat" in its name."""
+    tomcats = {}
+    for process in node.find_processes("java", "jsvc", argument="-Dcatalina.base="):
+        settings = dict(argument.partition("=")[::2] for argument in process.arguments)
+        base, home = (
+            os.path.realpath(os.path.join(f"/proc/{process.pid}/cwd", settings.get(f"-Dcatalina.{name}", "")))
+            for name in ("base", "home")
+        )
+        # One that was started by hand is in the unit of a login, or of cron.
+        unit = "" if re.match(r"(sshd?|crond?|user|rc-local)[.@]", process.unit) else process.unit
+        tomcats[base] = FoundTomcat(base, home, unit, process.pid, process.arguments[1:])
+    for tomcat in _find_stopped(node, has_running=bool(tomcats)):
+        tomcats.setdefault(tomcat.base, tomcat)
+    return [
+        tomcat
+        for tomcat in sorted(tomcats.values(), key=lambda tomcat: tomcat.name)
+        if re.search(r"AJP/1\.3|\.ajp\.|<Cluster", remove_comments(read_text(tomcat.server_file)))
+    ]
+
+
+def _find_stopped(node: Node, *, has_running: bool) -> list[FoundTomcat]:
+    """Return the Tomcats of units. Beside one that runs or is enabled, one that is disabled has been replaced."""
+    names = [os.path.basename(path) for path in glob.glob(f"{systemd.ADMIN_DIR}/*.wants/*tomcat*.service")]
+    if not names and not has_running:
+        names = re.findall(r"(?m)^\S+(?<!@)\.service", node.run(["systemctl", "list-unit-files", "*tomcat*"])[1])
+    tomcats = []
+    for name, unit in systemd.read_units(node.run, names, "Environment", "EnvironmentFiles").items():
+        variables = dict(re.findall(r'(CATALINA_\w+)=([^\s"]+)', unit.get("Environment", "")))
+        in_file = parser.parse_environment(read_text(unit.get("EnvironmentFiles", "").partition(" (")[0]))
+        variables.update({key: assignment.value for key, assignment in in_file.items()})
+        home = variables.get("CATALINA_HOME", "")
+        if base := variables.get("CATALINA_BASE", home):
+            tomcats.append(FoundTomcat(os.path.realpath(base), home, name, 0, parser.get_java_options(in_file).split()))
+    return tomcats
+
+
+def read_found_instance(tomcat: FoundTomcat) -> InstanceState:
+    """Return what a Tomcat is, and whether AJP answers. The balancers ask for its pages."""
+    try:
+        applications = [application for application in tomcat.applications if application.has_sessions]
+    except parser.ParseError as error:
+        state, problem = build_unknown_state([]), f"{tomcat.locate(error.line)}: {error}"
+    else:
+        state = describe_server(tomcat.server, [application.name for application in applications])
+        state["not_replicated"] = [application.name for application in applications if not application.is_distributable]
+        problem = request_pages(tomcat.server, {})[0] if tomcat.pid else "it does not run"
+    state["running"], state["answers"] = bool(tomcat.pid), not problem
+    if problem:
+        state["serves"], state["problems"] = [], [problem]
+    return state
