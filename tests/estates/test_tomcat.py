@@ -58,7 +58,7 @@ def test_verify_needs_no_variables(estate: Estate) -> None:
 
 
 def test_a_drill_needs_no_variables(estate: Estate) -> None:
-    variables = f"ha_system=tomcat target={','.join(estate.nodes)} drill_fault=stop drill_confirm=yes"
+    variables = f"ha_system=tomcat target={','.join(estate.nodes)} drill_fault=service_stop drill_confirm=yes"
     estate.check_playbook("steadfast.ha.drill", "-e", variables)
 
 

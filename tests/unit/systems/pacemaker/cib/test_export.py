@@ -73,12 +73,12 @@ def test_an_export_reports_inexpressible_objects_and_nothing_else_changes(
         assert (rest if kind == "changes" else rest.rpartition(" ")[2]) in message, change
 
 
-def test_an_export_reports_that_it_would_be_refused(live: Element, builder: Any) -> None:
+def test_an_export_leaves_out_what_would_be_refused(live: Element, builder: Any) -> None:
     builder.find(live, "resources").append(
         fromstring('<primitive id="a b" class="ocf" provider="pacemaker" type="Dummy"/>')
     )
     assert Export(live).not_expressible == [
-        "everything, because the variables would be refused: pacemaker_resources[a b].name: invalid name 'a b'. Use a "
+        "resource a b, because it would be refused: pacemaker_resources[a b].name: invalid name 'a b'. Use a "
         "letter, then letters, digits, '-', '_' and '.'"
     ]
 

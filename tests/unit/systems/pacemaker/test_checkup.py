@@ -1,0 +1,162 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Each rule of the check-up fires for its fault and not for a sound pair. An adoption changes no setting."""
+
+from __future__ import annotations
+
+from typing import Any
+from xml.etree.ElementTree import fromstring
+
+import pytest
+from checkup_world import build_cluster, list_firing
+from module_utils.checkup.node import Node
+from module_utils.pipeline.errors import ValidationError
+from module_utils.systems.pacemaker import uninstall
+from module_utils.systems.pacemaker.checkup.adopt import adopt_cluster
+from module_utils.systems.pacemaker.checkup.read import describe_member
+from module_utils.systems.pacemaker.checkup.rules import RULES
+from module_utils.systems.pacemaker.cib.export import Export
+from module_utils.systems.pacemaker.cib.summary import summarize_cib
+from module_utils.systems.pacemaker.corosync.changes import compare_keys
+from module_utils.systems.pacemaker.corosync.parser import parse_config
+from module_utils.systems.pacemaker.layout import DEFAULT_LAYOUT
+from module_utils.systems.pacemaker.state import summarize_file
+from module_utils.systems.pacemaker.status import parse_status
+from pacemaker_variables import make_bare_state, make_run, render_text
+
+CONF = render_text(totem={"token": 3000}).replace("    link_mode: passive\n", "")
+CIB = """<cib><configuration><crm_config><cluster_property_set id="o">
+<nvpair id="o1" name="stonith-enabled" value="true"/></cluster_property_set></crm_config>
+<nodes><node id="1" uname="node1"/><node id="2" uname="node2"/></nodes><resources>
+<primitive id="power" class="stonith" type="fence_apc"><instance_attributes id="p">
+<nvpair id="p1" name="pcmk_host_map" value="node1:1;node2:2"/><nvpair id="p2" name="pcmk_delay_max" value="9"/>
+<nvpair id="p3" name="ip" value="192.0.2.1"/><nvpair id="p4" name="password" value="Zq7x"/>
+</instance_attributes></primitive>
+<primitive id="web" class="systemd" type="nginx"><operations><op id="m" name="monitor" interval="10s"/></operations>
+</primitive></resources><constraints/></configuration><status/></cib>"""
+STATUS = """<r><summary><current_dc name="node1" with_quorum="true"/><cluster_options stonith-enabled="true"/></summary>
+<nodes><node name="node1" online="true"/><node name="node2" online="true"/></nodes><resources>
+<resource id="power" resource_agent="stonith:fence_apc" active="true" managed="true"><node name="node1"/></resource>
+<resource id="web" active="true" managed="true"><node name="node1"/></resource></resources></r>"""
+LOCAL = {
+    **dict.fromkeys(("address", "missing", "boot_mount", "dead_interface", "boot_triggers", "is_enabled"), ""),
+    "containers": ["web"],
+    "unit": "nginx.service",
+    "is_active": None,
+}
+FENCING = 'name="stonith-enabled" value="true"'
+DEVICE = "device {\nmodel: net\nvotes: 1\n}"
+VIP = '"ocf" provider="heartbeat" type="IPaddr2"><instance_attributes><nvpair name="ip" value="%s"/></instance_attributes>'
+FAILED = '<status><node_state uname="node2"><nvpair name="fail-count-web#start_0" value="3"/></node_state></status>'
+#: rule -> the arguments of ``build``
+FAULTS: dict[str, dict[str, Any]] = {
+    "fencing-off": {"cib": (FENCING, 'name="fencing-enabled" value="false"')},
+    "node-without-fence-device": {"cib": (";node2:2", "")},
+    "fence-device-down": {"status": ('apc" active="true"', 'apc"')},
+    "fence-wrong-plug": {"cib": ("node2:2", "node2:1")},
+    "fence-race": {"cib": ('"9"', '"0"')},
+    "unsafe-fencing": {"cib": (FENCING, 'name="startup-fencing" value="false"')},
+    "resource-conflict": {"cib": ('"systemd" type="nginx">', VIP % "10.0.1.11")},
+    "maintenance-left-on": {"status": ('"node2"', '"node2" standby="true"')},
+    "move-left-over": {"cib": ("<constraints/>", '<constraints><rsc_location id="cli-ban-web"/></constraints>')},
+    "too-many-votes-expected": {"details": {"expected_votes": 3}},
+    "two-node-quorum": {"conf": ("two_node: 1", "")},
+    "quorum-device-unusable": {"conf": ("two_node: 1", DEVICE)},
+    "quorum-ignored": {"conf": ("two_node: 1", DEVICE), "cib": (FENCING, 'name="no-quorum-policy" value="ignore"')},
+    "no-quorum": {"status": ('with_quorum="true"', "")},
+    "single-link": {"conf": ("ring1", "#")},
+    "link-down": {"corosync": {"links_down": [[1, 2]]}},
+    "short-token": {"conf": ("3000", "300")},
+    "config-not-loaded": {"conf": ("3000", "4000"), "corosync": {"loaded": parse_config(CONF).keys}},
+    "resource-starts-at-boot": {"local": {"is_enabled": True}},
+    "resource-without-monitor": {"cib": ('"monitor"', '"start"')},
+    "address-without-link-monitor": {"cib": ('"systemd" type="nginx">', VIP % "10.0.1.99")},
+    "fail-counts": {"cib": ("<status/>", FAILED)},
+    "resource-unhealthy": {"local": {"is_active": True}},
+    "resource-cannot-start": {"local": {"missing": "the unit is masked"}},
+    "service-config-invalid": {"details": {"config_tests": {"nginx": "unknown directive"}}},
+    "no-takeover": {"details": {"violations": {"no-takeover": [["no other node may run web", ""]]}}},
+}
+
+
+def build(**fault: Any) -> Any:
+    """Return a pair. ``conf``, ``cib`` and ``status`` replace a text; the others update a dictionary."""
+    conf, cib, status = (
+        text.replace(*fault.get(name, ("", ""))) for name, text in {"conf": CONF, "cib": CIB, "status": STATUS}.items()
+    )
+    members = []
+    for number in (1, 2):
+        state = {**make_bare_state(), **parse_status(status), "cib": summarize_cib(fromstring(cib))}
+        state["local"] = {"web": {**LOCAL, **fault.get("local", {})}}
+        state["corosync"].update(id=number, file=summarize_file(conf, ""), loaded=parse_config(conf).keys)
+        state["corosync"].update(fault.get("corosync", {}))
+        member = describe_member(Node(None), state, fromstring(cib), "/etc/corosync/corosync.conf", conf)
+        member.details.update({"expected_votes": 2, **fault.get("details", {})})
+        member.host, member.pid = f"node{number}", 1
+        members.append(member)
+    return build_cluster("pacemaker", members)
+
+
+def test_a_sound_pair_has_no_finding_and_shows_no_secret() -> None:
+    assert [outcome for rule in RULES for outcome in rule.check(build())] == []
+    assert "Zq7x" not in repr(build())
+
+
+@pytest.mark.parametrize("name", [rule.name for rule in RULES])
+def test_each_rule_finds_its_fault(name: str) -> None:
+    assert name in list_firing(RULES, build(**FAULTS[name]))
+
+
+def adopt(**fault: Any) -> Any:
+    conf, variables = CONF.replace(*fault.get("conf", ("", ""))), Export(fromstring(CIB), is_exact=True).to_variables()
+    export = {"corosync_conf": conf, "packages": [], "variables": variables, "notes": [], "refusal": ""}
+    return adopt_cluster(build(**fault), {"node1": export, "node2": export})
+
+
+def test_adopted_variables_render_the_same_settings() -> None:
+    adoption = adopt()
+    by_host = {
+        host: {
+            name.removeprefix("pacemaker_"): value
+            for name, value in {**adoption.variables, **own}.items()
+            if name.startswith("pacemaker_")
+        }
+        for host, own in adoption.host_variables.items()
+    }
+    assert compare_keys(parse_config(CONF).keys, parse_config(render_text(by_host=by_host)).keys) == {}
+    assert not adoption.files
+    assert "Zq7x" not in repr(adoption)
+
+
+def test_a_file_that_variables_cannot_say_becomes_the_template() -> None:
+    edit = ("transport: knet", "secauth: on")
+    assert adopt(conf=edit).files == {"templates/corosync.conf.j2": CONF.replace(*edit)}
+
+
+@pytest.mark.parametrize("name", ["no-quorum", "config-not-loaded"])
+def test_a_cluster_that_a_run_would_change_is_not_adopted(name: str) -> None:
+    with pytest.raises(ValidationError):
+        adopt(**FAULTS[name])
+
+
+@pytest.mark.parametrize(
+    "operation", ['"P10S"', '"10s"/><op id="n" name="monitor" interval="10"', '"10s" record-pending="true"']
+)
+def test_only_the_resource_that_cannot_be_declared_is_left_alone(operation: str) -> None:
+    export = Export(fromstring(CIB.replace('"10s"', operation)), is_exact=True)
+    assert [entry.partition(",")[0] for entry in export.not_expressible] == ["resource web"]
+    assert {"fence_devices", "resources"} & set(export.configuration) == {"fence_devices"}
+
+
+def test_the_uninstall_of_an_adopted_cluster_stops_nothing() -> None:
+    footprint = uninstall.describe_footprint({}, make_run(adopted=True).parse_params("node1"), None)
+    assert not (footprint.units or footprint.last_units or footprint.before_stop or footprint.package_paths)
+
+
+@pytest.mark.parametrize(("token", "is_refused"), [("3000", False), ("4000", True)])
+def test_the_former_file_comes_back_only_if_it_still_fits(token: str, is_refused: bool) -> None:
+    present = make_run(totem={"token": int(token)}).check().configs["node1"]["corosync_conf"]["content"]
+    errors = uninstall.check_former_files(
+        DEFAULT_LAYOUT, lambda path: (present if path.startswith("/etc") else CONF).encode()
+    )
+    assert bool(list(errors)) == is_refused

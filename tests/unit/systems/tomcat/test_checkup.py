@@ -1,0 +1,169 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Reads the files of two Tomcats and a balancer. Each rule fires for its fault, and the adopted variables fit."""
+
+from __future__ import annotations
+
+import json
+import os
+import zipfile
+from pathlib import Path
+from typing import Any
+
+import pytest
+from checkup_world import build_cluster, build_machine, list_firing
+from module_utils.checkup.node import Node
+from module_utils.pipeline.errors import ValidationError
+from module_utils.systems.tomcat import ajp
+from module_utils.systems.tomcat.catalina.parser import parse_server
+from module_utils.systems.tomcat.checkup import export, read
+from module_utils.systems.tomcat.checkup.adopt import adopt_cluster
+from module_utils.systems.tomcat.checkup.rules import RULES
+from module_utils.systems.tomcat.discovery.apache import read_apache
+from module_utils.systems.tomcat.discovery.tomcats import FoundTomcat
+from module_utils.systems.tomcat.system import TOMCAT
+from tomcat_cluster import NEW_NODE, QuickRun, get_instance, get_workers
+
+CLUSTER = """<Cluster channelSendOptions="6"><Membership port="45000"/><Receiver address="192.0.2.1@"/>
+<Valve className="a.ReplicationValve"/><Valve className="a.JvmRouteBinderValve"/></Cluster>"""
+SERVER = f"""<Server port="-1"><Service><!-- <Connector keystorePass="Zq7xold"/> -->
+<Connector protocol="AJP/1.3" port="${{ajp}}" address="192.0.2.1@" secret="Zq7x" connectionTimeout="60000"/>
+<Engine name="Catalina" jvmRoute="w@">{CLUSTER}<Host name="localhost"/></Engine></Service></Server>"""
+APACHE = {
+    "apache2.conf": "LoadModule jk_module x\nListen 80\nInclude jk.conf\nIncludeOptional sites-available/*.conf\n",
+    "jk.conf": "JkWorkersFile workers\n<Location /jk-manager>\nJkMount jk-manager\n</Location>\n",
+    "sites-available/shop.conf": "<VirtualHost *:80>\nJkMountCopy On\nJkMount /shop/* lb\n</VirtualHost>\n",
+    "workers": """worker.list=lb
+t.ping_mode=A
+t.socket_connect_timeout=1000
+t.connection_pool_timeout=60
+t.secret=Zq7x
+worker.w1.reference=t
+worker.w1.host=192.0.2.11
+worker.w2.reference=t
+worker.w2.host=192.0.2.12
+worker.lb.type=lb
+worker.lb.balance_workers=w1,w2
+""",
+}
+
+
+def add_property(line: str) -> dict[str, str]:
+    return {"worker.list": f"{line}\nworker.list"}
+
+
+#: rule -> the replacements in all files and their names
+FAULTS = {
+    "route-mismatch": {'"w2"': '"w1"'},
+    "tomcat-without-worker": {"w1,w2": "w1"},
+    "worker-without-tomcat": add_property("worker.w2.port=9"),
+    "ajp-mismatch": add_property("worker.w2.secret=other"),
+    "mount-without-worker": {"* lb": "* gone"},
+    "mount-without-failover": {"* lb": "* w1"},
+    "not-distributable": {"<distributable/>": "<!-- <distributable/> -->"},
+    "application-missing": {"2/webapps/shop": "2/webapps/blog"},
+    "no-replication": {"<Cluster": "<!--", "</Cluster>": "-->"},
+    "replication-differs": {'45000"/><Receiver address="192.0.2.12': '45001"/><Receiver address="192.0.2.12'},
+    "receiver-on-loopback": {'Receiver address="192.0.2.12': 'Receiver address="127.0.1.1'},
+    "replication-loses-sessions": {"a.ReplicationValve": "a.Other"},
+    "asynchronous-replication": {'"6"': '"8"'},
+    "shared-multicast-group": {"46000": "45000"},
+    "default-multicast-group": {"45000": "45564"},
+    "no-route-binder": {"a.JvmRouteBinderValve": "a.Other"},
+    "no-probing": {"t.ping_mode=A": ""},
+    "slow-page-fails-over": add_property("t.reply_timeout=60000"),
+    "forced-stickiness": add_property("worker.lb.sticky_session_force=1"),
+    "not-sticky": {'"6"': '"8"', **add_property("worker.lb.sticky_session=0")},
+    "ajp-without-secret": {'secret="Zq7x"': 'secretRequired="false"'},
+    "worker-not-active": add_property("worker.w2.activation=d"),
+    "idle-timeouts-differ": {"60000": "20000"},
+}
+
+
+@pytest.fixture(autouse=True)
+def _no_network(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(
+        ajp, "find_unreachable_ports", lambda ports, _s: {name: "refused" for name in ports if ports[name][1] == 9}
+    )
+    monkeypatch.setattr(ajp, "get_status", lambda *_arguments: 200)
+    monkeypatch.setattr(export, "read_environment", lambda _pid: {"DATABASE": "Zq7xdb", "HOME": "/"})
+
+
+def build(root: Path, edits: dict[str, str]) -> tuple[Any, Any]:
+    """Return the cluster of app1, app2 and lb, and its exports. app3 belongs to another cluster."""
+
+    def edit(text: str) -> str:
+        for old, new in edits.items():
+            text = text.replace(old, new)
+        return text
+
+    def write(name: str, text: str) -> Path:
+        path = root / edit(name)
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(edit(text))
+        return path
+
+    members, exports, node = {}, {}, Node(lambda _command: (0, "", ""))
+    for number, port in enumerate(("45000", "45000", "46000"), 1):
+        host = f"app{number}"
+        write(f"{host}/conf/server.xml", SERVER.replace("@", str(number)).replace("45000", port))
+        write(f"{host}/webapps/ROOT/index.html", "")
+        write(f"{host}/lib/driver.jar", "")
+        with zipfile.ZipFile(write(f"{host}/webapps/shop.war", ""), "w") as archive:
+            archive.writestr("WEB-INF/web.xml", edit("<web-app><distributable/></web-app>"))
+        node.interfaces = build_machine(host, number)["interfaces"]
+        tomcat = FoundTomcat(str(root / host), "/opt/tomcat", "tomcat.service", os.getpid(), ["-Dajp=8009"])
+        members[host], exports[host] = (
+            read.describe_tomcat(node, tomcat),
+            {"tomcat": export.export_tomcat(node, tomcat)},
+        )
+    for name, text in APACHE.items():
+        write(name, text)
+    apache = read_apache("apache2.service", 0, str(root / "apache2.conf"), str(root))
+    members["lb"], exports["lb"] = read.describe_apache(node, apache), {"apache": export.export_apache(apache)}
+    for host, member in members.items():
+        member.host = host
+    other = members.pop("app3")
+    return build_cluster("tomcat", list(members.values()), [other]), exports
+
+
+def test_a_sound_cluster_has_no_finding_and_shows_no_secret(tmp_path: Path) -> None:
+    cluster = build(tmp_path, {})[0]
+    assert [outcome for rule in RULES for outcome in rule.check(cluster)] == []
+    assert all(set(member.keys) & set(cluster.members[-1].keys) for member in cluster.members)
+    assert "Zq7x" not in repr(cluster)
+
+
+@pytest.mark.parametrize("name", [rule.name for rule in RULES])
+def test_each_rule_finds_its_fault(tmp_path: Path, name: str) -> None:
+    assert name in list_firing(RULES, build(tmp_path, FAULTS[name])[0])
+
+
+def test_a_hot_standby_is_disabled_on_purpose(tmp_path: Path) -> None:
+    assert list_firing(RULES, build(tmp_path, add_property("worker.w2.activation=d\nworker.w1.redirect=w2"))[0]) == []
+
+
+def test_the_adopted_variables_render_the_same_cluster(tmp_path: Path) -> None:
+    cluster, exports = build(tmp_path, {})
+    adoption = adopt_cluster(cluster, exports)
+    assert "Zq7x" not in repr([adoption.variables, adoption.host_variables, adoption.files, adoption.notes])
+    for name, text in adoption.files.items():
+        (tmp_path / name).parent.mkdir(exist_ok=True)
+        (tmp_path / name).write_text(text)
+    shared = {**adoption.variables, **adoption.secrets, "adopted_tomcat_dir": str(tmp_path)}
+    hosts = {host: {**shared, **adoption.host_variables.get(host, {})} for host in cluster.hosts}
+    rendered = QuickRun(TOMCAT, json.loads(json.dumps(hosts)), dict.fromkeys(hosts, NEW_NODE)).check()
+    for name, directives in exports["lb"]["apache"]["workers"].items():
+        assert directives.items() <= get_workers(rendered)[name].items()
+    instance = get_instance(rendered, "app2")
+    server = parse_server(instance["server_xml"]["text"], instance["environment"]["text"])
+    assert (server.address, server.port, server.route, server.secret) == ("192.0.2.12", 8009, "w2", "Zq7x")
+    assert server.document.root.find(".//Context[@path='']").get("docBase") == f"{tmp_path}/app2/webapps/ROOT"
+    assert instance["links"]["lib/driver.jar"] == f"{tmp_path}/app2/lib/driver.jar"
+    [site] = rendered.configs["lb"]["balancer"]["steps"][0]["sites"]
+    assert APACHE[site["path"].removeprefix("/etc/apache2/")] == site["text"]
+
+
+def test_a_wrong_route_is_not_corrected_in_silence(tmp_path: Path) -> None:
+    with pytest.raises(ValidationError, match="app2: its jvmRoute"):
+        adopt_cluster(*build(tmp_path, FAULTS["route-mismatch"]))
