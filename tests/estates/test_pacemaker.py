@@ -10,7 +10,7 @@ import pytest
 from steadfast_estates import Estate, run_checkup
 from steadfast_verbs import has_changed, open_example, run_verb, watch_clients
 
-TRUE_FINDINGS = {"address-without-link-monitor"}
+TRUE_FINDINGS = {"one-machine", "address-without-link-monitor"}
 #: rule -> a part of its evidence
 PLANTED = {
     "move-left-over": "cli-ban-g_web-on-web2",
@@ -18,6 +18,10 @@ PLANTED = {
     "fence-device-down": "st-web1",
     "node-without-fence-device": "web1",
     "quorum-ignored": "ignore",
+    "service-config-invalid": "web3",
+    "members-differ": "authkey",
+    "restart-pending": "web2",
+    "no-start-at-boot": "web3",
 }
 SNAPSHOT = """
 find /etc/corosync /etc/default/pacemaker /etc/hosts /etc/systemd/system -type f | sort | xargs md5sum

@@ -10,7 +10,7 @@ import pytest
 from steadfast_estates import SECRET_MARK, Estate, run_checkup
 from steadfast_verbs import has_changed, open_example, run_verb, watch_clients
 
-TRUE_FINDINGS = {"asynchronous-replication", "default-multicast-group", "slow-page-fails-over"}
+TRUE_FINDINGS = {"one-machine", "asynchronous-replication", "default-multicast-group", "slow-page-fails-over"}
 #: rule -> a part of its evidence
 PLANTED = {
     "not-distributable": "app3 /var/lib/tomcat10/webapps/shop/WEB-INF/web.xml",
@@ -19,6 +19,9 @@ PLANTED = {
     "worker-not-active": "worker3 is disabled",
     "ajp-mismatch": "app1",
     "route-mismatch": "app3 /etc/tomcat10/server.xml:8",
+    "members-differ": "shop.war",
+    "restart-pending": "app1",
+    "no-start-at-boot": "lb2",
 }
 SNAPSHOT = """
 find -L /etc/apache2 /etc/libapache2-mod-jk /etc/tomcat10 /etc/hosts /etc/systemd/system /var/lib/tomcat10/webapps \\

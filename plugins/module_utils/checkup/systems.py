@@ -9,9 +9,13 @@ from typing import Any
 
 from ..systems.heartbeat.checkup.system import CHECKUP as HEARTBEAT
 from ..systems.keepalived.checkup.system import CHECKUP as KEEPALIVED
+from ..systems.pacemaker.checkup.system import CHECKUP as PACEMAKER
+from ..systems.tomcat.checkup.system import CHECKUP as TOMCAT
 from .rule import Checkup
 
 CHECKUPS: Mapping[str, Checkup[Any, Any]] = {
     "keepalived": KEEPALIVED,
     "heartbeat": HEARTBEAT,
+    "pacemaker": PACEMAKER,
+    "tomcat": TOMCAT,
 }

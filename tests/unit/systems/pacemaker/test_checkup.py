@@ -46,7 +46,10 @@ LOCAL = {
 }
 FENCING = 'name="stonith-enabled" value="true"'
 DEVICE = "device {\nmodel: net\nvotes: 1\n}"
-VIP = '"ocf" provider="heartbeat" type="IPaddr2"><instance_attributes><nvpair name="ip" value="%s"/></instance_attributes>'
+VIP = (
+    '"ocf" provider="heartbeat" type="IPaddr2">'
+    '<instance_attributes><nvpair name="ip" value="%s"/></instance_attributes>'
+)
 FAILED = '<status><node_state uname="node2"><nvpair name="fail-count-web#start_0" value="3"/></node_state></status>'
 #: rule -> the arguments of ``build``
 FAULTS: dict[str, dict[str, Any]] = {
@@ -150,7 +153,7 @@ def test_only_the_resource_that_cannot_be_declared_is_left_alone(operation: str)
 
 def test_the_uninstall_of_an_adopted_cluster_stops_nothing() -> None:
     footprint = uninstall.describe_footprint({}, make_run(adopted=True).parse_params("node1"), None)
-    assert not (footprint.units or footprint.last_units or footprint.before_stop or footprint.package_paths)
+    assert [*footprint.units, *footprint.last_units, *footprint.before_stop, *footprint.package_paths] == []
 
 
 @pytest.mark.parametrize(("token", "is_refused"), [("3000", False), ("4000", True)])

@@ -10,6 +10,7 @@ import zipfile
 from pathlib import Path
 from typing import Any
 
+import jinja2
 import pytest
 from checkup_world import build_cluster, build_machine, list_firing
 from module_utils.checkup.node import Node
@@ -23,6 +24,7 @@ from module_utils.systems.tomcat.discovery.apache import read_apache
 from module_utils.systems.tomcat.discovery.tomcats import FoundTomcat
 from module_utils.systems.tomcat.system import TOMCAT
 from tomcat_cluster import NEW_NODE, QuickRun, get_instance, get_workers
+from tomcat_model import ClusterModel, make_inventory
 
 CLUSTER = """<Cluster channelSendOptions="6"><Membership port="45000"/><Receiver address="192.0.2.1@"/>
 <Valve className="a.ReplicationValve"/><Valve className="a.JvmRouteBinderValve"/></Cluster>"""
@@ -152,7 +154,9 @@ def test_the_adopted_variables_render_the_same_cluster(tmp_path: Path) -> None:
         (tmp_path / name).write_text(text)
     shared = {**adoption.variables, **adoption.secrets, "adopted_tomcat_dir": str(tmp_path)}
     hosts = {host: {**shared, **adoption.host_variables.get(host, {})} for host in cluster.hosts}
-    rendered = QuickRun(TOMCAT, json.loads(json.dumps(hosts)), dict.fromkeys(hosts, NEW_NODE)).check()
+    rendered = QuickRun(
+        TOMCAT, json.loads(jinja2.Template(json.dumps(hosts)).render(shared)), dict.fromkeys(hosts, NEW_NODE)
+    ).check()
     for name, directives in exports["lb"]["apache"]["workers"].items():
         assert directives.items() <= get_workers(rendered)[name].items()
     instance = get_instance(rendered, "app2")
@@ -167,3 +171,42 @@ def test_the_adopted_variables_render_the_same_cluster(tmp_path: Path) -> None:
 def test_a_wrong_route_is_not_corrected_in_silence(tmp_path: Path) -> None:
     with pytest.raises(ValidationError, match="app2: its jvmRoute"):
         adopt_cluster(*build(tmp_path, FAULTS["route-mismatch"]))
+
+
+class FormerCluster(ClusterModel):
+    """Its Tomcats run as tomcat.service, and do not report their members."""
+
+    def __init__(self, *, shares_sessions: bool) -> None:
+        super().__init__(make_inventory("12"))
+        self.running = {name.replace("main", "tomcat.service"): own for name, own in self.running.items()}
+        self.recorded = {}
+        for page in self.expected["lb"]["balancer"]["pages"]:
+            page.update(session=True, replicated=shares_sessions)
+
+    def read_instance(self, name: str) -> dict[str, Any]:
+        return {**super().read_instance(name), "membership": None}
+
+    def read_states(self, hosts: list[str]) -> dict[str, Any]:
+        return {host: {**state, "is_discovered": True} for host, state in super().read_states(hosts).items()}
+
+
+def test_the_second_tomcat_is_replaced_only_when_the_first_lists_it() -> None:
+    model = FormerCluster(shares_sessions=True)
+    plan = model.plan(make_inventory("12", former_units=["tomcat.service"]))
+    assert [turn.tasks[0] for turn in plan.turns] == [
+        "load_apache",
+        "drain",
+        "restart",
+        "wait_members",
+        "drain",
+        "restart",
+    ]
+    for action in model.list_actions(plan):
+        model.apply_action(*action)
+        model.check()
+    assert list(model.running) == ["app1/main", "app2/main"]
+
+
+def test_tomcats_that_do_not_share_a_session_are_replaced_only_with_consent() -> None:
+    with pytest.raises(ValidationError, match="tomcat_allow_data_loss"):
+        FormerCluster(shares_sessions=False).plan(make_inventory("12", former_units=["tomcat.service"]))

@@ -15,6 +15,7 @@ from ....checkup.node import Node
 from ....checkup.types import Member
 from ....host.files import hash_file, read_text
 from ....host.process import HostError
+from ....host.service_config import TEST_COMMANDS, run_config_tests
 from ....pipeline.errors import ValidationError
 from ..cib.elements import get_id, list_primitives, read_pairs
 from ..cib.fencing import read_targets
@@ -41,6 +42,8 @@ class Details(TypedDict):
     violations: dict[str, list[list[str]]]
     #: as corosync counts them; 0 while it is stopped
     expected_votes: int
+    #: see ``run_config_tests``
+    config_tests: dict[str, str]
 
 
 def build_cli(node: Node) -> Cli:
@@ -88,6 +91,8 @@ def read_members(node: Node) -> list[Member[Details]]:
 def _ask_tools(cli: Cli, member: Member[Details], cib: Optional[Element]) -> None:
     """Add what corosync and Pacemaker say of the votes, of their files, and of the loss of this node."""
     details = member.details
+    units = {local["unit"].removesuffix(".service") for local in details["state"]["local"].values()}
+    details["config_tests"] = run_config_tests(cli.run, sorted(units.intersection(TEST_COMMANDS)))
     votes = re.search(r"Expected votes:\s+(\d+)", cli.try_output("corosync-quorumtool", "-s", "-i"))
     details["expected_votes"] = int(votes[1]) if votes else 0
     # In corosync 2, -t has no -c.
@@ -131,7 +136,7 @@ def describe_member(node: Node, state: State, cib: Optional[Element], path: str,
         for violation in find_violations(Setup(cib, keys)):
             violations.setdefault(violation.rule, []).append([violation.message, CIB_COMMAND])
     member = Member(
-        details=Details(state=state, config_file=path, violations=violations, expected_votes=0),
+        details=Details(state=state, config_file=path, violations=violations, expected_votes=0, config_tests={}),
         keys=[f"{name}/{peer}" for peer in addresses or state["cib"]["nodes"].values()],
         cluster_name=name,
         role=f"runs {', '.join(resources)}" if resources else "runs no resource",

@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 
 from ....checkup.rule import Evidence, FoundCluster, NotChecked, Outcome, Rule
+from ....checkup.services import judge_config_tests
 from ..corosync.parser import index_nodes
 from ..health import check_cluster_properties, check_corosync, check_status, list_switches
 from ..rules import count_device_votes
@@ -144,6 +145,12 @@ def _check_prerequisites(host: str, state: State) -> Iterator[Outcome]:
     for kind, message in check_local_resources({**state, "bans": bans}):
         if kind == "takeover" and message not in at_boot:
             yield _to_evidence(host, message, CIB_COMMAND)
+
+
+def _check_service_configs(cluster: _Cluster) -> Iterator[Outcome]:
+    for member in cluster.members:
+        has_storage = any(own["agent"].endswith("Filesystem") for own in member.details["state"]["resources"].values())
+        yield from judge_config_tests(member.host, member.details["config_tests"], has_storage=has_storage)
 
 
 RULES: Sequence[Rule[Details]] = (
@@ -369,6 +376,15 @@ RULES: Sequence[Rule[Details]] = (
         "Install the unit or the agent there, or correct the interface",
         _MANUAL,
         _check_prerequisites,
+    ),
+    Rule(
+        "service-config-invalid",
+        "high",
+        "A service would not start on a standby node",
+        "The takeover fails on that node",
+        "Give it the files of the node that serves",
+        "the service's own test",
+        _check_service_configs,
     ),
     Rule(
         "no-takeover",
