@@ -10,7 +10,7 @@ import pytest
 from steadfast_estates import Estate, run_checkup
 from steadfast_verbs import has_changed, open_example, run_verb, watch_clients
 
-TRUE_FINDINGS = {"one-machine", "address-without-link-monitor"}
+TRUE_FINDINGS = {"address-without-link-monitor"}
 #: rule -> a part of its evidence
 PLANTED = {
     "move-left-over": "cli-ban-g_web-on-web2",

@@ -85,8 +85,9 @@ def adopt_cluster(cluster: FoundCluster[Details], exports: Mapping[str, NodeExpo
     cipher, digest = get_crypto(keys)
     adoption = Adoption("pacemaker", notes=list(export["notes"]))
     nodes = {member.host: index_nodes(keys)[member.details["state"]["corosync"]["id"]] for member in cluster.members}
+    hosts = sorted(nodes, key=lambda host: nodes[host].position)
     adoption.variables = {
-        "pacemaker_members": sorted(nodes, key=lambda host: nodes[host].position),
+        "pacemaker_members": hosts,
         "pacemaker_adopted": True,
         "pacemaker_cluster_name": first.cluster_name,
         "pacemaker_transport": get_transport(keys),

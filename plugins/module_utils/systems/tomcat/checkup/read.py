@@ -197,7 +197,9 @@ def _describe_server(node: Node, tomcat: FoundTomcat, addresses: list[str]) -> T
         idle_ms=int(idle_ms) if idle_ms.isdecimal() else 0,
         locations=locations,
         ajp_address=next(iter(bound), server.address),
-        replication=[re.sub(r"(?<=key=)\w+", lambda mark: node.digest(mark[0]), own) for own in server.replication],
+        replication=[
+            re.sub(r"(?<=key=)\w+", lambda mark: node.digest(str(mark[0])), own) for own in server.replication
+        ],
         receiver=_resolve_receiver(receiver.address) if receiver else [],
         receiver_port=receiver.port if receiver else 0,
         static_members=peers if peers and not groups else None,
