@@ -69,7 +69,9 @@ def _check_physical_machine(cluster: Cluster) -> Iterator[Outcome]:
     ):
         yield Evidence(cluster.hosts[0], "no other host of the inventory belongs to this cluster")
     elif not shared:
-        yield from (NotChecked(f"{hosts} are guests of {name}, which hides the physical machine") for hosts, name in guests)
+        yield from (
+            NotChecked(f"{hosts} are guests of {name}, which hides the physical machine") for hosts, name in guests
+        )
 
 
 def _check_names(cluster: Cluster) -> Iterator[Evidence]:

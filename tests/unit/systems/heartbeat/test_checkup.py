@@ -86,3 +86,9 @@ def test_the_key_stays_on_the_node_and_a_fence_password_is_vaulted(tmp_path: Pat
     assert "s3cr3t" not in str([cluster, adoption.variables, adoption.files])
     addresses = [{"ip": "192.0.2.10", "prefix": 24, "device": "eth0"}]
     assert adoption.variables["heartbeat_vip_groups"] == [{"node": "a", "addresses": addresses, "services": ["nginx"]}]
+
+
+def test_what_only_our_daemon_lacks_is_no_error(tmp_path: Path) -> None:
+    member = build_pair(tmp_path, "udpport", "hbaping fc0\ndeadtmie 3\nudpport").members[0]
+    assert ["deadtmie" in error for error in member.config_errors] == [True]
+    assert ["hbaping" in reason for reason in member.not_checked] == [True]

@@ -106,6 +106,9 @@ def describe_member(node: Node, loaded: LoadResult, settings: Settings, director
     addresses = [address for group in loaded.groups for address in group.addresses()]
     vips = [address.bare_ip() + (f"/{address.prefix}" if address.prefix else "") for address in addresses]
     has_crm = ("crm",) in loaded.positions
+    errors = [f"{error.file}:{error.line}: {error.message}" for error in loaded.errors() if not has_crm]
+    # The parser is that of our daemon. Linux-HA may accept these lines.
+    unknown = [error for error in errors if re.search("not (implemented|supported)", error)]
     details = Details(
         directory=directory,
         is_linux_ha=False,
@@ -142,8 +145,8 @@ def describe_member(node: Node, loaded: LoadResult, settings: Settings, director
         # Linux-HA reads haresources at each takeover.
         files=[f"{directory}/ha.cf", f"{directory}/authkeys"],
         shared={f"{directory}/{name}": node.digest(text) for name, text in hashes.items()},
-        config_errors=[f"{error.file}:{error.line}: {error.message}" for error in loaded.errors() if not has_crm],
-        not_checked=["Pacemaker on top of heartbeat is not examined"] * has_crm,
+        config_errors=[error for error in errors if error not in unknown],
+        not_checked=["Pacemaker on top of heartbeat is not examined"] * has_crm + unknown,
     )
 
 

@@ -105,7 +105,8 @@ def adopt_cluster(cluster: FoundCluster[Details], exports: Mapping[str, Export])
     adoption.notes += [
         f"keepalived.conf is your template, because {obstacle}. So drain, move and rotate are not available"
         if obstacle
-        else "keepalived.conf loses its comments, and gets promote_secondaries and the switch for keepalived_drain",
+        else "keepalived.conf loses its comments, and gets promote_secondaries and the switch for keepalived_drain. "
+        "state follows from the priorities",
         "Your check and notify scripts stay on the nodes, and are not managed. For their sake, the sandbox is off",
         "The first run sets ip_nonlocal_bind, lets systemd restart a crashed daemon, and restarts each node once",
     ]
@@ -117,7 +118,8 @@ def _check_member(member: Member[Details], export: Export) -> str:
         return "the role keepalived manages it already. Use the inventory that it was built with"
     if member.instance or not member.units:
         return "the role manages one keepalived on a host, in a unit. Start it by systemctl first"
-    return "".join(f"{entry}. Correct that line first" for entry in member.details["unreadable"][:1])
+    unreadable = [f"{entry}. Correct that line first" for entry in member.details["unreadable"]]
+    return "; ".join([*unreadable, *member.details["file_errors"]])
 
 
 def _parse_export(member: Member[Details], export: Export) -> Document:
