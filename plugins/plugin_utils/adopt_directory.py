@@ -16,10 +16,12 @@ import yaml
 from ..module_utils.checkup.adoption import Adoption, Expression, Value
 from ..module_utils.checkup.common_rules import Cluster, check_stopped, check_unknown_peers
 from ..module_utils.checkup.report import Estate
-from ..module_utils.pipeline.errors import ValidationError, raise_errors
+from ..module_utils.pipeline.errors import ValidationError, group_by_message, raise_errors
 
 #: Returns a text as Ansible Vault encrypts it. Raises ValidationError.
 Encrypt = Callable[[str], str]
+#: The members reach each other already, so the role node has nothing to add.
+_NODE_VARIABLES = {"node_manage_hosts": False, "node_manage_firewall": False}
 
 
 class _Dumper(yaml.SafeDumper):
@@ -62,6 +64,7 @@ def adopt_cluster(estate: Estate, cluster: Cluster) -> Adoption:
         survey = estate.surveys[member.host]
         pairs = zip(survey["members"][cluster.system], survey["exports"][cluster.system])
         exports[member.label] = next(export for fields, export in pairs if fields["details"] is member.details)
+    raise_errors(group_by_message({label: [export] for label, export in exports.items() if isinstance(export, str)}))
     return estate.checkups[cluster.system].adopt(cluster, exports)
 
 
@@ -72,7 +75,7 @@ def format_files(adoption: Adoption, hosts: Sequence[str], directory: Path, encr
     location = {f"adopted_{adoption.system}_dir": str(directory.absolute())} if adoption.files else {}
     files = {
         "inventory.yml": format_yaml(groups),
-        f"group_vars/{group}/main.yml": format_yaml({**location, **adoption.variables}),
+        f"group_vars/{group}/main.yml": format_yaml({**location, **_NODE_VARIABLES, **adoption.variables}),
         **{f"host_vars/{host}.yml": format_yaml(variables) for host, variables in adoption.host_variables.items()},
         **adoption.files,
     }
