@@ -12,6 +12,8 @@ from steadfast_verbs import open_example
 FINDINGS = {
     "keepalived": {"arp-not-repeated"},
     "heartbeat": {"single-link", "client-network-not-checked"},
+    "pacemaker": {"single-link"},
+    "tomcat": set(),
 }
 
 

@@ -18,7 +18,7 @@ PLANTED = {
     "fence-device-down": "st-web1",
     "node-without-fence-device": "web1",
     "quorum-ignored": "ignore",
-    "service-config-invalid": "web3",
+    "service-cannot-start": "web3",
     "members-differ": "authkey",
     "restart-pending": "web2",
     "no-start-at-boot": "web3",
@@ -78,6 +78,9 @@ def test_clients_notice_neither_the_adoption_nor_its_end(estate: Estate) -> None
 
 
 def test_each_planted_fault_is_found(estate: Estate) -> None:
+    # The drill has moved the service away from where the script expects it.
+    move = "crm_resource -r g_web --move --node web1; crm_resource --wait; crm_resource -r g_web --clear"
+    estate.lab.execute("web1", "sh", "-c", move)
     estate.run_script("plant.sh")
     findings = run_checkup(estate)
     assert set(findings) == TRUE_FINDINGS | set(PLANTED)

@@ -1095,7 +1095,7 @@ argument_specs:
       pacemaker_adopted:
         type: bool
         default: false
-        description: Has somebody else built this cluster? C(steadfast.ha.adopt) sets it. Keep it, so that an uninstall leaves the cluster running.
+        description: Was this cluster built without the role? C(steadfast.ha.adopt) sets it. Keep it, so that an uninstall leaves the cluster running.
       pacemaker_replace_config:
         type: bool
         default: false

@@ -73,7 +73,7 @@ def parse_params(host_input: HostInput) -> Params:
     raise_errors(errors)
 
     layout, request = select_keys(Layout, variables), host_input.request
-    if params["adopted"] and request.verb == "uninstall":
+    if request.verb == "uninstall":
         raise_errors(check_former_files(layout, host_input.read_node_file))
     return {
         **params,

@@ -4,10 +4,11 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Callable, Iterator
 from typing import Optional
 
-from ...uninstall.record import get_copy_path
+from ...uninstall.record import RECORD_DIR, get_copy_path
 from ...uninstall.types import SERVICES_NOTE, Footprint
 from . import layout as paths
 from .cib.elements import LINK_ID_PREFIX
@@ -76,6 +77,15 @@ def describe_footprint(_variables: object, params: Params, _config: Optional[Con
 
 def check_former_files(layout: paths.Layout, read_node_file: Callable[[str], bytes]) -> Iterator[str]:
     """Yield why an adopted cluster could not go on with its former files. It is not stopped for them."""
+    try:
+        recorded = json.loads(read_node_file(f"{RECORD_DIR}/record.json"))["systems"]["pacemaker"]["footprint"]
+    except (ValueError, KeyError):
+        return
+    # The uninstall follows the record, and not the variables. Only the footprint of an adoption has these.
+    if not recorded.get("foreign_secrets"):
+        return
+    if recorded["units"]:
+        yield "this cluster was adopted, and then changed without pacemaker_adopted. An uninstall would end it"
     path = paths.get_config_path(layout)
     copy = get_copy_path("pacemaker", path)
     present, former = (summarize_file(read_node_file(own).decode(errors="replace"), "") for own in (path, copy))

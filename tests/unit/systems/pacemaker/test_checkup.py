@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import json
 from typing import Any
 from xml.etree.ElementTree import fromstring
 
@@ -71,13 +72,13 @@ FAULTS: dict[str, dict[str, Any]] = {
     "link-down": {"corosync": {"links_down": [[1, 2]]}},
     "short-token": {"conf": ("3000", "300")},
     "config-not-loaded": {"conf": ("3000", "4000"), "corosync": {"loaded": parse_config(CONF).keys}},
-    "resource-starts-at-boot": {"local": {"is_enabled": True}},
+    "service-starts-at-boot": {"local": {"is_enabled": True}},
     "resource-without-monitor": {"cib": ('"monitor"', '"start"')},
     "address-without-link-monitor": {"cib": ('"systemd" type="nginx">', VIP % "10.0.1.99")},
     "fail-counts": {"cib": ("<status/>", FAILED)},
     "resource-unhealthy": {"local": {"is_active": True}},
     "resource-cannot-start": {"local": {"missing": "the unit is masked"}},
-    "service-config-invalid": {"details": {"config_tests": {"nginx": "unknown directive"}}},
+    "service-cannot-start": {"details": {"config_tests": {"nginx": "unknown directive"}}},
     "no-takeover": {"details": {"violations": {"no-takeover": [["no other node may run web", ""]]}}},
 }
 
@@ -156,10 +157,13 @@ def test_the_uninstall_of_an_adopted_cluster_stops_nothing() -> None:
     assert [*footprint.units, *footprint.last_units, *footprint.before_stop, *footprint.package_paths] == []
 
 
-@pytest.mark.parametrize(("token", "is_refused"), [("3000", False), ("4000", True)])
-def test_the_former_file_comes_back_only_if_it_still_fits(token: str, is_refused: bool) -> None:
-    present = make_run(totem={"token": int(token)}).check().configs["node1"]["corosync_conf"]["content"]
-    errors = uninstall.check_former_files(
-        DEFAULT_LAYOUT, lambda path: (present if path.startswith("/etc") else CONF).encode()
-    )
+@pytest.mark.parametrize(("token", "units", "is_refused"), [(3000, [], False), (4000, [], True), (3000, ["a"], True)])
+def test_the_former_file_comes_back_only_if_it_still_fits(token: int, units: list[str], is_refused: bool) -> None:
+    run = make_run(totem={"token": token}, adopted=True)
+    footprint = {**vars(uninstall.describe_footprint({}, run.parse_params("node1"), None)), "units": units}
+    files = {
+        "/etc/corosync/corosync.conf": run.check().configs["node1"]["corosync_conf"]["content"],
+        f"{uninstall.RECORD_DIR}/record.json": json.dumps({"systems": {"pacemaker": {"footprint": footprint}}}),
+    }
+    errors = uninstall.check_former_files(DEFAULT_LAYOUT, lambda path: files.get(path, CONF).encode())
     assert bool(list(errors)) == is_refused

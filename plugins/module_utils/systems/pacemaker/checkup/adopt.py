@@ -126,6 +126,8 @@ def adopt_cluster(cluster: FoundCluster[Details], exports: Mapping[str, NodeExpo
 
 def _find_obstacle(member: Member[Details], cluster: FoundCluster[Details]) -> str:
     state = member.details["state"]
+    if state["corosync"]["file"]["is_managed"]:
+        return "the role manages this node already"
     if not state["quorate"]:
         return "Pacemaker does not run, or has no quorum. Repair that first"
     if state["corosync"]["file"]["error"] or member.details["violations"].get("config-not-loaded"):

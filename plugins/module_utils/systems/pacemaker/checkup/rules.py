@@ -323,7 +323,7 @@ RULES: Sequence[Rule[Details]] = (
         _report_nodes("config-not-loaded"),
     ),
     Rule(
-        "resource-starts-at-boot",
+        "service-starts-at-boot",
         "high",
         "A resource also starts at boot",
         "After a reboot it runs on two nodes",
@@ -378,7 +378,7 @@ RULES: Sequence[Rule[Details]] = (
         _check_prerequisites,
     ),
     Rule(
-        "service-config-invalid",
+        "service-cannot-start",
         "high",
         "A service would not start on a standby node",
         "The takeover fails on that node",

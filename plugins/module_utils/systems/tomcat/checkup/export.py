@@ -22,6 +22,7 @@ from ....checkup.types import Member
 from ....host import systemd
 from ....host.files import hash_file, read_text
 from ....host.process import HostError, read_environment
+from ....pipeline.templates import format_mark
 from .. import ajp
 from ..catalina import parser
 from ..catalina.types import OWN_FILES
@@ -122,6 +123,8 @@ def export_apache(apache: FoundApache) -> ApacheExport:
         raise HostError("all workers have to be in the JkWorkersFile. Move each JkWorkerProperty there")
     if apache.parsed.errors:
         raise HostError("; ".join(apache.parsed.errors))
+    if format_mark("mod_jk") in read_text(apache.workers_file):
+        raise HostError("the role manages this Apache already")
     paths = {directive.where.rpartition(":")[0] for directive in apache.list_directives()} - {""}
     seconds = re.findall(r"(?m)^\s*worker\.maintain\s*=\s*(\d+)", read_text(apache.workers_file))
     return ApacheExport(
@@ -137,6 +140,8 @@ def export_apache(apache: FoundApache) -> ApacheExport:
 def export_tomcat(node: Node, tomcat: FoundTomcat) -> TomcatExport:
     """Return all that an instance needs to take the place of a Tomcat. Raises HostError, ParseError, BadZipFile."""
     server = tomcat.server
+    if format_mark("tomcat") in read_text(tomcat.server_file):
+        raise HostError("the role manages this Tomcat already")
     root = server.document.root
     hosts = [
         (engine.get("name"), host.get("name"), host.get("appBase", "webapps"))
@@ -189,7 +194,7 @@ def select_java_options(arguments: Sequence[str]) -> str:
 
 
 def _is_plain_archive(application: FoundApplication) -> bool:
-    """Return whether an application is just its archive. Nobody has added or changed a file where it is unpacked."""
+    """Return whether an application is just its archive. No file was added or changed where it is unpacked."""
     if not application.archive or application.context_file:
         return False
     with zipfile.ZipFile(application.archive) as archive:
