@@ -108,7 +108,7 @@ def describe_member(node: Node, loaded: LoadResult, settings: Settings, director
     has_crm = ("crm",) in loaded.positions
     errors = [f"{error.file}:{error.line}: {error.message}" for error in loaded.errors() if not has_crm]
     # The parser is that of our daemon. Linux-HA may accept these lines.
-    unknown = [error for error in errors if re.search("not (implemented|supported)", error)]
+    unknown = [error for error in errors if "not implemented" in error]
     details = Details(
         directory=directory,
         is_linux_ha=False,
