@@ -13,6 +13,7 @@ import os
 import secrets
 import shlex
 import time
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any, Optional, TypedDict
 
@@ -64,7 +65,7 @@ class ActionModule(ActionBase):
     def run(self, tmp: Optional[str] = None, task_vars: Any = None) -> TaskResult:
         """Run the step that the argument ``step`` names."""
         self._variables = task_vars
-        steps = {
+        steps: dict[str, Callable[[], TaskResult]] = {
             "settings": self._check_settings,
             "read": self._read_host,
             "export": lambda: self._read_host(has_exports=True),
