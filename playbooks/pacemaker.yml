@@ -18,7 +18,7 @@
     - role: steadfast.ha.pacemaker
 
 - name: Set up qnetd
-  hosts: "{{ qnetd | default('pacemaker_qnetd') }}"
+  hosts: &qnetd "{{ qnetd | default('pacemaker_qnetd' if 'pacemaker_qnetd' in groups else 'all:!all') }}"
   become: true
   tasks:
     - name: Run qnetd
@@ -41,7 +41,7 @@
 
 # The addresses of the members are known by now. A member that is down keeps its firewall rule.
 - name: Open the firewall of qnetd for the members
-  hosts: "{{ qnetd | default('pacemaker_qnetd') }}"
+  hosts: *qnetd
   become: true
   gather_facts: false
   vars:

@@ -68,8 +68,11 @@ class ActionModule(StepAction):
         options = load_options(roles)
         names = [name for name in self.task_vars if name.startswith(tuple(f"{role}_" for role in roles))]
         misspelt = [] if self.system.misspelt == "ignore" else find_misspelt(names, options)
-        if self.system.misspelt == "error":
-            raise_errors(f"{message} A variable of your own needs another name" for message in misspelt)
+        # What is given with -e is meant for this run.
+        refused = names if self.system.misspelt == "error" else self._task.get_variable_manager().extra_vars
+        raise_errors(
+            f"{text} A variable of your own needs another name" for text in misspelt if text.split()[0] in refused
+        )
         for message in misspelt:
             Display().warning(message)
         options = {**NODE_OPTIONS, **list_distribution_options(roles), **options}

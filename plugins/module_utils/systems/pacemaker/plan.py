@@ -232,11 +232,20 @@ def _plan_maintenance(change: ClusterChange, *, is_needed: bool) -> Iterator[_Ph
 def _plan_cib(change: ClusterChange) -> Iterator[_PhaseStep]:
     """Yield a step for each change of the CIB, and for each move of a resource that it causes."""
     validation = change.cluster.validations[change.coordinator]
-    clients = "see below" if validation["cib_moves"] else "nothing"
+    stops = "; ".join(f"{name} stops on {', '.join(hosts)}" for name, hosts in _find_running_twice(change))
+    clients = "see below" if validation["cib_moves"] else stops or "nothing"
     for message in validation["cib_changes"]:
         yield Phase.CIB, Step(change.coordinator, "change the CIB", message, clients)
     for message in validation["cib_moves"]:
         yield Phase.CIB, Step(change.coordinator, "wait for the cluster", "the CIB changes", message)
+
+
+def _find_running_twice(change: ClusterChange) -> Iterator[tuple[str, list[str]]]:
+    """Yield each new resource that is active on several hosts already, with these hosts."""
+    for name in change.config["params"]["expected_resources"]:
+        hosts = [host for host, own in change.cluster.validations.items() if name in own["active_resources"]]
+        if len(hosts) > 1 and name not in change.state["resources"] and not change.state["maintenance_mode"]:
+            yield name, hosts
 
 
 def _report_undeclared(change: ClusterChange, *, has_work: bool) -> str:
@@ -268,10 +277,8 @@ def _list_warnings(change: ClusterChange) -> Iterator[str]:
                 f"{host}: the node name is {name}, but the host name is {host_name}. Some agents need both equal. "
                 "Set pacemaker_node_name, or node_manage_hostname=true"
             )
-    for name in change.config["params"]["expected_resources"]:
-        hosts = [host for host, validation in cluster.validations.items() if name in validation["active_resources"]]
-        if len(hosts) > 1 and name not in change.state["resources"] and not change.state["maintenance_mode"]:
-            yield f"{name} is active on {' and '.join(hosts)}. Pacemaker will stop it there, and start it on one node"
+    for name, hosts in _find_running_twice(change):
+        yield f"{name} is active on {' and '.join(hosts)}. Pacemaker will stop it there, and start it on one node"
     if disabled_hosts := [host for host, params in cluster.params.items() if not params["enabled"]]:
         yield f"pacemaker_enabled is false: after a reboot, {' and '.join(disabled_hosts)} must be started by hand"
     for host in cluster.members:
