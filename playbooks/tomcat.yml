@@ -8,7 +8,7 @@
 - name: Tomcats and balancers
   hosts: "{{ __target_found }}"
   vars:
-    __target: "{{ target | default('tomcat') }}:{{ balancers | default('mod_jk') }}"
+    __target: "{{ target | default('tomcat') }}{{ ',' if ',' in target | default('') else ':' }}{{ balancers | default('mod_jk') }}"
   vars_files: [vars/target.yml]
   become: true
   gather_subset: ['!all', '!min', distribution, network, platform, selinux]

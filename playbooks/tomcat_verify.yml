@@ -6,7 +6,7 @@
 - name: Check the inventory
   ansible.builtin.import_playbook: plays/check_hosts.yml
   vars:
-    __target: &hosts "{{ target | default('tomcat') }}:{{ balancers | default('mod_jk') }}"
+    __target: &hosts "{{ target | default('tomcat') }}{{ ',' if ',' in target | default('') else ':' }}{{ balancers | default('mod_jk') }}"
 
 - name: Health of Tomcats and balancers
   hosts: *hosts

@@ -41,7 +41,7 @@
   vars:
     cluster_system: tomcat
     cluster_expected: >-
-      {{ {'expected': __tomcat_config.expected, 'absent': __tomcat_values.by_host[inventory_hostname].absent} if __tomcat_is_declared | bool
+      {{ {'expected': __tomcat_config.expected, 'absent': __tomcat_values.by_host[inventory_hostname].absent} if __tomcat_render.config is defined
          else {'discovers': true, 'paths': __tomcat_found_paths} }}
     # Longer than a balancer needs to try a failed worker again.
     cluster_wait: 30
