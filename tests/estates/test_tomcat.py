@@ -89,6 +89,8 @@ def test_the_adoption_loses_no_session_and_can_be_undone(estate: Estate) -> None
     assert "all sessions end" in " ".join(run_verb(estate, "uninstall", target=target, ha_confirm=True).split())
     estate.forget_adoption()
     assert read_nodes(estate) == before
+    for node in estate.nodes[:3]:
+        estate.lab.execute(node, "curl", "--retry", "6", "--retry-connrefused", "-m", "120", "127.0.0.1:8080/shop/")
     run_verb(estate, "verify", target=",".join(estate.nodes))
 
 

@@ -43,5 +43,5 @@
     cluster_expected: >-
       {{ {'expected': __tomcat_config.expected, 'absent': __tomcat_values.by_host[inventory_hostname].absent} if __tomcat_render.config is defined
          else {'discovers': true, 'paths': __tomcat_found_paths} }}
-    # Longer than a balancer needs to try a failed worker again.
-    cluster_wait: 30
+    # Longer than a balancer needs to try a failed worker again. With the defaults of mod_jk, that is two minutes.
+    cluster_wait: "{{ 130 if __tomcat_state.is_discovered | default(false) or __tomcat_params.params.former_units | default([]) else 30 }}"

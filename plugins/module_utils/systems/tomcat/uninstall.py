@@ -10,6 +10,7 @@ from ...uninstall.types import Footprint
 from .mod_jk.types import Layout
 from .types import Config, Params
 
+_RETURN_NOTE = "all sessions end. The former Tomcats start together, and may wait a minute for each application"
 _SECRET_FILES = ("conf/server.xml", "conf/environment", "conf/Catalina/localhost/*.xml", ".previous.json")
 
 
@@ -41,7 +42,7 @@ def describe_footprint(variables: _Variables, params: Params, _config: Optional[
         paths += [f"{balancer['layout']['sites_dir'].replace('-available', '-enabled')}/{name}" for name in named]
     former_units = params["former_units"] if tomcat else []
     return Footprint(
-        notes=["all Tomcats stop before the former ones start, so all sessions end"] if former_units else [],
+        notes=[_RETURN_NOTE] if former_units else [],
         units=[*apache, f"{params['service_name']}@*.service"],
         shared_units=apache,
         paths=[*paths, *(_list_apache_paths(variables, balancer["layout"]) if balancer else ())],
