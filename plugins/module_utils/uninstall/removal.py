@@ -106,8 +106,8 @@ class Uninstall:
         own_paths = self.list_paths([*footprint.paths, *footprint.secrets])
         data = [path for path in list_filled(footprint.data, own_paths) if path not in (*backups, *self.entry.links)]
         kept_data = [] if self.deletes_data else data
-        programs, user_ids = _read_processes(units)
-        going, staying = self._split_packages([*kept_data, *backups], programs)
+        programs, user_ids = _read_processes([*units, *footprint.package_units])
+        going, staying, in_use = self._split_packages([*kept_data, *backups], programs)
         keeps_accounts = bool(kept_data or backups or staying)
         users = set() if keeps_accounts else set(footprint.users).intersection(record.new_users)
         users -= {name for other in self.others for name in other.users}
@@ -119,6 +119,7 @@ class Uninstall:
         used_ids = {user.pw_gid for user in pwd.getpwall() if user.pw_name not in users}
         notes = [f"{path} stays with its owner: it has backups, or had files before" for path in backups]
         notes += [f"the package {name} stays: it is in use, on hold, or would delete data" for name in staying]
+        notes += [f"the package {name} stays with all that it needs: a program of it runs" for name in in_use]
         if self.entry.is_late:
             unknown = [path for path in self.entry.paths if path not in data and os.path.lexists(path)]
             notes.append(
@@ -141,10 +142,10 @@ class Uninstall:
             notes=[*footprint.notes, *notes],
         )
 
-    def _split_packages(self, data: Sequence[str], programs: Collection[str]) -> tuple[list[str], list[str]]:
-        """Return the packages that go, and those that the system has asked for and that stay nevertheless."""
+    def _split_packages(self, data: Sequence[str], programs: Collection[str]) -> tuple[list[str], ...]:
+        """Return the packages that go; those of the system that stay; and its dependencies whose programs run."""
         if not self.entry.footprint.packages:
-            return [], []
+            return [], [], []
         installed = packages.read_packages(self.run)
         brought = packages.find_brought(installed, self.record.requested_packages, self.record.foreign_packages)
         shared = [*self.kept_packages, *(name for other in self.others for name in other.packages)]
@@ -154,7 +155,7 @@ class Uninstall:
             installed, [name for name in unused if not packages.may_delete(self.run, name, data)]
         )
         asked = packages.find_installed(installed, self.entry.footprint.packages)
-        return going, sorted(asked.intersection(own).difference(going))
+        return going, sorted(asked.intersection(own).difference(going)), sorted(own - unused - asked)
 
 
 def is_inside(path: str, directory: str) -> bool:

@@ -30,6 +30,8 @@ class Footprint:
     last_units: Sequence[str] = ()
     #: Those of ``units`` that may serve other things, too. If one ran before, it is reloaded and not stopped.
     shared_units: Sequence[str] = ()
+    #: Units that a dependency starts by itself. They do not keep their packages, and stop with them.
+    package_units: Sequence[str] = ()
     #: VIPs, which a crashed daemon leaves behind
     addresses: Sequence[str] = ()
     #: Files, and directories with all their content. Their new parents go if they are empty.

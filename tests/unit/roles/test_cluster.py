@@ -233,6 +233,13 @@ def test_a_password_in_a_users_template_is_not_shown(tmp_path: Path) -> None:
     assert [line for line in output.splitlines() if "pw42" in line] == []
 
 
+def test_a_misspelt_variable_of_the_command_line_is_refused(tmp_path: Path) -> None:
+    copy = CollectionCopy(tmp_path, "keepalived")
+    output = " ".join(copy.run([copy.role("main")], "-e", "keepalived_enabeld=no").split())
+    assert "did you mean keepalived_enabled? A variable of your own needs another name" in output
+    assert not (copy.etc / "keepalived.conf").exists()
+
+
 def test_a_play_that_would_give_a_wrong_plan_is_refused(tmp_path: Path) -> None:
     copy = CollectionCopy(tmp_path, "keepalived")
     wrong = {"keepalived_instnces": [], "keepalived_vip": VIP, "keepalived_members": ["n1", "n2"]}

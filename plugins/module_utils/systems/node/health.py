@@ -27,7 +27,7 @@ def describe_status(state: State) -> dict[str, Observation]:
     if "selinux" in recorded:
         observations["selinux"] = Observation([f"managed SELinux settings: {len(recorded['selinux'])}"])
     if "sysctl" in recorded:
-        observations["sysctl"] = Observation([f"managed kernel settings: {len(recorded['sysctl'])}"])
+        observations["sysctl"] = Observation([f"{len(recorded['sysctl'])} kernel setting(s) of the role were checked"])
     if "time" in recorded:
         observations["time"] = clock.describe_status(recorded["time"], state)
     if "updates" in recorded:

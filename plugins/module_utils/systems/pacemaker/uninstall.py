@@ -48,6 +48,8 @@ def describe_footprint(_variables: object, params: Params, _config: Optional[Con
         units=[services["pacemaker"]],
         # No Pacemaker may see that a node is lost.
         last_units=[services[name] for name in ("qdevice", "corosync", "pcsd")],
+        # of cluster-glue
+        package_units=["logd.service"],
         addresses=[address for address in params["expected_resources"].values() if address],
         paths=[
             *files,
