@@ -133,6 +133,8 @@ def test_pacemaker_fences_no_node() -> None:
         pair = {"target": "web1,web2", "pacemaker_members": ["web1", "web2"]}
         run_verb(example, "", **pair, pacemaker_removed_members=["web3"])
         assert not shell(example, "web3", "find /etc/corosync /var/lib -name 'authkey*' -o -name 'cib.xml'")
+        # as after a reboot
+        assert example.lab.execute("web1", "systemctl", "start", "logd")[0] == 0
         uninstall(example)
         check_machines(example, before)
         pair.update(

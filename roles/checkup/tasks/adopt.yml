@@ -10,6 +10,7 @@
     step: export
   register: __checkup_reading
   ignore_unreachable: true
+  any_errors_fatal: false
 
 - name: Write a directory for each cluster
   steadfast.ha.checkup_step:

@@ -10,6 +10,7 @@
     step: read
   register: __checkup_reading
   ignore_unreachable: true
+  any_errors_fatal: false
 
 - name: Compare the hosts
   steadfast.ha.checkup_step:
@@ -22,6 +23,7 @@
     step: read
   register: __checkup_second_reading
   ignore_unreachable: true
+  any_errors_fatal: false
   when: __checkup_comparison.is_in_doubt and 'survey' in __checkup_reading
 
 - name: Write the report

@@ -34,7 +34,18 @@ ROLES = [path.name for path in (ROOT / "roles").iterdir()]
 PREFIXES = tuple(f"{name}_" for name in (*ROLES, "ha"))
 SYSTEMS = ("heartbeat", "keepalived", "pacemaker", "redis_cluster", "elasticsearch", "tomcat")
 SECTIONS = ["Set up", "Verify", "Drill", "Day two", "Replace a template", "Troubleshoot"]
-PLAYBOOK_OPTIONS = {"-i", "-e", "-v", "--check", "--diff", "--tags", "--skip-tags", "--limit", "--ask-become-pass"}
+PLAYBOOK_OPTIONS = {
+    "-i",
+    "-e",
+    "-v",
+    "--check",
+    "--diff",
+    "--tags",
+    "--skip-tags",
+    "--limit",
+    "--ask-become-pass",
+    "--ask-vault-pass",
+}
 
 
 class Loader(yaml.SafeLoader):
@@ -53,6 +64,7 @@ def load_known_variables() -> dict[str, Any]:
         *re.findall(r"(?<![.\w])([a-z]\w+) (?:\| default|is (?:not )?defined)", code),
         "ha_client_ports",
         "ha_no_log",
+        "ha_system",
         "demo_dir",
     ]
     return {**{name: {"type": "raw"} for name in names}, **load_options(ROLES)}

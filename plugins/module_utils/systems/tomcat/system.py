@@ -29,7 +29,7 @@ def build_state_arguments(query: StateQuery[Params]) -> Arguments:
         variables = {"service_name": "tomcat_service_name", "record_file": "tomcat_record_file"}
         arguments = {argument: query.get_variable(query.host, name) for argument, name in variables.items()}
     # A run touches no Tomcat that the inventory does not name.
-    discovery: dict[str, object] = {"discovers": False, "former_units": params["former_units"]} if params else {}
+    discovery = {"discovers": False, "former_units": params["former_units"]} if params else {}
     if not params or params["former_units"]:
         discovery["paths"] = query.get_variable(query.host, "mod_jk_context_paths") or []
     return {

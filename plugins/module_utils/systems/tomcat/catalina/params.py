@@ -108,7 +108,7 @@ def parse_settings(variables: Variables, inspected_applications: Sequence[Applic
     )
 
 
-def _parse_links(links: Mapping[str, object]) -> dict[str, str]:
+def _parse_links(links: Mapping[str, str]) -> dict[str, str]:
     for path, target in links.items():
         if not re.fullmatch(r"(conf|lib)/[^/.][^/]*", path) or path in OWN_FILES or not str(target).startswith("/"):
             raise ValidationError(
