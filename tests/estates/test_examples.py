@@ -16,6 +16,8 @@ FINDINGS = {
     "elasticsearch": {"no-backup"},
     "keepalived": {"arp-not-repeated"},
     "heartbeat": {"single-link", "client-network-not-checked"},
+    "pacemaker": {"single-link"},
+    "tomcat": set(),
 }
 
 

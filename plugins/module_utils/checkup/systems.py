@@ -10,7 +10,9 @@ from typing import Any
 from ..systems.elasticsearch.checkup.system import CHECKUP as ELASTICSEARCH
 from ..systems.heartbeat.checkup.system import CHECKUP as HEARTBEAT
 from ..systems.keepalived.checkup.system import CHECKUP as KEEPALIVED
+from ..systems.pacemaker.checkup.system import CHECKUP as PACEMAKER
 from ..systems.redis_cluster.checkup.system import CHECKUP as REDIS_CLUSTER
+from ..systems.tomcat.checkup.system import CHECKUP as TOMCAT
 from .rule import Checkup
 
 CHECKUPS: Mapping[str, Checkup[Any, Any]] = {
@@ -18,4 +20,6 @@ CHECKUPS: Mapping[str, Checkup[Any, Any]] = {
     "heartbeat": HEARTBEAT,
     "redis_cluster": REDIS_CLUSTER,
     "elasticsearch": ELASTICSEARCH,
+    "pacemaker": PACEMAKER,
+    "tomcat": TOMCAT,
 }

@@ -10,6 +10,7 @@ from ...uninstall.types import Footprint
 from .mod_jk.types import Layout
 from .types import Config, Params
 
+_RETURN_NOTE = "all sessions end. The former Tomcats start together, and may wait a minute for each application"
 _SECRET_FILES = ("conf/server.xml", "conf/environment", "conf/Catalina/localhost/*.xml", ".previous.json")
 
 
@@ -35,7 +36,13 @@ def describe_footprint(variables: _Variables, params: Params, _config: Optional[
         paths += [path for archive in tomcat["archives"].values() for path in (archive["path"], archive["deployed"])]
         paths += [f"{base}/webapps/{name}" for base in bases for name in tomcat["archives"]]
         paths += [tomcat["home"] + end for end in ("", ".new", ".tar.gz") if tomcat["archive"]]
+    if balancer:
+        named = [site["file_name"] for site in balancer["sites"] if "steadfast-" not in site["file_name"]]
+        paths += [f"{balancer['layout']['sites_dir']}/{name}" for name in named]
+        paths += [f"{balancer['layout']['sites_dir'].replace('-available', '-enabled')}/{name}" for name in named]
+    former_units = params["former_units"] if tomcat else []
     return Footprint(
+        notes=[_RETURN_NOTE] if former_units else [],
         units=[*apache, f"{params['service_name']}@*.service"],
         shared_units=apache,
         paths=[*paths, *(_list_apache_paths(variables, balancer["layout"]) if balancer else ())],
