@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from ...pipeline.types import Health
+from .topology.checks import SPREAD_ADVICE
 from .types import RedisCluster, State
 
 
@@ -25,6 +26,9 @@ def check_health(states: Mapping[str, State]) -> Health:
         for node, state in states.items()
         if (ports := [port for port, instance in state["instances"].items() if instance["is_drained"]])
     ]
+    if list_drained(states):
+        # A drained node takes no masters. Its own warning has the advice.
+        warnings = [warning.removesuffix(SPREAD_ADVICE) for warning in warnings]
     problems = [*node_problems, *list_cluster_problems(states)]
     stopped = [describe_stopped_by_hand(name) for name in find_stopped_members(states)]
     if problems or not any(state["cluster"] for state in states.values()):

@@ -126,6 +126,10 @@ def _parse_log(log: str, config: Config) -> FileError:
     if (match := re.search(r"at line (\d+)\n>>>", log)) and int(match[1]) <= len(directives):
         directive = directives[int(match[1]) - 1]
         return directive.make_error(f"{directive.name}: {lines[-1]}")
+    # Redis 8 keeps an unknown directive for its modules, and quotes it later.
+    unresolved = re.search(r"Unresolved Configuration.*\n.*>>> '([^\s']+)", log)
+    if unresolved:
+        return config.make_error(unresolved[1].lower(), f"{unresolved[1]}: Bad directive")
     if match := re.search(r"users\.acl:(\d+):? ?(.*?)(\. |$)", log, re.MULTILINE):
         return FileError(config.get("aclfile"), int(match[1]), re.sub(r"'[><#!][^ ]*'", "'***'", match[2]))
     return FileError(config.path, 0, " / ".join(lines[-4:]) or "it does not answer")

@@ -12,6 +12,7 @@ from .model import Member, Topology, View
 from .placement import compute_fair_limit
 from .slots import describe_slots, format_ranges
 
+SPREAD_ADVICE = " (run steadfast.ha.redis_cluster_spread)"
 RUN_FIX = "Run the playbook redis_cluster_fix"
 MACHINES_FOR_MAJORITY = 3
 """With fewer machines some machine always has half of the masters."""
@@ -153,8 +154,8 @@ def find_majority_risk(desired: DesiredTopology, topology: Topology) -> list[str
         return []
     count = topology.count_masters_by_machine()[machine]
     return [
-        f"{machine} holds {count} of {len(topology.list_serving_masters())} masters: its loss would stop the cluster "
-        "(run the playbook redis_cluster_spread)"
+        f"{machine} holds {count} of {len(topology.list_serving_masters())} masters: its loss would stop the cluster"
+        + SPREAD_ADVICE
     ]
 
 

@@ -279,5 +279,5 @@ def test_a_machine_with_the_majority_of_masters_is_named(cluster: Any, declare_t
     assert find_majority_machine(desired, cluster.read_topology(desired)) == "b"
     assert list_problems(cluster, desired) == []
     assert find_majority_risk(desired, cluster.read_topology(desired)) == [
-        "b holds 2 of 3 masters: its loss would stop the cluster (run the playbook redis_cluster_spread)"
+        "b holds 2 of 3 masters: its loss would stop the cluster (run steadfast.ha.redis_cluster_spread)"
     ]
