@@ -144,13 +144,23 @@ def elect_master(client: Client, name: str, other_voters: Sequence[str]) -> bool
     deadline = time.monotonic() + _ELECTION_TIMEOUT_S
     try:
         _exclude_voters(client, other_voters)
-        while client.call("GET", "/_cat/master", query={"format": "json"}, extra_timeout_s=30)[0]["node"] != name:
+        while _read_master(client) != name:
             if time.monotonic() >= deadline:
                 raise ValidationError(f"{name} was not elected within {_ELECTION_TIMEOUT_S} s. See its log")
             time.sleep(0.2)
     finally:
         _include_voters(client, other_voters, is_leaving=False)
     return True
+
+
+def _read_master(client: Client) -> str:
+    """Return the name of the master. During an election, version 9 answers with an error of the server."""
+    try:
+        return str(client.call("GET", "/_cat/master", query={"format": "json"}, extra_timeout_s=30)[0]["node"])
+    except ApiError as error:
+        if error.status < 500:
+            raise
+        return ""
 
 
 def check_write(client: Client) -> bool:

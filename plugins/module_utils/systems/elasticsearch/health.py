@@ -210,7 +210,9 @@ def list_lost_redundancy(view: View) -> list[str]:
         for name, indices in view["only_copies"].items()
     ]
     if needed := [name for name in view["members"] if is_needed_for_quorum(view, name)]:
-        warnings.append(f"no master can be elected if {' or '.join(needed)} fails. Run three master-eligible nodes")
+        is_drain = view["excluded_voters"] and len(view["eligible"]) >= 3
+        advice = "This lasts as long as the drain" if is_drain else "Run three master-eligible nodes"
+        warnings.append(f"no master can be elected if {' or '.join(needed)} fails. {advice}")
     if view["excluded_voters"]:
         warnings.append(
             f"{', '.join(view['excluded_voters'])} may not vote. steadfast.ha.elasticsearch_undrain ends that"
@@ -218,7 +220,7 @@ def list_lost_redundancy(view: View) -> list[str]:
     if drained := [name for name in to_list(view["cluster_settings"].get(EXCLUDED)) if name in view["members"]]:
         warnings.append(
             f"{', '.join(drained)} cannot take over shards, because of the cluster setting {EXCLUDED}. "
-            "To end this drain: steadfast.ha.elasticsearch_undrain -e ha_node=NAME"
+            f"To end this drain: steadfast.ha.elasticsearch_undrain -e ha_node={drained[0]}"
         )
     limit = view["cluster_settings"].get(ALLOCATION, "all")
     if limit.lower() != "all":

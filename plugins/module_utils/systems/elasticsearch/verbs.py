@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 
 from ...pipeline.errors import ValidationError, group_by_message, raise_errors
 from ...pipeline.plan import Plan, Step, Turn
@@ -58,7 +59,10 @@ def plan_drain(cluster: ElasticsearchCluster) -> Plan:
         steps.append(Step(host, "exclude it from voting", "drain", _ELECTION if host == master else "nothing"))
     outcome = f"{host} is drained. To end that: steadfast.ha.elasticsearch_undrain -e ha_node={host}"
     # Also without steps: after an interruption, shards may still be on their way.
-    return _plan_node_state(cluster, "idle", [name], [name] * is_voter, steps, outcome=outcome)
+    plan = _plan_node_state(cluster, "idle", [name], [name] * is_voter, steps, outcome=outcome)
+    if is_voter and len(set(others).intersection(view["eligible"])) < 3:
+        return replace(plan, warnings=[f"while {host} is drained, the loss of the elected master stops the cluster"])
+    return plan
 
 
 def plan_undrain(cluster: ElasticsearchCluster) -> Plan:

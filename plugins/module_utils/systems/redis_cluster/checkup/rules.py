@@ -364,7 +364,7 @@ RULES: Sequence[Rule[Details]] = (
     Rule(
         "writes-without-replica",
         "medium",
-        "A master takes writes without a replica",
+        "A master that is cut off would still take writes",
         "When it is cut off, it confirms writes until cluster-node-timeout, and they are lost",
         "With two replicas, set min-replicas-to-write 1. With one, let clients use WAIT, and accept this finding",
         "Redis replication manual",
