@@ -116,6 +116,7 @@ WITHOUT_CASE = {
     "cluster_network_enabled": "the default of addresses",
     "config_template": "test_plan.py: the action follows the rendered text",
     "replace_config": "test_plan.py: a precondition",
+    "adopted": "test_checkup.py: a precondition, and the footprint",
     "services": "test_plan.py: a precondition",
     "firewall_openings": "test_templates.py: a closed port is refused",
     **dict.fromkeys(("config_dir", "cib_dir"), "a test below"),

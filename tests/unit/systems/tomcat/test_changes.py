@@ -24,6 +24,9 @@ SITE = {"name": "default", "mounts": ["/*"]}
 #: Variables that clients cannot notice, with another value. They change together, and the model has to stay served.
 HARMLESS: dict[str, Any] = {
     "tomcat_version": 11,
+    # Without such a unit on the node. test_checkup.py has the takeover.
+    "tomcat_former_units": ["tomcat10.service"],
+    "mod_jk_context_paths": ["/shop"],
     "tomcat_packages": ["a"],
     "tomcat_archive": SOURCE,
     "tomcat_port_step": 10,
