@@ -233,7 +233,9 @@ def describe_cluster(states: Mapping[str, State]) -> str:
     joined = [state for state in states.values() if state["master"]]
     if not joined:
         return "No node has a master."
-    view, versions = joined[0], sorted({state["version"] for state in joined})
+    # A node that starts is read last, because the check waits until it has joined.
+    view = max(joined, key=lambda state: len(state["members"]))
+    versions = sorted({state["version"] for state in joined})
     status = "red" if view["is_waiting_for_nodes"] else view["status"]
     return (
         f"Cluster {view['cluster_name']} is {status}. Master: {view['master']}. "

@@ -168,3 +168,9 @@ def test_a_rule_that_leaves_one_copy_fails_verify_and_blocks_no_change(
     assert health.check_node(cluster.states["es1"], has_absent=True) == []
     assert health.check_stop(cluster.states["es1"], "es1", 3) == health.check_no_worse(cluster.states["es1"], []) == []
     assert len(cluster.plan().turns) == 3
+
+
+def test_the_summary_has_a_node_that_has_joined_after_the_others_were_read() -> None:
+    states: Any = {host: make_state(host) for host in HOSTS}
+    states[HOSTS[0]]["members"] = list(HOSTS[:2])
+    assert f"Nodes: {', '.join(HOSTS)}." in health.describe_cluster(states)
