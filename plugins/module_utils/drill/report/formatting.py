@@ -71,7 +71,8 @@ def explain_outage(run: Run) -> str:
         return "no outage"
     is_breached = any(row["measure"] == "outage_us" and row["result"] == "fail" for row in run["verdicts"])
     if is_breached and run.get("cause"):
-        return f"{format_seconds(outage_us / 1000)}, more than expected ({run['cause']}). See the events in the report"
+        advice = "See the events in the report. On slow or busy machines, set drill_budget_factor"
+        return f"{format_seconds(outage_us / 1000)}, more than expected ({run['cause']}). {advice}"
     return ": ".join(filter(None, [format_seconds(outage_us / 1000), run.get("cause")]))
 
 
