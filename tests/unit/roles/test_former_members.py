@@ -25,6 +25,7 @@ def test_a_node_that_cannot_be_reached(tmp_path: Path, state: str) -> None:
     here = {
         "ansible_connection": "local",
         "cluster_system": "heartbeat",
+        "__cluster_shared_tasks": str(TASKS.parent),
         "__cluster_plan": {
             "details": {"former_members": [{"name": "gone", "host": "gone", "state": state}]},
             "footprints": {"stays": {}},
