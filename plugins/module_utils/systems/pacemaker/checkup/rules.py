@@ -317,7 +317,7 @@ RULES: Sequence[Rule[Details]] = (
         "config-not-loaded",
         "medium",
         "corosync runs with other settings than its file has",
-        "The next start brings settings that nobody has tested",
+        "The next start brings settings that were never tested",
         "Make the file equal on all nodes, and run corosync-cfgtool -R",
         "Trento 53D035",
         _report_nodes("config-not-loaded"),
