@@ -72,7 +72,7 @@ class MemberSummary:
     name: str
     role: str
     version: str
-    #: serving, standby or stopped
+    #: serving, reserve or stopped
     state: str
     #: the first host of the cluster on the same physical machine
     machine: str
@@ -212,7 +212,7 @@ def _summarize(estate: Estate, cluster: Cluster) -> ClusterSummary:
             " ".join(dict.fromkeys(filter(None, (member.program or cluster.system, member.instance)))),
             member.role,
             member.version,
-            "stopped" if not member.pid else "serving" if member.is_serving else "standby",
+            "stopped" if not member.pid else "serving" if member.is_serving else "reserve",
             first_hosts[cluster.machines[member.host]["physical_id"] or member.host],
         )
         for member in cluster.members

@@ -47,7 +47,7 @@ def describe_footprint(_variables: object, params: Params, _config: Optional[Con
         ],
         units=[services["pacemaker"]],
         # No Pacemaker may see that a node is lost.
-        last_units=[services[name] for name in ("qdevice", "corosync", "pcsd")],
+        last_units=[*(services[name] for name in ("qdevice", "corosync", "pcsd")), "pcsd-ruby.service"],
         # of cluster-glue
         package_units=["logd.service"],
         addresses=[address for address in params["expected_resources"].values() if address],
@@ -66,6 +66,7 @@ def describe_footprint(_variables: object, params: Params, _config: Optional[Con
             "/var/lib/pacemaker/pengine/pe-*",
         ],
         package_paths=[
+            "/var/lib/heartbeat/log_daemon",
             f"{layout['config_dir']}/*.2???????T??????",
             *(f"/var/{kind}/{name}" for kind in ("lib", "log") for name in ("corosync", "pacemaker", "pcsd")),
         ],

@@ -139,7 +139,7 @@ def describe_member(node: Node, state: State, cib: Optional[Element], path: str,
         details=Details(state=state, config_file=path, violations=violations, expected_votes=0, config_tests={}),
         keys=[f"{name}/{peer}" for peer in addresses or state["cib"]["nodes"].values()],
         cluster_name=name,
-        role=f"runs {', '.join(resources)}" if resources else "runs no resource",
+        role=f"runs {', '.join(resources)}" if resources else "runs no service",
         is_serving=bool(resources),
         peers={address: lines.get(address, "corosync-cmapctl nodelist") for address in addresses},
         ports=sorted(
