@@ -23,7 +23,6 @@ from .record import (
     expand,
     get_copy_path,
     has_account,
-    is_directory,
     list_addresses,
     list_enabled,
     list_filled,
@@ -172,7 +171,7 @@ def _normalize(addresses: Sequence[str]) -> set[str]:
 
 
 def _describe_file(path: str) -> tuple[object, ...]:
-    if not os.path.lexists(path) or is_directory(path):
+    if not (os.path.isfile(path) or os.path.islink(path)):
         return ()
     status = os.lstat(path)
     return os.readlink(path) if os.path.islink(path) else hash_file(path), status.st_mode, status.st_uid, status.st_gid

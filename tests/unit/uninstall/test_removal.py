@@ -6,6 +6,8 @@ from __future__ import annotations
 
 import fnmatch
 import json
+import os
+import stat
 import subprocess
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -210,3 +212,11 @@ def test_the_opening_for_ssh_stays() -> None:
     state: Any = {"record": {}, "daemons": [], "connection": {}, "files": files}
     (change,) = plan_undo(state, "web", Footprint(), {})
     assert json.loads(change["files"][members.OPENINGS])["openings"] == openings[:1]
+
+
+def test_a_socket_that_the_node_had_is_left_alone(machine: Machine) -> None:
+    machine.write({"etc/web.conf": "theirs"})
+    os.mknod(machine.root / "etc/socket", stat.S_IFSOCK)
+    machine.record(paths=["etc/*"])
+    machine.uninstall()
+    assert (machine.root / "etc/socket").is_socket()
