@@ -15,7 +15,9 @@ from ansible.utils.display import Display
 
 from ..module_utils.pipeline.errors import ValidationError, format_list, group_by_message
 from ..module_utils.pipeline.types import CommonState, Findings
+from ..module_utils.pipeline.verbs import omit_undrain_advice
 from ..plugin_utils.clients import check_answers, check_standbys, is_check_waived
+from ..plugin_utils.output import print_section
 from ..plugin_utils.results import AnyCluster, collect_cluster
 from ..plugin_utils.step import StepAction
 from ..plugin_utils.variables import Option
@@ -74,6 +76,12 @@ class ActionModule(StepAction):
             {host: [f"declared, but not in use: {names}. {advice}"] for host, names in missing.items() if names}
         )
 
+    def _get_drained_node(self) -> str:
+        """Return the node that this run has drained, or ''."""
+        if self.request.verb:
+            return self.request.node if self.request.verb == "drain" else ""
+        return str(self.task_vars.get("__maintain_stage", {}).get("node", ""))
+
     def _decide_verdict(self, states: Mapping[str, CommonState], findings: Findings) -> Verdict:
         node_problems = [f"{node}: {problem}" for node, state in states.items() for problem in state["problems"]]
         health = self.system.check_health(states).add(findings)
@@ -82,8 +90,10 @@ class ActionModule(StepAction):
             message = format_list("It is not known whether clients are served.", health.unverified)
             return {"verdict": "unhealthy", "msg": message}
         if not problems:
-            Display().display(health.summary)
-            for message in health.warnings:
+            # A verb and verify go on, and end with the action cluster_result.
+            if not (self.arguments["strict"] or self.request.verb):
+                print_section(f"Result: {self.system.name}", health.summary)
+            for message in omit_undrain_advice(health.warnings, self._get_drained_node()):
                 Display().warning(message)
             return {"verdict": "healthy", "msg": health.summary, "notes": list(health.warnings)}
         last = self.arguments["last"]

@@ -16,7 +16,7 @@ from ansible.utils.display import Display
 
 from ..module_utils.pipeline.errors import ValidationError, format_list, group_by_message, raise_errors
 from ..module_utils.pipeline.members import check_all_present
-from ..module_utils.pipeline.plan import Plan, Step, describe_health_before, format_steps
+from ..module_utils.pipeline.plan import Plan, Step, describe_health_before, format_steps, merge_steps
 from ..module_utils.pipeline.templates import mask_secrets
 from ..module_utils.pipeline.types import Findings, Health
 from ..module_utils.pipeline.vips import check_node_addresses
@@ -24,6 +24,7 @@ from ..plugin_utils import prerequisites
 from ..plugin_utils.clients import check_answers
 from ..plugin_utils.footprints import add_recording
 from ..plugin_utils.no_log import Result
+from ..plugin_utils.output import print_section
 from ..plugin_utils.results import AnyCluster, collect_cluster, raise_host_errors, read_results
 from ..plugin_utils.step import StepAction
 from ..plugin_utils.systems import SYSTEMS
@@ -189,37 +190,39 @@ class ActionModule(StepAction):
             Display().warning(mask_secrets(warning, self._secrets))
         if first_plan := self._plan_before_install:
             shown = _describe_steps(first_plan["steps"])
-            self._print_steps([step for step in plan.steps if f"{step.node}: {step.action}" not in shown])
+            later_steps = [step for step in plan.steps if f"{step.node}: {step.action}" not in shown]
+            self._print(f"{self.system.name}, further steps", [], later_steps)
             return
+        paragraphs = []
         if self._task.diff:
             for host, validation in cluster.validations.items():
-                self._print(f"{host}:\n{''.join(validation['diffs']).rstrip()}" if validation["diffs"] else "")
+                paragraphs.append(f"{host}:\n{''.join(validation['diffs']).rstrip()}" if validation["diffs"] else "")
         if plan.report:
-            self._print(plan.report)
+            paragraphs.append(plan.report)
         elif health.problems and any(cluster.states[host]["running"] for host in cluster.configs):
             states = {host: cluster.states[host] for host in cluster.configs}
-            self._print(
+            paragraphs.append(
                 describe_health_before(self.system.name, self.system.check_health, states, plan, clients.errors)
             )
         elif not (plan.install_steps or plan.steps or plan.tasks or health.problems) and health.summary:
-            self._print(f"Nothing to do. {health.summary}")
+            paragraphs.append(f"Nothing to do. {health.summary}")
             for message in health.warnings:
                 Display().warning(message)
-        self._print_steps([*plan.install_steps, *(plan.steps if "config" in self.selected_tags else ())])
+        steps = plan.steps if plan.turns else merge_steps(plan.steps)
         if plan.steps and "config" not in self.selected_tags:
-            self._print(f"{len(plan.steps)} more steps are left out. They need the tag config.")
+            paragraphs.append(f"{len(plan.steps)} more steps are left out. They need the tag config.")
+            steps = []
+        subject = "prerequisites of the nodes" if self.system.name == "node" else self.system.name
+        self._print(subject, paragraphs, [*merge_steps(plan.install_steps), *steps])
 
-    def _print_steps(self, steps: Sequence[Step]) -> None:
-        self._print(format_steps(steps) if steps else "")
-
-    def _print(self, text: str) -> None:
-        if text:
-            Display().display(mask_secrets(text, self._secrets))
+    def _print(self, subject: str, paragraphs: Sequence[str], steps: Sequence[Step]) -> None:
+        texts = [*paragraphs, format_steps(steps) if steps else ""]
+        print_section(f"Plan: {subject}", *(mask_secrets(text, self._secrets) for text in texts))
 
     def _to_dry_run_result(self, plan: Plan) -> DryRunResult:
         """Return a plan that installs only what the program needs to test the files."""
         installs = prerequisites.can_install_first(self) and not self._plan_before_install
-        self._print_steps(plan.package_steps if installs else ())
+        self._print(f"packages for {self.system.name}", [], merge_steps(plan.package_steps if installs else ()))
         tasks, tried_tasks = list(plan.package_tasks) if installs else [], []
         if tasks and "network" in prerequisites.list_pending(self):
             # Only the new network may reach the package archive.

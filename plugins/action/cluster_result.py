@@ -6,9 +6,8 @@ from __future__ import annotations
 
 from typing import TypedDict
 
-from ansible.utils.display import Display
-
 from ..module_utils.pipeline.verbs import VerbResult
+from ..plugin_utils.output import print_section
 from ..plugin_utils.step import StepAction
 from ..plugin_utils.variables import to_builtin
 
@@ -24,14 +23,32 @@ class ActionModule(StepAction):
     _requires_connection = False
 
     def run_step(self) -> TaskResult:
+        result = self._describe_verb() if self.request.verb else self._describe_verify()
+        if "__maintain_node" not in self.task_vars:
+            print_section(f"Result: {self.system.name} {result['verb']}", result["health"], result["outcome"])
+        return {"changed": result["check_mode"] and bool(result["steps"]), "result": result}
+
+    def _describe_verify(self) -> VerbResult:
+        health = to_builtin(self.task_vars["__cluster_health"])
+        return {
+            "system": self.system.name,
+            "verb": "verify",
+            "check_mode": bool(self._task.check_mode),
+            "steps": [],
+            "warnings": health["notes"],
+            "health": health["msg"],
+            "outcome": "No check has failed, but read the warnings above."
+            if health["notes"]
+            else "All checks have passed.",
+        }
+
+    def _describe_verb(self) -> VerbResult:
         plan, is_check = to_builtin(self.get_result("plan")), bool(self._task.check_mode)
         would_change = is_check and bool(plan["all_steps"])
         outcome = (
             "Nothing was changed. To carry out this plan, run without --check." if would_change else plan["outcome"]
         )
-        if outcome and "__maintain_node" not in self.task_vars:
-            Display().display(outcome)
-        result: VerbResult = {
+        return {
             "system": self.system.name,
             "verb": self.request.verb,
             "check_mode": is_check,
@@ -40,4 +57,3 @@ class ActionModule(StepAction):
             "health": str(self.task_vars["__cluster_health"]["msg"]) if "health" in plan["tasks"] else "",
             "outcome": outcome,
         }
-        return {"changed": would_change, "result": result}

@@ -14,6 +14,7 @@ from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 
 from ..module_utils.pipeline.maintenance import Stage, list_batch
+from ..plugin_utils.output import STOPS_ON_ALL_HOSTS
 
 _PlayVariables = TypedDict(
     "_PlayVariables",
@@ -43,6 +44,6 @@ class ActionModule(ActionBase):
             raise StopError(reason)
         first_host, *other_hosts = list_batch(task_vars["ansible_play_batch"], task_vars.get("__maintain_stage"))
         if task_vars["inventory_hostname"] != first_host:
-            raise StopError(f"The run stops on all hosts. {first_host} has the reason.")
+            raise StopError(f"{STOPS_ON_ALL_HOSTS} {first_host} has the reason.")
         time.sleep(min(_DELAY_PER_HOST_S * len(other_hosts), _LONGEST_DELAY_S))
         raise StopError(reason)

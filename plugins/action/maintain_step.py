@@ -13,13 +13,13 @@ from typing import Optional, TypedDict
 
 from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
-from ansible.utils.display import Display
 
 from ..module_utils.pipeline import maintenance
 from ..module_utils.pipeline.errors import ValidationError, find_nearest, format_list, raise_errors
 from ..module_utils.pipeline.plan import format_steps
 from ..module_utils.pipeline.types import Variables
 from ..module_utils.pipeline.verbs import VerbResult
+from ..plugin_utils.output import print_section
 from ..plugin_utils.request import check_extra_names
 from ..plugin_utils.systems import SYSTEMS
 from ..plugin_utils.variables import Option, load_options, resolve_variables, to_builtin
@@ -53,7 +53,12 @@ class ActionModule(ActionBase):
         """Run the step that the argument ``step`` names."""
         super().run(tmp, task_vars)
         self._variables = task_vars or {}
-        steps = {"settings": self._read_settings, "status": self._read_status, "plan": self._plan_turns}
+        steps = {
+            "settings": self._read_settings,
+            "status": self._read_status,
+            "plan": self._plan_turns,
+            "result": self._print_result,
+        }
         spec = {"step": {"type": "str", "required": True, "choices": list(steps)}}
         try:
             return {"error": "", **steps[self.validate_argument_spec(argument_spec=spec)[1]["step"]]()}
@@ -141,7 +146,7 @@ class ActionModule(ActionBase):
         statuses = {host: to_builtin(hostvars[host]["__maintain_status"]["systems"]) for host in settings["nodes"]}
         marks = {host: str(hostvars[host]["__maintain_mark"].get("stdout", "")).split() for host in statuses}
         steps, stages = maintenance.plan_maintenance(settings["clusters"], statuses, marks, settings["work"])
-        Display().display(format_steps(steps))
+        print_section("Plan: maintain", format_steps(steps))
         is_check = bool(self._task.check_mode)
         outcome = f"Done: {', '.join(step.node for step in steps)}. All clusters are healthy."
         if is_check:
@@ -152,3 +157,7 @@ class ActionModule(ActionBase):
         rows = [dataclasses.asdict(step) for step in steps]
         result: VerbResult = {"verb": "maintain", "check_mode": is_check, "steps": rows, "outcome": outcome}
         return {"changed": is_check, "stages": stages, "result": result}
+
+    def _print_result(self) -> TaskResult:
+        print_section("Result: maintain", str(self._variables["__maintain_plan"]["result"]["outcome"]))
+        return {}

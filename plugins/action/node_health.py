@@ -14,6 +14,7 @@ from ansible.utils.display import Display
 from ..module_utils.pipeline.errors import format_list
 from ..module_utils.systems.node import health
 from ..module_utils.systems.node.types import State
+from ..plugin_utils.output import print_section
 from ..plugin_utils.results import read_results
 from ..plugin_utils.step import StepAction
 from ..plugin_utils.variables import Option, to_builtin
@@ -34,8 +35,8 @@ class ActionModule(StepAction):
                 missing = health.find_never_applied(self.task_vars["hostvars"][host], state)
                 problems += [f"{host}: {problem}" for problem in missing]
         fatal = problems if self.arguments["strict"] else self.system.check_health(states).problems
-        if summary := health.summarize(states):
-            Display().display(summary)
+        if self.arguments["strict"] and "__cluster_is_verifying" not in self.task_vars:
+            print_section("Result: node verify", health.summarize(states))
         for problem in (problem for problem in problems if problem not in fatal):
             Display().warning(problem)
         return {"error": format_list("The nodes are not healthy.", fatal) if fatal else ""}

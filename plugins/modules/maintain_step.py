@@ -16,9 +16,11 @@ author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: [steadfast.ha.reading]
 options:
   step:
-    description: V(settings) finds the clusters, V(status) what a host serves, and V(plan) the order of the nodes.
+    description:
+      - V(settings) finds the clusters, V(status) what a host serves, and V(plan) the order of the nodes.
+      - V(result) prints how the run has ended.
     type: str
-    choices: [settings, status, plan]
+    choices: [settings, status, plan, result]
     required: true
 """
 

@@ -207,6 +207,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster
     NODES_OPTION,
 )
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.state import read_state
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.topology.checks import SPREAD_ADVICE
 
 POLL_SECONDS = 0.5
 
@@ -235,7 +236,8 @@ def main() -> None:
     try:
         state = poll(
             lambda: read_state(module.run_command, params),
-            lambda state: not state["problems"],
+            # Masters do not spread by themselves.
+            lambda state: all(SPREAD_ADVICE in problem for problem in state["problems"]),
             params["wait"],
             POLL_SECONDS,
         )

@@ -10,9 +10,10 @@ from collections.abc import Sequence
 from ansible.utils.display import Display
 
 from ..module_utils.pipeline.errors import ValidationError
-from ..module_utils.pipeline.plan import Step, format_steps
+from ..module_utils.pipeline.plan import Step, format_steps, merge_steps
 from ..module_utils.pipeline.templates import mask_secrets
 from .no_log import Result
+from .output import print_section
 from .results import AnyCluster
 from .step import StepAction
 from .variables import to_builtin
@@ -27,10 +28,9 @@ def plan_verb(action: StepAction, cluster: AnyCluster, warnings: Sequence[str], 
     warnings = [mask_secrets(warning, secrets) for warning in (*warnings, *plan.warnings)]
     for warning in warnings:
         Display().warning(warning)
-    if plan.report:
-        Display().display(mask_secrets(plan.report, secrets))
-    if steps or not earlier_steps:
-        Display().display(format_steps(steps) if steps else "Nothing to do.")
+    title = f"Plan: {action.system.name} {request.verb}{', further steps' if earlier_steps else ''}"
+    table = format_steps(steps if plan.turns else merge_steps(steps)) if steps else ""
+    print_section(title, mask_secrets(plan.report, secrets), table or ("" if earlier_steps else "Nothing to do."))
     if plan.consent and not request.confirm:
         message = f"{plan.consent.rstrip('.')}. To agree, add -e ha_confirm=yes"
         if not is_check:

@@ -34,7 +34,7 @@ def format_report(report: Report, page_path: str) -> str:
         (
             finding.severity,
             finding.cluster,
-            _shorten(fact.host for fact in finding.evidence),
+            _shorten(fact.host for fact in finding.evidence) or "(cluster)",
             finding.title,
             finding.rule,
         )

@@ -5,10 +5,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from .errors import format_list
 from .types import Arguments, Health, StateT
+
+_NODES_PER_ROW = 3
 
 
 @dataclass(frozen=True)
@@ -75,6 +77,25 @@ class Plan:
     next_phase: str = ""
     #: Only for a verb: printed at the end of the run. What is true now, and the command that comes next.
     outcome: str = ""
+
+
+def merge_steps(steps: Sequence[Step]) -> list[Step]:
+    """Return one row for the same step of several nodes. Each node keeps its order. Not for a rolling change."""
+    rows: list[tuple[Step, list[str]]] = []
+    row_of_step: dict[Step, int] = {}
+    row_of_node: dict[str, int] = {}
+    for step in steps:
+        shared = replace(step, node="")
+        if row_of_step.get(shared, -1) <= row_of_node.get(step.node, -1):
+            row_of_step[shared] = len(rows)
+            rows.append((shared, []))
+        row_of_node[step.node] = row_of_step[shared]
+        rows[row_of_step[shared]][1].append(step.node)
+    return [
+        replace(shared, node=", ".join(nodes[start : start + _NODES_PER_ROW]))
+        for shared, nodes in rows
+        for start in range(0, len(nodes), _NODES_PER_ROW)
+    ]
 
 
 def format_steps(steps: Sequence[Step]) -> str:

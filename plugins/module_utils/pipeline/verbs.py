@@ -84,3 +84,8 @@ def select_secrets(request: Request, known: Sequence[str], default: Sequence[str
     """Return the names of the secrets to rotate. Raises ValidationError if ``ha_secrets`` has an unknown name."""
     raise_errors(f"ha_secrets: unknown secret {suggest(name, known)}" for name in request.secrets if name not in known)
     return request.secrets or default
+
+
+def omit_undrain_advice(warnings: Sequence[str], node: str) -> list[str]:
+    """Return the warnings without those that only say that this node is drained: the run has done that on purpose."""
+    return [warning for warning in warnings if not warning.endswith(f"_undrain -e ha_node={node}")]

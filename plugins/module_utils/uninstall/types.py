@@ -10,8 +10,6 @@ from typing import TypedDict
 
 from ..pipeline.types import CommonState
 
-#: They might write to the same disk if they started on all nodes.
-SERVICES_NOTE = "the services of the cluster stop, and do not start at boot. Enable them where you still need them"
 RETURN_NOTE = (
     "all nodes stop, so clients get no answer until the former units have loaded the data. The former files do not "
     "have the passwords, settings and members that came after the adoption"
@@ -93,3 +91,14 @@ class UninstallState(CommonState):
     removal: Removal
     #: what is undone of the role node
     node_steps: list[str]
+
+
+def describe_stopped_services(names: Sequence[str]) -> str:
+    """Return the note for a system that starts other services. ``names`` are those that its variables declare.
+
+    They stay disabled, because they might write to the same disk if they started on all nodes.
+    """
+    examples = f" ({', '.join(names)})" if names else ""
+    return (
+        f"the services of the cluster{examples} stop, and do not start at boot. Enable them where you still need them"
+    )

@@ -13,16 +13,5 @@
     - name: Run the first phase
       ansible.builtin.import_tasks: "{{ role_path }}/tasks/phase.yml"
 
-    - name: Show the result
-      steadfast.ha.cluster_result:
-        system: "{{ cluster_system }}"
-      register: __cluster_result
-      run_once: true
-
-    - name: Save the result for AWX and for the JSON output
-      ansible.builtin.set_stats:
-        data:
-          ha_result: "{{ __cluster_result.result }}"
-        aggregate: false
-      run_once: true
-      when: __maintain_node is not defined
+    - name: Report the result
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/result.yml"

@@ -3,9 +3,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # The health check that operators run. It changes nothing. The system's verify.yml has registered its params.
+# cluster_checks names more task files of the system's role.
 - name: Check the health of the cluster
-  ansible.builtin.include_tasks: "{{ __cluster_shared_tasks }}/{{ __cluster_check }}.yml"
-  loop: [health, verify_node]
+  ansible.builtin.include_tasks:
+    file: "{{ __cluster_system_tasks if __cluster_check in cluster_checks | default([]) else __cluster_shared_tasks }}/{{ __cluster_check }}.yml"
+  loop: "{{ ['health', 'verify_node'] + cluster_checks | default([]) }}"
   loop_control:
     loop_var: __cluster_check
   vars:
@@ -13,14 +15,5 @@
     __cluster_is_verifying: true
     __cluster_plan: {expected: {}}
 
-- name: Save the result for AWX and for the JSON output
-  ansible.builtin.set_stats:
-    data:
-      ha_result:
-        system: "{{ cluster_system }}"
-        verb: verify
-        health: "{{ __cluster_health.msg }}"
-        warnings: "{{ __cluster_health.notes }}"
-    aggregate: false
-  run_once: true
-  when: __maintain_node is not defined
+- name: Report the result
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/result.yml"

@@ -15,29 +15,4 @@
     tasks_from: verify
   vars:
     cluster_system: elasticsearch
-
-- name: Write a document through each node, and read it from every copy
-  steadfast.ha.elasticsearch_node:
-    state: tested
-  module_defaults:
-    group/steadfast.ha.elasticsearch: "{{ __elasticsearch_login }}"
-  when: inventory_hostname not in __elasticsearch_params.params.leaving and __cluster_state.running
-  # The next task prints the reasons of all nodes once.
-  register: __elasticsearch_write
-  failed_when: false
-
-- name: Stop if the test write has failed on a node
-  steadfast.ha.cluster_stop:
-    msg: >-
-      Clients are not served: {{ __elasticsearch_failed | map(attribute='msg', default='a module has crashed') | unique | join('; ') }}.
-      See GET _cluster/settings.
-  vars:
-    __elasticsearch_failed: >-
-      {{ ansible_play_hosts | select('in', __elasticsearch_params.params.members) | map('extract', hostvars, '__elasticsearch_write')
-         | reject('skipped') | rejectattr('is_done', 'defined') | list }}
-  when: __elasticsearch_failed | length > 0
-
-- name: Show how long a master election can take
-  ansible.builtin.debug:
-    msg: If the master loses its power, the cluster has no master for at most {{ __cluster_state.longest_election_ms }} ms.
-  run_once: true
+    cluster_checks: [test_write]

@@ -48,6 +48,6 @@
   run_once: true
 
 - name: Show the result
-  ansible.builtin.debug:
-    msg: "{{ __maintain_plan.result.outcome }}"
+  steadfast.ha.maintain_step:
+    step: result
   run_once: true

@@ -29,6 +29,8 @@ _LEVEL = re.compile(
 #: A log line of Tomcat, and the logger that lists versions at each start
 _JULI = re.compile(r"(?P<level>[A-Z]+) \[(?:[\w.$]*\.)?(?P<logger>[\w$]+)\] (?P<message>\S.*)")
 _VERSION_LOGGER = "VersionLoggerListener"
+#: What Redis puts before a message: process, role, time and level
+_REDIS_PREFIX = re.compile(r"\d+:[MSCX] \d+ \w+ \d+ [\d:.]+ [-.*#] ")
 _CAUSE = re.compile(r"(?:Caused by: )?[\w.$]+\.\w*(?:Exception|Error)\b")
 
 
@@ -140,8 +142,10 @@ def parse_key_value_line(text: str) -> Optional[ParsedLine]:
 
 def parse_any_line(text: str) -> Optional[ParsedLine]:
     """Return an event that is named by the first words of a line. Return None for an indented or empty line."""
-    words = [] if text[:1].isspace() else text.split()
-    return ParsedLine(" ".join(words[:4])[:40], "", {}) if words else None
+    prefix = _REDIS_PREFIX.match(text)
+    message = text[prefix.end() :] if prefix else ""
+    words = [] if text[:1].isspace() else (message or text).split()
+    return ParsedLine(" ".join(words[:4])[:40], message, {}) if words else None
 
 
 def parse_log4j_line(text: str) -> Optional[ParsedLine]:
@@ -153,7 +157,9 @@ def parse_log4j_line(text: str) -> Optional[ParsedLine]:
     if not match or match["logger"] == _FAILED_REQUEST_LOGGER:
         return None
     return ParsedLine(
-        " ".join(match["message"].split()[:4])[:40], "", {"level": match["level"], "logger": match["logger"]}
+        " ".join(match["message"].split()[:4])[:40],
+        match["message"],
+        {"level": match["level"], "logger": match["logger"]},
     )
 
 

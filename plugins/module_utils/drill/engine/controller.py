@@ -130,7 +130,8 @@ def find_failure(machine: Machine) -> str:
     counts = {"failed": verdicts.count("fail"), "could not be judged": verdicts.count("inconclusive")}
     failures = [f"{count} of {len(verdicts)} drills {outcome}" for outcome, count in counts.items() if count]
     if failures and machine.settings.enforce:
-        return f"{', and '.join(failures)}. See {machine.report_dir}/report.html."
+        ending = "" if machine.faults else " All faults have ended."
+        return f"{', and '.join(failures)}. See {machine.report_dir}/report.html.{ending}"
     return ""
 
 

@@ -65,7 +65,8 @@ def list_drills(settings: Settings) -> list[Drill]:
     for drill in drills:
         for index, step in enumerate(drill["steps"]):
             step_errors = list(_check_step(settings, step, is_first=index == 0, has_power_switch=has_power_switch))
-            errors += [f"'{format_title(step)}': {error}" for error in step_errors]
+            place = f"'{format_title(step)}'" if step.get("title") else f"{step['fault']} on {step['target']}"
+            errors += [f"{place}: {error}" for error in step_errors]
     if drills[0]["steps"] and drills[0]["steps"][0].get("target") == "last":
         errors.append("the target of the first drill cannot be 'last'")
     if errors:

@@ -29,7 +29,8 @@ def render_text(report: Report) -> str:
     for run in report["runs"]:
         fault = run["title"]
         for row in run["verdicts"]:
-            if row["measure"] != "outage_us" and row["result"] == "pass" and not row["value"]:
+            # After a failure, operators also want to know that no write is lost.
+            if row["measure"] != "outage_us" and run["verdict"] == row["result"] == "pass" and not row["value"]:
                 continue
             measure = "" if row["measure"] == "outage_us" else f" {row['measure'].rsplit('_us', 1)[0]}"
             rows.append(

@@ -215,7 +215,8 @@ def list_lost_redundancy(view: View) -> list[str]:
         warnings.append(f"no master can be elected if {' or '.join(needed)} fails. {advice}")
     if view["excluded_voters"]:
         warnings.append(
-            f"{', '.join(view['excluded_voters'])} may not vote. steadfast.ha.elasticsearch_undrain ends that"
+            f"{', '.join(view['excluded_voters'])} may not vote. "
+            f"To end that: steadfast.ha.elasticsearch_undrain -e ha_node={view['excluded_voters'][0]}"
         )
     if drained := [name for name in to_list(view["cluster_settings"].get(EXCLUDED)) if name in view["members"]]:
         warnings.append(

@@ -4,20 +4,26 @@
 
 from __future__ import annotations
 
-from typing import Optional, TypedDict
+from typing import Optional, TypedDict, Union
 
-from ...uninstall.types import SERVICES_NOTE, Footprint
+from ...uninstall.types import Footprint, describe_stopped_services
 from .types import Config, Params
 
 
+class _Group(TypedDict, total=False):
+    addresses: list[dict[str, str]]
+    services: list[Union[str, dict[str, str]]]
+
+
 class _Variables(TypedDict):
-    vip_groups: list[dict[str, list[dict[str, str]]]]
+    vip_groups: list[_Group]
 
 
 def describe_footprint(variables: _Variables, params: Params, _config: Optional[Config]) -> Footprint:
     """Return the footprint. The module cluster_uninstall itself puts the tools of Linux-HA back."""
     config_dir, metrics_dir = params["config_dir"], params["metrics_textfile_directory"]
     units = [f"{params['service_name']}{suffix}.service" for suffix in ("-metrics", "")]
+    services = [service for group in variables["vip_groups"] for service in group.get("services", ())]
     writes_config = not params["keep_config"]
     return Footprint(
         units=units,
@@ -41,5 +47,5 @@ def describe_footprint(variables: _Variables, params: Params, _config: Optional[
         foreign_secrets=[f"{config_dir}/authkeys"],
         users=[params["user"]],
         groups=[params["client_group"]],
-        notes=[SERVICES_NOTE],
+        notes=[describe_stopped_services([own if isinstance(own, str) else own["name"] for own in services])],
     )

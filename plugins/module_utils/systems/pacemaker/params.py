@@ -105,13 +105,19 @@ def _list_expected_resources(configuration: Configuration) -> dict[str, str]:
     return {name: addresses.get(name, "") for name in names if stopped.isdisjoint(list_containers(configuration, name))}
 
 
-def _check_node_services(configuration: Configuration, modes: Mapping[str, str]) -> Iterator[str]:
-    """Yield an error for each unit that both ``node_services`` and Pacemaker would start."""
+def list_declared_units(configuration: Configuration) -> list[str]:
+    """Return the systemd units that the resources start."""
     units = [server["unit"] for server in configuration["web_servers"]]
     for resource in configuration["resources"]:
         service, agent = resource.get("service"), resource.get("agent") or ""
         if service or agent.startswith("systemd:"):
             units.append(service["unit"] if service else agent.removeprefix("systemd:"))
+    return units
+
+
+def _check_node_services(configuration: Configuration, modes: Mapping[str, str]) -> Iterator[str]:
+    """Yield an error for each unit that both ``node_services`` and Pacemaker would start."""
+    units = list_declared_units(configuration)
     for name, mode in modes.items():
         if mode == "started" and complete_unit_name(name) in map(complete_unit_name, units):
             yield f"node_services.{name}: would start it on every node, but Pacemaker starts it. Remove the entry"

@@ -9,10 +9,11 @@ from collections.abc import Callable, Iterator
 from typing import Optional
 
 from ...uninstall.record import RECORD_DIR, get_copy_path
-from ...uninstall.types import SERVICES_NOTE, Footprint
+from ...uninstall.types import Footprint, describe_stopped_services
 from . import layout as paths
 from .cib.elements import LINK_ID_PREFIX
 from .corosync.changes import compare_keys
+from .params import list_declared_units
 from .state import summarize_file
 from .types import Config, Params
 
@@ -74,7 +75,10 @@ def describe_footprint(_variables: object, params: Params, _config: Optional[Con
         groups=[layout["user_group"]],
         passwords=[layout["user"]] if params["manage_pcs"] else [],
         cluster_paths=[paths.get_key_path(layout)],
-        notes=[SERVICES_NOTE, *([_QNETD_NOTE] if params["qdevice"] else [])],
+        notes=[
+            describe_stopped_services(list_declared_units(params["configuration"])),
+            *([_QNETD_NOTE] if params["qdevice"] else []),
+        ],
     )
 
 

@@ -126,7 +126,9 @@ def _build_step(cluster: PacemakerCluster, host: str) -> Step:
     if not state["quorate"] and verb != "undrain":
         raise ValidationError(f"{host} has no quorum, so no resource can move. steadfast.ha.pacemaker_verify says why")
     raise_errors(state["prediction"]["errors"])
-    return Step(host, verb, REQUESTED, shorten_reasons(state["prediction"]["effects"]) or "nothing")
+    effects = shorten_reasons(state["prediction"]["effects"])
+    pause = "no answer between stop and start: " if " would move " in effects else ""
+    return Step(host, verb, REQUESTED, pause + effects or "nothing")
 
 
 def _build_expected(state: State) -> _InfoArguments:

@@ -1,0 +1,127 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Callback brief: Ansible's usual output, without the tasks that have nothing to say."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+name: brief
+type: stdout
+short_description: Show plans, changes, warnings and errors, and little else
+version_added: 0.2.0
+description:
+  - Set C(stdout_callback = steadfast.ha.brief) in the section C([defaults]) of C(ansible.cfg).
+  - A task that changes hosts takes one line. Other tasks are shown if they fail, print a message, or take long.
+  - The reason why a playbook of this collection has stopped is printed once, at the end.
+author: the steadfast.ha authors (@steadfast-ha)
+extends_documentation_fragment: [ansible.builtin.default_callback, ansible.builtin.result_format_callback]
+"""
+
+import threading
+from typing import Any, Optional
+
+from ansible import constants
+from ansible.playbook.task import Task
+from ansible.plugins.callback.default import CallbackModule as DefaultCallback
+
+from ..plugin_utils.output import STOPS_ON_ALL_HOSTS, print_section
+
+#: Its class depends on the version of ansible-core.
+TaskResult = Any
+
+_SLOW_TASK_S = 10
+#: Actions that fail with a message for the operator, and with no other data.
+_STOP_ACTIONS = ("steadfast.ha.cluster_stop", "steadfast.ha.drill_step")
+
+
+def _get_part(result: TaskResult, name: str) -> Any:
+    """Return the task, host or result. Before ansible-core 2.19, their names begin with an underscore."""
+    return getattr(result, name if hasattr(result, name) else f"_{name}")
+
+
+class CallbackModule(DefaultCallback):
+    """What is not overridden here, such as diffs and unreachable hosts, is printed as usual."""
+
+    CALLBACK_NAME = "steadfast.ha.brief"
+
+    def __init__(self) -> None:
+        super().__init__()
+        #: task -> the hosts that it has changed, until the next task begins
+        self._changed_hosts: dict[str, list[str]] = {}
+        self._stop_reasons: list[str] = []
+        self._timer: Optional[threading.Timer] = None
+
+    def set_options(self, *arguments: object, **keywords: object) -> None:
+        """Hide skipped tasks. Then Ansible prints the heading of a task only with its output."""
+        super().set_options(*arguments, **keywords)
+        self.set_option("display_skipped_hosts", False)
+        self.set_option("result_format", "yaml")
+
+    def v2_playbook_on_play_start(self, play: object) -> None:
+        """Print no heading."""
+        self._end_task()
+        self._play = play
+
+    def v2_playbook_on_no_hosts_matched(self) -> None:
+        """Print nothing. Ansible warns of a pattern without hosts."""
+
+    def v2_playbook_on_no_hosts_remaining(self) -> None:
+        """Print nothing."""
+
+    def v2_playbook_on_include(self, included_file: object) -> None:
+        """Print nothing."""
+
+    def _task_start(self, task: Task, prefix: Optional[str] = None) -> None:
+        self._end_task()
+        super()._task_start(task, prefix)
+        self._timer = threading.Timer(_SLOW_TASK_S, self._display.display, [f"running: {task.name or task.action} ..."])
+        self._timer.daemon = True
+        self._timer.start()
+
+    def _end_task(self) -> None:
+        if self._timer:
+            self._timer.cancel()
+        for name, hosts in self._changed_hosts.items():
+            self._display.display(f"changed: [{', '.join(sorted(hosts))}] {name}", color=constants.COLOR_CHANGED)
+        self._changed_hosts = {}
+
+    def v2_runner_on_ok(self, result: TaskResult) -> None:
+        """Print warnings and messages, and remember a change."""
+        task = _get_part(result, "task")
+        if result.is_changed():
+            self._changed_hosts.setdefault(result.task_name, []).append(self.host_label(result))
+        self._handle_warnings(_get_part(result, "result"))
+        if not (task.loop or result.is_changed()):
+            self._print_message(result)
+
+    def v2_runner_item_on_ok(self, result: TaskResult) -> None:
+        """Print warnings and messages."""
+        self._handle_warnings(_get_part(result, "result"))
+        self._print_message(result)
+
+    def _print_message(self, result: TaskResult) -> None:
+        task, data = _get_part(result, "task"), _get_part(result, "result")
+        if task.action.rpartition(".")[2] == "debug":
+            message = data["msg"] if "msg" in data else self._dump_results(data)
+            for line in message if isinstance(message, list) else [message]:
+                self._display.display(str(line) if task.run_once else f"{self.host_label(result)}: {line}")
+
+    def v2_runner_on_failed(self, result: TaskResult, ignore_errors: bool = False) -> None:
+        """Keep the reason of a stop for the end. Print other failures as Ansible does."""
+        task, data = _get_part(result, "task"), _get_part(result, "result")
+        if task.action not in _STOP_ACTIONS or task.loop or ignore_errors or "msg" not in data:
+            super().v2_runner_on_failed(result, ignore_errors)
+            return
+        self._handle_warnings(data)
+        reason = str(data["msg"]).strip()
+        if not reason.startswith(STOPS_ON_ALL_HOSTS):
+            # A role that rescues a stop repeats its reason, and adds advice.
+            self._stop_reasons = [*(earlier for earlier in self._stop_reasons if earlier not in reason), reason]
+
+    def v2_playbook_on_stats(self, stats: object) -> None:
+        """Print the recap, and why the run has stopped."""
+        self._end_task()
+        super().v2_playbook_on_stats(stats)
+        print_section("Stopped", *self._stop_reasons, color=constants.COLOR_ERROR)
+        self._stop_reasons = []

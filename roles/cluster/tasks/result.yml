@@ -1,0 +1,16 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Show the result
+  steadfast.ha.cluster_result:
+    system: "{{ cluster_system }}"
+  register: __cluster_result
+  run_once: true
+
+- name: Save the result for AWX and for the JSON output
+  ansible.builtin.set_stats:
+    data:
+      ha_result: "{{ __cluster_result.result }}"
+    aggregate: false
+  run_once: true
+  when: __maintain_node is not defined

@@ -1,0 +1,38 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The callback brief hides only what has nothing to say."""
+
+from pathlib import Path
+
+from play_sandbox import conftest
+
+PLAYBOOK = """
+- hosts: all
+  gather_facts: false
+  tasks:
+    - {name: Quiet, set_fact: {color: red}}
+    - {name: Skipped, fail: , when: false}
+    - {name: Paint, set_fact: {color: blue}, changed_when: true}
+    - {name: Message, debug: {msg: "item {{ item }}"}, loop: [1], run_once: true}
+    - {name: Variable, debug: {var: color}, run_once: true}
+    - {name: Hidden, debug: {msg: "hunter{{ 1 + 1 }}"}, no_log: true}
+    - {name: Warn, find: {paths: /no/such/directory}, run_once: true}
+    - {name: Foreign, command: ls /no/such/file, ignore_errors: true, run_once: true}
+    - block: [{steadfast.ha.cluster_stop: {msg: the disk is full}}]
+      rescue: [{steadfast.ha.cluster_stop: {msg: "the disk is full.\\nFree it."}}]
+"""
+
+
+def test_changes_messages_warnings_and_errors_are_shown_and_a_stop_comes_last(tmp_path: Path) -> None:
+    (tmp_path / "play.yml").write_text(PLAYBOOK)
+    arguments = ["-i", "a,b", "-c", "local", "-e", "ansible_python_interpreter=/usr/bin/python3", "play.yml"]
+    result = conftest.ansible_playbook(*arguments, cwd=tmp_path, ANSIBLE_STDOUT_CALLBACK="steadfast.ha.brief")
+    assert result.returncode == 2
+    assert result.stdout.startswith("changed: [a, b] Paint\nitem 1\n")
+    assert "color: blue" in result.stdout
+    assert "/no/such/directory" in result.stderr
+    assert "callback" not in result.stderr.lower()
+    assert "No such file" in result.stdout
+    assert result.stdout.endswith("the disk is full.\nFree it.\n")
+    assert result.stdout.count("the disk is full") == 1
+    assert not [word for word in ("hunter2", "Skipped", "ok: ", "has the reason") if word in result.stdout]
