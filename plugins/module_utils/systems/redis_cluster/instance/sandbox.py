@@ -28,6 +28,7 @@ from .local import read_settings
 #: A start without data takes a fraction of a second.
 START_SECONDS = 15.0
 _ATTEMPTS = 4
+_SPELLING_ADVICE = ". Check its spelling in redis_cluster_config, or in your template"
 
 
 class ConfigRejected(Exception):
@@ -125,11 +126,12 @@ def _parse_log(log: str, config: Config) -> FileError:
     directives = _list_safe_directives(config)
     if (match := re.search(r"at line (\d+)\n>>>", log)) and int(match[1]) <= len(directives):
         directive = directives[int(match[1]) - 1]
-        return directive.make_error(f"{directive.name}: {lines[-1]}")
+        advice = _SPELLING_ADVICE if lines[-1].startswith("Bad directive") else ""
+        return directive.make_error(f"{directive.name}: {lines[-1]}{advice}")
     # Redis 8 keeps an unknown directive for its modules, and quotes it later.
     unresolved = re.search(r"Unresolved Configuration.*\n.*>>> '([^\s']+)", log)
     if unresolved:
-        return config.make_error(unresolved[1].lower(), f"{unresolved[1]}: Bad directive")
+        return config.make_error(unresolved[1].lower(), f"{unresolved[1]}: Bad directive{_SPELLING_ADVICE}")
     if match := re.search(r"users\.acl:(\d+):? ?(.*?)(\. |$)", log, re.MULTILINE):
         return FileError(config.get("aclfile"), int(match[1]), re.sub(r"'[><#!][^ ]*'", "'***'", match[2]))
     return FileError(config.path, 0, " / ".join(lines[-4:]) or "it does not answer")
