@@ -22,6 +22,7 @@ import threading
 from typing import Any, Optional
 
 from ansible import constants
+from ansible.executor.stats import AggregateStats
 from ansible.playbook.task import Task
 from ansible.plugins.callback.default import CallbackModule as DefaultCallback
 
@@ -31,8 +32,10 @@ from ..plugin_utils.output import STOPS_ON_ALL_HOSTS, print_section
 TaskResult = Any
 
 _SLOW_TASK_S = 10
-#: Actions that fail with a message for the operator, and with no other data.
-_STOP_ACTIONS = ("steadfast.ha.cluster_stop", "steadfast.ha.drill_step")
+#: Actions whose failure is about the whole cluster.
+_CLUSTER_ACTIONS = ("steadfast.ha.cluster_stop", "steadfast.ha.drill_step")
+#: If these fail, their message is all that the operator needs.
+_REFUSING_ACTIONS = (*_CLUSTER_ACTIONS, "validate_argument_spec", "ansible.builtin.fail", "ansible.builtin.assert")
 
 
 def _get_part(result: TaskResult, name: str) -> Any:
@@ -49,7 +52,8 @@ class CallbackModule(DefaultCallback):
         super().__init__()
         #: task -> the hosts that it has changed, until the next task begins
         self._changed_hosts: dict[str, list[str]] = {}
-        self._stop_reasons: list[str] = []
+        #: message -> its hosts
+        self._refusals: dict[str, list[str]] = {}
         self._timer: Optional[threading.Timer] = None
 
     def set_options(self, *arguments: object, **keywords: object) -> None:
@@ -108,20 +112,26 @@ class CallbackModule(DefaultCallback):
                 self._display.display(str(line) if task.run_once else f"{self.host_label(result)}: {line}")
 
     def v2_runner_on_failed(self, result: TaskResult, ignore_errors: bool = False) -> None:
-        """Keep the reason of a stop for the end. Print other failures as Ansible does."""
+        """Keep a refusal for the end. Print other failures at once, as Ansible does."""
         task, data = _get_part(result, "task"), _get_part(result, "result")
-        if task.action not in _STOP_ACTIONS or task.loop or ignore_errors or "msg" not in data:
+        if not task.action.endswith(_REFUSING_ACTIONS) or task.loop or ignore_errors or "msg" not in data:
             super().v2_runner_on_failed(result, ignore_errors)
             return
         self._handle_warnings(data)
         reason = str(data["msg"]).strip()
-        if not reason.startswith(STOPS_ON_ALL_HOSTS):
-            # A role that rescues a stop repeats its reason, and adds advice.
-            self._stop_reasons = [*(earlier for earlier in self._stop_reasons if earlier not in reason), reason]
+        if reason.startswith(STOPS_ON_ALL_HOSTS):
+            return
+        hosts = (
+            [] if task.action.endswith(_CLUSTER_ACTIONS) else [*self._refusals.get(reason, []), self.host_label(result)]
+        )
+        # A role that rescues a refusal repeats it, and adds advice.
+        self._refusals = {earlier: names for earlier, names in self._refusals.items() if earlier not in reason}
+        self._refusals[reason] = hosts
 
-    def v2_playbook_on_stats(self, stats: object) -> None:
+    def v2_playbook_on_stats(self, stats: AggregateStats) -> None:
         """Print the recap, and why the run has stopped."""
         self._end_task()
         super().v2_playbook_on_stats(stats)
-        print_section("Stopped", *self._stop_reasons, color=constants.COLOR_ERROR)
-        self._stop_reasons = []
+        reasons = [f"{', '.join(sorted(hosts))}: {text}" if hosts else text for text, hosts in self._refusals.items()]
+        print_section("Stopped" if stats.failures else "Rescued", *reasons, color=constants.COLOR_ERROR)
+        self._refusals = {}

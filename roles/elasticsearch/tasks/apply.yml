@@ -6,7 +6,7 @@
   # When nodes change together, the others have to start although one fails.
   any_errors_fatal: false
   block:
-    - name: Stop the node
+    - name: Stop the node if it runs
       steadfast.ha.elasticsearch_step:
         config: "{{ __elasticsearch_config }}"
         step: stop

@@ -18,6 +18,8 @@ PLAYBOOK = """
     - {name: Hidden, debug: {msg: "hunter{{ 1 + 1 }}"}, no_log: true}
     - {name: Warn, find: {paths: /no/such/directory}, run_once: true}
     - {name: Foreign, command: ls /no/such/file, ignore_errors: true, run_once: true}
+    - block: [{validate_argument_spec: {argument_spec: {color: {type: int, description: "Skip{{ 'ped' }}"}}}}]
+      rescue: [{set_fact: {color: 1}}]
     - block: [{steadfast.ha.cluster_stop: {msg: the disk is full}}]
       rescue: [{steadfast.ha.cluster_stop: {msg: "the disk is full.\\nFree it."}}]
 """
@@ -32,6 +34,7 @@ def test_changes_messages_warnings_and_errors_are_shown_and_a_stop_comes_last(tm
     assert "color: blue" in result.stdout
     assert "/no/such/directory" in result.stderr
     assert "callback" not in result.stderr.lower()
+    assert "a, b: Validation of arguments failed" in result.stdout
     assert "No such file" in result.stdout
     assert result.stdout.endswith("the disk is full.\nFree it.\n")
     assert result.stdout.count("the disk is full") == 1

@@ -268,13 +268,17 @@ def _check_first_password(cluster: ElasticsearchCluster, is_new: bool) -> list[s
     A cluster that gets its users now knows only the password in its keystore.
     """
     had_users = any(state["settings"].get(settings.TLS) == "true" for state in cluster.states.values())
-    return [
-        f"{host}: the first password of the user elastic comes from the keystore. Set bootstrap.password in "
+    message = (
+        "the first password of the user elastic comes from the keystore. Set bootstrap.password in "
         "elasticsearch_keystore to the value of elasticsearch_password"
+    )
+    hosts = [
+        host
         for host, config in cluster.configs.items()
         if is_secured(config) and config["user"] == "elastic" and (is_new or not had_users)
         if config["keystore"].get("bootstrap.password") != config["password"]
     ]
+    return [f"{', '.join(hosts)}: {message}"] if hosts else []
 
 
 def _check_enough_data_nodes(view: NodeView, staying: Sequence[Member], unusable: Sequence[str]) -> list[str]:

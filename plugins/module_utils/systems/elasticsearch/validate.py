@@ -147,7 +147,7 @@ def _list_missing_prerequisites(node: Node, config: Config, will_start: bool) ->
         elif will_start and _read_owner(directory) != user:
             steps.append(f"give {directory} to the user {user}")
     packages = config["packages"] if will_start else []
-    return steps + [f"install {package}" for package in packages if not any(read_versions(node.run, package))]
+    return [f"install {package}" for package in packages if not any(read_versions(node.run, package))] + steps
 
 
 def _read_owner(path: str) -> str:

@@ -21,6 +21,7 @@ from .cib.types import Clone, Configuration, Group, Primitive, WebServer
 from .layout import DEFAULT_LAYOUT, Layout, get_key_path
 from .types import Params, VariableParams
 from .uninstall import check_former_files
+from .units import list_declared_units
 
 #: what ``ha_secrets`` can name
 _SECRETS = ("key", "password", "certificate")
@@ -103,16 +104,6 @@ def _list_expected_resources(configuration: Configuration) -> dict[str, str]:
     names += [f"{server['name']}-{part}" for server in servers for part in ("vip", "server")]
     addresses = {name: normalize_address(vip["address"]) for name, vip in list_vips(configuration)}
     return {name: addresses.get(name, "") for name in names if stopped.isdisjoint(list_containers(configuration, name))}
-
-
-def list_declared_units(configuration: Configuration) -> list[str]:
-    """Return the systemd units that the resources start."""
-    units = [server["unit"] for server in configuration["web_servers"]]
-    for resource in configuration["resources"]:
-        service, agent = resource.get("service"), resource.get("agent") or ""
-        if service or agent.startswith("systemd:"):
-            units.append(service["unit"] if service else agent.removeprefix("systemd:"))
-    return units
 
 
 def _check_node_services(configuration: Configuration, modes: Mapping[str, str]) -> Iterator[str]:

@@ -13,9 +13,9 @@ from ...uninstall.types import Footprint, describe_stopped_services
 from . import layout as paths
 from .cib.elements import LINK_ID_PREFIX
 from .corosync.changes import compare_keys
-from .params import list_declared_units
 from .state import summarize_file
 from .types import Config, Params
+from .units import list_declared_units
 
 _QNETD_NOTE = "qnetd is removed, too, if the role has installed it and it serves no other cluster"
 _SET_PROPERTY = ["crm_attribute", "--type=crm_config"]
