@@ -292,7 +292,7 @@ argument_specs:
             type: path
             description: PKCS#12 file with the authorities, in place of C(ca_file). Without both, the role trusts the root in C(keystore_file).
           truststore_password: *store_password
-        description: TLS for clients; none when empty.
+        description: Your own certificate for clients. When empty, HTTP uses the CA in O(elasticsearch_ca_dir), or without that no TLS.
       elasticsearch_user:
         type: str
         default: elastic
