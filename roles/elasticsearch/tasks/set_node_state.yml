@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Wait until the node is {{ __elasticsearch_plan.details.state }}
+- name: Ask the cluster, and wait until the node of the plan is {{ __elasticsearch_plan.details.state }}
   steadfast.ha.elasticsearch_node:
     user: "{{ elasticsearch_user }}"
     password: "{{ elasticsearch_password }}"

@@ -20,6 +20,11 @@ from .shards import MOVING
 from .state import NO_VIEW
 from .types import ElasticsearchCluster, Member, NodeView
 
+_ROTATE_PASSWORD = (
+    "If the password in the inventory is new, put the former one into elasticsearch_former_password, and run "
+    "steadfast.ha.elasticsearch_rotate -e ha_secrets=password"
+)
+
 
 def plan_change(cluster: ElasticsearchCluster) -> Plan:
     """Return what the run does. Raises ValidationError with every reason against it."""
@@ -72,7 +77,8 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
             *(stop_errors[rolling_hosts[0]] if rolling_hosts and not starting else []),
             *_check_unsafe_changes(cluster, view, changing),
         ]
-        errors += [*unsafe, *stop_warnings, RESTART_ALL] if unsafe else []
+        advice = _ROTATE_PASSWORD if any(": 401 " in error for error in unsafe) else RESTART_ALL
+        errors += [*unsafe, *stop_warnings, advice] if unsafe else []
     raise_errors(errors)
 
     steps = []
