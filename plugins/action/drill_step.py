@@ -27,6 +27,7 @@ from ..plugin_utils.drill_health import assess_states
 from ..plugin_utils.drill_settings import DrillVariables
 from ..plugin_utils.drill_store import load_machine, save_machine
 from ..plugin_utils.no_log import run_hidden
+from ..plugin_utils.output import print_section
 from ..plugin_utils.systems import SYSTEMS
 from ..plugin_utils.variables import to_builtin
 from .cluster_stop import StopError
@@ -61,7 +62,10 @@ class ActionModule(ActionBase):
         if self._machine.phase is phase and self._machine.pending[:1] == [host]:
             handle_reply(self._machine, self._execute_request(build_request(self._machine), host), self._assess)
             for message in self._machine.messages:
-                Display().display(message)
+                if phase is Phase.PLAN:
+                    print_section("Plan: drill", message)
+                else:
+                    Display().display(message)
             self._machine.messages = []
             save_machine(self._machine)
         elif phase not in _MAY_FAIL:
@@ -88,7 +92,9 @@ class ActionModule(ActionBase):
             # Only here and in the phase JUDGE: Jinja and the templates take time to load.
             from ..plugin_utils.drill_report import render_summary  # noqa: PLC0415
 
-            Display().display(render_summary(machine.report_dir, None if machine.progress else machine.verdicts))
+            print_section(
+                "Result: drill", render_summary(machine.report_dir, None if machine.progress else machine.verdicts)
+            )
         if failure := find_failure(machine):
             _stop_play(failure)
         if not machine.settings.may_break and not self._is_check_mode():

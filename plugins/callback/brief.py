@@ -51,7 +51,7 @@ class CallbackModule(DefaultCallback):
     def __init__(self) -> None:
         super().__init__()
         #: task -> the hosts that it has changed, until the next task begins
-        self._changed_hosts: dict[str, list[str]] = {}
+        self._changed_hosts: dict[str, set[str]] = {}
         #: message -> its hosts
         self._refusals: dict[str, list[str]] = {}
         self._timer: Optional[threading.Timer] = None
@@ -91,18 +91,20 @@ class CallbackModule(DefaultCallback):
         self._changed_hosts = {}
 
     def v2_runner_on_ok(self, result: TaskResult) -> None:
-        """Print warnings and messages, and remember a change."""
-        task = _get_part(result, "task")
-        if result.is_changed():
-            self._changed_hosts.setdefault(result.task_name, []).append(self.host_label(result))
-        self._handle_warnings(_get_part(result, "result"))
-        if not (task.loop or result.is_changed()):
-            self._print_message(result)
+        """Treat a task like one item of a loop."""
+        if not _get_part(result, "task").loop:
+            self.v2_runner_item_on_ok(result)
+        else:
+            self._handle_warnings(_get_part(result, "result"))
 
     def v2_runner_item_on_ok(self, result: TaskResult) -> None:
-        """Print warnings and messages."""
+        """Print warnings and messages, and remember a change."""
         self._handle_warnings(_get_part(result, "result"))
-        self._print_message(result)
+        if result.is_changed():
+            host = self.host_label(result).rpartition(" -> ")[2].partition("(")[0]
+            self._changed_hosts.setdefault(result.task_name, set()).add(host)
+        else:
+            self._print_message(result)
 
     def _print_message(self, result: TaskResult) -> None:
         task, data = _get_part(result, "task"), _get_part(result, "result")

@@ -158,5 +158,5 @@ def plan_maintenance(
         reason = "an earlier run has stopped here" if marks[node] else "it serves" if served[node] else "it is idle"
         reason += f"; you have drained {', '.join(kept)}, which stays so" if kept else ""
         action = f"drain {' and '.join(drained)}, {work}, verify, undrain" if drained else f"{work}, verify"
-        steps.append(Step(node, action, reason, "a planned move" if served[node] else "nothing"))
+        steps.append(Step(node, action, reason, "at most a move" if served[node] else "nothing"))
     return steps, stages

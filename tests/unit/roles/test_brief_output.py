@@ -13,6 +13,7 @@ PLAYBOOK = """
     - {name: Quiet, set_fact: {color: red}}
     - {name: Skipped, fail: , when: false}
     - {name: Paint, set_fact: {color: blue}, changed_when: true}
+    - {name: Far, set_fact: {x: 1}, changed_when: true, delegate_to: "{{ item }}", loop: [b], run_once: true}
     - {name: Message, debug: {msg: "item {{ item }}"}, loop: [1], run_once: true}
     - {name: Variable, debug: {var: color}, run_once: true}
     - {name: Hidden, debug: {msg: "hunter{{ 1 + 1 }}"}, no_log: true}
@@ -30,7 +31,7 @@ def test_changes_messages_warnings_and_errors_are_shown_and_a_stop_comes_last(tm
     arguments = ["-i", "a,b", "-c", "local", "-e", "ansible_python_interpreter=/usr/bin/python3", "play.yml"]
     result = conftest.ansible_playbook(*arguments, cwd=tmp_path, ANSIBLE_STDOUT_CALLBACK="steadfast.ha.brief")
     assert result.returncode == 2
-    assert result.stdout.startswith("changed: [a, b] Paint\nitem 1\n")
+    assert result.stdout.startswith("changed: [a, b] Paint\nchanged: [b] Far\nitem 1\n")
     assert "color: blue" in result.stdout
     assert "/no/such/directory" in result.stderr
     assert "callback" not in result.stderr.lower()

@@ -210,7 +210,7 @@ def list_lost_redundancy(view: View) -> list[str]:
         for name, indices in view["only_copies"].items()
     ]
     if needed := [name for name in view["members"] if is_needed_for_quorum(view, name)]:
-        is_drain = view["excluded_voters"] and len(view["eligible"]) >= 3
+        is_drain = view["excluded_voters"] and len({*view["eligible"], *view["excluded_voters"]}) >= 3
         advice = "This lasts as long as the drain" if is_drain else "Run three master-eligible nodes"
         warnings.append(f"no master can be elected if {' or '.join(needed)} fails. {advice}")
     if view["excluded_voters"]:
