@@ -233,10 +233,10 @@ def _plan_cib(change: ClusterChange) -> Iterator[_PhaseStep]:
     """Yield a step for each change of the CIB, and for each move of a resource that it causes."""
     validation = change.cluster.validations[change.coordinator]
     stops = "; ".join(f"{name} stops on {', '.join(hosts)}" for name, hosts in _find_running_twice(change))
-    clients = "see below" if validation["cib_moves"] else stops or "nothing"
+    clients = "see below" if validation["cib_moves"] or stops else "nothing"
     for message in validation["cib_changes"]:
         yield Phase.CIB, Step(change.coordinator, "change the CIB", message, clients)
-    for message in validation["cib_moves"]:
+    for message in validation["cib_moves"] or ([stops] if stops and validation["cib_changes"] else []):
         yield Phase.CIB, Step(change.coordinator, "wait for the cluster", "the CIB changes", message)
 
 

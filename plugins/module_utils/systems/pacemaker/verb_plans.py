@@ -80,6 +80,9 @@ def plan_rotate(cluster: PacemakerCluster) -> Plan:
     changed = {
         "key": any(own["current_authkey"] != cluster.values[host]["authkey"] for host, own in cluster.params.items()),
         "tokens of pcs": "pcs" in plan.tasks,
+        f"password of {params['layout']['user']}": any(
+            "password" in own["pcs_reason"] for own in cluster.validations.values()
+        ),
         "certificate": "certificate" in plan.tasks,
     }
     outcome = f"Replaced: {', '.join(name for name, is_new in changed.items() if is_new) or 'nothing'}."
