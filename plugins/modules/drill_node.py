@@ -17,6 +17,9 @@ attributes:
     description: Is skipped.
     support: none
 options:
+  process:
+    description: A process that was started by hand, as its system has read it. It gets a unit until the next boot.
+    type: dict
   start_unit:
     description: A unit that is started if it is neither running nor about to start.
     type: str
@@ -86,12 +89,13 @@ files:
 
 import os
 import time
+from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host import network, systemd
 from ansible_collections.steadfast.ha.plugins.module_utils.host.listeners import read_listeners
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.client_files import read_client_file
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process_unit import attach_process, notice_exit
 
 
 def run_shell(module: AnsibleModule, command: str) -> tuple[int, str, str]:
@@ -106,6 +110,7 @@ def run_shell(module: AnsibleModule, command: str) -> tuple[int, str, str]:
 
 def start_unit(module: AnsibleModule, name: str) -> bool:
     """Return whether the unit had to be started. Raises HostError."""
+    notice_exit(module.run_command, name)
     unit = systemd.read_unit(module.run_command, name, "LoadState", "ActiveState", "Job")
     if unit.get("LoadState") != "loaded" or unit.get("ActiveState") not in ("inactive", "failed") or unit.get("Job"):
         return False
@@ -131,6 +136,7 @@ def main() -> None:
     """Run the module."""
     module = AnsibleModule(
         argument_spec={
+            "process": {"type": "dict"},
             "start_unit": {"type": "str"},
             "heal_command": {"type": "str"},
             "wait_command": {"type": "str"},
@@ -142,17 +148,19 @@ def main() -> None:
     )
     params = module.params
     try:
+        if params["process"]:
+            attach_process(module.run_command, params["process"])
         has_started = bool(params["start_unit"]) and start_unit(module, params["start_unit"])
         heal_problem = repeat_command(module, params["heal_command"], 0)[1]
         has_waited, problem = repeat_command(module, params["wait_command"], params["timeout"])
         outputs = {name: run_shell(module, command) for name, command in params["commands"].items()}
         interfaces, listeners = network.read_interfaces(module.run_command), read_listeners(module.run_command)
-        files = {name: read_client_file(path) for name, path in params["files"].items()}
+        files = {name: Path(path).read_text("utf-8", "replace") for name, path in params["files"].items()}
     except (HostError, OSError) as error:
         module.fail_json(msg=str(error))
     everywhere = [entry for entry in listeners if entry["address"] in ("*", "0.0.0.0", "::")]
     module.exit_json(
-        changed=has_started or bool(params["heal_command"]),
+        changed=has_started or bool(params["heal_command"] or params["process"]),
         addresses=[entry["address"] for name, entries in interfaces.items() if name != "lo" for entry in entries],
         ports=sorted({entry["port"] for entry in everywhere if entry["protocol"] == "tcp"}),
         host_name=os.uname().nodename,

@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import Enum
 from typing import Optional
@@ -59,6 +59,8 @@ class ClientFile:
     node: str = ""
     path: str = ""
     text: str = field(default="", repr=False)
+    #: takes what the probes need out of the text of the file; it has to survive ``pickle``
+    extract: Callable[[str], str] = str
 
 
 @dataclass(frozen=True)
@@ -86,6 +88,10 @@ class Profile:
     probes: Sequence[ProbeOptions]
     #: Node -> what its faults may cost. A node that is not listed serves no client, and may cost nothing.
     bounds: Mapping[str, Mapping[Effect, Bound]]
+    #: Node -> the ``host.process_unit.ProcessUnit`` of its entry in ``units``, if that was started by hand.
+    processes: Mapping[str, Mapping[str, object]] = field(default_factory=dict)
+    #: All members are on the holder, so that only the loss of its unit can be survived. The client runs there, too.
+    is_one_machine: bool = False
     #: further daemons of the cluster itself; their loss is judged like that of ``units``
     other_units: Sequence[str] = ()
     #: a unit that the cluster starts where it belongs -> an address that it moves with, or ''

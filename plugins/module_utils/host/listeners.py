@@ -20,6 +20,9 @@ _PROCESS_NAME_LENGTH = 15
 #: SSH, rpcbind, pcsd, LLMNR and node_exporter: they belong to the node, not to a service of the cluster
 _NODE_PORTS = (22, 111, 2224, 5355, 9100)
 
+#: of the units that ``process_unit`` writes. They count as no unit.
+BY_HAND_PREFIX = "steadfast-by-hand-"
+
 
 class Listener(TypedDict):
     """A socket that waits for clients."""
@@ -143,4 +146,4 @@ def _normalize_address(host: str) -> str:
 def read_unit_name(pid: str) -> str:
     """Return the service that a process belongs to, without its suffix; or ''."""
     units = re.findall(r"/([^/\n]+)\.service(?=/|$)", read_text(f"/proc/{pid}/cgroup"), re.MULTILINE)
-    return units[-1] if units else ""
+    return units[-1] if units and not units[-1].startswith(BY_HAND_PREFIX) else ""

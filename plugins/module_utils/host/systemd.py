@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import TypedDict
 
 from .files import read_text
+from .listeners import BY_HAND_PREFIX
 from .process import Run, read_environment, run_checked
 
 #: property -> value, as ``systemctl show`` prints them
@@ -84,7 +85,11 @@ def list_commands(run: Run, *words: str) -> dict[str, list[str]]:
     }
     patterns = [pattern for word in words for pattern in (f"{word}.service", f"*{word}*.service")]
     units = read_units(run, [*sorted(names), *patterns], "ExecStart")
-    return {name: command for name, unit in units.items() if (command := parse_command(unit))}
+    return {
+        name: command
+        for name, unit in units.items()
+        if not name.startswith(BY_HAND_PREFIX) and (command := parse_command(unit))
+    }
 
 
 def parse_command(unit: Unit) -> list[str]:

@@ -40,6 +40,8 @@ def describe_client(machine: Machine) -> str:
     """Return who the client is, and why."""
     if machine.settings.client:
         return f"{machine.client} (drill_client)"
+    if machine.client != CONTROLLER and machine.cluster.profile and machine.cluster.profile.is_one_machine:
+        return f"{machine.client}, which has all members"
     return "the controller" if machine.client == CONTROLLER else f"{machine.client}, which cannot become the holder"
 
 
@@ -52,6 +54,8 @@ def list_candidates(machine: Machine) -> list[str]:
         return []
     if settings.client:
         return [settings.client]
+    if cluster.profile and cluster.profile.is_one_machine and probes:
+        return [cluster.profile.holder]
     bystanders = list(cluster.profile.bystanders[:1]) if cluster.profile else []
     if any(facts.get("is_controller") for facts in cluster.facts.values()):
         machine.rejected_clients["the controller"] = "it is a node of the cluster"
@@ -101,13 +105,16 @@ def finish_client_choice(machine: Machine, _assess: Assess) -> Phase:
 
 
 def list_probe_hosts(machine: Machine) -> list[str]:
-    """Return the nodes that have files for the probes, and then the client."""
-    return [*dict.fromkeys(node for node, _path in _list_missing_files(machine).values()), machine.client]
+    """Return the node whose process needs a unit, those that have files for the probes, and then the client."""
+    targets = [machine.current.planned.target] if machine.current.process else []
+    return [*targets, *dict.fromkeys(node for node, _path in _list_missing_files(machine).values()), machine.client]
 
 
 def request_probes(machine: Machine, host: str) -> Request:
-    """Read passwords and certificates on a node, or start the probes."""
+    """Give a process its unit, read passwords and certificates on a node, or start the probes."""
     settings, profile = machine.settings, machine.cluster.profile
+    if machine.current.process:
+        return Request(node={"process": machine.current.process})
     if missing := _list_missing_files(machine):
         return Request(node={"files": {name: path for name, (node, path) in missing.items() if node == host}})
     files = profile.files if profile and not settings.probes else {}
@@ -127,7 +134,9 @@ def request_probes(machine: Machine, host: str) -> Request:
 
 def handle_probe_start(machine: Machine, host: str, reply: Reply) -> None:
     """Store the files that a node has returned. Fail the series if the probes did not start or are not steady."""
-    machine.client_files.update(reply.node.get("files", {}))
+    files = machine.cluster.profile.files if machine.cluster.profile else {}
+    machine.client_files.update({name: files[name].extract(text) for name, text in reply.node.get("files", {}).items()})
+    machine.current.process = None
     machine.current.began_ns = reply.at_ns
     if reply.error:
         where = "the controller" if host == CONTROLLER else host

@@ -4,7 +4,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from typing import Optional
 
 from ..analysis.clock import Clock
 from ..analysis.measures import EVERY_PROBE
@@ -17,7 +18,7 @@ from .client import describe_client, list_probes
 from .names import find_missing_names
 from .series import format_title, suggest_word
 from .state import Machine, Measurement, Phase
-from .steps import PlannedStep, find_data_risk, plan_steps
+from .steps import PlannedStep, find_data_risk, has_local_standby, plan_steps
 from .types import Assess, DrillError, Reply, Request
 
 _GOOD = ("pass", "measured")
@@ -27,6 +28,8 @@ _UNKNOWN_CLOCK = Clock(offset_ns=0, uncertainty_ns=10**9)
 def finish_plan(machine: Machine, _assess: Assess) -> Phase:
     """Print the plan. Raises DrillError if one of its steps must not run."""
     settings, cluster, probes = machine.settings, machine.cluster, list_probes(machine)
+    if cluster.profile and cluster.profile.is_one_machine and not (settings.drills or machine.progress):
+        machine.queue = [drill for drill in machine.queue if drill["steps"][-1]["fault"] == "service_start"]
     steps: list[PlannedStep] = []
     for drill in machine.queue:
         steps += plan_steps(settings, cluster, drill["steps"], probes, steps[-1].target if steps else "")
@@ -41,6 +44,12 @@ def finish_plan(machine: Machine, _assess: Assess) -> Phase:
     rows = [[planned.title, planned.target, _describe_effect(planned)] for planned in steps]
     lines += ["", format_table(["FAULT", "NODE (NOW)", "CLIENTS NOTICE"], rows)]
     lines += ["", profile.warning] if profile and profile.warning else []
+    if profile and profile.processes:
+        lines += [
+            "",
+            f"On {', '.join(profile.processes)}, the process has no unit. The drill gives it one until the next boot, "
+            "with its user, command and environment. After a restart, its standard output is in the journal.",
+        ]
     if not settings.probes and {probe["kind"] for probe in probes} == {"icmp"}:
         lines += ["", "Only ping is measured. To measure a service, too, name its ports in ha_client_ports."]
     machine.messages.append("\n".join(line.rstrip() for line in lines))
@@ -173,7 +182,12 @@ def _check_steps(machine: Machine, steps: Sequence[PlannedStep]) -> None:
                 f"'{planned.title}' would heal before the cluster has failed over, which may take "
                 f"{format_seconds(planned.missed_failover_ms)}. Raise drill_max_downtime."
             )
-        if planned.target == machine.client:
+        if planned.fault in ("power_off", "reboot") and _get_process(machine, planned.target):
+            raise DrillError(
+                f"After '{planned.title}', no unit would start the process on {planned.target}. "
+                "Use the fault 'isolate', or adopt the cluster first."
+            )
+        if planned.target == machine.client and not has_local_standby(planned, machine.cluster):
             raise DrillError(f"'{planned.title}' would break the client {machine.client}. Set another drill_client.")
         is_controller = machine.cluster.facts[planned.target].get("is_controller")
         if is_controller and planned.fault in ("isolate", "reboot"):
@@ -182,6 +196,11 @@ def _check_steps(machine: Machine, steps: Sequence[PlannedStep]) -> None:
             raise DrillError(
                 f"'{planned.title}' can destroy stored data: {risk}. To accept that, add -e drill_allow_data_loss=yes."
             )
+
+
+def _get_process(machine: Machine, node: str) -> Optional[Mapping[str, object]]:
+    profile = machine.cluster.profile
+    return profile.processes.get(node) if profile and not machine.settings.service else None
 
 
 def _begin_step(machine: Machine) -> Phase:
@@ -194,6 +213,8 @@ def _begin_step(machine: Machine) -> Phase:
     planned = machine.steps[len(machine.step_verdicts)]
     machine.measurement_count += 1
     machine.measurement = Measurement(f"{machine.settings.id}-{machine.measurement_count}", planned)
+    if planned.target not in machine.broken_nodes:
+        machine.measurement.process = _get_process(machine, planned.target)
     machine.last_target = planned.target
     return Phase.PROBE
 

@@ -6,10 +6,11 @@ from __future__ import annotations
 
 import shlex
 
+from ..fault.safety import ACCEPT_QUORUM_LOSS
 from .nodes import find_stopped_unit
 from .series import RETURNS
 from .state import ActiveFault, Machine, Phase
-from .steps import get_unit
+from .steps import get_unit, has_local_standby
 from .types import Assess, Reply, Request
 
 #: a return -> the fault that it ends
@@ -28,6 +29,7 @@ def request_fault(machine: Machine, host: str) -> Request:
     settings, planned = machine.settings, machine.current.planned
     if planned.fault == "heal":
         return _build_heal_request(machine, machine.faults[-1]) if machine.faults else Request()
+    consent = planned.step.get("accept_quorum_loss") or settings.accept_quorum_loss
     return Request(
         reads_clock=host not in machine.clocks,
         fault={
@@ -39,7 +41,7 @@ def request_fault(machine: Machine, host: str) -> Request:
             "members": list(settings.nodes),
             "quorum": settings.quorum,
             "faulted": machine.broken_nodes,
-            "accept_quorum_loss": planned.step.get("accept_quorum_loss") or settings.accept_quorum_loss,
+            "accept_quorum_loss": ACCEPT_QUORUM_LOSS if has_local_standby(planned, machine.cluster) else consent,
             "max_seconds": planned.max_seconds,
             "recovery_command": _build_recovery_command(machine),
             "keep_record": False,

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import os
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from enum import Enum
 from typing import Optional
@@ -55,6 +56,8 @@ class Measurement:
     logs: dict[str, str] = field(default_factory=dict)
     notes: list[str] = field(default_factory=list)
     began_ns: int = 0
+    #: see ``Profile.processes``; None once it has its unit
+    process: Optional[Mapping[str, object]] = None
     #: the nodes that were asked for their logs, and to start what the fault has left stopped
     visited: set[str] = field(default_factory=set)
 

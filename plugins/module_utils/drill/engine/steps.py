@@ -149,6 +149,13 @@ def find_data_risk(planned: PlannedStep, cluster: Cluster) -> str:
     return cluster.profile.data_risk if cluster.profile and planned.fault in _SPLITS else ""
 
 
+def has_local_standby(planned: PlannedStep, cluster: Cluster) -> bool:
+    """Return whether a step concerns only one of the members that share the only machine."""
+    profile = cluster.profile
+    is_of_unit = planned.fault in _UNIT_FAULTS and profile and planned.options.get("unit") in profile.units.values()
+    return bool(profile and profile.is_one_machine and (is_of_unit or planned.fault == "heal"))
+
+
 def get_unit(settings: Settings, cluster: Cluster, node: str) -> str:
     """Return the unit that a fault acts on, or ''."""
     return settings.service or (cluster.profile.units.get(node, "") if cluster.profile else "")

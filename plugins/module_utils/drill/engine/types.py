@@ -124,6 +124,7 @@ class Settings:
 class NodeArguments(TypedDict, total=False):
     """The options of the module drill_node."""
 
+    process: Mapping[str, object]
     start_unit: str
     heal_command: str
     wait_command: str

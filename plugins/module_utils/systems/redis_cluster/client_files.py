@@ -11,7 +11,16 @@ from .parser import parse_config
 
 def read_client_file(path: str) -> str:
     """Return the text of a file; for ``FILE#requirepass`` or ``FILE#masterauth``, that value. Raises OSError."""
+    file, directive = split_path(path)
+    return extract_value(directive, Path(file).read_text(encoding="utf-8", errors="replace"))
+
+
+def split_path(path: str) -> tuple[str, str]:
+    """Return the file, and the directive or ''."""
     file, _mark, name = path.rpartition("#")
-    if file and name in ("requirepass", "masterauth"):
-        return parse_config(Path(file).read_text(encoding="utf-8", errors="replace")).get(name)
-    return Path(path).read_text(encoding="utf-8")
+    return (file, name) if file and name in ("requirepass", "masterauth") else (path, "")
+
+
+def extract_value(directive: str, text: str) -> str:
+    """Return the value of a directive in a redis.conf; without a directive, the whole text."""
+    return parse_config(text).get(directive) if directive else text

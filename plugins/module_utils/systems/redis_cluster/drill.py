@@ -5,11 +5,13 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from functools import partial
 
 from ...drill.probe.spec import Address, ProbeOptions
 from ...drill.profile import Bound, ClientFile, Effect, ModuleCall, Profile
 from ...pipeline.drill import DrillQuery, format_timer
 from ...pipeline.errors import ValidationError
+from .client_files import extract_value, split_path
 from .types import ClusterReport, InstanceState, State
 
 #: A replica waits up to a second before it asks for votes (Redis Cluster specification); the rest is gossip.
@@ -63,11 +65,16 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
             else {**bounds, Effect.STOP: _HANDOVER, Effect.CRASH: _HANDOVER}
             for node in query.states
         },
-        files={name: ClientFile(holder, path) for name, path in master["client_files"].items()},
+        files={name: _describe_file(holder, path) for name, path in master["client_files"].items()},
         bystanders=[node for node in query.states if node not in (holder, *replicas)],
         warning="When a master is lost, so are its last writes that WAIT has not confirmed.",
         restore=_build_failback_call(cluster, query.states),
     )
+
+
+def _describe_file(node: str, path: str) -> ClientFile:
+    file, directive = split_path(path)
+    return ClientFile(node, file, extract=partial(extract_value, directive))
 
 
 def _list_probes(cluster: ClusterReport, master: InstanceState) -> list[ProbeOptions]:
