@@ -47,7 +47,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster import apply
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.instance import change
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.instance import change, own_dir
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.instance.found import find_foreign
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.instance.local import LocalInstance
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.instance.sandbox import ConfigRejected
@@ -74,8 +74,10 @@ def retire_instance(module: AnsibleModule, local: LocalInstance) -> None:
 
 def save_snapshot(module: AnsibleModule, local: LocalInstance) -> str:
     """Let an instance write an RDB snapshot, and return its path."""
-    local = find_foreign(module.run_command, local.layout, [local.port]).get(local.port, local)
-    return change.save_snapshot(local, module.params["rollback_dir"] or "")
+    former = find_foreign(module.run_command, local.layout, [local.port]).get(local.port)
+    if former and former.shares_dir and not module.params["rollback_dir"]:
+        return own_dir.download_snapshot(former, former.config.resolve(f"{local.port}.steadfast-backup"))
+    return change.save_snapshot(former or local, module.params["rollback_dir"] or "")
 
 
 def copy_data(module: AnsibleModule, local: LocalInstance) -> None:

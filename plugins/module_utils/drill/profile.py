@@ -110,6 +110,8 @@ class Profile:
     bystanders: Sequence[str] = ()
     #: why it can destroy stored data to cut the holder off, or ''
     data_risk: str = ""
+    #: the same for a restart of one of ``units``
+    restart_risk: str = ""
     #: what else clients may notice, or ''
     warning: str = ""
     #: brings back the present roles, if the cluster would not survive the next fault without that

@@ -49,6 +49,7 @@ redis_cluster_require_full_coverage: true
 redis_cluster_config: {}
 
 # Passwords and users
+redis_cluster_password_enabled: true
 redis_cluster_password: ""
 redis_cluster_former_passwords: []
 redis_cluster_users: []

@@ -233,6 +233,12 @@ argument_specs:
         default: {}
         description: More directives of redis.conf. A list writes one line each, true and false become yes and no. Directives that have their own
           variable (such as the port) are refused here.
+      redis_cluster_password_enabled:
+        type: bool
+        default: true
+        description:
+          - False is for an adopted cluster whose clients send no password. Whoever reaches a port then has all rights.
+            With O(redis_cluster_protected_mode), only the node itself does.
       redis_cluster_password:
         type: raw
         default: ''

@@ -26,6 +26,12 @@
     flat: true
   loop: "{{ __redis_cluster_saved.snapshots | list }}"
 
+- name: Remove the extra snapshots of instances that share a directory
+  ansible.builtin.file:
+    path: "{{ item }}"
+    state: absent
+  loop: "{{ __redis_cluster_saved.snapshots.values() | select('search', '[.]steadfast-backup$') | list }}"
+
 - name: Make the snapshots readable for their owner only
   ansible.builtin.file:
     path: "{{ __redis_cluster_plan.details.directory }}/.steadfast-incomplete/{{ inventory_hostname }}-{{ item }}.rdb"

@@ -37,6 +37,7 @@ EXCEPTIONS = {
     "redis_cluster/instance/snapshot.py": "large files go to /var/tmp unless TMPDIR is set: /tmp may be in memory",
     "redis_cluster/checkup/read.py": "where cron and systemd have their jobs",
     "redis_cluster/instance/found.py": "where tutorials put a redis.conf that no unit names",
+    "redis_cluster/instance/adoption.py": "what PrivateTmp= hides",
     "redis_cluster/params.py": "systemd puts RuntimeDirectory= below /run",
     "redis_cluster/rules.py": "systemd puts RuntimeDirectory= and LogsDirectory= below /run and /var/log",
     "redis_cluster/templates/steadfast-redis@.service.j2": "systemd puts RuntimeDirectory= below /run",

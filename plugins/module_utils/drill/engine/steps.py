@@ -146,6 +146,8 @@ def find_data_risk(planned: PlannedStep, cluster: Cluster) -> str:
         return "what is not yet on the disk is lost"
     if planned.fault == "clock":
         return "data that expires is deleted early"
+    if cluster.profile and planned.fault in ("service_stop", "process_kill", "power_off", "reboot"):
+        return cluster.profile.restart_risk
     return cluster.profile.data_risk if cluster.profile and planned.fault in _SPLITS else ""
 
 

@@ -49,7 +49,9 @@ class Acl:
     def accepts(self, name: str, password: str) -> bool:
         """Return whether a user can log in with this password."""
         user = self.find(name)
-        return user is not None and user.is_on and hash_password(password) in user.password_hashes
+        if user is None or not user.is_on:
+            return False
+        return hash_password(password) in user.password_hashes if password else user.needs_no_password
 
 
 def hash_password(password: str) -> str:

@@ -50,12 +50,12 @@ CONNECTION_OPTIONS: Arguments = {
 }
 
 
-def build_credentials(connection: Connection, password: str = "") -> Credentials:
+def build_credentials(connection: Connection, password: Optional[str] = None) -> Credentials:
     """Return the credentials of a connection. ``password`` overrides its options.
 
     Raises OSError if the password file cannot be read.
     """
-    if not password and (path := connection.get("password_file")):
+    if password is None and (path := connection.get("password_file")):
         password = read_client_file(path).partition("\n")[0]
     tls = connection.get("tls") or TlsArgument()
     return Credentials(

@@ -12,6 +12,7 @@ from ...drill.profile import Bound, ClientFile, Effect, ModuleCall, Profile
 from ...pipeline.drill import DrillQuery, format_timer
 from ...pipeline.errors import ValidationError
 from .client_files import extract_value, split_path
+from .health import UNKNOWN_START
 from .types import ClusterReport, InstanceState, State
 
 #: A replica waits up to a second before it asks for votes (Redis Cluster specification); the rest is gossip.
@@ -35,10 +36,9 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         raise ValidationError(
             "The drill found no Redis master that serves slot 0. Run the playbook redis_cluster first"
         )
-    if nodes := sorted({node for node, own in instances.values() if own["is_foreign"] and not own["unit"]}):
-        raise ValidationError(
-            f"On {', '.join(nodes)}, a drill could not start Redis again. Give each instance a systemd unit"
-        )
+    for node, own in instances.values():
+        if own["is_foreign"] and not (own["unit"] or own["process"]):
+            raise ValidationError(f"An instance on {node}: {UNKNOWN_START}")
     holder, master = holders[0]
     shard = next(shard for shard in cluster["shards"] if cluster["nodes"][shard["master"]]["id"] == master["id"])
     ids = [cluster["nodes"][name]["id"] for name in shard["replicas"]]
@@ -51,11 +51,17 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     )
     bounds = {**dict.fromkeys(Effect, loss), Effect.RETURN: _HANDOVER, Effect.REJOIN: _HANDOVER}
     probes = _list_probes(cluster, master)
+    targets = dict([*instances.values(), *replicas.items(), (holder, master)])
     return Profile(
         summary=f"{holder} has the master of slot 0.",
         holder=holder,
         standbys=[node for node in replicas if node != holder],
-        units={node: instance["unit"] for node, instance in [*instances.values(), *replicas.items(), (holder, master)]},
+        units={node: own["process"]["unit"] if own["process"] else own["unit"] for node, own in targets.items()},
+        processes={node: own["process"] for node, own in targets.items() if own["process"]},
+        is_one_machine=list(query.states) == list(replicas) == [holder],
+        restart_risk="instances share their data files, so a master that returns before a failover loads other keys"
+        if any(own["shares_files"] for own in targets.values())
+        else "",
         log_reader="any",
         probes=probes,
         limits={probe["name"]: {"lost_protected_writes": 0} for probe in probes},

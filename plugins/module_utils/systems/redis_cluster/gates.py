@@ -64,7 +64,7 @@ def require_cluster(cluster: RedisCluster, *, allows_standalone: bool = False) -
     if errors := check_foreign(cluster):
         if cluster.request.verb != "backup":
             raise ValidationError(*errors)
-    elif not any(params["stored_password"] for params in cluster.params.values()):
+    elif not any(params["stored_password"] or not params["password_enabled"] for params in cluster.params.values()):
         raise ValidationError("Redis is not set up on these nodes. Run steadfast.ha.redis_cluster first")
     if not any(state["running"] for state in cluster.states.values()):
         raise ValidationError("No instance runs. Run steadfast.ha.redis_cluster first")

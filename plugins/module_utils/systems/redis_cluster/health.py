@@ -10,6 +10,11 @@ from ...pipeline.types import Health
 from .topology.checks import SPREAD_ADVICE
 from .types import RedisCluster, State
 
+UNKNOWN_START = (
+    "it has no systemd unit, and its program or its files are not as at its start, so nothing could start it again. "
+    "Restart it from a redis.conf with absolute paths"
+)
+
 
 def check_health(states: Mapping[str, State]) -> Health:
     """Return the problems, warnings and summary of the cluster. A problem that several nodes see is listed once."""

@@ -9,8 +9,9 @@ add up, such as ``save`` and ``rename-command``.
 
 from __future__ import annotations
 
+import posixpath
 import re
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Optional
 
@@ -98,6 +99,15 @@ class Config:
         if directive is None:
             return default
         return directive.value.lower() if directive.value.lower() in ("yes", "no") else directive.value
+
+    def resolve(self, path: str) -> str:
+        """Return a path as the server finds it from ``dir``; '' for ''."""
+        return path and posixpath.join(self.get("dir"), path)
+
+    def extend(self, settings: Mapping[str, str]) -> Config:
+        """Return it with options of the command line, which have no path."""
+        options = (Directive(name, (value,), "", 0) for name, value in settings.items())
+        return Config(self.path, (*self.directives, *options), self.errors)
 
     def make_error(self, name: str, message: str) -> FileError:
         """Return an error at the last line of a directive, or for the whole file if it is not set."""

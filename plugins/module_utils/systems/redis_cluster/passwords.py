@@ -18,6 +18,7 @@ from .types import RedisCluster
 
 #: The second phase of a rotation. All instances accept the new password, so replicas can begin to use it.
 SWITCH = "switch"
+NO_PASSWORD = "There is no password: whoever reaches a port has all rights. See redis_cluster_password_enabled"
 ADVISE_REVOKE = "When all clients have the new one, run steadfast.ha.redis_cluster_rotate -e ha_revoke=yes"
 
 
@@ -31,6 +32,13 @@ def choose_passwords(cluster: RedisCluster) -> tuple[str, list[str]]:
     declared, request = cluster.shared_params["password"], cluster.request
     stored = sorted({params["stored_password"] for params in cluster.params.values()} - {""})
     rotation = max((params["stored_rotation"] for params in cluster.params.values()), key=len)
+    if not cluster.shared_params["password_enabled"]:
+        if declared or stored or "password" in list_rotated(request):
+            raise ValidationError(
+                "redis_cluster_password_enabled is false, but a password is declared, in use or to be rotated. "
+                "Set it to true"
+            )
+        return "", []
     if len(stored) > 1 and not declared and not set(stored) <= set(rotation):
         raise ValidationError(
             f"The members have {len(stored)} different passwords in {cluster.shared_params['config_dir']}/password. "

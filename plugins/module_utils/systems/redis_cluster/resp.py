@@ -12,7 +12,7 @@ import ssl
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from types import TracebackType
-from typing import Any, Optional, Union
+from typing import IO, Any, Optional, Union
 
 Word = Union[str, bytes, int, float]
 MAX_LINE_BYTES = 64 * 1024
@@ -138,6 +138,26 @@ class Client:
             if isinstance(error, Unreachable):
                 raise
             raise Unreachable(f"{self.address}: {error}") from None
+
+    def download_snapshot(self, file: IO[bytes]) -> None:
+        """Receive the keys as a replica does. Close the connection afterwards. Raises CommandError, OSError."""
+        # Before version 6.2, the second is refused.
+        self.pipeline([["REPLCONF", "capa", "eof"], ["REPLCONF", "rdb-only", 1]])
+        self._socket.sendall(_encode_command([self.credentials.renamed.get("SYNC") or "SYNC"]))
+        header = self._read_line().lstrip("\n")
+        if not header.startswith("$"):
+            raise CommandError(header[1:])
+        # Either the size is known, or a random mark follows the data.
+        mark = header.partition("EOF:")[2].encode()
+        while True:
+            end = self._buffer.find(mark) if mark else int(header[1:]) - file.tell()
+            if 0 <= end <= len(self._buffer):
+                file.write(self._buffer[:end])
+                return
+            count = max(0, len(self._buffer) - len(mark))
+            file.write(self._buffer[:count])
+            del self._buffer[:count]
+            self._fill_buffer()
 
     def set_timeout(self, seconds: float) -> None:
         """Set the timeout for each of the following replies."""

@@ -206,7 +206,7 @@ def check_acl(acl: Acl, password: str) -> Iterator[FileError]:
             acl.path, default.line, "the role and the replicas log in as default. End its rules with ~* &* +@all"
         )
     for user in acl.users:
-        if user.is_on and user.needs_no_password:
+        if user.is_on and user.needs_no_password and (password or user is not default):
             yield FileError(acl.path, user.line, f"the user {user.name} needs no password. Replace nopass with one")
 
 

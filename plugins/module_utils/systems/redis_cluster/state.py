@@ -22,7 +22,7 @@ from .health import describe_stopped_by_hand
 from .instance import drain, guard
 from .instance.aof import has_damaged_aof
 from .instance.found import find_foreign
-from .instance.local import LocalInstance, list_ports
+from .instance.local import LocalInstance, has_acl, list_ports
 from .replies import NodeLine, parse_fields, parse_nodes
 from .resp import Client, CommandError, Credentials, Unreachable
 from .topology.desired import DesiredTopology, Instance
@@ -122,6 +122,8 @@ def create_stopped_instance(node_id: str = "") -> InstanceState:
         unit="",
         node_timeout_ms=0,
         client_files={},
+        process=None,
+        shares_files=False,
         key_count=0,
     )
 
@@ -146,9 +148,10 @@ def _read_instance(run: Run, local: LocalInstance, *, write_test: bool = False) 
                 # A server that was built without TLS returns nothing.
                 state["tls_port"] = int([0, *client.call("CONFIG", "GET", "tls-port")][-1])
             state.update({"unit": local.unit, "node_timeout_ms": int(timeout_ms), "client_files": local.client_files})
+            state.update({"process": local.process, "shares_files": local.shares_files})
             if write_test and not is_member and state["is_master"]:
                 _write_as_client(local, client.credentials, state["tls_port"])
-            if write_test and client.credentials.renamed.get("ACL") != "":
+            if write_test and has_acl(client, info):
                 logins = check_logins(local.started.acl_text, client.call("ACL", "LIST"))
             if write_test and client.credentials.renamed.get("CONFIG") != "":
                 errors, warnings = _compare_with_files(client, local)
@@ -248,6 +251,8 @@ def _describe_running_instance(info: dict[str, str], lines: tuple[NodeLine, ...]
         unit="",
         node_timeout_ms=0,
         client_files={},
+        process=None,
+        shares_files=False,
         key_count=sum(int(count) for value in info.values() for count in re.findall(r"^keys=(\d+),expires=", value)),
     )
 

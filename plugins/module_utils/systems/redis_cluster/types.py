@@ -8,6 +8,7 @@ from typing import Literal, Optional, TypedDict
 
 from ...host.files import FileEntry
 from ...host.packages import OsFamily
+from ...host.process_unit import ProcessUnit
 from ...pipeline.templates import RenderedFile
 from ...pipeline.types import Action, Cluster, CommonParams, CommonState, CommonValidation
 
@@ -100,6 +101,7 @@ class Params(CommonParams):
     enabled: bool
     memory_percent: float
     memory_max: str
+    password_enabled: bool
     password: str
     former_passwords: list[str]
     user_passwords: list[str]
@@ -245,6 +247,9 @@ class InstanceState(TypedDict):
     node_timeout_ms: int
     #: what a client needs on this node: password_file, and with TLS ca_file, cert_file and key_file
     client_files: dict[str, str]
+    #: Only of a foreign one: its process if it was started by hand; whether another one writes the files that it loads.
+    process: Optional[ProcessUnit]
+    shares_files: bool
     #: in all its databases
     key_count: int
 

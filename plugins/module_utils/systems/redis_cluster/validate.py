@@ -9,6 +9,7 @@ import pwd
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
+from pathlib import Path
 
 from ...host.certificates import check_expiry
 from ...host.files import diff_entries, diff_texts, find_differing, read_text
@@ -79,6 +80,14 @@ def is_server_installed(run: Run, server: Server) -> bool:
     return not (server["package"] and server["version"]) or server["version"] in read_versions(run, server["package"])
 
 
+def _read_version(run: Run, server: Server) -> str:
+    """The program of an adopted cluster may belong to its user. Then root must not run it."""
+    programs = (Path(server["binary"]), Path(server["binary"]).resolve())
+    files = [path.stat() for program in programs for path in (program, *program.parents)]
+    is_trusted = os.geteuid() or not any(file.st_uid or file.st_mode & 0o022 for file in files)
+    return run([*([] if is_trusted else ["runuser", "-u", server["user"], "--"]), server["binary"], "--version"])[1]
+
+
 def check_version(server: str) -> list[str]:
     """Return an error for a server such as 'redis 6.2.7'. It lacks cluster-port, and the directory of the AOF."""
     major = server.partition(" ")[2].partition(".")[0]
@@ -99,7 +108,7 @@ def preview_topology(config: NodeConfig) -> Preview:
     desired = replace(desired, instances=tuple(instances))
     # A run that leaves the instances alone logs in as its tasks do: with the password file.
     uses_file = not config["manages_instances"] and os.path.exists(config["password_file"])
-    credentials = build_credentials(config["connection"], "" if uses_file else config["passwords"][0])
+    credentials = build_credentials(config["connection"], None if uses_file else config["passwords"][0])
     # These may answer once this run has given them their password, address or certificate.
     preview["cluster_problems"] = find_connection_errors(read_views(instances, credentials), absent_is_fine=True)
     if preview["cluster_problems"]:
@@ -122,7 +131,7 @@ def _validate_node_files(run: Run, config: NodeConfig, validation: Validation) -
     """Record in ``validation`` whether the server is installed, which files differ, and conflicts on the node."""
     server = config["server"]
     validation["is_installed"] = is_server_installed(run, server)
-    output = run([server["binary"], "--version"])[1] if validation["is_installed"] else f"v={server['version']}"
+    output = _read_version(run, server) if validation["is_installed"] else f"v={server['version']}"
     validation["server"] = " ".join([server["flavour"], *re.findall(r"v=(?:\d+:)?([\d.]+)", output)])
     validation["errors"] += check_version(validation["server"])
     validation["support_files"] = find_differing(config["support_files"])
@@ -151,11 +160,11 @@ def _validate_node_files(run: Run, config: NodeConfig, validation: Validation) -
 
 
 def _validate_foreign(
-    config: NodeConfig, instance: InstanceConfig, foreign: Mapping[int, FoundInstance]
+    run: Run, config: NodeConfig, instance: InstanceConfig, foreign: Mapping[int, FoundInstance]
 ) -> InstanceResult:
     port = instance["port"]
     try:
-        result = validate_adoption(config, instance, foreign[port], foreign.values())
+        result = validate_adoption(run, config, instance, foreign[port])
     except (ConfigRejected, CommandError, OSError) as error:
         result = InstanceResult(describe_start(foreign[port].config), [str(error)])
     result.errors = [f"instance {port} cannot be taken over: {error}" for error in result.errors]
@@ -167,7 +176,7 @@ def _validate_instances(run: Run, config: NodeConfig, validation: Validation) ->
     foreign = find_foreign(run, config["layout"], config["foreign_ports"]) if config["foreign_ports"] else {}
     for instance in config["instances"]:
         if instance["port"] in foreign:
-            result = _validate_foreign(config, instance, foreign)
+            result = _validate_foreign(run, config, instance, foreign)
         else:
             result = validate_instance(config, instance, is_installed=validation["is_installed"])
         validation["instances"][str(instance["port"])] = result.validation

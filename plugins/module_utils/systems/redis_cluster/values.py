@@ -85,6 +85,7 @@ def _get_shared_variables(params: Params) -> dict[str, str]:
         "mode": params["mode"],
         "tls_enabled": str(params["tls_enabled"]),
         "keep_clear_port": str(params["keep_clear_port"]),
+        "password_enabled": str(params["password_enabled"]),
         "password": params["password"],
         "replicas": str(params["replicas"]),
         "masters": str(params["masters"]),

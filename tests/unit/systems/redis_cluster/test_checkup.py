@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 from checkup_world import build_cluster, list_firing
@@ -21,6 +22,7 @@ from module_utils.systems.redis_cluster.client_files import read_client_file
 from module_utils.systems.redis_cluster.instance.adoption import find_obstacles
 from module_utils.systems.redis_cluster.instance.compare import ServerSettings
 from module_utils.systems.redis_cluster.instance.found import FoundInstance, parse_command_line
+from module_utils.systems.redis_cluster.instance.from_files import complete_settings
 from module_utils.systems.redis_cluster.parser import parse_config
 
 NODES = """\
@@ -42,7 +44,7 @@ def build(old: str = "", new: str = "", **changes: Any) -> FoundCluster[Any]:
             "info": {"cluster_state": "ok", "master_link_status": "up"},
             "settings": {**DEFAULTS, "appendonly": "yes", "maxmemory": "1gb"},
             "locations": {}, "unsaved": {}, "login_error": "", "early_start": "", "is_in_memory": False,
-            "node_memory": 4 << 30, "backup_jobs": ["/etc/cron.d/redis"],
+            "shared_file": "", "node_memory": 4 << 30, "backup_jobs": ["/etc/cron.d/redis"],
         }  # fmt: skip
         details.update({key: {**details[key], **own} if isinstance(own, dict) else own for key, own in changes.items()})
         if "fail" not in flags.split(","):
@@ -78,6 +80,7 @@ FIRING = {
     "masterauth-wrong": build(login_error="masterauth is not set"),
     "saves-fail": build(info={"rdb_last_bgsave_status": "err"}),
     "memory-unlimited": build(node_memory=2 << 30),
+    "data-files-shared": build(shared_file="/data/dump.rdb"),
     "no-backup": build(backup_jobs=[]),
     "settings-not-saved": build(unsaved={"appendonly": "differs"}),
     "replica-smaller": change(lambda cluster: cluster.members[3].details["settings"].update(maxmemory="8mb")),
@@ -148,7 +151,8 @@ def test_options_of_the_command_line_win_over_the_file(tmp_path: Path) -> None:
 )
 def test_what_cannot_be_taken_over_is_named(line: str, unit: str, text: str) -> None:
     own, other = (FoundInstance(parse_config(lines), 7000, unit) for lines in (f"dir /data/a\n{line}", "dir /data/b"))
-    (obstacle,) = find_obstacles(own, [own, other], ServerSettings({}, {"appendonly": "no"}, ["user default"]))
+    own.neighbours = [other]
+    (obstacle,) = find_obstacles(Mock(), own, ServerSettings({}, {"appendonly": "no"}, ["user default"]))
     assert text in obstacle
 
 
@@ -156,6 +160,7 @@ def build_exports(cluster: FoundCluster[Any], password: str = "hidden") -> dict[
     values = {**DEFAULTS, "bind": "*", "protected-mode": "no", "appendfsync": "no", "dir": "/data/a", "save": ""}
     export = {
         "obstacles": [],
+        "new_dir": "",
         "config": "port 1\nrequirepass hidden\nrename-command KEYS hidden-keys\nhz 10\nhz 20",
         "values": {**values, "logfile": "/log", "pidfile": "", "unixsocket": "", "masteruser": ""},
         "users": [f"user default on #{hash_password(password)} ~* +@all", "user shop on #hidden-hash ~cart:* +get"],
@@ -181,8 +186,24 @@ def test_an_adoption_declares_what_runs_and_has_no_secret() -> None:
 
 
 @pytest.mark.parametrize(
-    ("cluster", "password", "text"), [(build(), "", "no password"), (FIRING["failed-member"], "a", "192.0.2.19")]
+    ("cluster", "password", "text"), [(build(), "", "the user default"), (FIRING["failed-member"], "a", "192.0.2.19")]
 )
 def test_an_adoption_is_refused(cluster: FoundCluster[Any], password: str, text: str) -> None:
     with pytest.raises(ValidationError, match=text):
         adopt_cluster(cluster, build_exports(cluster, password))
+
+
+def test_a_cluster_without_a_password_keeps_its_clients() -> None:
+    exports = build_exports(build(), "")
+    exports["db1:7000"].update(users=["user default on nopass ~* +@all"], binary="/home/ann/redis-server", unit={})
+    variables = adopt_cluster(build(), exports).variables
+    assert variables["redis_cluster_password_enabled"] is False
+    assert variables["redis_cluster_unit_extra"] == "ProtectHome=false"
+
+
+def test_without_config_and_acl_the_files_count() -> None:
+    info = {"aof_enabled": "1", "maxmemory": "0", "maxmemory_policy": "noeviction"}
+    config = parse_config('save 1 1\nsave ""\nsave 2 2\nsave 3 3\nuser shop reset on >hidden +get')
+    settings = complete_settings(ServerSettings(info, {}, []), config, "")
+    assert (settings.values["save"], settings.values["appendonly"]) == ("2 2 3 3", "yes")
+    assert settings.users == ["user default on nopass ~* &* +@all", f"user shop on #{hash_password('hidden')} +get"]

@@ -11,9 +11,10 @@ from ....checkup.adoption import Adoption, Value
 from ....checkup.types import Member
 from ....pipeline.errors import group_by_message, raise_errors
 from ..acl import index_users, parse_acl
-from ..instance.adoption import SECRET_DIRECTIVE
+from ..instance.adoption import SECRET_DIRECTIVE, list_unit_settings
 from ..params import MANAGED_DIRECTIVES, check_password_strength
 from ..parser import parse_config
+from ..passwords import NO_PASSWORD
 from ..rules import check_acl
 from ..topology.model import Topology
 from ..topology.slots import SLOTS
@@ -54,7 +55,7 @@ def adopt_cluster(cluster: Cluster, exports: Mapping[str, Export]) -> Adoption:
     shared: dict[str, Value] = {
         "members": cluster.hosts,
         "replace_config": True,
-        "password": adoption.add_secret("password", password),
+        **({"password": adoption.add_secret("password", password)} if password else {"password_enabled": False}),
         **_declare_topology(topology),
         "memory_percent": 100,
         "sysctl": {},
@@ -64,10 +65,14 @@ def adopt_cluster(cluster: Cluster, exports: Mapping[str, Export]) -> Adoption:
     for name in variables[cluster.members[0].label]:
         adoption.set_by_host(f"redis_cluster_{name}", {host: variables[label][name] for host, label in first.items()})
     _declare_instances(adoption, cluster, topology, exports)
-    adoption.notes += [
-        f"{text} later, with steadfast.ha.redis_cluster_rotate"
-        for text in check_password_strength("The password", password)
-    ]
+    adoption.notes += (
+        [
+            f"{text} later, with steadfast.ha.redis_cluster_rotate"
+            for text in check_password_strength("The password", password)
+        ]
+        if password
+        else [NO_PASSWORD]
+    )
     adoption.notes += group_by_message(
         {member.label: list(_list_notes(member, exports[member.label])) for member in cluster.members}
     )
@@ -76,11 +81,10 @@ def adopt_cluster(cluster: Cluster, exports: Mapping[str, Export]) -> Adoption:
 
 def _check_instance(member: Member[Details], export: Export) -> Iterator[str]:
     yield from export["obstacles"]
-    yield from check_version(f"version {member.version}")
-    if not export["password"]:
-        yield "it has no password, and the role needs one. Set requirepass and masterauth, and give it to the clients"
-    elif export["users"] and any(check_acl(parse_acl("\n".join(export["users"])), export["password"])):
-        yield "the role needs a password for each user, and all rights for the user default. See ACL LIST"
+    if check_version(f"version {member.version}"):
+        yield f"it has version {member.version}, and the role needs 7.0. Upgrade one at a time, the replicas first"
+    if any(check_acl(parse_acl("\n".join(export["users"])), export["password"])):
+        yield "the role needs all rights for the user default, and a password for each other user. Use ACL SETUSER"
 
 
 def _declare_topology(topology: Topology) -> dict[str, Value]:
@@ -97,7 +101,12 @@ def _declare_host(adoption: Adoption, member: Member[Details], export: Export) -
     """Return the variables that all instances of a host share, without their prefix."""
     values, unit = export["values"], export["unit"]
     save = values["save"].split()
+    config, names = parse_config(export["config"]), ("tls_cert_file", "tls_key_file", "tls_ca_file")
+    files = {name: config.resolve(values[MANAGED_DIRECTIVES[name]]) for name in names if config.uses_tls}
+    tls: dict[str, Value] = {"tls_enabled": True, **files, "tls_client_auth": values.get("tls-auth-clients", "yes")}
     return {
+        **(tls if files else {}),
+        "unit_extra": "\n".join(list_unit_settings([values["dir"], export["binary"], *files.values()])),
         "flavour": os.path.basename(export["binary"]).removesuffix("-server"),
         "binary": export["binary"],
         "service_user": export["user"],
@@ -109,8 +118,8 @@ def _declare_host(adoption: Adoption, member: Member[Details], export: Export) -
         "append_fsync": values["appendfsync"],
         "save_points": [" ".join(pair) for pair in zip(save[::2], save[1::2])],
         "maxmemory_policy": values["maxmemory-policy"],
-        "limit_nofile": int(unit["LimitNOFILE"].replace("infinity", "1048576")),
-        "memory_max": unit["MemoryMax"].replace("infinity", ""),
+        "limit_nofile": int(unit.get("LimitNOFILE", "65536").replace("infinity", "1048576")),
+        "memory_max": unit.get("MemoryMax", "").replace("infinity", ""),
         "users": [
             {
                 "name": name,
@@ -177,10 +186,21 @@ def _is_volatile(export: Export) -> bool:
 
 def _list_notes(member: Member[Details], export: Export) -> Iterator[str]:
     values = export["values"]
-    yield (
-        f"steadfast-redis@{member.instance}.service replaces {member.units[0]}, and starts at boot. Of that, "
-        f"only User, LimitNOFILE and MemoryMax are declared. The data stays in {values['dir']}"
-    )
+    unit = f"steadfast-redis@{member.instance}.service"
+    if member.units:
+        yield (
+            f"{unit} replaces {member.units[0]}, and starts at boot. Of that, "
+            "only User, LimitNOFILE and MemoryMax are declared"
+        )
+    else:
+        yield (
+            "it was started by hand, and gets a unit that starts at boot. Remove it from your start scripts. "
+            "A redis.conf of its own gets the suffix .former"
+        )
+    if export["new_dir"]:
+        yield f"its keys are copied to {export['new_dir']}. That becomes the dir in your file, also after an uninstall"
+    else:
+        yield f"the data stays in {values['dir']}"
     for name, instead in (
         ("logfile", "it logs to the journal"),
         ("pidfile", "systemd knows the process"),

@@ -20,9 +20,9 @@ from ....host.mounts import is_in_memory
 from ....host.process import HostError
 from .. import risks
 from ..acl import parse_acl
-from ..instance.adoption import SECRET_DIRECTIVE, find_obstacles, read_user
+from ..instance.adoption import SECRET_DIRECTIVE, find_obstacles, read_former_settings, read_user
 from ..instance.found import FoundInstance, find_instances
-from ..instance.local import read_settings
+from ..instance.own_dir import list_new_paths
 from ..memory import parse_size
 from ..parser import Config
 from ..replies import parse_fields, parse_nodes
@@ -64,6 +64,8 @@ class Details(TypedDict):
     #: the setting of its unit that starts it before a replica has taken over, or ''
     early_start: str
     is_in_memory: bool
+    #: the file that it loads at a start, if another instance writes it, too; or ''
+    shared_file: str
     node_memory: int
     #: the cron jobs and timers that may copy its data
     backup_jobs: list[str]
@@ -81,6 +83,8 @@ class Export(TypedDict):
     binary: str
     user: str
     unit: dict[str, str]
+    #: where its keys are copied to, or ''
+    new_dir: str
 
 
 def read_members(node: Node) -> list[Member[Details]]:
@@ -103,6 +107,7 @@ def _read_member(node: Node, instance: FoundInstance) -> Member[Details]:
         login_error="",
         early_start=_find_early_start(node, instance),
         is_in_memory=is_in_memory(config.get("dir")),
+        shared_file=instance.data_path if instance.shares_files else "",
         node_memory=read_memory_limit(read_text).bytes,
         backup_jobs=_find_backup_jobs(config.get("dir")),
     )
@@ -209,24 +214,23 @@ def _find_backup_jobs(directory: str) -> list[str]:
 
 def read_export(node: Node, member: Member[Details]) -> Export:
     """Return the settings and the secrets of an instance. Raises HostError, OSError."""
-    instances = find_instances(node)
-    instance = instances[int(member.instance)]
+    instance = find_instances(node)[int(member.instance)]
     if not instance.is_foreign:
         raise HostError("the role redis_cluster manages this instance already")
     try:
-        with instance.connect() as client:
-            settings = read_settings(client)
+        settings, password = read_former_settings(instance)
     except CommandError as error:
-        raise HostError(f"the role needs version 7.0 or newer, and a login with all rights: {error}") from None
-    # On Debian, redis-server is a link to redis-check-rdb, which acts by the name that it was called with.
-    directory = os.path.dirname(os.readlink(f"/proc/{instance.pid}/exe"))
+        raise HostError(f"the role needs a login with all rights: {error}") from None
+    config = instance.config
+    config = config.extend({name: config.resolve(config.get(name)) for name in config.tls_file_directives})
     return Export(
-        obstacles=list(find_obstacles(instance, instances.values(), settings)),
-        config="\n".join(directive.format() for directive in instance.config.directives),
+        obstacles=list(find_obstacles(node.run, instance, settings)),
+        config="\n".join(directive.format() for directive in config.directives),
         values=dict(settings.values),
         users=list(settings.users),
-        password=client.credentials.password,
-        binary=f"{directory}/{settings.info.get('server_name', 'redis')}-server",
+        password=password,
+        binary=instance.program,
         user=read_user(instance),
         unit=dict(systemd.read_unit(node.run, instance.unit, "LimitNOFILE", "MemoryMax")) if instance.unit else {},
+        new_dir=list_new_paths(instance).get("dir", ""),
     )

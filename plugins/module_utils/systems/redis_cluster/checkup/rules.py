@@ -72,6 +72,11 @@ def _for_topology(check: Callable[[Topology], Iterable[str]]) -> _Check:
     return check_all
 
 
+def _check_shared_file(member: Member[Details]) -> Iterator[Evidence]:
+    if path := member.details["shared_file"]:
+        yield _cite(member, f"another instance writes {path}, too", "dir")
+
+
 def _find_majority(topology: Topology) -> Iterator[str]:
     counts = topology.count_masters_by_machine()
     for machine, count in counts.items():
@@ -288,6 +293,15 @@ RULES: Sequence[Rule[Details]] = (
         "Send CONFIG SET appendonly yes, and then write that into the file. Keep dir on a disk",
         "Redis persistence manual",
         _for_each(_check_persistence),
+    ),
+    Rule(
+        "data-files-shared",
+        "high",
+        "Instances overwrite each other's data files",
+        "After a restart, an instance has the keys of another one. If a whole shard restarts, its keys are lost",
+        "Give each instance a dir of its own, one replica at a time. The adoption does that",
+        "Redis Cluster tutorial",
+        _for_each(_check_shared_file),
     ),
     Rule(
         "restarts-without-data",

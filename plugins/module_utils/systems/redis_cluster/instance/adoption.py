@@ -8,6 +8,7 @@ The data stays in its directory, and ``DATA_DIR/PORT`` becomes a link to that. T
 from __future__ import annotations
 
 import contextlib
+import copy
 import os
 import pwd
 import re
@@ -16,15 +17,18 @@ from dataclasses import replace
 from pathlib import Path
 
 from ....host import systemd
-from ....host.files import write_atomically
+from ....host.files import read_text, write_atomically
 from ....host.process import HostError, Run
+from ....host.process_unit import attach_process, find_supervisor
 from ....uninstall.record import read_record, write_record
 from ..acl import index_users
+from ..health import UNKNOWN_START
 from ..types import InstanceConfig, NodeConfig
-from . import guard
+from . import guard, own_dir
 from .change import InstanceChange
 from .compare import OVERRIDDEN_DIRECTIVES, ServerSettings
-from .found import FoundInstance
+from .found import START_OPTIONS, FoundInstance, format_options
+from .from_files import complete_settings
 from .local import LocalInstance, load_rendered_files, read_settings
 from .sandbox import run_test_server
 from .validate import InstanceResult, describe_start
@@ -32,45 +36,70 @@ from .validate import InstanceResult, describe_start
 SECRET_DIRECTIVE = re.compile(r"(master|primary)auth|requirepass|.*-pass|rename-command|loadmodule")
 #: With another value, the instance would not find its data or its peers.
 _FIXED = ("appendonly", "dbfilename", "appendfilename", "appenddirname", "cluster-enabled", "tls-cluster")
+_NEEDS_REPLICA = "it needs a dir for it alone, and a master would lose writes on the way. Give each master a replica"
 _OF_LAYOUT = (*OVERRIDDEN_DIRECTIVES, "requirepass", "slaveof", "unixsocketperm")
 
 
-def find_obstacles(
-    former: FoundInstance, neighbours: Collection[FoundInstance], settings: ServerSettings
-) -> Iterator[str]:
+def read_former_settings(former: FoundInstance) -> tuple[ServerSettings, str]:
+    """Return the settings and the password of a running instance. Raises CommandError, OSError."""
+    with former.connect() as client:
+        settings, config = read_settings(client), former.config
+    acl_text = "" if settings.users else read_text(config.resolve(config.get("aclfile")))
+    return complete_settings(settings, config, acl_text), client.credentials.password
+
+
+def find_obstacles(run: Run, former: FoundInstance, settings: ServerSettings) -> Iterator[str]:
     """Yield why the role cannot take a running instance over, whatever the variables are."""
-    directory, values = former.config.get("dir"), settings.values
-    if not former.unit:
-        yield "it has no systemd unit of its own, so nothing could start it again as it was. Give it one"
-    if not values or not settings.users:
-        yield "CONFIG or ACL is disabled, so its settings cannot be compared. Give them a name with rename-command"
-    elif values["appendonly"] != former.config.get("appendonly", "no"):
-        yield "appendonly differs from its file, which would load old data. Correct the file"
-    if former.config.uses_tls:
-        yield "it uses TLS, and the role takes over only instances without it"
+    config, values = former.config, settings.values
+    if not (former.unit or former.process):
+        yield UNKNOWN_START
+    if former.process and (supervisor := find_supervisor(run, former.pid)):
+        yield f"{supervisor} would react to its stop. Start it by hand, or with a systemd unit of its own"
+    for name, default in START_OPTIONS.items():
+        if name in _FIXED and values.get(name, config.get(name, default)) != config.get(name, default):
+            yield f"{name} differs from its file, which would load old data. Correct the file"
+    if config.uses_tls and (values.get("port") != "0" or not values.get("tls-ca-cert-file")):
+        yield "with TLS, the role needs tls-ca-cert-file and port 0. Set them when all clients and members use TLS"
     if values.get("cluster-port", "0") not in ("0", str(former.port + 10000)):
-        yield f"the role needs cluster-port {former.port + 10000}"
-    is_shared = any(
-        f"{other.config.get('dir')}/".startswith(f"{directory}/") for other in neighbours if other is not former
-    )
-    if is_shared or re.fullmatch(r"/[^/]*|/(home|root|tmp)/.*", directory):
-        yield f"its dir is {directory}. The role needs one for it alone, outside of /home, /root and /tmp"
-    if os.path.dirname(former.nodes_path) != directory:
-        yield f"{former.nodes_path} is not in its dir. Move it to {directory}"
-    yield from (f"{path} is in the way. Move it away" for path in _list_renames(former) if os.path.lexists(path))
+        yield f"the role needs cluster-port {former.port + 10000}. Restart it with that"
+    if len({os.stat(path).st_dev for path in (former.nodes_path, config.get("dir")) if os.path.exists(path)}) > 1:
+        yield f"{former.nodes_path} is on another file system than its dir. Move it to {config.get('dir')}"
+    in_the_way = list(_list_renames(former))
+    if paths := own_dir.list_new_paths(former):
+        # The last directive is the dir that the reader has added.
+        has_options = any(line.name in paths and not line.path for line in config.directives[:-1])
+        if former.unit and (has_options or not former.has_own_file):
+            yield "it needs a dir for it alone. Move the options of its unit into a redis.conf of its own"
+        if settings.info.get("role") == "master" and settings.info["connected_slaves"] == "0":
+            yield _NEEDS_REPLICA
+        in_the_way = [path for path in in_the_way if path == f"{config.path}.former"]
+        in_the_way.append(f"{paths['dir']}/{config.get('appenddirname', START_OPTIONS['appenddirname'])}")
+        in_the_way += filter(os.path.islink, [paths["dir"]])
+    yield from (f"{path} is in the way. Move it away" for path in in_the_way if os.path.lexists(path))
 
 
-def validate_adoption(
-    node: NodeConfig, instance: InstanceConfig, former: FoundInstance, neighbours: Collection[FoundInstance]
-) -> InstanceResult:
+def list_unit_settings(paths: Collection[str]) -> list[str]:
+    """Return the lines without which the role's unit would hide one of these paths from the server."""
+    hidden = {"ProtectHome=false": ("/home/", "/root/"), "PrivateTmp=false": ("/tmp/", "/var/tmp/")}
+    return [line for line, parents in hidden.items() if any(f"{path}/".startswith(parents) for path in paths)]
+
+
+def validate_adoption(run: Run, node: NodeConfig, instance: InstanceConfig, former: FoundInstance) -> InstanceResult:
     """Compare all running settings with those of a test start. Raises ConfigRejected, CommandError, OSError."""
     desired, server, link = load_rendered_files(instance), node["server"], instance["required"]["dir"]
-    with former.connect() as client:
-        current = read_settings(client)
-    result = InstanceResult(describe_start(desired.config), list(find_obstacles(former, neighbours, current)))
+    current, password = read_former_settings(former)
+    result = InstanceResult(describe_start(desired.config), list(find_obstacles(run, former, current)))
+    new_dir = own_dir.list_new_paths(former).get("dir")
+    if new_dir and not node["connection"]["replicas"]:
+        result.errors.append(_NEEDS_REPLICA)
+    result.errors += [
+        f"its unit would hide its files. Add {line} to redis_cluster_unit_extra"
+        for line in list_unit_settings([former.config.get("dir"), server["binary"]])
+        if line not in desired.unit_text
+    ]
     if (user := read_user(former)) != server["user"]:
         result.errors.append(f"it runs as {user}. Set redis_cluster_service_user to that")
-    if client.credentials.password != node["passwords"][0]:
+    if password != node["passwords"][0]:
         result.errors.append("it has another password than redis_cluster_password. Rotate it in a later run")
     if former.config.renamed_commands != desired.config.renamed_commands:
         result.errors.append("rename-command differs. Change it in a later run")
@@ -78,7 +107,7 @@ def validate_adoption(
         result.errors.append(f"{link} has to become a link to its data, but exists. Set another redis_cluster_data_dir")
     if result.errors:
         return result
-    tested = run_test_server(server["binary"], user, desired)
+    tested = complete_settings(run_test_server(server["binary"], user, desired), desired.config, desired.acl_text)
     if tested.info["redis_version"].split(".")[:2] != current.info["redis_version"].split(".")[:2]:
         result.errors.append(f"it runs another version than {server['binary']}. Upgrade in a later run")
     wanted = {name: value for name, value in tested.values.items() if name not in _OF_LAYOUT}
@@ -92,7 +121,8 @@ def validate_adoption(
         + ("" if SECRET_DIRECTIVE.fullmatch(name) else f" from {current.values[name]!r} to {wanted[name]!r}")
         for name in changed
     ]
-    reasons = [f"take over from {former.unit}"]
+    reasons = [f"take over from {former.unit or 'a start by hand'}"]
+    result.warnings += [f"its keys are copied to {new_dir}, which becomes its dir"] if new_dir else []
     reasons += [
         f"{name} changes"
         for name in changed
@@ -126,14 +156,23 @@ def _list_renames(former: FoundInstance) -> dict[str, str]:
         f"{directory}/redis.conf.former": f"{directory}/redis.conf",
         f"{directory}/nodes.conf": former.nodes_path,
     }
+    if former.process and former.has_own_file:
+        # No drop-in keeps a script from starting it a second time.
+        renames[f"{os.path.realpath(former.config_path)}.former"] = os.path.realpath(former.config_path)
     return {new: old for new, old in renames.items() if new != old and os.path.lexists(old)}
 
 
 def adopt_instance(run: Run, node: NodeConfig, instance: InstanceConfig, former: FoundInstance) -> None:
     """Stop the former unit, and start that of the role. If that fails, go back. Raises HostError, OSError."""
-    link, renames = instance["required"]["dir"], _list_renames(former)
+    link, paths, process = instance["required"]["dir"], own_dir.list_new_paths(former), former.process
+    if paths:
+        own_dir.fill_dir(former, paths["dir"])
+    if process:
+        # This unit is the way back, so it has to outlast a reboot.
+        attach_process(run, {**process, "command": [*process["command"], *format_options(paths)]}, systemd.ADMIN_DIR)
+    original, former = former, copy.copy(former)
+    former.config, former.unit = former.config.extend(paths), process["unit"] if process else former.unit
     unchanged_record, was_enabled = read_record(), systemd.starts_at_boot(run, former.unit)
-    _record_adoption(former, link, was_enabled=was_enabled)
     with contextlib.ExitStack() as undo:
         undo.callback(write_record, unchanged_record)
         undo.callback(run, ["systemctl", "start", former.unit])
@@ -141,7 +180,10 @@ def adopt_instance(run: Run, node: NodeConfig, instance: InstanceConfig, former:
         systemd.systemctl(run, "stop", former.unit)
         if os.path.exists(f"/proc/{former.pid}/cwd"):
             raise HostError(f"{former.unit} has not stopped its server. Correct its ExecStop")
-        for new, old in renames.items():
+        if paths:
+            own_dir.switch_dir(original, former)
+        _record_adoption(former, link, was_enabled=was_enabled)
+        for new, old in _list_renames(former).items():
             os.rename(old, new)
             undo.callback(os.replace, new, old)
         os.symlink(former.config.get("dir"), link)

@@ -8,21 +8,23 @@ import contextlib
 import glob
 import os
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
+from pathlib import Path
 from typing import Optional
 
 from ....checkup.node import Node, Process
 from ....host import systemd
 from ....host.files import read_text
 from ....host.process import Run
+from ....host.process_unit import describe_process
 from ....pipeline.templates import format_mark
-from ..parser import Config, Directive, parse_config
+from ..parser import Config, parse_config
 from ..replies import NodeLine, parse_fields
 from ..resp import Client, CommandError, Credentials, Unreachable
 from ..types import Layout
 from .compare import InstanceFiles
-from .local import LocalInstance, read_include, read_saved_nodes
+from .local import LocalInstance, read_include, read_saved_nodes, read_settings
 
 PROGRAMS = ("redis-server", "valkey-server")
 #: The server overwrites its command line. If no unit names its file, these places are searched.
@@ -32,6 +34,21 @@ _CONFIG_PLACES = [
     for name in ("redis", "valkey")
     for below in ("", "/*", "/*/*", "/*/*/*")
 ]
+#: Directive -> its default. The server hides its options, so these are asked of one that was started by hand.
+START_OPTIONS = {
+    "port": "6379",
+    "bind": "* -::*",
+    "protected-mode": "yes",
+    "daemonize": "no",
+    "logfile": "",
+    "cluster-enabled": "no",
+    "cluster-config-file": "nodes.conf",
+    "cluster-node-timeout": "15000",
+    "appendonly": "no",
+    "dbfilename": "dump.rdb",
+    "appendfilename": "appendonly.aof",
+    "appenddirname": "appendonlydir",
+}
 
 
 class FoundInstance(LocalInstance):
@@ -41,6 +58,8 @@ class FoundInstance(LocalInstance):
         self.port, self.unit, self.pid, self.address = port, unit, pid, address
         self.config, self.config_path = config, config.path
         self.written = self.started = InstanceFiles(config)
+        #: the other members on this node
+        self.neighbours: Sequence[FoundInstance] = ()
         paths = {directive.path for directive in config.directives}
         self.is_foreign = not any(format_mark("redis_cluster") in read_text(path) for path in paths)
 
@@ -50,6 +69,31 @@ class FoundInstance(LocalInstance):
         return os.path.normpath(
             os.path.join(self.config.get("dir"), self.config.get("cluster-config-file", "nodes.conf"))
         )
+
+    @property
+    def data_path(self) -> str:
+        """The snapshot that a start loads, or the common part of the names of its AOF."""
+        names = ("appenddirname", "appendfilename") if self.config.get("appendonly") == "yes" else ("dbfilename",)
+        return os.path.join(self.config.get("dir"), *(self.config.get(name, START_OPTIONS[name]) for name in names))
+
+    @property
+    def shares_dir(self) -> bool:
+        """Whether another member has its files in the same directory, or below it."""
+        return any(Path(other.config.get("dir")).is_relative_to(self.config.get("dir")) for other in self.neighbours)
+
+    @property
+    def has_own_file(self) -> bool:
+        """Whether its redis.conf makes just this member, and no other one reads it."""
+        file = Config("", tuple(line for line in self.config.directives if line.path))
+        is_shared = any(line.path == self.config_path for other in self.neighbours for line in other.config.directives)
+        return _get_port(file) == self.port and file.get("cluster-enabled") == "yes" and not is_shared
+
+    @property
+    def program(self) -> str:
+        """The server that runs. Raises OSError."""
+        # On Debian, redis-server is a link to redis-check-rdb, which acts by the name that it was called with.
+        directory, name = os.path.split(os.readlink(f"/proc/{self.pid}/exe"))
+        return f"{directory}/{'valkey' if name.startswith('valkey') else 'redis'}-server"
 
     @property
     def drop_in(self) -> str:
@@ -81,8 +125,8 @@ class FoundInstance(LocalInstance):
         config = self.config
         credentials = Credentials(
             uses_tls=config.get("tls-port") == str(self.port),
-            cert_file=config.get("tls-cert-file"),
-            key_file=config.get("tls-key-file"),
+            cert_file=config.resolve(config.get("tls-cert-file")),
+            key_file=config.resolve(config.get("tls-key-file")),
             # The socket belongs to this process.
             verifies_certificate=False,
             renamed=config.renamed_commands,
@@ -108,7 +152,8 @@ class FoundInstance(LocalInstance):
             ("default", config.get("requirepass")),
             (config.get("masteruser", "default"), config.get("masterauth")),
         ]
-        for line in (*config.find_all("user"), *parse_config(read_text(config.get("aclfile"))).find_all("user")):
+        acl = parse_config(read_text(config.get("aclfile")))
+        for line in (*config.find_all("user"), *acl.find_all("user")):
             logins += [(line.arguments[0], rule[1:]) for rule in line.arguments if rule.startswith(">")]
         return list(dict.fromkeys([*logins, ("default", "")]))
 
@@ -122,7 +167,7 @@ def find_instances(node: Node) -> dict[int, FoundInstance]:
         config = parse_command_line(commands[unit])
         if config.get("cluster-enabled") == "yes":
             parent = systemd.read_unit(node.run, unit, "WorkingDirectory").get("WorkingDirectory", "").lstrip("!-")
-            config = _set_dir(config, os.path.join("/", parent, config.get("dir")))
+            config = config.extend({"dir": os.path.join("/", parent, config.get("dir"))})
             stopped = FoundInstance(config, _get_port(config), unit)
             if len(stopped.read_nodes()) > 1 and not os.path.exists(stopped.drop_in):
                 instances[stopped.port] = stopped
@@ -135,6 +180,9 @@ def find_instances(node: Node) -> dict[int, FoundInstance]:
             own = process if has_unit else replace(process, unit="")
             if instance := _inspect_process(node, own, commands.get(own.unit, process.arguments)):
                 instances[instance.port] = instance
+    for member in instances.values():
+        member.neighbours = [other for other in instances.values() if other is not member]
+        member.shares_files = any(other.data_path == member.data_path for other in member.neighbours)
     return dict(sorted(instances.items()))
 
 
@@ -154,11 +202,6 @@ def parse_command_line(words: Sequence[str]) -> Config:
     return Config(path, (*file.directives, *extra.directives), (*file.errors, *extra.errors))
 
 
-def _set_dir(config: Config, directory: str) -> Config:
-    """Most files have ``dir ./``."""
-    return replace(config, directives=(*config.directives, Directive("dir", (directory,), "", 0)))
-
-
 def _get_port(config: Config) -> int:
     ports = (config.get("port", "6379"), config.get("tls-port"))
     return next((int(port) for port in ports if port.isdecimal() and int(port)), 0)
@@ -176,7 +219,7 @@ def _inspect_process(node: Node, process: Process, command: Sequence[str]) -> Op
         wildcards = {"*": "127.0.0.1", "0.0.0.0": "127.0.0.1", "::": "::1"}
         addresses = [wildcards.get(entry["address"], entry["address"]) for entry in sockets if entry["port"] == port]
         address = min(addresses, key=lambda address: address not in wildcards.values())
-        return FoundInstance(_set_dir(config, directory), port, process.unit, process.pid, address)
+        return FoundInstance(config.extend({"dir": directory}), port, process.unit, process.pid, address)
 
     instance = describe(parse_command_line(command) if process.unit else Config())
     if not instance.config_path:
@@ -187,7 +230,39 @@ def _inspect_process(node: Node, process: Process, command: Sequence[str]) -> Op
                 instance = describe(_read_config(process.pid, path)) if path else candidate
                 break
     is_member = "[cluster]" in " ".join(process.arguments) or instance.config.get("cluster-enabled") == "yes"
+    if is_member and not instance.unit:
+        with contextlib.suppress(CommandError, Unreachable):
+            return _add_process(instance)
     return instance if is_member else None
+
+
+def _add_process(instance: FoundInstance) -> FoundInstance:
+    """Return a member that was started by hand, with the command that repeats that if it can be worked out."""
+    with instance.connect() as client:
+        settings = read_settings(client)
+    config, directory = instance.config, Path(instance.config.get("dir"))
+    options = {
+        name: settings.values[name]
+        for name, default in START_OPTIONS.items()
+        if settings.values.get(name, "") not in ("", config.get(name, default))
+    }
+    if not instance.has_own_file:
+        instance = FoundInstance(config.extend(options), instance.port, "", instance.pid, instance.address)
+    # The server follows each line with dir at once, so a relative one has to exist from where it starts.
+    steps = [line.value for line in config.find_all("dir") if line.path]
+    starts = [parent for parent in (directory, *directory.parents) if parent.joinpath(*steps).is_dir()]
+    is_known = config.path == settings.info["config_file"] and instance.read_nodes()
+    if starts and is_known and not config.errors and os.access(instance.program, os.X_OK):
+        command = ["/usr/bin/env", f"--chdir={starts[0]}", instance.program, *filter(None, [config.path])]
+        command += format_options({**options, "dir": str(directory)})
+        forks = config.extend(options).get("daemonize") == "yes"
+        instance.process = describe_process(f"redis-{instance.port}", instance.pid, command, forks=forks)
+    return instance
+
+
+def format_options(settings: Mapping[str, str]) -> list[str]:
+    """Return directives as words of a command line."""
+    return [word for name, value in settings.items() for word in (f"--{name}", value)]
 
 
 def _search_configs(pid: int, directory: str) -> Iterator[Config]:

@@ -7,14 +7,16 @@ from __future__ import annotations
 import glob
 import os
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 from typing import Optional
 
 from ....host.files import read_text
 from ....host.process import Run
+from ....host.process_unit import ProcessUnit
 from ....host.systemd import describe_manual_stop
+from ..acl import parse_acl
 from ..parser import Config, parse_config
 from ..replies import NodeLine, parse_fields, parse_nodes
 from ..resp import Client, CommandError, Credentials, Unreachable
@@ -58,12 +60,17 @@ def read_saved_nodes(data_dir: str, name: str = "nodes.conf") -> tuple[NodeLine,
         return ()
 
 
+def has_acl(client: Client, info: Mapping[str, str]) -> bool:
+    """Return whether a server knows the command ACL. It came with version 6, and can be disabled."""
+    return client.credentials.renamed.get("ACL") != "" and int(info["redis_version"].partition(".")[0]) >= 6
+
+
 def read_settings(client: Client) -> ServerSettings:
     """Ask a server for its settings and users. Raises CommandError, Unreachable."""
-    disabled = [command for command, name in client.credentials.renamed.items() if not name]
-    values = [] if "CONFIG" in disabled else client.call("CONFIG", "GET", "*")
-    users = [] if "ACL" in disabled else client.call("ACL", "LIST")
-    return ServerSettings(parse_fields(client.call("INFO")), dict(zip(values[::2], values[1::2])), users)
+    values = [] if client.credentials.renamed.get("CONFIG") == "" else client.call("CONFIG", "GET", "*")
+    info = parse_fields(client.call("INFO"))
+    users = client.call("ACL", "LIST") if has_acl(client, info) else []
+    return ServerSettings(info, dict(zip(values[::2], values[1::2])), users)
 
 
 def load_rendered_files(instance: InstanceConfig) -> InstanceFiles:
@@ -82,6 +89,9 @@ class LocalInstance:
 
     #: whether it was set up without the role
     is_foreign = False
+    #: see ``InstanceState``
+    process: Optional[ProcessUnit] = None
+    shares_files = False
 
     def __init__(self, layout: Layout, port: int, passwords: Sequence[str] = ()) -> None:
         self.layout, self.port = layout, port
@@ -127,7 +137,7 @@ class LocalInstance:
         names = {"ca_file": "tls-ca-cert-file", "cert_file": "tls-cert-file", "key_file": "tls-key-file"}
         uses_tls, needs_certificate = config.get("tls-cluster") == "yes", config.get("tls-auth-clients", "yes") == "yes"
         paths = {
-            name: config.get(key)
+            name: config.resolve(config.get(key))
             for name, key in names.items()
             if uses_tls and (needs_certificate or name == "ca_file")
         }
@@ -140,7 +150,8 @@ class LocalInstance:
 
     def connect(self) -> Client:
         """Log in with the first password that is accepted. Raises CommandError, Unreachable."""
-        for password in self._passwords:
+        is_open = parse_acl(self.started.acl_text).accepts("default", "")
+        for password in [""] if is_open else self._passwords:
             credentials = Credentials(password=password, renamed=self.started.config.renamed_commands)
             try:
                 return Client(path=f"{self.runtime_dir}/socket", credentials=credentials)
@@ -183,8 +194,9 @@ class LocalInstance:
         """Return the credentials with which it reaches the other members. Raises CommandError, Unreachable."""
         with self.connect() as client:
             values = read_settings(client).values
-        names = ("tls-cluster", "tls-ca-cert-file", "tls-cert-file", "tls-key-file")
-        uses_tls, ca_file, cert_file, key_file = (values.get(name, self.started.config.get(name)) for name in names)
+        config, names = self.started.config, ("tls-ca-cert-file", "tls-cert-file", "tls-key-file")
+        uses_tls = values.get("tls-cluster", config.get("tls-cluster"))
+        ca_file, cert_file, key_file = (config.resolve(values.get(name, config.get(name))) for name in names)
         return replace(
             client.credentials, uses_tls=uses_tls == "yes", ca_file=ca_file, cert_file=cert_file, key_file=key_file
         )

@@ -14,6 +14,7 @@ from dataclasses import dataclass, field, replace
 from typing import Optional
 
 from ....host.mounts import describe_memory_dir, is_in_memory
+from ..acl import parse_acl
 from ..parser import Config, FileError
 from ..replies import parse_nodes
 from ..resp import CommandError, Unreachable
@@ -217,6 +218,8 @@ def _compare_running_instance(
     validation["action"] = "restart" if difference.restart_reasons else "reload" if reasons else "none"
     validation["reasons"] = reasons
     validation["unsafe"] = list(compare.find_exceeded_limits(desired, tested, running))
+    if node["passwords"][0] and parse_acl(local.started.acl_text).accepts("default", ""):
+        validation["unsafe"].append("clients that send no password would be locked out")
     if difference.users_by_hand:
         result.warnings.append(
             f"instance {local.port}: what was changed by hand in the users {', '.join(difference.users_by_hand)} stays "
