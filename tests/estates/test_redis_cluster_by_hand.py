@@ -11,9 +11,10 @@ import pytest
 from steadfast_estates import SECRET_MARK, Estate, run_checkup
 from steadfast_verbs import has_changed, open_example, run_verb
 
-#: The cluster listens on loopback, so its client runs on the node. It notes each write that was confirmed.
-WRITER = """n=0; while sleep 0.1; do n=$((n + 1)); for port in 7000 7001; do
-[ "$(redis-cli -c -p $port set order:$n paid)" = OK ] && echo "order:$n $EPOCHREALTIME" && break; done; done"""
+#: A cluster may listen on loopback only, so the client runs on a node. It notes each write that was confirmed.
+WRITER = """n=0; while sleep 0.2; do n=$((n + 1)); for port in $1 $(($1 + 1)); do
+[ "$(redis-cli -c -p $port "${@:2}" set order:$n paid)" = OK ] && echo "order:$n $EPOCHREALTIME" && break; done; done"""
+TLS = "7100 --tls --cert /etc/redis.pem --key /etc/redis.pem --cacert /etc/redis.pem"
 
 
 class Tutorial(Estate):
@@ -49,10 +50,11 @@ def test_a_drill_starts_the_process_again(estate: Estate) -> None:
     assert "PASS" in estate.check_playbook(*drill, "-e", "drill_allow_data_loss=yes")
 
 
-def test_it_is_adopted(estate: Estate) -> None:
+def adopt(estate: Estate, options: str) -> str:
     target = estate.adopt()
     assert SECRET_MARK not in run_verb(estate, "", "--check", "--diff", target=target)
-    shell(estate, f"echo '{WRITER}' >/root/writer; systemd-run -u writer sh -c 'bash /root/writer >/root/orders'")
+    shell(estate, f"echo '{WRITER}' >/root/writer")
+    shell(estate, f"systemd-run -u writer sh -c 'bash /root/writer {options} >/root/orders'")
     try:
         run_verb(estate, "", target=target)
     finally:
@@ -60,13 +62,49 @@ def test_it_is_adopted(estate: Estate) -> None:
     times = [float(word) for word in shell(estate, "cat /root/orders").split()[1::2]]
     assert max(later - earlier for earlier, later in zip(times, times[1:])) < 2.5
     assert not has_changed(run_verb(estate, "", target=target))
-    assert "locked out" in run_verb(estate, "", fails=True, target=target, redis_cluster_password_enabled=True)
+    return target
+
+
+def give_back(estate: Estate, target: str, options: str) -> None:
+    estate.forget_adoption()
+    run_verb(
+        estate,
+        "uninstall",
+        target=target,
+        redis_cluster_members=target.split(","),
+        ha_confirm=True,
+        ha_delete_data="redis_cluster",
+    )
+    run_verb(estate, "verify", target=target)
+    assert shell(estate, f"seq -f 'get cart:%g' 200 | redis-cli -c -p {options} | grep -c item-") == "200"
+    paid = shell(estate, f"sed 's/ .*//; s/^/get /' /root/orders | redis-cli -c -p {options} | grep -c paid")
+    assert paid == shell(estate, "wc -l </root/orders")
+
+
+def test_it_is_adopted(estate: Estate) -> None:
+    adopt(estate, "7000")
 
 
 def test_it_is_given_back_with_all_keys(estate: Estate) -> None:
-    estate.forget_adoption()
-    run_verb(estate, "uninstall", target="db1", ha_confirm=True, ha_delete_data="redis_cluster")
-    run_verb(estate, "verify", target="db1")
-    assert shell(estate, "seq -f 'get cart:%g' 200 | redis-cli -c -p 7000 | grep -c item-") == "200"
-    paid = shell(estate, "sed 's/ .*//; s/^/get /' /root/orders | redis-cli -c -p 7000 | grep -c paid")
-    assert paid == shell(estate, "wc -l </root/orders")
+    give_back(estate, "db1", "7000")
+
+
+def test_tls_is_checked_up(estate: Estate) -> None:
+    estate.run_script("build_tls.sh")
+    assert "data-files-shared" not in run_checkup(estate)
+
+
+def test_tls_is_backed_up_and_drilled(estate: Estate) -> None:
+    run_verb(estate, "backup", target="all", ha_backup="backup-tls")
+    variables = "ha_system=redis_cluster target=all drill_confirm=yes drill_fault=process_kill"
+    assert "PASS" in estate.check_playbook("steadfast.ha.drill", "-e", variables)
+    assert shell(estate, "ps -o user= -C redis-server | sort -u") == "ann"
+
+
+def test_tls_is_adopted_and_gets_no_password_by_accident(estate: Estate) -> None:
+    target = adopt(estate, TLS)
+    assert "locked out" in run_verb(estate, "", fails=True, target=target, redis_cluster_password_enabled=True)
+
+
+def test_tls_is_given_back(estate: Estate) -> None:
+    give_back(estate, "db1,db2,db3", TLS)
