@@ -246,13 +246,19 @@ def _add_process(instance: FoundInstance) -> FoundInstance:
         for name, default in START_OPTIONS.items()
         if settings.values.get(name, "") not in ("", config.get(name, default))
     }
+    if "cluster-config-file" not in settings.values and not instance.has_own_file:
+        # Before version 7 the server does not tell it, but keeps that file open.
+        files = [link.resolve() for link in Path(f"/proc/{instance.pid}/fd").iterdir()]
+        options.update({"cluster-config-file": str(file) for file in files if file.suffix == ".conf"})
     if not instance.has_own_file:
         instance = FoundInstance(config.extend(options), instance.port, "", instance.pid, instance.address)
     # The server follows each line with dir at once, so a relative one has to exist from where it starts.
     steps = [line.value for line in config.find_all("dir") if line.path]
     starts = [parent for parent in (directory, *directory.parents) if parent.joinpath(*steps).is_dir()]
     is_known = config.path == settings.info["config_file"] and instance.read_nodes()
-    if starts and is_known and not config.errors and os.access(instance.program, os.X_OK):
+    # Options that the server does not tell may name other data files.
+    is_complete = instance.has_own_file or "appendfilename" in settings.values
+    if starts and is_known and is_complete and not config.errors and os.access(instance.program, os.X_OK):
         command = ["/usr/bin/env", f"--chdir={starts[0]}", instance.program, *filter(None, [config.path])]
         command += format_options({**options, "dir": str(directory)})
         forks = config.extend(options).get("daemonize") == "yes"
