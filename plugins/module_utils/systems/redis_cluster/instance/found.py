@@ -249,7 +249,7 @@ def _add_process(instance: FoundInstance) -> FoundInstance:
     if "cluster-config-file" not in settings.values and not instance.has_own_file:
         # Before version 7 the server does not tell it, but keeps that file open.
         files = [link.resolve() for link in Path(f"/proc/{instance.pid}/fd").iterdir()]
-        options.update({"cluster-config-file": str(file) for file in files if file.suffix == ".conf"})
+        options.update(("cluster-config-file", str(file)) for file in files if file.suffix == ".conf")
     if not instance.has_own_file:
         instance = FoundInstance(config.extend(options), instance.port, "", instance.pid, instance.address)
     # The server follows each line with dir at once, so a relative one has to exist from where it starts.
