@@ -10,8 +10,8 @@ import pytest
 from steadfast_estates import SECRET_MARK, Estate, run_checkup
 from steadfast_verbs import has_changed, open_example, run_verb, watch_clients
 
-#: build.sh edits elasticsearch.yml after the start.
-TRUE_FINDINGS = {"restart-pending"}
+#: build.sh edits elasticsearch.yml after the start, and starts es3 by hand.
+TRUE_FINDINGS = {"restart-pending", "no-start-at-boot"}
 PROBE = {
     "name": "documents",
     "kind": "elasticsearch",
@@ -47,8 +47,10 @@ def list_findings(estate: Estate) -> dict[str, str]:
 
 
 def describe_nodes(estate: Estate) -> list[str]:
+    """The unit that starts es3 again has to stay."""
     command = (
         "find /opt/elasticsearch/{config,plugins} /etc/systemd/system -path '*elasticsearch*' "
+        "! -name 'steadfast-by-hand-*' "
         "-printf '%p %u:%g %m\\n' -type f -exec md5sum {} + | sort; getent passwd esuser; dpkg-query -W 'openjdk*'"
     )
     return [shell(estate, node, command) for node in estate.nodes]
@@ -67,9 +69,8 @@ def test_verify_and_backup_need_no_variables(estate: Estate) -> None:
 
 
 def test_a_drill_needs_no_variables(estate: Estate) -> None:
-    assert "PASS" in estate.check_playbook(
-        "steadfast.ha.drill", "-e", "ha_system=elasticsearch target=all drill_confirm=yes drill_fault=service_stop"
-    )
+    variables = "ha_system=elasticsearch target=all drill_confirm=yes drill_fault=service_stop drill_target=es3"
+    assert "PASS" in estate.check_playbook("steadfast.ha.drill", "-e", variables)
 
 
 def test_it_is_adopted_and_given_back(estate: Estate) -> None:
@@ -82,7 +83,7 @@ def test_it_is_adopted_and_given_back(estate: Estate) -> None:
     with watch_clients(estate, "Adoption", [PROBE], BUDGETS):
         run_verb(estate, "", target=target, elasticsearch_settle_timeout=300)
     assert not has_changed(run_verb(estate, "", target=target))
-    assert set(list_findings(estate)) == TRUE_FINDINGS - {"restart-pending"}
+    assert list_findings(estate) == {}
 
     # The record on the nodes decides, also without the adopted variables.
     estate.forget_adoption()

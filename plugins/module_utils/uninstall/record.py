@@ -94,6 +94,14 @@ def write_record(record: Record) -> None:
         shutil.rmtree(RECORD_DIR, ignore_errors=True)
 
 
+def record_predecessors(run: Run, system: str, units: Iterable[str]) -> None:
+    """Let an uninstall start these units again. Raises HostError and OSError."""
+    enabled = {unit: systemd.starts_at_boot(run, unit) for unit in units}
+    if enabled and (entry := (record := read_record()).systems.get(system)):
+        entry.predecessors = {**enabled, **entry.predecessors}
+        write_record(record)
+
+
 def forbid_return(system: str) -> None:
     """Let the uninstall refuse an adopted node whose former files no longer fit its data. Raises HostError, OSError."""
     record = read_record()

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Three nodes from the archive, in /opt, with security switched off as the tutorials do.
+# Three nodes from the archive, in /opt, with security switched off as the tutorials do. es3 is started by hand.
 set -euo pipefail
 # shellcheck source-path=SCRIPTDIR source=../common.sh
 . ../common.sh
@@ -43,6 +43,7 @@ xpack.security.enabled: false
 #xpack.security.transport.ssl.keystore.password: Zq7xcerts
 CONF
 chown -R esuser: /opt/elasticsearch-* /data/es /srv/shared/es-backup
+[ "$ME" != es3 ] || exit 0
 cat >/etc/systemd/system/elasticsearch.service <<CONF
 [Unit]
 Description=Elasticsearch
@@ -65,7 +66,12 @@ systemctl daemon-reload
 EOF
 
 on es1 es2 es3 <<'EOF'
-systemctl enable --now elasticsearch
+if [ "$ME" = es3 ]; then
+    java=/usr/lib/jvm/java-21-openjdk-$(dpkg --print-architecture)
+    systemd-run --scope su - esuser -c "ulimit -n 10000; ES_JAVA_HOME=$java setsid /opt/elasticsearch/bin/elasticsearch -d" >/tmp/start.log 2>&1
+else
+    systemctl enable --now elasticsearch
+fi
 wait_for 400 es GET '_cluster/health?wait_for_nodes=3'
 sed -i 's/^cluster.initial_master_nodes/#&/' /opt/elasticsearch/config/elasticsearch.yml
 EOF

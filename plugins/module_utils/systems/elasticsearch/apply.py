@@ -15,14 +15,17 @@ from typing import TypedDict
 
 from ...host import systemd
 from ...host.files import read_text, write_atomically
+from ...host.process import poll
+from ...host.process_unit import attach_process
 from ...pipeline.errors import ValidationError
 from ...pipeline.templates import format_location
-from ...uninstall.record import forbid_return
-from . import disk, health, install, keystore, pkcs12, settings, state
+from ...uninstall.record import forbid_return, list_running, record_predecessors
+from . import by_hand, disk, health, install, keystore, pkcs12, settings, state
 from .local import EXTRACTED_CA, PACKAGE_HOME, ROLE_MARK, Node, Service, locate_node, read_version
 from .types import Config
 
 _TEST_HEAP_MIB = 512
+_STOP_TIMEOUT_S = 300
 _VENDOR_FILES = ("jvm.options", "log4j2.properties")
 
 
@@ -168,20 +171,32 @@ def _list_managed_paths(service: Service, config_dir: str) -> list[str]:
 
 
 def back_up_and_stop(node: Node) -> None:
-    """Keep the files of the node for a rollback, and stop it."""
-    backup = node.service.backup_dir
+    """Keep the files of the node for a rollback, and stop it. Raises ValidationError and HostError."""
+    backup, process = node.service.backup_dir, by_hand.find_process(node)
+    # A unit that runs su is active, although the server is outside of it.
+    former_unit = node.service.unit_name
+    if process:
+        attach_process(node.run, process, systemd.ADMIN_DIR)
+        if not list_running(node.run, [former_unit]):
+            former_unit = process["unit"]
+            record_predecessors(node.run, "elasticsearch", [former_unit])
     if node.settings and read_version(node.home) and not os.path.exists(f"{backup}/node.json"):
         os.chmod(disk.make_empty_dir(backup), 0o700)
         existing_paths = list(filter(os.path.exists, _list_managed_paths(node.service, node.config_dir)))
         node.run_checked("cp", "-aH", *existing_paths, f"{node.home}/plugins", backup)
-        locations = {"home": node.home, "config_dir": node.config_dir, "data_dir": node.data_dirs}
+        locations = {"home": node.home, "config_dir": node.config_dir, "data_dir": node.data_dirs, "unit": former_unit}
         _write_file(
             node.service, f"{backup}/node.json", json.dumps({**locations, "version": read_version(node.home)}).encode()
         )
         for path in existing_paths if ROLE_MARK not in node.unit_text else ():
             node.run_checked("cp", "-aH", path, path + time.strftime(".%Y-%m-%d@%H:%M:%S~"))
-    if node.unit["ActiveState"] != "inactive":
+    if process:
+        node.run_checked("systemctl", "stop", process["unit"])
+    if replace(node, server=None).unit["ActiveState"] != "inactive":
         node.stop()
+    pid = node.server.pid if node.server else 0
+    if not poll(lambda: not os.path.exists(f"/proc/{pid}/cwd"), bool, _STOP_TIMEOUT_S, 0.2):
+        raise ValidationError(f"the stop of {former_unit} has not ended process {pid}")
 
 
 def install_files(node: Node, config: Config, arguments: str, is_wiped: bool) -> None:
@@ -242,8 +257,11 @@ def restore_files(node: Node, wait_s: float) -> str:
     if is_replaced or (versions and read_version(node.home) != previous["version"]):
         return f"It keeps the new files: it is upgraded already, and cannot go back to {previous['version']}"
     is_stopped_by_hand = bool(node.describe_manual_stop())
-    if not is_stopped_by_hand:
+    former_unit = previous.get("unit", node.service.unit_name)
+    if not is_stopped_by_hand and node.unit.get("LoadState") != "not-found":
         node.stop()
+    if former_unit != node.service.unit_name:
+        node.run(["systemctl", "disable", node.service.unit_name])
     backup_by_path = {
         path: Path(backup, os.path.basename(path)) for path in _list_managed_paths(node.service, previous["config_dir"])
     }
@@ -251,11 +269,12 @@ def restore_files(node: Node, wait_s: float) -> str:
         Path(path).unlink(missing_ok=True)
     files = {path: copy.read_bytes() for path, copy in backup_by_path.items() if copy.exists()}
     _replace_files(node, previous, files, backup, node.data_dirs)
-    node = locate_node(replace(node), may_be_other_unit=False)
+    node = locate_node(replace(node), previous["config_dir"])
     if is_stopped_by_hand:
         return "It has its previous files back, and stays stopped"
     Path(node.service.arguments_file).touch()
-    node.run(["systemctl", "start", node.service.unit_name])
+    node.run(["systemctl", "start", former_unit])
+    node = replace(node, service=replace(node.service, service_name=former_unit.removesuffix(".service")))
     problems = _describe_problems(node, wait_s)
     return "It has its previous files back, " + (f"but: {problems}" if problems else "and is in the cluster again")
 

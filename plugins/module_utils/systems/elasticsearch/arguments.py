@@ -8,6 +8,7 @@ import os
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
+from ...host.process import HostError
 from ...pipeline.errors import NEEDS_ROOT, ValidationError
 from ...pipeline.types import Arguments
 from .api import ApiError
@@ -31,8 +32,8 @@ def run_on_node(module: AnsibleModule, work: Callable[[Node], Arguments]) -> Non
     try:
         node = Node(module.run_command, options["user"], options["password"] or "", Service.from_options(options))
         # A step that writes files keeps to the unit of the variables.
-        result = work(locate_node(node, may_be_other_unit="config" not in module.params))
-    except (ValidationError, ApiError, OSError) as error:
+        result = work(locate_node(node, options.get("config_dir", "")))
+    except (ValidationError, ApiError, HostError, OSError) as error:
         result = {"failed": True, "msg": str(error)}
     # With the password "elastic", Ansible would turn every path into /var/lib/********search.
     module.no_log_values.clear()

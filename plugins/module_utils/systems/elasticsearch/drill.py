@@ -7,7 +7,7 @@ from __future__ import annotations
 from ...drill.probe.spec import Address, ProbeOptions
 from ...drill.profile import Bound, ClientFile, Effect, Profile
 from ...pipeline.drill import DrillQuery, format_timer
-from ...pipeline.errors import ValidationError
+from ...pipeline.errors import ValidationError, raise_errors
 from .allocation import ALLOCATION
 from .settings import HTTP_TLS, SECURITY, compute_full_disk_ms, get_http_port
 from .types import State
@@ -25,10 +25,8 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         raise ValidationError(
             "The elected master is not among these nodes. Run the drill on all hosts of the Elasticsearch cluster"
         )
-    if nodes := [node for node, own in query.states.items() if not own["service_name"]]:
-        raise ValidationError(
-            f"On {', '.join(nodes)}, a drill could not start Elasticsearch again. Give it a systemd unit"
-        )
+    raise_errors(f"{node}: {own['restart_error']}" for node, own in query.states.items() if own["restart_error"])
+    processes = {node: process for node, own in query.states.items() if (process := own["process"])}
     state = query.states[holder]
     limit = state["cluster_settings"].get(ALLOCATION, "all")
     if limit.lower() != "all":
@@ -75,7 +73,11 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         summary=f"{holder} is the elected master.",
         holder=holder,
         standbys=[node for node in eligible if node != holder],
-        units={node: f"{node_state['service_name']}.service" for node, node_state in query.states.items()},
+        units={
+            node: processes[node]["unit"] if node in processes else f"{own['service_name']}.service"
+            for node, own in query.states.items()
+        },
+        processes=processes,
         log_reader="log4j",
         probes=[probe],
         limits={"documents": {"lost_writes": 0}},

@@ -14,9 +14,10 @@ from dataclasses import dataclass, field
 from ...checkup.node import Node as Host
 from ...checkup.node import Process
 from ...host import systemd
-from ...host.process import read_arguments, read_environment
+from ...host.process import read_arguments, read_environment, read_user_id
 
 _PROGRAM = re.compile(r"(/\S+)/bin/(?:elasticsearch|systemd-entrypoint)")
+_LAUNCHER = re.compile(r"org\.elasticsearch\.\S*Launcher|\S*/server-launcher")
 _PROPERTY = re.compile(r"-D(?:es|opensearch)\.path\.(home|conf)=(.+)")
 
 
@@ -34,6 +35,8 @@ class Server:
     options: Mapping[str, str] = field(default_factory=dict, repr=False)
     #: elasticsearch or opensearch
     product: str = "elasticsearch"
+    #: the process whose command line starts it: its launcher, or itself before version 8. 0 if that has ended.
+    launcher_pid: int = 0
 
 
 def find_servers(host: Host) -> list[Server]:
@@ -62,10 +65,11 @@ def _get_config_dir(home: str, environment: Mapping[str, str]) -> str:
 
 def _inspect_process(process: Process, unit: str, product: str) -> Server:
     # From version 8 on, a launcher has the options. It ends after the start if the server runs in the background.
-    arguments, environment = (
-        [*read_arguments(process.parent), *process.arguments],
-        {**read_environment(process.parent), **read_environment(process.pid)},
-    )
+    uid, parent_arguments = read_user_id(process.pid), read_arguments(process.parent)
+    is_launcher = any(map(_LAUNCHER.fullmatch, parent_arguments)) and read_user_id(process.parent) == uid
+    launcher_pid = process.parent if is_launcher else 0
+    arguments = [*parent_arguments, *process.arguments]
+    environment = {**read_environment(launcher_pid), **read_environment(process.pid)}
     paths = {match[1]: match[2] for match in map(_PROPERTY.fullmatch, arguments) if match}
     libraries = [os.path.dirname(path) for option, path in zip(arguments, arguments[1:]) if option == "--module-path"]
     home = paths.get("home") or next(iter(libraries), "") or os.readlink(f"/proc/{process.pid}/cwd")
@@ -74,8 +78,9 @@ def _inspect_process(process: Process, unit: str, product: str) -> Server:
         home=home,
         config_dir=paths.get("conf") or _get_config_dir(home, environment),
         pid=process.pid,
-        uid=os.stat(f"/proc/{process.pid}").st_uid,
+        uid=uid,
         environment=environment,
         options=dict(re.findall(r"\0-E\0?([^=\0]+)=([^\0]*)", "\0".join(arguments))),
         product=product,
+        launcher_pid=launcher_pid or (0 if libraries else process.pid),
     )

@@ -6,7 +6,9 @@ from __future__ import annotations
 
 import contextlib
 import glob
+import json
 import os
+import pwd
 import re
 import shlex
 import socket
@@ -158,7 +160,7 @@ class Node:
     @property
     def home(self) -> str:
         """The directory of the program."""
-        return self.get_variable("ES_HOME", self.server.home if self.server else PACKAGE_HOME)
+        return self.server.home if self.server else self.get_variable("ES_HOME", PACKAGE_HOME)
 
     @property
     def config_dir(self) -> str:
@@ -240,15 +242,35 @@ def attach_server(node: Node, server: Server) -> Node:
     return replace(node, server=server, service=replace(node.service, service_name=name))
 
 
-def locate_node(node: Node, *, may_be_other_unit: bool) -> Node:
-    """Return the node. If the role has not written its unit, with what its process says."""
+def locate_node(node: Node, config_dir: str = "") -> Node:
+    """Return the node. If the role has not written its unit, with what its process says.
+
+    With ``config_dir``, no other unit counts, and a server without one must have that directory and the role's user.
+    """
     if ROLE_MARK in node.unit_text or node.is_masked:
         return node
+    service = node.service
     servers = [server for server in find_servers(Host(node.run)) if systemd.REVISION not in server.environment]
-    own = [server for server in servers if server.unit == node.service.unit_name]
-    if not own and may_be_other_unit and node.service.service_name == Service.service_name:
-        own = [server for server in servers if server.product == "elasticsearch"]
+    own = [server for server in servers if server.unit == service.unit_name]
+    # The stopped unit of a package may be left beside the node that runs.
+    if not any(server.pid for server in own) and service.service_name == Service.service_name:
+        others = [server for server in servers if server.product == "elasticsearch"]
+        if config_dir:
+            wanted = ("", config_dir, _find_user_id(service.service_user))
+            others = [server for server in others if (server.unit, server.config_dir, server.uid) == wanted]
+        own = [server for server in others if server.pid and not server.unit] or own or others
+    if not any(server.pid for server in own) and (text := read_text(f"{service.backup_dir}/node.json")):
+        # The role has stopped it, and no unit says where it is.
+        previous = json.loads(text)
+        own = [Server(service.unit_name, previous["home"], previous["config_dir"])]
     return attach_server(node, own[0]) if len(own) == 1 else node
+
+
+def _find_user_id(name: str) -> int | None:
+    try:
+        return pwd.getpwnam(name).pw_uid
+    except KeyError:
+        return None
 
 
 def choose_login(node: Node, former_password: str | None) -> Node:

@@ -283,7 +283,7 @@ def check_majority(members: Sequence[Member], leaving: Sequence[str]) -> list[st
 def check_foreign(params: Params, state: State) -> list[str]:
     """Return an error for a node that the role did not make, unless the run may take it over."""
     if not state["is_foreign"] or (params["replace_config"] and state["service_name"] == params["service_name"]):
-        return []
+        return [state["restart_error"]] if state["restart_error"] else []
     return [
         "an Elasticsearch cluster runs here that this role did not make. To take it over, run steadfast.ha.adopt. It "
         "writes the variables, with elasticsearch_service_name and elasticsearch_replace_config=true"

@@ -17,7 +17,7 @@ from ...host.listeners import list_own_addresses
 from ...host.memory import read_memory_limit
 from ...host.packages import detect_os_family
 from ...pipeline.types import Arguments, StateQuery
-from . import allocation, disk, health, shards
+from . import allocation, by_hand, disk, health, shards
 from .api import ApiError, Client, Unreachable
 from .certificate import read_certificates
 from .local import LOCAL_NODE, PACKAGE_DATA, ROLE_MARK, Node, read_version
@@ -125,7 +125,9 @@ def read_state(node: Node, check: Callable[[NodeView], list[str]], wait_s: float
         "unreachable_members": find_unreachable_members(view),
         "data": data,
         "joined": service.joined_file if os.path.exists(service.joined_file) else joined_unit,
-        "service_name": "" if node.server and not node.server.unit else service.service_name,
+        "service_name": service.service_name,
+        "process": by_hand.find_process(node),
+        "restart_error": by_hand.check_restart(node),
         "memory": {"bytes": memory.bytes, "source": memory.source},
         "interfaces": interfaces,
         "default_interface": network.read_default_interface(node.run),

@@ -9,6 +9,7 @@ from typing import Any, Optional, TypedDict, Union
 from ...host.client import Endpoint
 from ...host.network import Interfaces
 from ...host.packages import OsFamily
+from ...host.process_unit import ProcessUnit
 from ...pipeline.templates import RenderedFile
 from ...pipeline.types import Action, Cluster, CommonParams, CommonState, CommonValidation, Host
 
@@ -199,8 +200,10 @@ class Snapshot(TypedDict, total=False):
 class State(View, CommonState):
     """The result of the module elasticsearch_info."""
 
-    #: empty for a server that was started by hand
     service_name: str
+    #: of a server that was started by hand, and why that must not be stopped
+    process: ProcessUnit | None
+    restart_error: str
     is_listening: bool
     #: where other hosts reach its HTTP port
     endpoints: list[Endpoint]

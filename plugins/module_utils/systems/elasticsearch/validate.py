@@ -237,7 +237,7 @@ def _check_user(node: Node) -> list[str]:
     """
     service, user = node.service, node.unit.get("User")
     old, new = f"{user}:{node.unit.get('Group') or user}", f"{service.service_user}:{service.service_group}"
-    if not user or old == new:
+    if not user or old == new or (node.server and not node.server.unit):
         return []
     paths = [path for directory in node.data_dirs for path in glob.glob(f"{directory}/*") if "lost+found" not in path]
     if not systemd.is_running(node.unit) and all(_read_owner(path) == service.service_user for path in paths):

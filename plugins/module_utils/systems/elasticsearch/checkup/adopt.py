@@ -77,7 +77,7 @@ def _check_node(cluster: Cluster, node: Node) -> Iterator[str]:
     view, names = node.details["view"], [other.details["view"]["name"] for other in cluster.members]
     yield from node.config_errors
     if node.instance:
-        yield "it has several nodes, and adopt declares one for each host"
+        yield "it has several nodes, and the role manages one on each host. Move the others to hosts of their own"
     if ": 401 " not in view["error"] and all(names) and sorted(names) != view["members"]:
         yield f"adopt needs all nodes of one cluster. It has {view['members']}, and the hosts have {names}"
     elif view["error"] and ": 401 " not in view["error"]:
@@ -103,6 +103,7 @@ def _declare_service(adoption: Adoption, node: Node, export: Export) -> dict[str
     paths = [
         export["home"],
         export["config_dir"],
+        export["java_home"],
         *(path for kind in ("data", "logs", "repo") for path in to_list(node.details["settings"].get(f"path.{kind}"))),
     ]
     extra += ["ProtectHome=false"] if any(path.startswith("/home/") for path in paths) else []
@@ -116,7 +117,7 @@ def _declare_service(adoption: Adoption, node: Node, export: Export) -> dict[str
         "jvm_options": [
             adoption.add_secret("option", word) if re.search(_SECRET, word.lower()) else word for word in options
         ],
-        "service_name": node.units[0].removesuffix(".service"),
+        "service_name": node.units[0].removesuffix(".service") if node.units else "elasticsearch",
         "service_user": export["user"],
         "service_group": export["group"],
         "enabled": unit["UnitFileState"] == "enabled",
@@ -185,7 +186,11 @@ def _parse_strictly(text: str) -> Settings:
 
 
 def _list_notes(node: Node, export: Export, written: Settings) -> Iterator[str]:
-    yield f"the role's unit replaces {node.units[0]}. User, Java, heap and limits stay. See --check --diff"
+    former = "".join(node.units[:1]) or "the start by hand"
+    yield f"the role's unit replaces {former}. User, Java, heap and limits stay. See --check --diff"
+    if not node.units:
+        yield "it will start at boot. If rc.local or cron starts it now, remove that line"
+        yield "after a start with -d, only the heap is known of ES_JAVA_OPTS. Add the rest to elasticsearch_jvm_options"
     yield from (f"{path} stays in force" for path in export["unit"]["DropInPaths"].split())
     yield from (f"{name} is left out: a cluster that exists does not need it" for name in _DROPPED if name in written)
     if names := _needs_template(written):

@@ -25,7 +25,7 @@ from ....host.files import read_text
 from ....host.mounts import is_in_memory
 from ....host.process import HostError, read_arguments
 from ....pipeline.errors import ValidationError
-from .. import disk, keystore
+from .. import by_hand, disk, keystore
 from ..api import ApiError, Client, Unreachable
 from ..found import Server, find_servers
 from ..local import LOCAL_NODE, ROLE_MARK, Node, attach_server, read_version
@@ -309,11 +309,15 @@ def read_export(host: Host, member: Member[Details]) -> Export:
     node = _log_in(host, server, attach_server(Node(host.run), server))
     if ROLE_MARK in node.unit_text:
         raise HostError("the role elasticsearch manages this node already")
-    if not (server.unit and node.unit.get("User")):
-        raise HostError("it has no systemd unit with User=, so nothing could start it again as it was. Give it one")
-    unit = systemd.read_unit(
-        host.run, server.unit, "LimitNOFILE", "LimitNPROC", "MemoryMax", "DropInPaths", "UnitFileState"
-    )
+    if error := by_hand.check_restart(node):
+        raise HostError(error)
+    limits = read_text(f"/proc/{server.pid}/limits").replace("unlimited", "infinity")
+    unit = {
+        **systemd.read_unit(host.run, node.service.unit_name, "MemoryMax", "DropInPaths"),
+        "LimitNOFILE": re.findall(r"Max open files +(\w+)", limits)[0],
+        "LimitNPROC": re.findall(r"Max processes +(\w+)", limits)[0],
+        "UnitFileState": "enabled" if not server.unit or systemd.starts_at_boot(host.run, server.unit) else "disabled",
+    }
     for path in unit["DropInPaths"].split():
         if re.search(r"(?m)^\s*(ExecStart|Type)\s*=", read_text(path)):
             raise HostError(f"{path} would override how the role's unit starts it. Move that into the unit itself")
@@ -334,6 +338,6 @@ def read_export(host: Host, member: Member[Details]) -> Export:
         environment={name: server.environment[name] for name in names if server.environment.get(name)},
         user=pwd.getpwuid(server.uid).pw_name,
         group=grp.getgrgid(os.stat(f"/proc/{server.pid}").st_gid).gr_name,
-        unit=dict(unit),
+        unit=unit,
         password="" if member.details["view"]["error"] else node.password,
     )
