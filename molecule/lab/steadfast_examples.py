@@ -75,9 +75,14 @@ class Example:
         return self.directory / "collections" / "ansible_collections" / "steadfast" / "ha"
 
     @property
+    def groups(self) -> Mapping[str, tuple[str, ...]]:
+        """Group -> its machines."""
+        return EXAMPLES[self.name][2]
+
+    @property
     def nodes(self) -> list[str]:
         """All machines but the client."""
-        return [host for hosts in EXAMPLES[self.name][2].values() for host in hosts]
+        return [host for hosts in self.groups.values() for host in hosts]
 
     def build(self) -> None:
         """Boot the machines, and run the playbook of the system. Raises RuntimeError."""
@@ -89,7 +94,7 @@ class Example:
         self.remove()
         shutil.rmtree(self.directory, ignore_errors=True)
         shutil.copytree(ARTEFACT, self.collection)
-        nodes = {host: {"groups": [group]} for group, hosts in EXAMPLES[self.name][2].items() for host in hosts}
+        nodes = {host: {"groups": [group]} for group, hosts in self.groups.items() for host in hosts}
         topology = {
             "lab": self.lab_name,
             # Debian 12 has no Java for Elasticsearch 9.

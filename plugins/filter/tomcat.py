@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
     from ..module_utils.systems.tomcat.catalina.types import Attributes, InstanceEntry
+    from ..module_utils.systems.tomcat.types import State
 
 _XML_ESCAPES = str.maketrans(
     {"&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;", "\n": "&#10;", "\r": "&#13;", "\t": "&#9;"}
@@ -51,6 +52,18 @@ def tomcat_balancer_addresses(names: Sequence[str], hostvars: Mapping[str, Mappi
     return [str(source) for name in names for source in (hostvars.get(name) or {}).get("mod_jk_addresses") or [name]]
 
 
+def tomcat_discovery(
+    hosts: Sequence[str], hostvars: Mapping[str, Mapping[str, State]], members: Sequence[str]
+) -> dict[str, object]:
+    """Return how tomcat_info has to read a cluster that the roles have not built; empty if the variables count."""
+    states = [hostvars[host]["__tomcat_state"] for host in hosts]
+    # A host whose variables are invalid has an empty state.
+    if members and not all(state.get("is_discovered") for state in states):
+        return {}
+    paths = {path for state in states for own in state.get("instances", {}).values() for path in own["paths"]}
+    return {"discovers": True, "paths": sorted(paths)}
+
+
 def mod_jk_directives(options: Attributes, worker_type: str) -> dict[str, str]:
     """Return the directives of a variable in the spelling of mod_jk, without those that the role computes."""
     from ..module_utils.systems.tomcat.mod_jk.params import select_plain_directives
@@ -76,6 +89,7 @@ class FilterModule:
             "tomcat_attributes": tomcat_attributes,
             "tomcat_balancer_addresses": tomcat_balancer_addresses,
             "tomcat_class": tomcat_class,
+            "tomcat_discovery": tomcat_discovery,
             "tomcat_ports": tomcat_ports,
             "tomcat_send_flags": tomcat_send_flags,
         }

@@ -245,7 +245,7 @@ argument_specs:
         type: list
         elements: str
         default: []
-        description: For a drill or the adoption of a balancer that the role has not set up. Paths such as C(/shop), if no C(JkMount) names them.
+        description: For a drill or the adoption of a balancer that the role has not set up. Paths such as C(/shop) or C(/shop/a.jsp) that no C(JkMount) names.
       mod_jk_verify_pages:
         type: list
         elements: dict

@@ -70,9 +70,12 @@ argument_specs:
             type: list
             elements: str
             description: Names of O(tomcat_applications) that it serves. By default all.
+          home:
+            type: path
+            description: An installed Tomcat that this instance runs, in place of that of its host. The role neither installs nor upgrades it.
           links:
             type: dict
-            description: Files of the node that the instance uses, as C(conf/NAME) or C(lib/NAME) with the path to link to.
+            description: Files of the node that the instance uses, as C(conf/NAME), C(lib/NAME) or C(bin/NAME) with the path to link to.
           java_options:
             type: str
             description: Instead of O(tomcat_java_options).

@@ -20,19 +20,19 @@
     system: tomcat
   register: __tomcat_values
   run_once: true
-  when: __tomcat_is_declared | bool
+  when: not __tomcat_discovery
 
 - name: Render the templates
   steadfast.ha.cluster_render:
     system: tomcat
     always: true
   register: __tomcat_render
-  when: __tomcat_is_declared | bool
+  when: not __tomcat_discovery
 
 - name: Stop if the variables or templates are invalid
   steadfast.ha.cluster_stop:
     msg: "{{ (__tomcat_values.errors + __tomcat_render.errors | default([])) | join('; ') }}"
-  when: __tomcat_is_declared | bool and __tomcat_render.config is not defined
+  when: not __tomcat_discovery and __tomcat_render.config is not defined
 
 - name: Verify the cluster
   ansible.builtin.include_role:
@@ -42,6 +42,6 @@
     cluster_system: tomcat
     cluster_expected: >-
       {{ {'expected': __tomcat_config.expected, 'absent': __tomcat_values.by_host[inventory_hostname].absent} if __tomcat_render.config is defined
-         else {'discovers': true, 'paths': __tomcat_found_paths} }}
+         else __tomcat_discovery }}
     # Longer than a balancer needs to try a failed worker again. With the defaults of mod_jk, that is two minutes.
     cluster_wait: "{{ 130 if __tomcat_state.is_discovered | default(false) or __tomcat_params.params.former_units | default([]) else 30 }}"

@@ -11,12 +11,7 @@ __tomcat_missing: "{{ __tomcat_validation.validation.missing }}"
 # All hosts need the result of the hosts that have restarted instances in this turn.
 __tomcat_restart_results: "{{ cluster_turn.tomcat_hosts | map('extract', hostvars, '__tomcat_turn_result') | list }}"
 __tomcat_restart_failure: "{{ __tomcat_restart_results | map(attribute='failure', default='The restart did not finish.') | select | join(' ') }}"
-# For verify. A cluster that the roles have not built is judged by what its nodes have, and not by the variables.
-__tomcat_states: "{{ ansible_play_hosts | map('extract', hostvars, '__tomcat_state') | list }}"
-__tomcat_is_declared: >-
-  {{ (tomcat_members or mod_jk_members) | length > 0 and __tomcat_states | map(attribute='is_discovered', default=false) | reject | list | length > 0 }}
-__tomcat_found_paths: >-
-  {{ __tomcat_states | map(attribute='instances', default={}) | map('dict2items') | flatten | map(attribute='value.paths') | flatten | unique }}
+__tomcat_discovery: "{{ ansible_play_hosts | steadfast.ha.tomcat_discovery(hostvars, tomcat_members + mod_jk_members) }}"
 
 __tomcat_needs: "{{ __mod_jk_needs | combine(__tomcat_own_needs if inventory_hostname in tomcat_members else {}, recursive=true, list_merge='append') }}"
 __tomcat_own_needs:

@@ -11,6 +11,7 @@ from collections.abc import Mapping
 
 from ...drill.probe.spec import ProbeOptions
 from ...drill.profile import Bound, Effect, Profile
+from ...host.listeners import BY_HAND_PREFIX
 from ...pipeline.drill import ANY_ANSWER, DrillQuery, format_timer
 from ...pipeline.errors import ValidationError
 from .catalina.state import format_unit
@@ -88,20 +89,26 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         "timeout_ms": _TIMEOUT_MS,
         "tcp_keepalive": True,
     }
+    names = {place[0]: place[1] for place in reversed(places)}
+    is_foreign = query.states[holder]["is_discovered"] or query.get_variable(holder, "tomcat_former_units")
+    node_bounds = {**dict.fromkeys(names, peer_bounds), holder: bounds}
+    own_bounds = node_bounds.get(balancer_host, {}) if is_foreign else {}
     return Profile(
         summary=f"The user of the drill begins at {workers[0]['instance']}, behind {balancer_host}.",
         holder=holder,
         standbys=list(dict.fromkeys(node for node, _name in places if node not in (holder, balancer_host))),
-        units=_find_units(query, {place[0]: place[1] for place in reversed(places)}),
+        units=_find_units(query, names),
+        processes={
+            node: query.states[node]["processes"][name]
+            for node, name in names.items()
+            if name.startswith(BY_HAND_PREFIX)
+        },
+        is_one_machine=bool(is_foreign) and len(query.states) == 1 and len(places) > 1,
         log_reader="juli",
         probes=[probe],
         limits={"user": {"lost_sessions": 0}} if peer_timeout_ms else {},
         # Each Tomcat waits until its peers have a copy of a session, so none is idle.
-        bounds={
-            **{node: peer_bounds for node, _name in places},
-            holder: bounds,
-            balancer_host: {Effect.SERVICE: _APACHE_RESTART},
-        },
+        bounds={**node_bounds, balancer_host: {**own_bounds, Effect.SERVICE: _APACHE_RESTART}},
         vips=[vip for own in vips.values() for vip in own],
         bystanders=[node for node in vips if not query.states[node]["instances"]],
         warning=""

@@ -45,7 +45,8 @@ def list_carried_pages(states: Mapping[str, State]) -> dict[str, bool]:
         if instance["replication"] and name not in instance["not_replicated"]
     }
     balancers = [state["balancer"] for state in states.values() if state["is_discovered"] and state["balancer"]]
-    pages = [page for own in balancers for page in own["pages"] if page["session"] and page["path"] in paths]
+    pages = [page for own in balancers for page in own["pages"] if page["session"]]
+    pages = [page for page in pages if f"{page['path'].rpartition('/')[0]}/" in paths]
     return {page["path"]: page["replicated"] for page in sorted(pages, key=lambda page: not page["replicated"])}
 
 

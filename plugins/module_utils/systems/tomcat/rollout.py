@@ -60,9 +60,16 @@ class Rollout:
             if other.rpartition("/")[0] == host
             if any(name != other and set(self.targets[name]["ports"]) & set(state["ports"]) for name in start)
         ]
-        if blocking:
-            return [Batch(host, start, [name for name in blocking if name not in self.targets])]
-        return [Batch(host, [name], []) for name in start]
+        replaced = {
+            name: [
+                other for other in blocking if set(self.targets[name]["ports"]) & set(self.instances[other]["ports"])
+            ]
+            for name in start
+        }
+        # In an adoption, each instance needs only the ports of the Tomcat that it replaces.
+        if all(map(is_found_unit, blocking)) and sum(map(len, replaced.values())) == len(blocking):
+            return [Batch(host, [name], others) for name, others in replaced.items()]
+        return [Batch(host, start, [name for name in blocking if name not in self.targets])]
 
     def finish(self, batch: Batch) -> None:
         """Update the model: the instances of this batch have restarted with their new settings."""

@@ -54,7 +54,8 @@ def check_configs(cluster: TomcatCluster) -> Findings:
             own = [parsed for parsed in instances.values() if parsed.instance["host"] == host]
             findings += [catalina.check_server(parsed, tomcat["settings"]["cluster_enabled"]) for parsed in own]
         if balancer:
-            balancer_findings = _check_balancer(host, balancer, cluster.values[host]["steps"][0], instances)
+            backends, is_adopted = cluster.values[host]["steps"][0], bool(cluster.params[host]["former_units"])
+            balancer_findings = _check_balancer(host, balancer, backends, instances, is_adopted)
             host_errors[host] += balancer_findings.errors
             host_warnings[host] += balancer_findings.warnings
     findings.append(Findings(group_by_message(host_errors), group_by_message(host_warnings)))
@@ -65,14 +66,20 @@ def check_configs(cluster: TomcatCluster) -> Findings:
 
 
 def _check_balancer(
-    host: str, config: BalancerConfig, backends: Sequence[Backend], instances: Mapping[str, ParsedInstance]
+    host: str,
+    config: BalancerConfig,
+    backends: Sequence[Backend],
+    instances: Mapping[str, ParsedInstance],
+    is_adopted: bool,
 ) -> Findings:
     files = config["steps"][0]
     parsed = parse_rendered(files)
     own = mod_jk.check_balancer(parsed, format_location(files["conf"]), files["workers"]["path"])
     if own.errors:
         return own
-    errors, warnings = [], list(own.warnings)
+    errors, warnings = list[str](), list(own.warnings)
+    # What an adopted cluster has run with so far is no reason to refuse it.
+    risks = warnings if is_adopted else errors
     used = list_used_workers(parsed, config["instances"])
     for backend in backends:
         workers = [
@@ -87,9 +94,9 @@ def _check_balancer(
             errors += _explain_missing_worker(host, config, parsed, backend, tomcat)
         for worker in used_workers:
             errors += compare_worker(worker, parsed, tomcat) + check_request_attributes(parsed, tomcat)
-            errors += check_reply_timeout(worker, tomcat)
+            risks += check_reply_timeout(worker, tomcat)
             stickiness = check_stickiness(worker, parsed, tomcat)
-            errors += stickiness.errors
+            risks += stickiness.errors
             warnings += stickiness.warnings
             if worker.name not in config["forwarded"]:
                 connection = _check_connection(worker, tomcat, is_host_of(worker.endpoint[0], backend, host))
@@ -104,7 +111,7 @@ def _check_balancer(
     ]
     # Without any mount, the sites are in files of the user.
     if len(unmounted) == len(paths) and any(site.mounts for site in parsed.sites):
-        errors += unmounted
+        risks += unmounted
     else:
         warnings += unmounted
     return Findings(list(dict.fromkeys(errors)), list(dict.fromkeys(warnings)))

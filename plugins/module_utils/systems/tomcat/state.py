@@ -22,7 +22,7 @@ from .catalina.instances import is_absent
 from .catalina.state import find_instances, format_unit, read_instance
 from .catalina.types import InstanceState
 from .discovery.apache import find_apache
-from .discovery.balancer import read_found_balancer
+from .discovery.balancer import find_pages, read_found_balancer
 from .discovery.tomcats import find_tomcats, read_found_instance
 from .health import format_apache_id
 from .mod_jk.state import read_balancer
@@ -61,7 +61,7 @@ def read_state(run: Run, query: Query) -> State:
     has_nothing = query.expected is None and not state["instances"] and not state["balancer"]
     discovers = query.discovers and has_nothing
     tomcats = find_tomcats(node) if discovers or query.former_units else []
-    instances = {own.name: read_found_instance(own) for own in tomcats if discovers or own.unit in query.former_units}
+    instances = {own.name: read_found_instance(own) for own in tomcats if discovers or own.name in query.former_units}
     # Until the last former Tomcat is replaced, only a session that is carried along shows that all share it.
     apache = find_apache(node) if discovers or (query.former_units and query.expected is None) else None
     if not instances and not apache:
@@ -69,10 +69,12 @@ def read_state(run: Run, query: Query) -> State:
     problems = [] if has_nothing else state["problems"]
     problems += [f"instance {name}: {problem}" for name, own in instances.items() for problem in own["problems"]]
     if apache:
-        state["balancer"] = balancer = read_found_balancer(node, apache, query.paths, query.absent)
+        paths = [*query.paths, *(path for own in instances.values() for path in own["paths"])]
+        state["balancer"] = balancer = read_found_balancer(node, apache, paths, query.absent)
         problems += balancer["problems"]
         state["not_checked"] += balancer["warnings"]
     state["instances"].update(instances)
+    state["processes"] = {own.name: own.process for own in tomcats if own.name in instances and not own.unit}
     state["running"] |= any(own["running"] for own in instances.values()) or bool(apache and apache.pid)
     return {**state, "problems": list(dict.fromkeys(problems)), "is_discovered": query.expected is None}
 
@@ -106,6 +108,10 @@ def _read_own_state(run: Run, query: Query) -> State:
     expected_balancer = expected["balancer"] if expected else None
     if expected is None and layout and format_mark("mod_jk") in read_text(layout["conf_file"]):
         expected_balancer = ExpectedBalancer(layout=layout, workers={}, pages=[], has_unverified_sites=False)
+    elif query.former_units and expected_balancer and not expected_balancer["pages"]:
+        # The adoption has left the applications or the mounts where they were, so the variables name no page.
+        apache = find_apache(Node(run))
+        expected_balancer = {**expected_balancer, "pages": find_pages(apache, query.paths) if apache else []}
     balancer = (
         read_balancer(run, expected_balancer, query.absent, ["127.0.0.1", *addresses], query.drained)
         if expected_balancer
@@ -163,6 +169,7 @@ def _read_own_state(run: Run, query: Query) -> State:
         },
         balancer=balancer,
         is_discovered=False,
+        processes={},
     )
 
 

@@ -26,8 +26,8 @@ def build_state_arguments(query: StateQuery[Params]) -> Arguments:
         layout = params["balancer"]["layout"] if params["balancer"] else None
         arguments = {"service_name": params["service_name"], "record_file": params["record_file"], "layout": layout}
     else:
-        variables = {"service_name": "tomcat_service_name", "record_file": "tomcat_record_file"}
-        arguments = {argument: query.get_variable(query.host, name) for argument, name in variables.items()}
+        names = ("service_name", "record_file", "former_units")
+        arguments = {name: query.get_variable(query.host, f"tomcat_{name}") for name in names}
     # A run touches no Tomcat that the inventory does not name.
     discovery = {"discovers": False, "former_units": params["former_units"]} if params else {}
     if not params or params["former_units"]:

@@ -7,6 +7,7 @@ from __future__ import annotations
 from typing import Literal, Optional, TypedDict
 
 from ...host.network import Interfaces
+from ...host.process_unit import ProcessUnit
 from ...pipeline.types import Cluster, CommonParams, CommonState, CommonValidation
 from .catalina.types import InstanceState, Peer, TomcatConfig, TomcatInstance, TomcatParams
 from .mod_jk.types import (
@@ -98,6 +99,8 @@ class State(CommonState):
     not_checked: list[str]
     #: whether it has a Tomcat or an Apache that no run of the role has recorded, and that was found by its process
     is_discovered: bool
+    #: each instance that was started by hand -> its process
+    processes: dict[str, ProcessUnit]
 
 
 class ScheduleEntry(TypedDict):

@@ -105,9 +105,7 @@ def _check_instances(run: Run, config: TomcatConfig, validation: Validation) -> 
     units = find_instances(run, config["service_name"])
     for name, instance in config["instances"].items():
         file_set, pid = files.collect_files(config, name), units[name].pid if name in units else 0
-        reasons = files.list_restart_reasons(
-            instance, config["installation"]["home"], file_set.list_differing_paths(), pid
-        )
+        reasons = files.list_restart_reasons(instance, instance["home"], file_set.list_differing_paths(), pid)
         if pid and not units[name].is_enabled:
             validation["units"].append(format_unit(config["service_name"], name))
         if (
@@ -144,6 +142,8 @@ def _check_instances(run: Run, config: TomcatConfig, validation: Validation) -> 
             for listener in listeners
             if listener.port < 1024 and "CAP_NET_BIND_SERVICE" not in config["unit"]["text"]
         ]
+        if instance["home"] != config["installation"]["home"] and not os.path.isdir(f"{instance['home']}/lib"):
+            errors.append(f"its home {instance['home']} has no Tomcat. Correct it in tomcat_instances")
         if not errors and not unmet and "Tomcat" not in validation["missing"]:
             errors = _check_applications(config, instance) or _test_start_if_changed(config, instance, validation)
         validation["errors"] += [f"instance {name}: {error}" for error in errors]
@@ -155,7 +155,7 @@ def _check_ports(run: Run, config: TomcatConfig, listeners: list[ports.Listener]
     if not ports.check_listeners(run, listeners, own_pids):
         return []
     tomcats = find_tomcats(Node(run))
-    own_pids = [*own_pids, *(tomcat.pid for tomcat in tomcats if tomcat.unit in config["former_units"])]
+    own_pids = [*own_pids, *(tomcat.pid for tomcat in tomcats if tomcat.name in config["former_units"])]
     unmet = ports.check_listeners(run, listeners, own_pids)
     if unmet != ports.check_listeners(run, listeners, [*own_pids, *(tomcat.pid for tomcat in tomcats)]):
         message = "a cluster runs here that this role did not make. To take it over, run steadfast.ha.adopt"
@@ -185,7 +185,7 @@ def _check_applications(config: TomcatConfig, instance: InstanceConfig) -> list[
     Applications are read and never started here, because they would write to their databases.
     """
     installation = config["installation"]
-    with zipfile.ZipFile(f"{installation['home']}/lib/servlet-api.jar") as jar:
+    with zipfile.ZipFile(f"{instance['home']}/lib/servlet-api.jar") as jar:
         api: war.Api = "jakarta" if "jakarta/servlet/Servlet.class" in jar.namelist() else "javax"
     paths = {name: installation["archives"][name]["deployed"] for name in instance["contexts"]}
     errors = []

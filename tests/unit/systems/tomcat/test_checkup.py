@@ -16,12 +16,14 @@ from checkup_world import build_cluster, build_machine, list_firing
 from module_utils.checkup.node import Node
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.tomcat import ajp
-from module_utils.systems.tomcat.catalina.parser import parse_server
+from module_utils.systems.tomcat.catalina.parser import parse_server, parse_xml
+from module_utils.systems.tomcat.catalina.sandbox import isolate_server
 from module_utils.systems.tomcat.checkup import export, read
 from module_utils.systems.tomcat.checkup.adopt import adopt_cluster
 from module_utils.systems.tomcat.checkup.rules import RULES
 from module_utils.systems.tomcat.discovery.apache import read_apache
 from module_utils.systems.tomcat.discovery.tomcats import FoundTomcat
+from module_utils.systems.tomcat.rollout import Rollout
 from module_utils.systems.tomcat.system import TOMCAT
 from tomcat_cluster import NEW_NODE, QuickRun, get_instance, get_workers
 from tomcat_model import ClusterModel, make_inventory
@@ -145,8 +147,7 @@ def test_a_hot_standby_is_disabled_on_purpose(tmp_path: Path) -> None:
     assert list_firing(RULES, build(tmp_path, add_property("worker.w2.activation=d\nworker.w1.redirect=w2"))[0]) == []
 
 
-def test_the_adopted_variables_render_the_same_cluster(tmp_path: Path) -> None:
-    cluster, exports = build(tmp_path, {})
+def render_adopted(tmp_path: Path, cluster: Any, exports: Any) -> Any:
     adoption = adopt_cluster(cluster, exports)
     assert "Zq7x" not in repr([adoption.variables, adoption.host_variables, adoption.files, adoption.notes])
     for name, text in adoption.files.items():
@@ -154,9 +155,14 @@ def test_the_adopted_variables_render_the_same_cluster(tmp_path: Path) -> None:
         (tmp_path / name).write_text(text)
     shared = {**adoption.variables, **adoption.secrets, "adopted_tomcat_dir": str(tmp_path)}
     hosts = {host: {**shared, **adoption.host_variables.get(host, {})} for host in cluster.hosts}
-    rendered = QuickRun(
+    return QuickRun(
         TOMCAT, json.loads(jinja2.Template(json.dumps(hosts)).render(shared)), dict.fromkeys(hosts, NEW_NODE)
     ).check()
+
+
+def test_the_adopted_variables_render_the_same_cluster(tmp_path: Path) -> None:
+    cluster, exports = build(tmp_path, {})
+    rendered = render_adopted(tmp_path, cluster, exports)
     for name, directives in exports["lb"]["apache"]["workers"].items():
         assert directives.items() <= get_workers(rendered)[name].items()
     instance = get_instance(rendered, "app2")
@@ -166,6 +172,49 @@ def test_the_adopted_variables_render_the_same_cluster(tmp_path: Path) -> None:
     assert instance["links"]["lib/driver.jar"] == f"{tmp_path}/app2/lib/driver.jar"
     [site] = rendered.configs["lb"]["balancer"]["steps"][0]["sites"]
     assert APACHE[site["path"].removeprefix("/etc/apache2/")] == site["text"]
+
+
+@pytest.mark.parametrize(
+    "edits",
+    [
+        FAULTS["not-sticky"],
+        add_property("t.reply_timeout=5000"),
+        {'<Server port="-1"': '<Server port="-1" portOffset="9"', "${ajp}": "8000"},
+        {"list=lb": "list=lb,w1", "sites-available": "other"},
+        {'secret="Zq7x"': 'secretRequired="false"', "t.secret=Zq7x": "ps=/\nworkers.java_home=/x\nt.cachesize=10"},
+        {"JkMount /shop/* lb": "JkMount /*.do lb"},
+    ],
+)
+def test_what_a_cluster_runs_with_is_not_refused(tmp_path: Path, edits: dict[str, str]) -> None:
+    assert set(get_workers(render_adopted(tmp_path, *build(tmp_path, edits)))) >= {"lb", "w1", "w2"}
+
+
+def test_the_applications_of_several_hosts_stay_where_they_are(tmp_path: Path) -> None:
+    edits = {"</Engine>": '<!-- <Host name="old"/> --><Host name="b" appBase="more"></Host></Engine>'}
+    instance = get_instance(render_adopted(tmp_path, *build(tmp_path, edits)), "app2")
+    root = parse_xml(instance["server_xml"]["text"]).root
+    assert [(host.get("appBase"), host.get("xmlBase"), len(host)) for host in root.iter("Host")] == [
+        (f"{tmp_path}/app2/webapps", f"{tmp_path}/app2/conf/Catalina/localhost", 1),
+        (f"{tmp_path}/app2/more", f"{tmp_path}/app2/conf/Catalina/b", 0),
+    ]
+    assert instance["contexts"] == {}
+    assert str(tmp_path) not in isolate_server(instance["server_xml"]["text"], 1)
+
+
+@pytest.mark.parametrize(
+    "cluster", [CLUSTER, "<Cluster/>", '<Cluster><Channel><Receiver port="4000"/></Channel></Cluster>']
+)
+def test_a_receiver_has_the_port_that_it_has_taken(tmp_path: Path, cluster: str) -> None:
+    (tmp_path / "conf").mkdir()
+    (tmp_path / "conf/server.xml").write_text(SERVER.replace(CLUSTER, cluster))
+    assert FoundTomcat(str(tmp_path), "", "", 1, ["-Dajp=4001"], [4001, 4002, 9999]).server.receiver.port == 4002
+
+
+def test_the_tomcats_of_one_machine_are_replaced_one_at_a_time() -> None:
+    former: Any = {"a": {"balancer": None, "instances": {"x.service": {"ports": [2]}, "y.service": {"ports": [1]}}}}
+    targets: Any = {"a/one": {"ports": [1]}, "a/two": {"ports": [2]}}
+    batches = Rollout(former, targets, {}, targets).batches
+    assert [batch.ids for batch in batches] == [["a/one", "a/y.service"], ["a/two", "a/x.service"]]
 
 
 def test_a_wrong_route_is_not_corrected_in_silence(tmp_path: Path) -> None:

@@ -123,9 +123,10 @@ def render_instance(params: TomcatParams, values: ServerValues, unit_text: str, 
     """Return the files of one instance. Raises ValidationError."""
     instance = values["instance"]
     base = f"{params['base_dir']}/{instance['name']}"
+    home = params["homes"][instance["name"]]
     server_xml = render(SERVER_XML, values, f"{base}/conf/server.xml")
     logging = render(LOGGING, NoValues(), f"{base}/conf/logging.properties")
-    environment_values = EnvironmentValues(instance=instance, home=params["home"], base=base)
+    environment_values = EnvironmentValues(instance=instance, home=home, base=base)
     environment = render(ENVIRONMENT, environment_values, f"{base}/conf/environment")
     # Of several versions of an application, new users get the last one in this order.
     names = sorted(instance["applications"])
@@ -147,6 +148,7 @@ def render_instance(params: TomcatParams, values: ServerValues, unit_text: str, 
     pages = {application["name"]: application["pages"] for application in params["settings"]["applications"]}
     return InstanceConfig(
         base=base,
+        home=home,
         server_xml=server_xml,
         environment=environment,
         logging=logging,

@@ -66,6 +66,7 @@ def parse_tomcat_params(variables: Variables) -> tuple[TomcatParams, list[str]]:
         home=home,
         skeleton=variables["skeleton_dir"] or f"{home}/{'conf' if archive else 'skel/conf'}",
         links={entry["name"]: _parse_links(entry.get("links") or {}) for entry in variables["instances"]},
+        homes={entry["name"]: entry.get("home") or home for entry in variables["instances"]},
         base_dir=variables["base_dir"],
         application_dir=variables["application_dir"],
         secret_file=f"{variables['config_dir']}/ajp-secret",
@@ -110,9 +111,9 @@ def parse_settings(variables: Variables, inspected_applications: Sequence[Applic
 
 def _parse_links(links: Mapping[str, str]) -> dict[str, str]:
     for path, target in links.items():
-        if not re.fullmatch(r"(conf|lib)/[^/.][^/]*", path) or path in OWN_FILES or not str(target).startswith("/"):
+        if not re.fullmatch(r"(bin|conf|lib)/[^/.][^/]*", path) or path in OWN_FILES or not str(target).startswith("/"):
             raise ValidationError(
-                f"tomcat_instances: links: {path} must be a name in conf/ or lib/ that the role does not write, "
+                f"tomcat_instances: links: {path} must be a name in bin/, conf/ or lib/ that the role does not write, "
                 "with an absolute path as its target"
             )
     return {path: str(target) for path, target in links.items()}

@@ -133,7 +133,7 @@ def check_host_files(config: TomcatConfig) -> list[str]:
     errors = []
     for name, instance in config["instances"].items():
         errors += _check_unit(config["unit"], name, instance["environment"]["path"])
-        errors += _check_environment(instance["environment"], config["installation"]["home"], instance["base"])
+        errors += _check_environment(instance["environment"], instance["home"], instance["base"])
         for application, file in instance["contexts"].items():
             errors += _check_context(file, config["installation"]["archives"][application]["deployed"])
     return errors

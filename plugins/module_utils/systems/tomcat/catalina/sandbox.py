@@ -74,6 +74,7 @@ def isolate_server(text: str, free_port: int) -> str:
                 parent.remove(child)
     for host in root.iter("Host"):
         host.set("appBase", "webapps")
+        host.attrib.pop("xmlBase", None)
     return ElementTree.tostring(root, encoding="unicode")
 
 
@@ -91,8 +92,8 @@ def try_instance(instance: InstanceConfig, home: str, user: str) -> Optional[Sta
     """Start a private Tomcat with the files of an instance. Return None if it starts without an error."""
     with tempfile.TemporaryDirectory(prefix="steadfast-tomcat-") as base:
         os.makedirs(f"{base}/{CONTEXTS}")
-        if any(path.startswith("lib/") for path in instance["links"]):
-            os.mkdir(f"{base}/lib")
+        for path in instance["links"]:
+            os.makedirs(os.path.dirname(f"{base}/{path}"), exist_ok=True)
         server_xml = isolate_server(instance["server_xml"]["text"], find_free_port())
         for name, text in (("server.xml", server_xml), ("logging.properties", _LOGGING)):
             with open(f"{base}/conf/{name}", "w", encoding="utf-8") as file:

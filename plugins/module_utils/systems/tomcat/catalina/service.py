@@ -15,8 +15,9 @@ from typing import Optional
 from ....checkup.node import Node
 from ....host.listeners import has_connections
 from ....host.process import HostError, Run, poll
-from ....host.systemd import starts_at_boot, systemctl
-from ....uninstall.record import read_record, write_record
+from ....host.process_unit import attach_process
+from ....host.systemd import ADMIN_DIR, systemctl
+from ....uninstall.record import record_predecessors
 from ..discovery.tomcats import find_tomcats, read_found_instance
 from ..file_set import write_path
 from . import membership, state
@@ -89,10 +90,11 @@ def restart_instances(run: Run, config: TomcatConfig, restart: Restart, timeout_
 
 
 def _record_former_units(run: Run, units: Sequence[str]) -> None:
-    """Let an uninstall start these units again. Raises HostError and OSError."""
-    if units and (entry := (record := read_record()).systems.get("tomcat")):
-        entry.predecessors = {**{unit: starts_at_boot(run, unit) for unit in units}, **entry.predecessors}
-        write_record(record)
+    """Let a rollback and an uninstall start these Tomcats again. Raises HostError and OSError."""
+    for tomcat in find_tomcats(Node(run)) if units else ():
+        if tomcat.name in units and not tomcat.unit:
+            attach_process(run, tomcat.process, ADMIN_DIR)
+    record_predecessors(run, "tomcat", units)
 
 
 def _start_former_units(run: Run, units: Sequence[str], timeout_s: float) -> list[str]:
@@ -100,7 +102,7 @@ def _start_former_units(run: Run, units: Sequence[str], timeout_s: float) -> lis
 
     def find_problems() -> list[str]:
         answering = [
-            own.unit for own in find_tomcats(Node(run)) if own.unit in units and read_found_instance(own)["answers"]
+            own.name for own in find_tomcats(Node(run)) if own.name in units and read_found_instance(own)["answers"]
         ]
         return [f"{unit} does not answer" for unit in units if unit not in answering]
 

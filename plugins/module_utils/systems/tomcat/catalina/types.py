@@ -127,6 +127,8 @@ class TomcatParams(TypedDict):
     skeleton: str
     #: name of an instance -> path below its directory -> target
     links: dict[str, dict[str, str]]
+    #: name of an instance -> its CATALINA_HOME
+    homes: dict[str, str]
     base_dir: str
     application_dir: str
     secret_file: str
@@ -190,6 +192,8 @@ class InstanceConfig(TypedDict):
     contexts: dict[str, RenderedFile]
     #: the files of the application in ``MEMBERSHIP_DIR``; empty without a cluster
     membership_files: list[RenderedFile]
+    #: CATALINA_HOME
+    home: str
     #: path below the base -> target
     links: dict[str, str]
     #: a checksum of all that needs a restart when it changes

@@ -9,14 +9,16 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 from urllib.parse import quote
 
 from ....checkup.adoption import Adoption, Value
 from ....checkup.rule import FoundCluster
+from ....host.listeners import BY_HAND_PREFIX
 from ....host.secret_lines import is_plain_value, mask_after_keywords
 from ....pipeline.errors import ValidationError
+from ..catalina.edit import add_children, edit_tags, set_attribute
 from ..discovery.apache import PACKAGED_WORKERS
 from ..mod_jk.params import COMPUTED_DIRECTIVES
 from ..mod_jk.workers_parser import get_endpoint
@@ -58,7 +60,6 @@ Listen 127.0.0.1:{{ mod_jk_status.port | default(8019) }}
 
 class _Tomcat(NamedTuple):
     host: str
-    unit: str
     #: where the balancers reach it
     address: str
     details: TomcatDetails
@@ -70,7 +71,6 @@ def adopt_cluster(cluster: FoundCluster[Details], exports: Mapping[str, Export])
     tomcats = [
         _Tomcat(
             member.host,
-            member.units[0],
             _find_address(cluster, member.label, details),
             details,
             exports[member.label]["tomcat"],
@@ -90,7 +90,7 @@ def adopt_cluster(cluster: FoundCluster[Details], exports: Mapping[str, Export])
     adoption.variables = {
         "tomcat_members": hosts,
         "mod_jk_members": [member.host for member in balancers],
-        "tomcat_former_units": sorted({tomcat.unit for tomcat in tomcats}),
+        "tomcat_former_units": sorted({tomcat.export["unit"] for tomcat in tomcats}),
         "tomcat_ajp_secret": adoption.add_secret("ajp_secret", secrets.pop()) if secrets else "",
         "tomcat_packages": [],
         "mod_jk_disabled_sites": [],
@@ -117,8 +117,7 @@ def adopt_cluster(cluster: FoundCluster[Details], exports: Mapping[str, Export])
     _set_variables(adoption, by_balancer)
     adoption.notes = [
         "One at a time, each Tomcat is drained, stopped and disabled, and a unit steadfast-tomcat@ starts on its ports",
-        "Logs, work files and copies of the archives are then below tomcat_base_dir and tomcat_application_dir. "
-        "Tomcat's own log goes to the journal. Deploy with tomcat_applications, and no longer into webapps",
+        "CATALINA_BASE, with logs and work files, is then below tomcat_base_dir. Tomcat's own log goes to the journal",
         "Of the former unit, only user, environment, options of Java and tomcat_unit_extra are taken over",
         "Apache is reloaded. It gets a new workers.properties, in which Tomcats have their addresses and are pinged, "
         "and a status worker at 127.0.0.1:8019",
@@ -171,7 +170,10 @@ def _declare_host(adoption: Adoption, tomcats: Sequence[_Tomcat]) -> dict[str, V
     host, instances, templates, applications = tomcats[0].host, list[Value](), {}, dict[str, Value]()
     settings = [_declare_settings(adoption, tomcat) for tomcat in tomcats]
     differing = {name for own in settings for name in own if own[name] != settings[0][name]}
-    for tomcat in tomcats:
+    checksums = {(name, archive[-1]) for own in tomcats for name, archive in own.export["archives"].items()}
+    is_plain = all(own.export["is_plain"] for own in tomcats) and len(checksums) == len(dict(checksums))
+    home = tomcats[0].export["home"]
+    for tomcat in tomcats if is_plain else map(_leave_applications, tomcats):
         export = tomcat.export
         name = f"ajp-{tomcat.details['port']}" if tomcats[1:] else "main"
         options = export["java_options"]
@@ -185,6 +187,7 @@ def _declare_host(adoption: Adoption, tomcats: Sequence[_Tomcat]) -> dict[str, V
                 "ports": export["ports"],
                 "java_options": adoption.add_secret("java_options", options) if has_secret else options,
                 "links": export["links"],
+                **({"home": export["home"]} if export["home"] != home else {}),
                 **({"applications": list(export["archives"])} if tomcats[1:] else {}),
             }
         )
@@ -197,18 +200,15 @@ def _declare_host(adoption: Adoption, tomcats: Sequence[_Tomcat]) -> dict[str, V
                 "checksum": f"sha256:{checksum}",
                 "pages": pages,
             }
-            if any(own.export["archives"].get(application, [checksum])[-1] != checksum for own in tomcats):
-                differing.add("tomcat_applications")
-        adoption.notes += [
-            f"The application {own} is more than an archive. It stays where it is, as a <Context> in server.xml"
-            for own in export["contexts"]
-        ]
+        adoption.notes += _list_notes(export)
     if differing:
         raise ValidationError(
-            f"{host}: its Tomcats differ in {', '.join(sorted(differing))}, which the role sets for a whole host"
+            f"{host}: its Tomcats differ in {', '.join(sorted(differing))}, which the role sets for a whole host. "
+            "Restart one with those of the other first"
         )
     return {
         **settings[0],
+        "tomcat_home": home,
         "tomcat_skeleton_dir": f"{tomcats[0].export['base']}/conf",
         "tomcat_unit_extra": "\n".join(dict.fromkeys(line for own in tomcats for line in own.export["unit_settings"])),
         "tomcat_instances": instances,
@@ -219,10 +219,29 @@ def _declare_host(adoption: Adoption, tomcats: Sequence[_Tomcat]) -> dict[str, V
     }
 
 
+def _leave_applications(tomcat: _Tomcat) -> _Tomcat:
+    return tomcat._replace(export={**tomcat.export, "archives": {}, "contexts": {}, "is_plain": False})
+
+
+def _list_notes(export: TomcatExport) -> Iterator[str]:
+    if export["is_plain"]:
+        yield "Archives are copied to tomcat_application_dir. Deploy with tomcat_applications, not into webapps"
+    else:
+        directories = ", ".join(host["appBase"] for host in export["hosts"])
+        yield f"The applications in {directories} are left alone. Deploy there as before, not with tomcat_applications"
+    for name in export["contexts"]:
+        yield f"The application {name} is more than an archive. It stays where it is, as a <Context> in server.xml"
+    if export["unit"].startswith(BY_HAND_PREFIX):
+        yield f"The Tomcat of {export['base']} will start at boot. If rc.local, cron or a script starts it, remove that"
+    if "bin/setenv.sh" in export["links"]:
+        yield "setenv.sh is no longer read. Its options and environment are variables now; a CLASSPATH is not"
+    if export["user"] == "root":
+        yield "Tomcat runs as root, and stays so"
+
+
 def _declare_settings(adoption: Adoption, tomcat: _Tomcat) -> dict[str, Value]:
     export = tomcat.export
     return {
-        "tomcat_home": export["home"],
         "tomcat_user": export["user"],
         "tomcat_address": tomcat.address,
         "tomcat_cluster_enabled": bool(tomcat.details["replication"]),
@@ -248,9 +267,15 @@ def _convert_server_xml(adoption: Adoption, tomcat: _Tomcat) -> str:
         contexts.insert(0, f'{_MEMBERSHIP_CONTEXT}<JarScanner scanClassPath="false"/></Context>')
         adoption.notes.append("server.xml gets the context /.steadfast, which has no URL and reports the members")
     children = "".join(f"\n        {context}" for context in contexts)
-    text = _edit_tags(
-        text, "Host", lambda tag: f"{tag[:-2]}>{children}\n      </Host>" if tag.endswith("/>") else tag + children
-    )
+    hosts = enumerate(export["hosts"])
+
+    def edit_host(tag: str) -> str:
+        position, directories = next(hosts)
+        for name, path in () if export["is_plain"] else directories.items():
+            tag = set_attribute(tag, name, path)
+        return add_children(tag, children) if position == export["cluster_host"] else tag
+
+    text = edit_tags(text, "Host", edit_host)
 
     def edit_connector(tag: str) -> str:
         if "ajp" not in tag.lower():
@@ -260,27 +285,12 @@ def _convert_server_xml(adoption: Adoption, tomcat: _Tomcat) -> str:
             r"""\b(secret|requiredSecret)\s*=\s*("[^"]+"|'[^']+')""", r'\1="{{ computed.ajp_secret | escape }}"', tag
         )
 
-    def edit_engine(tag: str) -> str:
-        return (
-            re.sub(r"""\s+jvmRoute\s*=\s*("[^"]*"|'[^']*')""", "", tag)[:-1]
-            + ' jvmRoute="{{ computed.instance.route }}">'
-        )
-
-    template = _edit_tags(_to_template(adoption, text, _SECRET_ATTRIBUTE), "Connector", edit_connector)
+    template = edit_tags(_to_template(adoption, text, _SECRET_ATTRIBUTE), "Connector", edit_connector)
     receiver = f'address="{"".join(tomcat.details["receiver"][:1])}"'
-    template = _edit_tags(
+    template = edit_tags(
         template, "Receiver", lambda tag: tag.replace(receiver, 'address="{{ computed.instance.cluster_address }}"')
     )
-    return _edit_tags(template, "Engine", edit_engine)
-
-
-def _edit_tags(text: str, name: str, edit: Callable[[str], str]) -> str:
-    """Return XML with each start tag of this name edited, except in comments."""
-    return re.sub(
-        rf"""(?s)<!--.*?-->|(<{name}\s(?:"[^"]*"|'[^']*'|[^>"'])*>)""",
-        lambda match: edit(match[1]) if match[1] else match[0],
-        text,
-    )
+    return edit_tags(template, "Engine", lambda tag: set_attribute(tag, "jvmRoute", "{{ computed.instance.route }}"))
 
 
 def _declare_workers(adoption: Adoption, export: ApacheExport, addresses: Mapping[str, str]) -> dict[str, Value]:
@@ -334,8 +344,12 @@ def _declare_apache(adoption: Adoption, host: str, export: ApacheExport) -> dict
                 }
             )
         else:
-            adoption.notes.append(f"{path} is left alone, and verify does not ask for the pages that it mounts")
-    if (direct and not sites) or any("mount" in directives for directives in export["workers"].values()):
+            adoption.notes.append(
+                f"{path} is left alone. verify asks for the pages that it mounts only if it knows no others"
+            )
+    if (set(direct) & set(export["mounted"]) and not sites) or any(
+        "mount" in directives for directives in export["workers"].values()
+    ):
         raise ValidationError(f"{host}: the role would lose mounts. Move them into the file of a <VirtualHost> first")
     conf = _to_template(adoption, export["files"][export["conf_file"]], _SECRET_DIRECTIVE)
     conf = re.sub(r"(?im)^([ \t]*JkWorkersFile)[ \t].*", r"\1 {{ computed.workers_file }}", conf)

@@ -21,11 +21,12 @@ from ....checkup.node import Node
 from ....checkup.types import Member
 from ....host import systemd
 from ....host.files import hash_file, read_text
-from ....host.process import HostError, read_environment
+from ....host.process import HostError, read_environment, read_user_id
+from ....host.process_unit import find_supervisor, format_unit
 from ....pipeline.templates import format_mark
 from .. import ajp
 from ..catalina import parser
-from ..catalina.types import OWN_FILES
+from ..catalina.types import CONTEXTS, OWN_FILES
 from ..catalina.war import to_context_path
 from ..discovery.apache import MAIN_FILES, FoundApache, find_apache
 from ..discovery.tomcats import FoundApplication, FoundTomcat, find_tomcats
@@ -41,7 +42,8 @@ _OWN_OPTIONS = re.compile(
 #: systemd, a shell or catalina.sh sets these.
 _OWN_ENVIRONMENT = re.compile(
     r"CATALINA_\w+|JAVA_OPTS|JDK_JAVA_OPTIONS|PATH|(OLD)?PWD|HOME|LOGNAME|USER|SHELL|SHLVL|_|INVOCATION_ID|"
-    r"JOURNAL_STREAM|SYSTEMD_\w+|MEMORY_PRESSURE_\w+|(CACHE|LOGS|STATE|RUNTIME)_DIRECTORY"
+    r"JOURNAL_STREAM|SYSTEMD_\w+|MEMORY_PRESSURE_\w+|(CACHE|LOGS|STATE|RUNTIME)_DIRECTORY|"
+    r"(SSH|SUDO|XDG|DBUS)_\w+|(LESS|HIST|TMUX)\w*|BASH_FUNC_.*|(COLOR)?TERM|LS_COLORS|MAIL|MOTD_SHOWN|DISPLAY|STY|WINDOW"
 )
 #: They decide what an application can read and write.
 _UNIT_SETTINGS = (
@@ -59,6 +61,8 @@ _UNIT_SETTINGS = (
 class TomcatExport(TypedDict):
     """One Tomcat."""
 
+    #: the unit that it has, or gets before it is stopped
+    unit: str
     base: str
     home: str
     user: str
@@ -77,6 +81,12 @@ class TomcatExport(TypedDict):
     answering: list[str]
     #: name -> <Context> for each other application that server.xml does not have
     contexts: dict[str, str]
+    #: for each <Host>: its appBase and xmlBase as absolute paths
+    hosts: list[dict[str, str]]
+    #: the position of the <Host> that is to report the members of the cluster
+    cluster_host: int
+    #: whether the role could deploy its applications in the same way
+    is_plain: bool
 
 
 class ApacheExport(TypedDict):
@@ -85,6 +95,7 @@ class ApacheExport(TypedDict):
     config_dir: str
     workers: dict[str, dict[str, str]]
     listed: list[str]
+    mounted: list[str]
     maintain_seconds: int
     #: the file with JkWorkersFile
     conf_file: str
@@ -101,11 +112,14 @@ class Export(TypedDict, total=False):
 
 def read_export(node: Node, member: Member[Details]) -> Export:
     """Return the files and secrets of a member. Raises HostError and OSError."""
-    if not member.pid or not member.units:
-        raise HostError(f"{member.program} has to run, and as a unit of systemd")
+    if not member.pid:
+        raise HostError(f"{member.program} does not run. Start it")
     if member.program == "mod_jk" and (apache := find_apache(node)):
         if MAIN_FILES.get(apache.unit) != apache.main_file:
-            raise HostError(f"only the Apache of the distribution can be adopted, not that of {apache.main_file}")
+            raise HostError(
+                "the role reloads only the Apache of the distribution, by its unit. Let 'systemctl start apache2' or "
+                f"'httpd' serve the sites of {apache.main_file} first"
+            )
         return {"apache": export_apache(apache)}
     for tomcat in find_tomcats(node):
         if tomcat.pid == member.pid:
@@ -131,6 +145,7 @@ def export_apache(apache: FoundApache) -> ApacheExport:
         config_dir=os.path.dirname(apache.main_file).removesuffix("/conf"),
         workers={name: worker.directives for name, worker in file.workers.items()},
         listed=file.listed,
+        mounted=sorted({mount.worker for site in apache.parsed.sites for mount in site.mounts}),
         maintain_seconds=int(seconds[-1]) if seconds else 60,
         conf_file=main.find("jkworkersfile")[-1].where.rpartition(":")[0],
         files={path: read_text(path) for path in sorted(paths)},
@@ -143,17 +158,16 @@ def export_tomcat(node: Node, tomcat: FoundTomcat) -> TomcatExport:
     if format_mark("tomcat") in read_text(tomcat.server_file):
         raise HostError("the role manages this Tomcat already")
     root = server.document.root
+    if read_text(f"/proc/{tomcat.pid}/comm").strip() == "jsvc":
+        raise HostError("jsvc hides the user and the Java of this Tomcat. Start it with startup.sh first")
     hosts = [
-        (engine.get("name"), host.get("name"), host.get("appBase", "webapps"))
+        {
+            "appBase": os.path.join(tomcat.base, host.get("appBase", "webapps")),
+            "xmlBase": os.path.join(tomcat.base, host.get("xmlBase", f"conf/{engine.get('name')}/{host.get('name')}")),
+        }
         for engine in root.iter("Engine")
         for host in engine.iter("Host")
     ]
-    if hosts != [("Catalina", "localhost", "webapps")] or root.get("portOffset"):
-        raise HostError(
-            f"{tomcat.server_file}: the role needs one <Host> localhost with the appBase webapps, and no portOffset"
-        )
-    if any(not context.get("docBase", "").startswith("/") for context in root.iter("Context")):
-        raise HostError(f"{tomcat.server_file}: give each <Context> an absolute docBase first")
     archives = [application for application in tomcat.applications if _is_plain_archive(application)]
     others = [own for own in tomcat.applications if own not in archives and own.context_file != tomcat.server_file]
     # Without a base of its own, Tomcat finds lib in its home.
@@ -163,23 +177,51 @@ def export_tomcat(node: Node, tomcat: FoundTomcat) -> TomcatExport:
         name: value for name, value in read_environment(tomcat.pid).items() if not _OWN_ENVIRONMENT.fullmatch(name)
     }
     environment["JAVA_HOME"] = os.path.dirname(os.path.dirname(os.path.realpath(f"/proc/{tomcat.pid}/exe")))
-    unit = systemd.read_unit(node.run, tomcat.unit, *_UNIT_SETTINGS)
+    links = {
+        name: os.path.realpath(f"{tomcat.base}/{name}") for name in sorted(names) if not name.startswith(OWN_FILES)
+    }
+    if os.path.exists(f"{tomcat.home}/bin/setenv.sh"):
+        # Its options are variables now, and catalina.sh would add them once more.
+        links["bin/setenv.sh"] = os.devnull
+    contexts = {own.name: _format_context(own) for own in others}
     return TomcatExport(
+        unit=tomcat.name,
         base=tomcat.base,
         home=tomcat.home,
-        user=pwd.getpwuid(os.stat(f"/proc/{tomcat.pid}").st_uid).pw_name,
-        server_xml=read_text(tomcat.server_file),
+        user=pwd.getpwuid(read_user_id(tomcat.pid)).pw_name,
+        server_xml=tomcat.server_xml,
         secret=server.secret,
         ports={"http": -1, **{listener.kind: listener.port for listener, _line in reversed(server.listeners)}},
         java_options=select_java_options(tomcat.options),
         environment=environment,
-        unit_settings=[f"{name}={unit[name].lstrip('!')}" for name in _UNIT_SETTINGS if unit.get(name)],
-        links={
-            name: os.path.realpath(f"{tomcat.base}/{name}") for name in sorted(names) if not name.startswith(OWN_FILES)
-        },
+        unit_settings=_list_unit_settings(node, tomcat),
+        links=links,
         archives={own.name: [own.archive, hash_file(own.archive)] for own in archives},
         answering=[own.name for own in archives if _has_first_page(server, own)],
-        contexts={own.name: _format_context(own) for own in others},
+        contexts=contexts,
+        hosts=hosts,
+        cluster_host=next((index for index, host in enumerate(root.iter("Host")) if host.findall("Cluster")), 0),
+        is_plain=hosts == [{"appBase": f"{tomcat.base}/webapps", "xmlBase": f"{tomcat.base}/{CONTEXTS}"}]
+        and all(context.get("docBase", "").startswith("/") for context in root.iter("Context"))
+        # In server.xml, the filters of such a context would count for the whole cluster.
+        and not any("<Manager" in context for context in contexts.values()),
+    )
+
+
+def _list_unit_settings(node: Node, tomcat: FoundTomcat) -> list[str]:
+    """Return the lines with which the role's unit lets a Tomcat read and write what it can now. Raises HostError."""
+    if tomcat.unit:
+        unit = systemd.read_unit(node.run, tomcat.unit, *_UNIT_SETTINGS)
+        lines = [f"{name}={unit[name].lstrip('!')}" for name in _UNIT_SETTINGS if unit.get(name)]
+    elif supervisor := find_supervisor(node.run, tomcat.pid):
+        raise HostError(f"{supervisor} would react to a stop of this Tomcat. Start it with a systemd unit of its own")
+    else:
+        lines = ["ProtectSystem=no", "ProtectHome=no", "PrivateTmp=no"]
+        lines += [
+            own for own in format_unit(tomcat.process, "").splitlines() if own.startswith((*_UNIT_SETTINGS, "UMask"))
+        ]
+    return (
+        lines if read_user_id(tomcat.pid) else [*lines, "CapabilityBoundingSet=CAP_DAC_OVERRIDE CAP_NET_BIND_SERVICE"]
     )
 
 

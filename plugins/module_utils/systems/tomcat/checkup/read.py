@@ -96,8 +96,10 @@ def read_members(node: Node) -> list[Member[Details]]:
     """Return the Tomcats and the Apache of this node. Raises OSError."""
     tomcats, apache = find_tomcats(node), find_apache(node)
     members = [describe_tomcat(node, tomcat) for tomcat in tomcats]
+    parent = os.path.commonpath([os.path.dirname(own.base) for own in tomcats if not own.unit] or ["/"])
     for member, tomcat in zip(members, tomcats):
-        member.instance = tomcat.name.removesuffix(".service") if apache or len(tomcats) > 1 else ""
+        name = tomcat.unit.removesuffix(".service") or os.path.relpath(tomcat.base, parent).replace("/", "-")
+        member.instance = name if apache or len(tomcats) > 1 else ""
     return [*members, describe_apache(node, apache)] if apache else members
 
 

@@ -61,12 +61,22 @@ def read_found_balancer(node: Node, apache: FoundApache, paths: Sequence[str], a
     return state
 
 
+def find_pages(apache: FoundApache, paths: Sequence[str]) -> list[Page]:
+    """Return the mounted pages that a Tomcat has without a login."""
+    file, pages = apache.parsed.workers, _list_mounted_pages(apache, paths)
+    endpoints = {name: file.workers[name].endpoint for page in pages for name in page["members"]}
+    down = ajp.find_unreachable_ports(endpoints, 3)
+    return [page for page in pages if _is_public(file, page, [name for name in endpoints if name not in down])]
+
+
 def _list_mounted_pages(apache: FoundApache, paths: Sequence[str]) -> list[Page]:
     pages = []
     for site in apache.parsed.sites:
         starts = [mount.pattern[:-1] for mount in site.mounts if re.fullmatch(r"/[^*?]*\*", mount.pattern)]
-        for path in sorted({f"{start.rstrip('/')}/" for start in (*starts, *paths)}):
+        for path in sorted({own if own.endswith(".jsp") else f"{own.rstrip('/')}/" for own in (*starts, *paths)}):
             page = describe_page(apache.parsed, site, path, {})
+            # for JkMount /*.jsp
+            page = page if page["members"] else describe_page(apache.parsed, site, f"{path}index.jsp", {})
             if any(apache.parsed.workers.workers[name].type == "ajp13" for name in page["members"]):
                 pages.append(page)
     return pages

@@ -16,12 +16,20 @@ from functools import cached_property
 from ....checkup.node import Node
 from ....host import systemd
 from ....host.files import read_text
+from ....host.process_unit import ProcessUnit, describe_process
 from ..catalina import parser
+from ..catalina.edit import remove_comments, set_receiver_port
 from ..catalina.state import build_unknown_state, describe_server, request_pages
 from ..catalina.types import InstanceState
 from ..catalina.war import inspect_archive, to_context_path
 
 _OF_TOMCAT = ("manager", "host-manager", "docs", "examples", ".steadfast")
+#: A Tomcat that was started by hand is in a unit that has other work, too.
+_SHARED_UNIT = re.compile(
+    r"(sshd?|crond?|atd|user|rc-local|[\w-]*getty|cloud-final|supervisord?|runit|monit|jenkins)[.@]"
+)
+#: the default of autoBind: so many ports a receiver tries
+_RECEIVER_PORTS = 100
 
 
 @dataclass(frozen=True)
@@ -66,11 +74,18 @@ class FoundTomcat:
     pid: int
     #: of Java; they may have secrets
     options: Sequence[str]
+    #: the TCP ports that it has opened
+    ports: Sequence[int] = ()
+
+    @cached_property
+    def process(self) -> ProcessUnit:
+        """The unit that it can get, if it has none."""
+        return describe_process(self.base.strip("/").replace("/", "-"), self.pid)
 
     @property
     def name(self) -> str:
-        """Its name as an instance. That of a unit keeps its suffix; see ``format_unit``."""
-        return self.unit or os.path.basename(self.base)
+        """Its name as an instance: that of the unit that it has or can get; see ``format_unit``."""
+        return self.unit or self.process["unit"]
 
     @property
     def server_file(self) -> str:
@@ -85,9 +100,20 @@ class FoundTomcat:
         return {**dict(given), **dict(in_file), "catalina.base": self.base, "catalina.home": self.home}
 
     @cached_property
+    def server_xml(self) -> str:
+        """The text of server.xml. A receiver whose port was in use has the one that it has taken instead."""
+        text = read_text(self.server_file)
+        server = parser.parse_server(self._expand(text))
+        if not server.receiver or server.receiver.port in self.ports:
+            return text
+        others = set(self.ports) - {listener.port for listener, _line in server.listeners}
+        taken = [port for port in others if 0 < port - server.receiver.port < _RECEIVER_PORTS]
+        return set_receiver_port(text, min(taken)) if taken else text
+
+    @cached_property
     def server(self) -> parser.Server:
         """Its server.xml, with the values of all properties that are known."""
-        text = self._expand(read_text(self.server_file))
+        text = self._expand(self.server_xml)
         # Up to version 9, Tomcat also takes the route from a property.
         if "jvmRoute" in self.properties and "jvmRoute" not in remove_comments(text):
             text = text.replace("<Engine", f'<Engine jvmRoute="{self.properties["jvmRoute"]}"')
@@ -116,7 +142,7 @@ class FoundTomcat:
         for host in self.server.document.root.iter("Host"):
             app_base = os.path.join(self.base, host.get("appBase", "webapps"))
             sources = {os.path.basename(path).removesuffix(".war"): ("", "") for path in glob.glob(f"{app_base}/*")}
-            for path in glob.glob(f"{self.base}/conf/*/{host.get('name')}/*.xml"):
+            for path in glob.glob(os.path.join(self.base, host.get("xmlBase", f"conf/*/{host.get('name')}"), "*.xml")):
                 with contextlib.suppress(parser.ParseError):  # Tomcat does not deploy it either.
                     context = parser.parse_xml(self._expand(read_text(path))).root
                     sources[os.path.basename(path).removesuffix(".xml")] = (context.get("docBase", ""), path)
@@ -132,23 +158,24 @@ class FoundTomcat:
         return applications
 
 
-def remove_comments(text: str) -> str:
-    """Return XML without its comments."""
-    return re.sub(r"(?s)<!--.*?-->", "", text)
-
-
 def find_tomcats(node: Node) -> list[FoundTomcat]:
     """Return the Tomcats with AJP or a cluster that run, and the stopped ones whose unit has "tomcat" in its name."""
-    tomcats = {}
-    for process in node.find_processes("java", "jsvc", argument="-Dcatalina.base="):
+    tomcats: dict[str, FoundTomcat] = {}
+    processes = node.find_processes("java", "jsvc", argument="-Dcatalina.base=")
+    for process in processes:
         settings = dict(argument.partition("=")[::2] for argument in process.arguments)
         base, home = (
             os.path.realpath(os.path.join(f"/proc/{process.pid}/cwd", settings.get(f"-Dcatalina.{name}", "")))
             for name in ("base", "home")
         )
-        # One that was started by hand is in the unit of a login, or of cron.
-        unit = "" if re.match(r"(sshd?|crond?|user|rc-local)[.@]", process.unit) else process.unit
-        tomcats[base] = FoundTomcat(base, home, unit, process.pid, process.arguments[1:])
+        ports = [own["port"] for own in node.listeners if process.pid in own["pids"] and own["protocol"] == "tcp"]
+        is_shared = _SHARED_UNIT.match(process.unit) or any(
+            own.unit == process.unit and own is not process and own.arguments[-1] == "start" for own in processes
+        )
+        # shutdown.sh has the same base, and so has a second start that has found the ports in use.
+        if base not in tomcats or len(ports) > len(tomcats[base].ports):
+            unit = "" if is_shared else process.unit
+            tomcats[base] = FoundTomcat(base, home, unit, process.pid, process.arguments[1:], ports)
     for tomcat in _find_stopped(node, has_running=bool(tomcats)):
         tomcats.setdefault(tomcat.base, tomcat)
     return [

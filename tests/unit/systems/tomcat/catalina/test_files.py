@@ -29,6 +29,11 @@ def test_an_archive_from_a_url_needs_its_sha256() -> None:
         render_instance(applications=[{**SHOP, "checksum": "sha1:" + "a" * 40}])
 
 
+def test_an_instance_can_have_its_own_home() -> None:
+    instance = render_instance(instances=[{"name": "main", "home": "/opt/two"}])
+    assert 'CATALINA_HOME="/opt/two"' in instance["environment"]["text"]
+
+
 def test_a_context_points_at_the_archive() -> None:
     instance = render_instance(applications=[{**SHOP, "parameters": {"mode": "<x>\n"}}])
     context = ElementTree.fromstring(instance["contexts"]["shop"]["content"])

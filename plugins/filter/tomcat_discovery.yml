@@ -1,0 +1,35 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+DOCUMENTATION:
+  name: tomcat_discovery
+  short_description: Decide whether verify judges a cluster by what its nodes have
+  version_added: 0.2.0
+  author: the steadfast.ha authors (@steadfast-ha)
+  description:
+    - For the role tomcat. A cluster that the roles have not built is not judged by the variables.
+  positional: hostvars, members
+  options:
+    _input:
+      description: The inventory names of the hosts whose state the role has read.
+      type: list
+      elements: str
+      required: true
+    hostvars:
+      description: The variable C(hostvars).
+      type: dict
+      required: true
+    members:
+      description: The Tomcat hosts and balancers that the variables name.
+      type: list
+      elements: str
+      required: true
+
+EXAMPLES: |
+  result: "{{ [] | steadfast.ha.tomcat_discovery(hostvars, []) }}"
+
+RETURN:
+  _value:
+    description: Options for M(steadfast.ha.tomcat_info). Empty if the variables count.
+    type: dict
