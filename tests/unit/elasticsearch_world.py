@@ -40,7 +40,7 @@ def make_state(host: str = "es1", hosts: list[str] = HOSTS, **changes: Any) -> D
     devices["eth1"] = [f"198.51.100.{host[-1]}"]
     node_state = {
         **NO_VIEW, **dict.fromkeys(("members", "eligible", "voting"), hosts),
-        "process": None, "restart_error": "",
+        "process": None, "restart_error": "", "neighbours": [],
         "running": True, "is_listening": True, "is_foreign": False, "boot_warnings": [], "unreachable_members": {},
         "joined": "/joined", "version": "7.17.28",
         "name": host, "master": "es1", "cluster_name": "steadfast", "cluster_uuid": "u1", "status": "green",

@@ -20,6 +20,12 @@ _TIMEOUT_MS = 2000
 
 def describe_drill(query: DrillQuery[State]) -> Profile:
     """Return the drill profile: the node to break, the probe, and the longest outages. Raises ValidationError."""
+    names = {state["name"] for state in query.states.values()}
+    raise_errors(
+        f"{node} has several nodes, and a drill knows one on each host. Move the others to hosts of their own"
+        for node, state in query.states.items()
+        if not names.issuperset(state["neighbours"])
+    )
     holder = next((node for node, state in query.states.items() if state["name"] == state["master"]), None)
     if holder is None:
         raise ValidationError(

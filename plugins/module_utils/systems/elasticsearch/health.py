@@ -133,7 +133,8 @@ def check_node(state: NodeView, has_absent: bool = False) -> list[str]:
 
 def check_health(states: Mapping[str, State]) -> Health:
     """Judge the states of all nodes. A problem that several nodes report is listed once."""
-    names = {state["name"] for state in states.values()}
+    asked = {state["name"] for state in states.values()}
+    names = asked.union(*(state["neighbours"] for state in states.values()))
     joined = {host: state for host, state in states.items() if state["master"]}
     by_host = {host: list(state["problems"]) for host, state in states.items()}
     # A drill does not accept such a node, and then it has a problem.
@@ -165,6 +166,7 @@ def check_health(states: Mapping[str, State]) -> Health:
         problems = (
             [*problems, *notes] if joined else ["clients are not served: no node has a master", *notes, *problems]
         )
+    notes += [f"{name} shares a host with another node, and was not asked itself" for name in sorted(names - asked)]
     notes += group_by_message({host: state["boot_warnings"] for host, state in states.items()})
     for view in (view for view in list(joined.values())[:1] if view["closed_indices"]):
         notes.append(f"clients cannot use the closed index {shorten_reasons(view['closed_indices'])}")

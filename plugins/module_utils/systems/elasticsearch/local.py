@@ -263,6 +263,9 @@ def locate_node(node: Node, config_dir: str = "") -> Node:
         # The role has stopped it, and no unit says where it is.
         previous = json.loads(text)
         own = [Server(service.unit_name, previous["home"], previous["config_dir"])]
+    if not config_dir:
+        # Of several nodes, any that runs can say how the cluster is.
+        own = [server for server in own if server.pid][:1] or own
     return attach_server(node, own[0]) if len(own) == 1 else node
 
 

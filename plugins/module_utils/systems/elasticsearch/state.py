@@ -20,7 +20,7 @@ from ...pipeline.types import Arguments, StateQuery
 from . import allocation, by_hand, disk, health, shards
 from .api import ApiError, Client, Unreachable
 from .certificate import read_certificates
-from .local import LOCAL_NODE, PACKAGE_DATA, ROLE_MARK, Node, read_version
+from .local import LOCAL_NODE, PACKAGE_DATA, ROLE_MARK, Node, locate_node, read_version
 from .settings import FOR_CLIENTS, SHARED, compute_fault_detection_ms, compute_longest_election_ms
 from .types import NodeView, Params, State, View
 from .upgrade import get_index_version
@@ -97,6 +97,9 @@ def read_state(node: Node, check: Callable[[NodeView], list[str]], wait_s: float
         if not problems or has_failed or time.monotonic() >= deadline:
             break
         time.sleep(0.5)
+        if not (node.server and node.server.pid):
+            # A server that the role did not make is found only when its launcher has started it.
+            node = locate_node(node)
     if problems and wait_s and not view["master"]:
         arguments = service.arguments_file
         since = os.path.getmtime(arguments) if os.path.exists(arguments) else time.time() - wait_s - 60
@@ -127,12 +130,19 @@ def read_state(node: Node, check: Callable[[NodeView], list[str]], wait_s: float
         "joined": service.joined_file if os.path.exists(service.joined_file) else joined_unit,
         "service_name": service.service_name,
         "process": by_hand.find_process(node),
+        "neighbours": _list_neighbours(view) if node.server else [],
         "restart_error": by_hand.check_restart(node),
         "memory": {"bytes": memory.bytes, "source": memory.source},
         "interfaces": interfaces,
         "default_interface": network.read_default_interface(node.run),
         "os_family": detect_os_family(),
     }
+
+
+def _list_neighbours(view: View) -> list[str]:
+    addresses = {name: transport.rpartition(":")[0] for name, transport in view["transports"].items()}
+    own = addresses.pop(view["name"], "")
+    return sorted(name for name, address in addresses.items() if address == own)
 
 
 def find_unreachable_members(view: View) -> dict[str, str]:

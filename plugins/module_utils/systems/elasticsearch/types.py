@@ -204,6 +204,8 @@ class State(View, CommonState):
     #: of a server that was started by hand, and why that must not be stopped
     process: ProcessUnit | None
     restart_error: str
+    #: of a node that the role did not make: the other members that have its address
+    neighbours: list[str]
     is_listening: bool
     #: where other hosts reach its HTTP port
     endpoints: list[Endpoint]

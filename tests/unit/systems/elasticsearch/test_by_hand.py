@@ -9,9 +9,11 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from elasticsearch_world import make_state
 from module_utils.systems.elasticsearch import local
 from module_utils.systems.elasticsearch.by_hand import list_unwritten_settings
 from module_utils.systems.elasticsearch.found import Server
+from module_utils.systems.elasticsearch.health import check_health
 
 SERVER = Server("", "/opt/es", "/opt/es/config", pid=1, uid=0)
 
@@ -38,3 +40,10 @@ def test_options_of_a_command_line_that_is_gone_are_noticed() -> None:
     running = {"path.home": "/es", "path.data": "/es/d", "node.name": "a", "http.type.default": "netty4"}
     assert list_unwritten_settings(running, {"path.data": "d", "node.name": "${NAME}"}) == []
     assert list_unwritten_settings(running, {"node.name": "b"}) == ["node.name", "path.data"]
+
+
+def test_further_nodes_of_a_host_need_no_line_in_the_inventory() -> None:
+    states = {"es1": make_state("es1")}
+    assert "es2 is in the cluster, but not" in str(check_health(states).problems)
+    states["es1"]["neighbours"] = ["es2", "es3"]
+    assert not check_health(states).problems

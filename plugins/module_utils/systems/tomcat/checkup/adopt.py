@@ -206,11 +206,13 @@ def _declare_host(adoption: Adoption, tomcats: Sequence[_Tomcat]) -> dict[str, V
             f"{host}: its Tomcats differ in {', '.join(sorted(differing))}, which the role sets for a whole host. "
             "Restart one with those of the other first"
         )
+    # All instances share the unit, so a protection that one lacks has to come last.
+    unit_lines = dict.fromkeys(line for own in tomcats for line in own.export["unit_settings"])
     return {
         **settings[0],
         "tomcat_home": home,
         "tomcat_skeleton_dir": f"{tomcats[0].export['base']}/conf",
-        "tomcat_unit_extra": "\n".join(dict.fromkeys(line for own in tomcats for line in own.export["unit_settings"])),
+        "tomcat_unit_extra": "\n".join(sorted(unit_lines, key=lambda line: line.endswith("=no"))),
         "tomcat_instances": instances,
         "tomcat_applications": list(applications.values()),
         "tomcat_config_template": _add_template(

@@ -160,6 +160,8 @@ def export_tomcat(node: Node, tomcat: FoundTomcat) -> TomcatExport:
     root = server.document.root
     if read_text(f"/proc/{tomcat.pid}/comm").strip() == "jsvc":
         raise HostError("jsvc hides the user and the Java of this Tomcat. Start it with startup.sh first")
+    if os.path.exists(script := f"{tomcat.home}/bin/catalina.sh") and not os.access(script, os.X_OK):
+        raise HostError(f"a unit could not start this Tomcat. Run there: chmod +x {script}")
     hosts = [
         {
             "appBase": os.path.join(tomcat.base, host.get("appBase", "webapps")),
