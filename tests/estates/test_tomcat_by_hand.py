@@ -31,13 +31,14 @@ class Tutorial(Estate):
     def groups(self) -> Mapping[str, tuple[str, ...]]:
         return {"tomcat": ("app1",)}
 
-    def run_script(self, name: str) -> None:
-        super().run_script(f"../tomcat_tutorial/{name}")
+    def build(self) -> None:
+        self.boot()
+        self.run_script("build_by_hand.sh")
 
 
 @pytest.fixture(scope="module")
 def estate() -> Iterator[Estate]:
-    with open_example(Tutorial("tomcat", "tutorial")) as opened:
+    with open_example(Tutorial("tomcat", "by-hand")) as opened:
         yield opened
 
 

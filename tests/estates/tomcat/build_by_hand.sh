@@ -11,6 +11,7 @@ upload "$archive" /root/tomcat.tar.gz app1
 
 on app1 <<'EOF'
 apt_install default-jre-headless apache2 libapache2-mod-jk curl
+echo "127.0.1.1 $ME" >>/etc/hosts
 for n in 1 2; do
     mkdir /opt/tomcat$n
     cd /opt/tomcat$n
