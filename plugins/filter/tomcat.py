@@ -54,7 +54,7 @@ def tomcat_balancer_addresses(names: Sequence[str], hostvars: Mapping[str, Mappi
 
 def tomcat_discovery(
     hosts: Sequence[str], hostvars: Mapping[str, Mapping[str, State]], members: Sequence[str]
-) -> dict[str, object]:
+) -> dict[str, bool | list[str]]:
     """Return how tomcat_info has to read a cluster that the roles have not built; empty if the variables count."""
     states = [hostvars[host]["__tomcat_state"] for host in hosts]
     # A host whose variables are invalid has an empty state.

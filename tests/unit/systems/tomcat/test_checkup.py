@@ -28,6 +28,8 @@ from module_utils.systems.tomcat.system import TOMCAT
 from tomcat_cluster import NEW_NODE, QuickRun, get_instance, get_workers
 from tomcat_model import ClusterModel, make_inventory
 
+from plugins.filter.tomcat import tomcat_discovery
+
 CLUSTER = """<Cluster channelSendOptions="6"><Membership port="45000"/><Receiver address="192.0.2.1@"/>
 <Valve className="a.ReplicationValve"/><Valve className="a.JvmRouteBinderValve"/></Cluster>"""
 SERVER = f"""<Server port="-1"><Service><!-- <Connector keystorePass="Zq7xold"/> -->
@@ -259,3 +261,11 @@ def test_the_second_tomcat_is_replaced_only_when_the_first_lists_it() -> None:
 def test_tomcats_that_do_not_share_a_session_are_replaced_only_with_consent() -> None:
     with pytest.raises(ValidationError, match="tomcat_allow_data_loss"):
         FormerCluster(shares_sessions=False).plan(make_inventory("12", former_units=["tomcat.service"]))
+
+
+def test_verify_goes_by_the_variables_unless_all_nodes_are_foreign() -> None:
+    states = {"a": {"is_discovered": True, "instances": {"x": {"paths": ["/shop"]}}}, "b": {}}
+    hostvars: Any = {host: {"__tomcat_state": state} for host, state in states.items()}
+    discovery = {"discovers": True, "paths": ["/shop"]}
+    assert tomcat_discovery(["a"], hostvars, ["a"]) == tomcat_discovery(["a", "b"], hostvars, []) == discovery
+    assert tomcat_discovery(["a", "b"], hostvars, ["a"]) == {}
