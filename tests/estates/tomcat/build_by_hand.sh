@@ -41,11 +41,11 @@ done
 
 cat >/etc/apache2/workers.properties <<CONF
 worker.list= worker1,worker2,loadbalancer    # all of them
-worker.worker1.host=localhost
+worker.worker1.host=127.0.0.1
 worker.worker1.port=8109
 worker.worker1.type=ajp13
 worker.worker1.lbfactor=100
-worker.worker2.host=localhost
+worker.worker2.host=127.0.0.1
 worker.worker2.port=8209
 worker.worker2.type=ajp13
 worker.worker2.lbfactor=100

@@ -8,6 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from fnmatch import fnmatchcase
 
 from .catalina.rules import ParsedInstance
+from .catalina.state import is_found_unit
 from .catalina.war import to_context_path
 from .mod_jk.mounts import find_worker
 from .mod_jk.parser import ParsedBalancer, parse_rendered
@@ -28,7 +29,9 @@ def list_restart_effects(
     rollout: Rollout, batch: Batch, instances: Mapping[str, ParsedInstance], balancers: Mapping[str, ParsedBalancer]
 ) -> Iterator[str]:
     """Yield what clients notice when these instances are drained and restarted, beside sessions without a copy."""
-    paths = sorted(rollout.list_served_paths(batch.ids) - {ANY_PATH})
+    # The successor of a former Tomcat also has the applications that the adoption has left alone.
+    former = [name for name in rollout.instances if is_found_unit(name) and name not in batch.ids]
+    paths = sorted(rollout.list_served_paths(batch.ids) - rollout.list_served_paths(former) - {ANY_PATH})
     unserved = [f"{path}/" for path in paths if not rollout.list_spare_instances(batch.ids, path)]
     workers = {host: rollout.find_workers(host, batch.start) for host in balancers}
     unserved += sorted(
@@ -63,6 +66,9 @@ def list_reload_effects(cluster: TomcatCluster, host: str) -> Iterator[str]:
     if not state or not config["balancer"] or not config["expected"]["balancer"]:
         return
     parsed, pages = parse_rendered(config["balancer"]["steps"][0]), [page for page in state["pages"] if page["members"]]
+    if cluster.params[host]["former_units"] and not any(site.mounts for site in parsed.sites):
+        # The adoption has left the mounts where they were.
+        pages = []
     unserved = [
         f"{name or page['address']}:{page['port']}{page['path'].rstrip('/')}"
         for page in pages
