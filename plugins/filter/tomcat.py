@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
     from ..module_utils.systems.tomcat.catalina.types import Attributes, InstanceEntry
-    from ..module_utils.systems.tomcat.types import State
+    from ..module_utils.systems.tomcat.types import Params, State
 
 _XML_ESCAPES = str.maketrans(
     {"&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;", "\n": "&#10;", "\r": "&#13;", "\t": "&#9;"}
@@ -53,12 +53,13 @@ def tomcat_balancer_addresses(names: Sequence[str], hostvars: Mapping[str, Mappi
 
 
 def tomcat_discovery(
-    hosts: Sequence[str], hostvars: Mapping[str, Mapping[str, State]], members: Sequence[str]
+    hosts: Sequence[str], hostvars: Mapping[str, Mapping[str, State]], params: Params | None
 ) -> dict[str, bool | list[str]]:
     """Return how tomcat_info has to read a cluster that the roles have not built; empty if the variables count."""
     states = [hostvars[host]["__tomcat_state"] for host in hosts]
-    # A host whose variables are invalid has an empty state.
-    if members and not all(state.get("is_discovered") for state in states):
+    # A host whose variables are invalid has no params, and an empty state.
+    has_members = not params or params["tomcats"] or params["balancers"]
+    if has_members and not all(state.get("is_discovered") for state in states):
         return {}
     paths = {path for state in states for own in state.get("instances", {}).values() for path in own["paths"]}
     return {"discovers": True, "paths": sorted(paths)}

@@ -9,7 +9,7 @@ DOCUMENTATION:
   author: the steadfast.ha authors (@steadfast-ha)
   description:
     - For the role tomcat. A cluster that the roles have not built is not judged by the variables.
-  positional: hostvars, members
+  positional: hostvars, params
   options:
     _input:
       description: The inventory names of the hosts whose state the role has read.
@@ -20,14 +20,13 @@ DOCUMENTATION:
       description: The variable C(hostvars).
       type: dict
       required: true
-    members:
-      description: The Tomcat hosts and balancers that the variables name.
-      type: list
-      elements: str
+    params:
+      description: The checked variables of this host, or none.
+      type: dict
       required: true
 
 EXAMPLES: |
-  result: "{{ [] | steadfast.ha.tomcat_discovery(hostvars, []) }}"
+  result: "{{ [] | steadfast.ha.tomcat_discovery(hostvars, none) }}"
 
 RETURN:
   _value:

@@ -57,6 +57,7 @@ def test_it_has_only_true_findings(estate: Estate) -> None:
         "asynchronous-replication",
         "default-multicast-group",
         "no-probing",
+        "one-machine",
         "no-start-at-boot",
     }
 

@@ -47,7 +47,10 @@ class FoundApplication:
     def has_sessions(self) -> bool:
         """Whether it is more than static files, and not one of Tomcat's own."""
         has_code = self.archive or os.path.isdir(f"{self.directory}/WEB-INF") or glob.glob(f"{self.directory}/*.jsp")
-        return bool(has_code) and self.name not in _OF_TOMCAT
+        is_welcome_page = os.path.exists(f"{self.directory}/tomcat.css") and all(
+            'session="false"' in read_text(path) for path in glob.glob(f"{self.directory}/*.jsp")
+        )
+        return bool(has_code) and self.name not in _OF_TOMCAT and not is_welcome_page
 
     @property
     def descriptor(self) -> str:
