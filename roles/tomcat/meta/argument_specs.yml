@@ -70,6 +70,9 @@ argument_specs:
             type: list
             elements: str
             description: Names of O(tomcat_applications) that it serves. By default all.
+          environment:
+            type: dict
+            description: Environment variables of this instance. They win over O(tomcat_environment).
           home:
             type: path
             description: An installed Tomcat that this instance runs, in place of that of its host. The role neither installs nor upgrades it.

@@ -39,7 +39,8 @@ _SINGLE_LINE = ("user", "base_dir", "home", "java_options", "instances", "enviro
 def parse_tomcat_params(variables: Variables) -> tuple[TomcatParams, list[str]]:
     """Return the params and the warnings of a Tomcat host. Raises ValidationError."""
     raise_errors(error for name in _SINGLE_LINE for error in check_single_line(f"tomcat_{name}", variables[name]))
-    _check_environment(variables["environment"])
+    for entry in (variables, *variables["instances"]):
+        _check_environment(entry.get("environment") or {})
     _check_server(variables)
     if variables["cluster_enabled"]:
         _check_cluster(variables)

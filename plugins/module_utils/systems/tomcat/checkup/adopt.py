@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 from urllib.parse import quote
 
@@ -43,7 +43,7 @@ _SECRET_ATTRIBUTE = (
     r"""(?i)(?:secret|pass|password|key|credentials?|shutdown)\s*=\s*(["'])(?!SHUTDOWN\1)((?:(?!\1).)+)"""
 )
 _SECRET_DIRECTIVE = r"(?im)^[\s#]*(?:SetEnv|JkEnvVar|RequestHeader[ \t]+\w+)[ \t]+\S*(?:auth|key|token)\S*[ \t]+(.+)"
-_PUBLIC_ENVIRONMENT = re.compile(r"JAVA_HOME|JRE_HOME|LANG|LC_\w+|TZ|LD_LIBRARY_PATH")
+_PUBLIC_ENVIRONMENT = re.compile(r"JAVA_HOME|JRE_HOME|HOSTNAME|LANG|LC_\w+|TZ|LD_LIBRARY_PATH")
 _MEMBERSHIP_CONTEXT = '<Context path="/.steadfast" docBase="${catalina.base}/conf/membership">'
 _STATUS_SITE = """
 # The role drains Tomcats through this status worker.
@@ -168,14 +168,16 @@ def _join_templates(selector: str, templates: Mapping[str, str]) -> str:
 def _declare_host(adoption: Adoption, tomcats: Sequence[_Tomcat]) -> dict[str, Value]:
     """Return the variables of a host with these Tomcats. Raises ValidationError."""
     host, instances, templates, applications = tomcats[0].host, list[Value](), {}, dict[str, Value]()
-    settings = [_declare_settings(adoption, tomcat) for tomcat in tomcats]
+    settings = [_declare_settings(tomcat) for tomcat in tomcats]
     differing = {name for own in settings for name in own if own[name] != settings[0][name]}
     checksums = {(name, archive[-1]) for own in tomcats for name, archive in own.export["archives"].items()}
     is_plain = all(own.export["is_plain"] for own in tomcats) and len(checksums) == len(dict(checksums))
+    shared = set.intersection(*(set(own.export["environment"].items()) for own in tomcats))
     home = tomcats[0].export["home"]
     for tomcat in tomcats if is_plain else map(_leave_applications, tomcats):
         export = tomcat.export
         name = f"ajp-{tomcat.details['port']}" if tomcats[1:] else "main"
+        environment = _declare_environment(adoption, export["environment"].items() - shared)
         options = export["java_options"]
         has_secret = mask_after_keywords(options) != options or re.search(
             r"(?i)(key|token|credentials?|pass)=", options
@@ -187,6 +189,7 @@ def _declare_host(adoption: Adoption, tomcats: Sequence[_Tomcat]) -> dict[str, V
                 "ports": export["ports"],
                 "java_options": adoption.add_secret("java_options", options) if has_secret else options,
                 "links": export["links"],
+                **({"environment": environment} if environment else {}),
                 **({"home": export["home"]} if export["home"] != home else {}),
                 **({"applications": list(export["archives"])} if tomcats[1:] else {}),
             }
@@ -211,6 +214,7 @@ def _declare_host(adoption: Adoption, tomcats: Sequence[_Tomcat]) -> dict[str, V
     return {
         **settings[0],
         "tomcat_home": home,
+        "tomcat_environment": _declare_environment(adoption, shared),
         "tomcat_skeleton_dir": f"{tomcats[0].export['base']}/conf",
         "tomcat_unit_extra": "\n".join(sorted(unit_lines, key=lambda line: line.endswith("=no"))),
         "tomcat_instances": instances,
@@ -241,19 +245,22 @@ def _list_notes(export: TomcatExport) -> Iterator[str]:
         yield "Tomcat runs as root, and stays so"
 
 
-def _declare_settings(adoption: Adoption, tomcat: _Tomcat) -> dict[str, Value]:
+def _declare_settings(tomcat: _Tomcat) -> dict[str, Value]:
     export = tomcat.export
     return {
         "tomcat_user": export["user"],
         "tomcat_address": tomcat.address,
         "tomcat_cluster_enabled": bool(tomcat.details["replication"]),
         "tomcat_cluster_address": next(iter(tomcat.details["receiver"]), ""),
-        "tomcat_environment": {
-            name: value
-            if _PUBLIC_ENVIRONMENT.fullmatch(name) or is_plain_value(value)
-            else adoption.add_secret("environment", value)
-            for name, value in sorted(export["environment"].items())
-        },
+    }
+
+
+def _declare_environment(adoption: Adoption, variables: Iterable[tuple[str, str]]) -> dict[str, Value]:
+    return {
+        name: value
+        if _PUBLIC_ENVIRONMENT.fullmatch(name) or is_plain_value(value)
+        else adoption.add_secret("environment", value)
+        for name, value in sorted(variables)
     }
 
 

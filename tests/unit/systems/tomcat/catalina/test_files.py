@@ -29,8 +29,9 @@ def test_an_archive_from_a_url_needs_its_sha256() -> None:
         render_instance(applications=[{**SHOP, "checksum": "sha1:" + "a" * 40}])
 
 
-def test_an_instance_can_have_its_own_home() -> None:
-    instance = render_instance(instances=[{"name": "main", "home": "/opt/two"}])
+def test_an_instance_can_have_its_own_home_and_environment() -> None:
+    instance = render_instance(instances=[{"name": "main", "home": "/opt/two", "environment": {"A": "b"}}])
+    assert '\nA="b"' in instance["environment"]["text"]
     assert 'CATALINA_HOME="/opt/two"' in instance["environment"]["text"]
 
 
