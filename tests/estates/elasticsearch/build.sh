@@ -62,6 +62,8 @@ Restart=on-failure
 [Install]
 WantedBy=multi-user.target
 CONF
+# The unit of es2 has no User=, like an init script.
+[ "$ME" != es2 ] || sed -i 's/^User=.*/Type=forking\nTimeoutStartSec=400/; s|^ExecStart=\(.*\)|ExecStart=/usr/sbin/runuser -u esuser -- sh -c "ulimit -n 10000; \1 -d"|' /etc/systemd/system/elasticsearch.service
 systemctl daemon-reload
 EOF
 
