@@ -110,8 +110,10 @@ soak: setup $(if $(findstring lab,$(WITHOUT))$(PLAY),,$(BUILD)) ## Random operat
 fuzz: setup ## Damaged datagrams and files for the daemon's parsers and decisions: make fuzz [MINUTES=30] [SEED=n]
 	@$(PYTHON_ENV) tests/soak/fuzz.py --minutes $(or $(MINUTES),30) $(SEED:%=--seed %)
 
-bench: setup ## Run the benchmarks on an idle machine, and write the tables of docs/bench (root)
-	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider tests/bench
+bench: setup ## Run the benchmarks on an idle machine, and write docs/performance.md (root): make bench [ROUNDS=3] [ONLY=pair]
+	@$(if $(ONLY),:,$(AS_ROOT) $(PYTEST) -p no:cacheprovider tests/bench)
+	@$(AS_ROOT) env PYTHONPATH=plugins:plugins/module_utils:tests/integration $(PYTHON_ENV) tests/bench/side_by_side.py \
+		$(ROUNDS:%=--rounds %) $(ONLY:%=--only %)
 
 compare-runs: $(BUILD) ## Processor time of a run with nothing to do, against a revision (root): make compare-runs REVISION=main [SYSTEM=heartbeat]
 	@$(AS_ROOT) $(PYTHON_ENV) $(TOOLS)/compare_runs.py $(or $(REVISION),HEAD) $(SYSTEM)

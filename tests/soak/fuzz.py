@@ -145,7 +145,7 @@ class CorruptingWorld(World):
         def receive() -> None:
             deliver(receiver, packet, link, sent)
             if isinstance(receiver.transport, WireTransport):
-                receiver.transport._endpoint.predict_tokens(packet.sender)
+                receiver.transport._endpoint.predict_tokens(packet.sender, 32)
 
         self._fuzz.run_input("datagrams", data, receive, count=self.rng.random() < 0.01)
 

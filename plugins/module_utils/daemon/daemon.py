@@ -23,11 +23,12 @@ from .control.telemetry import Telemetry
 from .core.node import Node, Reloaded
 from .host import realtime
 from .host.clock import wall_s
+from .host.load_average import LoadAverage
 from .host.state import load_memory
 from .host.watchdog import Watchdog
 from .local_host import Host
 from .protocol import effects as fx
-from .protocol.clock import MS, SECOND
+from .protocol.clock import MS
 from .protocol.effects import Level
 from .protocol.events import CarrierChanged, Command, Event, MessageReceived, ProcessResumed, Tick, Verb
 from .wire.endpoint import Endpoint
@@ -44,6 +45,7 @@ if TYPE_CHECKING:
     from .wire.envelope import Identity
 
 _SIGNALS = (signal.SIGTERM, signal.SIGINT, signal.SIGHUP, signal.SIGUSR1, signal.SIGUSR2)
+_TICK = Tick()
 _GROUP_EFFECTS = (fx.TakeGroup, fx.StopServices, fx.ReleaseGroup, fx.AbandonGroup, fx.Announce, fx.StopAnnouncing)
 
 
@@ -82,7 +84,8 @@ class Daemon:
         self._leaving = False
         self._exiting = False
         self._clean = True
-        self._load_average_cache = (-SECOND, "n/a")
+        self._load_average = LoadAverage()
+        self._last_status: fx.Send | None = None
         self._requests: dict[int, Reply] = {}
         self._request_number = 0
         self._reloads: list[Reply | None] = []
@@ -166,13 +169,11 @@ class Daemon:
     # --- input: time, signals, datagrams ------------------------------------------------------------------
 
     def _find_next_deadline(self) -> int | None:
-        deadlines = (
-            self._node.next_deadline(),
-            self._endpoint.next_deadline(),
-            self._watchdog_due or None,
-            self._watchdog.due_ns,
-        )
-        return min((deadline for deadline in deadlines if deadline is not None), default=None)
+        deadline = self._node.next_deadline()
+        for other in (self._endpoint.next_deadline(), self._watchdog_due, self._watchdog.due_ns):
+            if other and other < deadline:
+                deadline = other
+        return deadline
 
     def _on_wakeup(self, late_ns: int) -> None:
         """Inform the node if the loop woke up more than half a dead time late."""
@@ -180,7 +181,7 @@ class Daemon:
             self._dispatch_event(ProcessResumed(late_ns // MS))
 
     def _on_tick(self) -> None:
-        self._dispatch_event(Tick())
+        self._dispatch_event(_TICK)
         for datagram in self._endpoint.build_due_requests(self._loop.now(), wall_s()):
             self._send_datagram(datagram)
         if self._notifier.watchdog_ns:
@@ -252,7 +253,11 @@ class Daemon:
             if isinstance(result.event, MessageReceived) and result.event.restarted:
                 self._refusals.clear_replay_warnings(result.event.peer)
             self._dispatch_event(result.event)
-            if isinstance(result.event, MessageReceived) and result.event.for_us:
+            if (
+                isinstance(result.event, MessageReceived)
+                and result.event.for_us
+                and result.event.message.kind != "status"
+            ):
                 self._scripts.handle_peer_message(result.event.message)
 
     def _record_rejection(self, rejected: Rejection, link: str, source: str) -> None:
@@ -276,7 +281,11 @@ class Daemon:
         self._dispatching = True
         try:
             while self._events:
-                self._perform_effects(self._node.handle(self._events.popleft(), self._loop.now()))
+                effects = self._node.handle(self._events.popleft(), self._loop.now())
+                if len(effects) == 1 and isinstance(effects[0], fx.Send):
+                    self._send_message(effects[0])
+                elif effects:
+                    self._perform_effects(effects)
         finally:
             self._dispatching = False
 
@@ -305,9 +314,13 @@ class Daemon:
         self._host.hooks.handle_effects(effects)
 
     def _send_message(self, effect: fx.Send) -> None:
-        for datagram in self._endpoint.send(effect.message, self._loop.now(), wall_s(), self._read_load_average()):
+        now = self._loop.now()
+        for datagram in self._endpoint.send(effect.message, now, wall_s(), self._load_average.read(now)):
             self._send_datagram(datagram)
-        if effect.message.kind == "status":
+        if effect is self._last_status and self._host.probes.list_sources() == self._memory.sources:
+            self._host.pings.send_requests()  # the core repeats its status, so there is nothing new to save or show
+        elif effect.message.kind == "status":
+            self._last_status = effect
             self._host.pings.send_requests()
             self._save_memory()
             if self._notifier.is_enabled and not self._leaving:
@@ -326,13 +339,6 @@ class Daemon:
         self._host.links.send(datagram)
         if self._host.serials:
             self._host.serials.send(self._endpoint.to_text_form(datagram))
-
-    def _read_load_average(self) -> str:
-        now = self._loop.now()
-        if now - self._load_average_cache[0] >= SECOND:
-            with open("/proc/loadavg", encoding="ascii") as stream:
-                self._load_average_cache = (now, stream.readline().strip())
-        return self._load_average_cache[1]
 
     # --- operators ----------------------------------------------------------------------------------------
 

@@ -65,7 +65,9 @@ class Host:
         self._runtime_directory = runtime_directory
         self._on_event, self._log = on_event, log
         self._netlink = Netlink()
-        self._monitor = Monitor(self._on_device_change, self._on_address_change, self._on_netlink_overrun)
+        self._monitor = Monitor(
+            self._on_device_change, self._on_address_change, self._on_netlink_overrun, self._netlink.port
+        )
         loop.add_reader(self._monitor.socket, self._handle_kernel_notifications)
         self._devices: dict[str, Device] = {}
         self._used_interfaces: frozenset[str] = frozenset()

@@ -27,8 +27,8 @@ heartbeat_service_restarts: 2
 heartbeat_on_stop_failure: keep
 
 # Timers
-heartbeat_keepalive: 500ms
-heartbeat_deadtime: "5"
+heartbeat_keepalive: 200ms
+heartbeat_deadtime: "2"
 heartbeat_warntime: ""
 heartbeat_initdead: "30"
 heartbeat_deadping: ""

@@ -166,11 +166,11 @@ argument_specs:
           - With V(reset) it reboots at once, and another node takes over.
       heartbeat_keepalive:
         type: str
-        default: 500ms
+        default: 200ms
         description: Interval between two heartbeats. A number is seconds, C(200ms) milliseconds.
       heartbeat_deadtime:
         type: str
-        default: '5'
+        default: '2'
         description: Silence after which a node is declared dead. More than twice O(heartbeat_keepalive).
       heartbeat_warntime:
         type: str

@@ -16,9 +16,10 @@ from typing import Any
 from ..config.diagnostics import Severity
 from ..config.fingerprint import hash_cluster_settings, hash_configuration
 from ..config.live import check_api_clients, check_interfaces, check_live, check_own_addresses
-from ..config.load import CONFIG_DIRECTORY, LoadResult, load_directory, read_node_name
+from ..config.load import LoadResult, load_directory, read_node_name
 from ..config.machine import Machine
 from ..config.this_machine import ThisMachine
+from ..directories import CONFIG_DIRECTORY
 
 #: exit codes; 6 as the C daemon's
 OK, BAD_CONFIGURATION = 0, 6

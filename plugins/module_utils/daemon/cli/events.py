@@ -8,7 +8,8 @@ import json
 from datetime import datetime, timezone
 from typing import TYPE_CHECKING, Any
 
-from ..control.client import RUNTIME_DIRECTORY, NotRunning, follow_events, send_request
+from ..control.client import NotRunning, follow_events, send_request
+from ..directories import RUNTIME_DIRECTORY
 from .main import DEGRADED, NOT_RUNNING, OK
 from .output import print_line
 

@@ -13,8 +13,9 @@ import tempfile
 import time
 from typing import TYPE_CHECKING, Any
 
-from ..control.client import RUNTIME_DIRECTORY, NotRunning, send_request
+from ..control.client import NotRunning, send_request
 from ..control.metrics import render_down_page, render_metrics
+from ..directories import RUNTIME_DIRECTORY
 from .main import DEGRADED, NOT_RUNNING, OK
 from .output import print_line
 

@@ -11,9 +11,10 @@ import os
 import sys
 from typing import Any
 
-from ..config.load import CONFIG_DIRECTORY, HA_CF, HARESOURCES
+from ..config.load import HA_CF, HARESOURCES
 from ..config.resolve import RESOURCE_D
 from ..config.text import decode
+from ..directories import CONFIG_DIRECTORY
 from ..migrate.conversion import Conversion
 from ..migrate.pacemaker import convert_files
 from ..migrate.yaml_text import format_document

@@ -7,8 +7,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ..control.client import RUNTIME_DIRECTORY, NotRunning, send_request
+from ..control.client import NotRunning, send_request
 from ..control.protocol import SCOPES
+from ..directories import RUNTIME_DIRECTORY
 from .main import CONFIGURATION, DEGRADED, NOT_RUNNING, OK
 from .output import print_line
 

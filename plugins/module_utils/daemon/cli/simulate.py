@@ -15,8 +15,9 @@ from random import Random
 from typing import Any
 
 from ..config.diagnostics import Severity
-from ..config.load import CONFIG_DIRECTORY, load_directory
+from ..config.load import load_directory
 from ..config.model import Configuration
+from ..directories import CONFIG_DIRECTORY
 from ..protocol.clock import MS, SECOND
 from ..simulator.campaign import format_timeline, plan_random_faults, run_plan, shrink
 from ..simulator.faults import Fault, Schedule, Step, schedule_cold_start

@@ -9,7 +9,8 @@ import sys
 import time
 from typing import TYPE_CHECKING, Any
 
-from ..control.client import RUNTIME_DIRECTORY, NotRunning, send_request
+from ..control.client import NotRunning, send_request
+from ..directories import RUNTIME_DIRECTORY
 from .main import CONFLICT, DEGRADED, NOT_RUNNING, OK
 from .output import print_line
 

@@ -8,7 +8,7 @@ import argparse
 import importlib
 from typing import Any
 
-from ..control.client import RUNTIME_DIRECTORY
+from ..directories import RUNTIME_DIRECTORY
 from . import tools
 from .output import print_line
 from .tools.call import Call, Result

@@ -7,7 +7,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from .. import __version__
-from ..control.client import RUNTIME_DIRECTORY, NotRunning, send_request
+from ..control.client import NotRunning, send_request
+from ..directories import RUNTIME_DIRECTORY
 from .main import DEGRADED, NOT_RUNNING, OK
 from .output import print_line
 

@@ -9,6 +9,7 @@ import socket
 from dataclasses import dataclass, field, replace
 from typing import Callable, Optional, Union
 
+from ..directories import CONFIG_DIRECTORY
 from .authkeys import AuthKeys, parse_authkeys
 from .diagnostics import Diagnostic, Findings, Position, PositionKey, Severity, join_with_and
 from .fencing import parse_parameter_file
@@ -22,7 +23,6 @@ MAX_FILE_BYTES = 4 << 20
 
 _OPEN_TO_OTHERS = 0o044
 
-CONFIG_DIRECTORY = "/etc/ha.d"
 HA_CF, AUTHKEYS, HARESOURCES = "ha.cf", "authkeys", "haresources"
 #: ``services(name)`` is the UDP port of a service, or None.
 PortLookup = Callable[[str], Optional[int]]

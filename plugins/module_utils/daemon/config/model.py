@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import enum
 from dataclasses import dataclass, field
+from functools import cached_property
 from typing import Optional, Union
 
 
@@ -271,11 +272,19 @@ class Group:
 
     def addresses(self) -> tuple[Address, ...]:
         """Return the VIPs, in start order."""
-        return tuple(r for r in self.resources if isinstance(r, Address))
+        return self._addresses
 
     def services(self) -> tuple[Service, ...]:
         """Return everything that is not an address, in start order."""
-        return tuple(r for r in self.resources if isinstance(r, Service))
+        return self._services
+
+    @cached_property
+    def _addresses(self) -> tuple[Address, ...]:
+        return tuple(resource for resource in self.resources if isinstance(resource, Address))
+
+    @cached_property
+    def _services(self) -> tuple[Service, ...]:
+        return tuple(resource for resource in self.resources if isinstance(resource, Service))
 
 
 @dataclass(frozen=True)

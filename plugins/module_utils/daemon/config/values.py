@@ -5,7 +5,6 @@
 from __future__ import annotations
 
 import re
-from decimal import ROUND_HALF_UP, Decimal
 from typing import Callable
 
 from .diagnostics import escape_word, find_nearest, join_with_or
@@ -49,17 +48,18 @@ def parse_time_ms(text: str) -> int:
         raise Invalid(f"'{escape_word(text)}' is not a time: write seconds as '2' or '0.5', milliseconds as '200ms'")
     number, unit = match.group(1), match.group(2).lower()
     if unit == "":
-        factor = Decimal(1000)
+        unit_us = 1_000_000
     elif unit.startswith("ms"):
-        factor = Decimal(1)
+        unit_us = 1000
     elif unit in ("us", "usec"):
-        factor = Decimal("0.001")
+        unit_us = 1
     else:
         guess = number if unit in ("s", "sec", "secs", "second", "seconds") else find_nearest(unit, ("ms", "us"))
         if guess in ("ms", "us"):
             guess = number + guess
         raise Invalid(f"'{escape_word(text)}' has an unknown unit: seconds have none, others are 'ms' and 'us'", guess)
-    value = int((Decimal(number) * factor).quantize(Decimal(1), rounding=ROUND_HALF_UP))
+    whole, _point, fraction = number.partition(".")
+    value: int = (int(whole + fraction) * unit_us // 10 ** len(fraction) + 500) // 1000
     if value > MAX_TIME_MS:
         raise Invalid(f"'{escape_word(text)}' is too long: the maximum time is {MAX_TIME_MS} ms (24 days)")
     return value

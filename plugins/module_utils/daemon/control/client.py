@@ -10,9 +10,8 @@ import socket
 import struct
 from typing import TYPE_CHECKING, Any
 
+from ..directories import RUNTIME_DIRECTORY
 from .protocol import PUBLIC_SOCKET_NAME, SOCKET_NAME, encode_json_line
-
-RUNTIME_DIRECTORY = "/run/heartbeat"
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

@@ -65,6 +65,7 @@ class Context:
         self.configuration = configuration
         self.now = now
         self.started_ns = now
+        self.last_status_ns = 0  # when our last status was sent
         self.late_ns = 0  # how long after its deadline the current event came
         self.status = INIT  # our own: init, up, active
         self.membership = Membership(name, configuration.settings, now)

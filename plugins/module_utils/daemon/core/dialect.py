@@ -127,6 +127,9 @@ class Dialect(Protocol):
 
     # --- status report ------------------------------------------------------------------------------------
 
+    def find_end_of_rest(self) -> int:
+        """Return until when our status stays the same, and nothing is decided, unless an event comes (ns)."""
+
     def is_leaving(self) -> bool:
         """Return whether a shutdown is in progress."""
 

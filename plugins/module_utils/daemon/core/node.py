@@ -16,7 +16,7 @@ from typing import Any, Callable
 from ..config.identity import find_renamed_groups
 from ..config.model import Configuration
 from ..protocol.clock import MS, find_earliest, to_ms
-from ..protocol.effects import BecameActive, Effects, ExcludeAddresses, Level, PeerStatusChanged, RepeatAddressProbes
+from ..protocol.effects import BecameActive, Effects, ExcludeAddresses, Level, PeerStatusChanged
 from ..protocol.events import (
     AddressReport,
     CarrierChanged,
@@ -33,6 +33,7 @@ from ..protocol.events import (
     ProcessResumed,
     ServiceReport,
     Stage,
+    Tick,
     Verb,
 )
 from ..protocol.persistent_state import PersistentState
@@ -47,6 +48,8 @@ from .services.recovery import RECOVERY_TIMER, Recovery
 from .startup import StartUp
 from .status.problems import find_problems
 from .status.snapshot import build_snapshot
+from .steady_state import SteadyState, is_at_rest
+from .timeouts import handle_timeouts, report_peer_status
 
 
 @dataclass(frozen=True)
@@ -86,6 +89,7 @@ class Node:
         self._recovery = Recovery(self._context)
         self._context.services.here.update(services.states if services else {})
         self._deadline_ns = now
+        self._steady: SteadyState | None = None
         self._handlers = self._build_handlers()
         for key in sorted(leftover_keys):
             self._context.table.apply(key, Stage.LEFTOVER, now)
@@ -105,7 +109,10 @@ class Node:
 
     def handle(self, event: Event | Reloaded, now: int) -> Effects:
         """Process one event and return its effects in order. ``now`` is in ns and must never decrease."""
-        context = self._context
+        context, steady = self._context, self._steady
+        if steady is not None and (effects := self._repeat(steady, event, now)) is not None:
+            context.now, self._deadline_ns = now, steady.find_deadline(self._next_status)
+            return effects
         ensure(now >= context.now, "time runs backwards")
         context.now, context.is_unchanged, context.late_ns = now, False, max(0, now - self._deadline_ns)
         if not isinstance(event, ProcessResumed):
@@ -114,22 +121,44 @@ class Node:
         if handler is not None:
             handler(event)
         if context.is_unchanged and not context.has_effects() and now < self._deadline_ns:
-            self._deadline_ns = self.next_deadline() or context.now
+            self._deadline_ns = self._compute_deadline()
+            if steady is not None and isinstance(event, MessageReceived):
+                steady.statuses[event.peer] = event.message
+                steady.read_dead_times()
             return ()
-        return self._finish_event()
+        is_keepalive = isinstance(event, Tick) and now >= self._next_status
+        effects, self._steady = self._finish_event(), None
+        if is_keepalive and len(effects) == 1 and is_at_rest(context):
+            self._steady = SteadyState(context, effects, self._dialect.find_end_of_rest())
+        return effects
 
-    def next_deadline(self) -> int | None:
+    def _repeat(self, steady: SteadyState, event: Event | Reloaded, now: int) -> Effects | None:
+        """Handle an event that only repeats an earlier one, and return its effects. Return None for all others."""
+        if not self._context.now <= now < steady.end_ns or now - self._deadline_ns > steady.pause_ns:
+            return None
+        if now >= steady.timeout_ns and steady.find_deadline(now + 1) <= now:
+            return None
+        if isinstance(event, MessageReceived):
+            if event.restarted or not steady.record_packet(event.peer, event.link, event.message, now):
+                return None
+        elif not isinstance(event, Tick) and not (
+            isinstance(event, LinkAlive) and steady.record_packet(event.peer, event.link, None, now)
+        ):
+            return None
+        if now < self._next_status:
+            return ()
+        self._next_status, self._context.last_status_ns = now + steady.interval_ns, now
+        return steady.keepalive
+
+    def next_deadline(self) -> int:
         """Return when the node needs the next ``Tick`` at the latest (ns)."""
-        return find_earliest(
-            (
-                self._next_status,
-                self._startup.next_deadline(),
-                self._context.membership.next_deadline(),
-                self._context.foreign_daemons.next_deadline(),
-                self._context.silent_peers.next_deadline(),
-                self._context.next_timer(),
-            )
-        )
+        return self._deadline_ns
+
+    def _compute_deadline(self) -> int:
+        context = self._context
+        parts = self._startup, context.membership, context.foreign_daemons, context.silent_peers
+        deadlines = [part.next_deadline() for part in parts]
+        return find_earliest([self._next_status, context.next_timer(), *deadlines]) or context.now
 
     # --- queries ------------------------------------------------------------------------------------------
 
@@ -188,7 +217,7 @@ class Node:
     def _finish_event(self) -> Effects:
         """Run the steps that follow every event, and return the collected effects."""
         context = self._context
-        self._handle_timeouts()
+        handle_timeouts(context, self._dialect)
         for name in context.pop_expired_timers():
             if name == FENCING_TIMER:
                 self._dialect.on_fencing_changed()
@@ -201,7 +230,7 @@ class Node:
         if context.now >= self._next_status:
             self._send_status()
         self.check_invariants()
-        self._deadline_ns = self.next_deadline() or context.now
+        self._deadline_ns = self._compute_deadline()
         return context.collect_effects()
 
     def _detect_process_pause(self) -> None:
@@ -253,7 +282,7 @@ class Node:
         if silence > context.configuration.settings.warntime_ms * MS:
             context.log(Level.WARNING, "late-heartbeat", peer=name, silence_ms=str(to_ms(silence)))
         if first or before != status:
-            self._report_peer_status(name, before, status, "peer-status")
+            report_peer_status(context, name, before, status, "peer-status")
             self._dialect.on_peer_changed(name, before, status)
         self._dialect.on_message(name, message)
         peer_owned = context.address_conflicts.get_peer_owned_addresses()
@@ -388,33 +417,6 @@ class Node:
 
     # --- deadlines and start-up ---------------------------------------------------------------------------
 
-    def _handle_timeouts(self) -> None:
-        context = self._context
-        if context.foreign_daemons.expire(context.now) | context.silent_peers.probe_if_due():
-            self._dialect.on_addresses_changed()
-        timeouts = context.membership.apply_timeouts(context.now)
-        for owner, link in timeouts.links:
-            context.log(Level.WARNING, "link-dead", peer=owner, link=link)
-            self._dialect.on_link_changed(owner, link, False)
-        for name in timeouts.peers:
-            peer = context.membership.peers[name]
-            never_heard, left = peer.last_status_ns is None, peer.has_left
-            code = "peer-never-heard" if never_heard else "peer-gone" if left else "peer-dead"
-            silent_ms = str(to_ms(context.now - peer.silent_since_ns))
-            self._report_peer_status(name, "", DEAD, code, dead_ms=str(to_ms(peer.dead_time_ns)), silent_ms=silent_ms)
-            self._dialect.on_peer_died(name)
-            # The answers of a peer that was never heard still count if it has another key, or would be reset.
-            has_other_key = ForeignDaemon.OTHER_KEY in context.foreign_daemons
-            may_serve = never_heard and (has_other_key or context.find_unfenced_peer())
-            macs = None if may_serve else context.address_conflicts.discard_answers(name)
-            if macs:
-                context.add_effect(RepeatAddressProbes(macs))
-        for name in timeouts.pings:
-            context.log(Level.WARNING, "ping-dead", ping=name)
-            context.add_effect(PeerStatusChanged(name, DEAD))
-        if timeouts.pings:
-            self._dialect.on_pings_changed()
-
     def _advance_startup(self) -> None:
         """Become active when the start-up is complete."""
         if not self._startup.advance(leaving=self._dialect.is_leaving()):
@@ -433,6 +435,7 @@ class Node:
         context = self._context
         self._next_status = context.now + context.configuration.settings.keepalive_ms * MS
         if not context.is_suppressed():
+            context.last_status_ns = context.now
             context.send(
                 ("t", "status"),
                 ("st", context.status),
@@ -441,9 +444,3 @@ class Node:
                 *self._dialect.build_status_fields(),
                 *(context.address_conflicts.build_status_fields() if self._dialect.name == "native" else ()),
             )
-
-    def _report_peer_status(self, name: str, before: str, after: str, code: str, **facts: str) -> None:
-        context = self._context
-        level = Level.WARNING if code == "peer-dead" else Level.INFO
-        context.log(level, code, peer=name, before=before, status=after, **facts)
-        context.add_effect(PeerStatusChanged(name, after))

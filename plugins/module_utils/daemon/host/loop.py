@@ -9,8 +9,9 @@
 from __future__ import annotations
 
 import heapq
-import selectors
 import time
+from bisect import bisect_left
+from select import select
 from typing import TYPE_CHECKING, Any, Callable, Protocol
 
 from ..protocol.clock import MS
@@ -64,12 +65,7 @@ class Lateness:
         self.last_ns = late_ns
         self.max_ns = max(self.max_ns, late_ns)
         self.sum_ns += late_ns
-        us = late_ns // 1000
-        for bucket, bound in enumerate(LATENESS_BOUNDS_US):
-            if us <= bound:
-                self.counts[bucket] += 1
-                return
-        self.counts[-1] += 1
+        self.counts[bisect_left(LATENESS_BOUNDS_US, late_ns // 1000)] += 1
 
     def snapshot(self) -> dict[str, object]:
         """Return the maximum, the sum and a cumulative histogram (bounds in microseconds) for the status reply."""
@@ -89,8 +85,12 @@ class Loop:
     """Runs callbacks for readable descriptors and due timers until stopped."""
 
     def __init__(self, clock: Callable[[], int] = now_ns) -> None:
-        self._clock = clock
-        self._selector = selectors.SelectSelector()
+        #: Returns the current time in nanoseconds. All deadlines use this clock.
+        self.now = clock
+        # Each change makes a new dictionary, so that an iteration can compare it with the one that it began with.
+        self._watched: dict[int, tuple[Readable, Callable[[], None]]] = {}
+        self._readers: list[int] = []
+        self._writers: list[int] = []
         self._timers: list[tuple[int, int, Timer]] = []
         self._sequence = 0
         self._stopped = False
@@ -98,30 +98,23 @@ class Loop:
         self.lateness = Lateness()
         self.iterations = 0
 
-    def now(self) -> int:
-        """Return the current time in nanoseconds. All deadlines use this clock."""
-        return self._clock()
-
     def add_reader(self, source: Readable, callback: Callable[[], None]) -> None:
         """Run ``callback`` whenever ``source`` is readable."""
-        self._selector.register(source, selectors.EVENT_READ, callback)
+        self.watch(source, callback, read=True, write=False)
 
     def watch(self, source: Readable, callback: Callable[[], None], *, read: bool, write: bool) -> None:
         """Run ``callback`` when ``source`` is readable or writable, as selected. With neither, stop watching it."""
-        events = selectors.EVENT_READ * read | selectors.EVENT_WRITE * write
-        if not events:
-            self.remove(source)
-        elif source in self._selector.get_map():
-            self._selector.modify(source, events, callback)
-        else:
-            self._selector.register(source, events, callback)
+        self.remove(source)
+        if read or write:
+            self._watched[source.fileno()] = source, callback
+            self._readers += [source.fileno()] * read
+            self._writers += [source.fileno()] * write
 
     def remove(self, source: Readable) -> None:
-        """Stop watching a descriptor. Does nothing if it is not watched."""
-        try:
-            self._selector.unregister(source)
-        except (KeyError, ValueError):
-            pass  # already closed or never registered
+        """Stop watching a descriptor, which may be closed already. Does nothing if it is not watched."""
+        self._watched = {number: entry for number, entry in self._watched.items() if entry[0] is not source}
+        self._readers = [number for number in self._readers if number in self._watched]
+        self._writers = [number for number in self._writers if number in self._watched]
 
     def call_at(self, due_ns: int, callback: Callable[[], None]) -> Timer:
         """Schedule ``callback`` to run once at ``due_ns``."""
@@ -153,34 +146,34 @@ class Loop:
         """Run one iteration of the loop."""
         self.iterations += 1
         due = self._find_earliest_deadline(next_deadline())
-        before = self._clock()
+        before = self.now()
         timeout = None if due is None else max(0.0, (due - before) / 1e9)
-        ready = self._selector.select(timeout)
-        self._sleep_if_busy(before, self._clock())
-        late = 0 if due is None else self._clock() - due
-        if due is not None and late >= 0:
-            self.lateness.record(late)
-            on_wakeup(late)
-        for key, _events in ready:
-            registered = self._selector.get_map().get(key.fd)
+        readable, writable, _errors = select(self._readers, self._writers, (), timeout)
+        watched, now = self._watched, self.now()
+        if now - before >= _MIN_SLEEP_NS:
+            self._awake_since = now
+        elif now - self._awake_since >= _BUSY_NS:
+            now = self._sleep_briefly()
+        if due is not None and now >= due:
+            self.lateness.record(now - due)
+            on_wakeup(now - due)
+        for number in {*readable, *writable} if writable else readable:
             # an earlier callback of this iteration may have closed it, and opened another one under its number
-            if registered is not None and registered.fileobj is key.fileobj:
-                key.data()
-        if due is not None and self._clock() >= due:
+            if number in self._watched and self._watched[number][0] is watched[number][0]:
+                watched[number][1]()
+        if due is not None and self.now() >= due:
             on_tick()
             self._run_timers()
 
-    def _sleep_if_busy(self, before: int, now: int) -> None:
-        """Sleep for a moment if the loop has not slept for ``_BUSY_NS``.
+    def _sleep_briefly(self) -> int:
+        """Sleep for a moment, and return the time.
 
         The kernel kills a real-time process that does not sleep for a second. The sleep shows that the daemon does
         not hang, and lets other processes run.
         """
-        if now - before >= _MIN_SLEEP_NS:
-            self._awake_since = now
-        elif now - self._awake_since >= _BUSY_NS:
-            time.sleep(_SHORT_SLEEP_S)
-            self._awake_since = self._clock()
+        time.sleep(_SHORT_SLEEP_S)
+        self._awake_since = self.now()
+        return self._awake_since
 
     def _find_earliest_deadline(self, other_deadline: int | None) -> int | None:
         while self._timers and self._timers[0][2].callback is None:
@@ -190,7 +183,7 @@ class Loop:
         return self._timers[0][0] if other_deadline is None else min(other_deadline, self._timers[0][0])
 
     def _run_timers(self) -> None:
-        now = self._clock()
+        now = self.now()
         while self._timers and self._timers[0][0] <= now:
             timer = heapq.heappop(self._timers)[2]
             callback, timer.callback = timer.callback, None
@@ -198,8 +191,8 @@ class Loop:
                 callback()
 
     def close(self) -> None:
-        """Release the selector."""
-        self._selector.close()
+        """Stop watching all descriptors."""
+        self._watched, self._readers, self._writers = {}, [], []
 
 
 def receive_datagrams(source: socket.socket, limit: int, size: int = 65536) -> list[tuple[bytes, Any]]:

@@ -49,6 +49,8 @@ def get_scheduling_policy() -> str:
 
 def _lock_memory() -> None:
     libc = ctypes.CDLL(None, use_errno=True)
+    if hasattr(libc, "malloc_trim"):  # glibc keeps what the start has freed
+        libc.malloc_trim(0)
     # what is mapped now is loaded and locked; later mappings are locked page by page as they are used
     for flags in (_MCL_CURRENT, _MCL_CURRENT | _MCL_FUTURE | _MCL_ONFAULT):
         if libc.mlockall(flags) != 0:

@@ -9,6 +9,8 @@ from collections.abc import Iterable
 #: One millisecond, one second, in ns.
 MS = 1_000_000
 SECOND = 1_000 * MS
+#: Later than any time that a clock shows.
+NEVER = 1 << 63
 
 
 def to_ms(span_ns: int) -> int:

@@ -11,6 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
+from functools import cached_property
 from typing import NamedTuple, Optional, Union
 
 STRING = 0
@@ -67,7 +68,7 @@ class Message:
         """Return whether the message has a field with this name."""
         return self.field(name) is not None
 
-    @property
+    @cached_property
     def kind(self) -> str:
         """The message type, field ``t``."""
         return self.get("t")

@@ -11,9 +11,11 @@ Source: Linux-HA heartbeat 3.0.6, as measured (authentication).
 
 from __future__ import annotations
 
+import hashlib
 import hmac
 import re
 import zlib
+from functools import lru_cache
 from typing import NamedTuple
 
 from ..config.model import Key, KeyRing, Method
@@ -36,6 +38,27 @@ class Signer(NamedTuple):
 
     id: int
     method: Method
+
+
+class PreparedHmac:
+    """An HMAC whose key is hashed only once (RFC 2104, section 4)."""
+
+    def __init__(self, secret: bytes, algorithm: str) -> None:
+        """Raises ValueError where the platform forbids the algorithm."""
+        size = hashlib.new(algorithm).block_size
+        key = (hashlib.new(algorithm, secret).digest() if len(secret) > size else secret).ljust(size, b"\0")
+        self._inner = hashlib.new(algorithm, bytes(byte ^ 0x36 for byte in key))
+        self._outer = hashlib.new(algorithm, bytes(byte ^ 0x5C for byte in key))
+
+    def compute(self, data: bytes) -> bytes:
+        """Return the raw digest."""
+        inner, outer = self._inner.copy(), self._outer.copy()
+        inner.update(data)
+        outer.update(inner.digest())
+        return outer.digest()
+
+
+prepare_hmac = lru_cache(maxsize=8)(PreparedHmac)
 
 
 def crc32_msb(data: bytes) -> int:

@@ -14,32 +14,24 @@ from collections import Counter, deque
 from typing import Callable
 
 from ..config.model import Configuration
-from ..protocol.clock import MS
+from ..protocol.clock import MS, find_earliest
 from ..protocol.effects import Level
-from ..protocol.events import ForeignDaemon, LinkAlive, MessageReceived, PingAnswered
+from ..protocol.events import Event, ForeignDaemon, LinkAlive, MessageReceived, PingAnswered
 from ..protocol.message import Message
 from .codec import Framing, encode
-from .compression import Compression
-from .envelope import (
-    Envelope,
-    HeaderFields,
-    Identity,
-    add_header,
-    build_ping_message,
-    parse_envelope,
-    read_decimal_field,
-    read_hex_field,
-)
+from .envelope import Envelope, Identity, build_ping_message, parse_envelope, read_decimal_field, read_hex_field
 from .errors import OTHER_KEY, Reason, WireError, describe_duplicate_name
 from .inbox import Delivery, Inbox
 from .keys import FIELD as NEW_KEY
 from .keys import Keys
 from .outbox import BACKLOG_WARNING, Outbox
 from .peers import Peers
+from .repeats import Repeats
 from .replay_guard import MAX_AGE_S, NATIVE, Incarnation, ReplayGuard
 from .results import Outcome, ReceiveResult, Rejection
+from .sender import Sender
 from .tokens import FIELD as TOKEN
-from .tokens import add_token, compute_token, find_token_key, read_token
+from .tokens import compute_token, find_token_key, read_token
 from .traffic import LOST, OK, RESULTS, Traffic
 
 #: a repeated request within this of the last answer is not answered (ms less than max_rexmit_delay)
@@ -50,8 +42,6 @@ _SHORTEST_WAIT_MS = 50
 _CACHE_SIZE = 4
 #: Sequence numbers start below this limit (C programs may use 32 bits), and far apart for two runs.
 _MAX_FIRST_SEQ, _SEQ_MULTIPLIER = 1 << 30, 0x9E3779B1
-#: how many tokens of a peer are computed in advance
-_PREDICTED_TOKENS = 32
 #: After this many silent keepalives, a new incarnation counts as a restart and not as a second machine.
 _RESTART_KEEPALIVES = 4
 _UNLOGGED_REASONS = frozenset({Reason.LOOPBACK, Reason.DUPLICATE, Reason.STALE_STATUS})
@@ -75,6 +65,7 @@ class Endpoint:
         self._warned_at = self._next_other_key = 0
         self._duplicate_name_until = 0  # until then, peers may be answering another machine with our name
         self._decoded: deque[tuple[bytes, Message, Envelope]] = deque(maxlen=_CACHE_SIZE)
+        self._may_miss_messages = False
         self.reconfigure(configuration)
 
     def reconfigure(self, configuration: Configuration) -> None:
@@ -87,13 +78,15 @@ class Endpoint:
         self._settings = configuration.settings
         self._keys.configure(configuration.keyring, self._list_key_reporters())
         self._decoded.clear()  # verify them again with the new keys
-        self._compression = Compression.of(configuration.settings)
+        self._repeats = Repeats()
+        self._sender = Sender(self.identity, self._settings, self._keys, self._peers, self._outbox)
         self._interval_ns = configuration.settings.max_rexmit_delay_ms * MS
 
     def set_peer_status(self, peer: str, status: str) -> None:
         """Record that a peer is now init, up, active or dead. Unknown names are ignored."""
         if peer in self._statuses:
             self._statuses[peer] = status
+            self._repeats.forget(peer)
 
     def counters(self) -> dict[str, int]:
         """Return the datagram counters: sent, received, resent, each reason of rejection, and others."""
@@ -127,20 +120,15 @@ class Endpoint:
         all.
         """
         self._wall_s = wall_s
-        if message.kind.startswith("NS_"):
-            return (self._encode_unnumbered(message),)
-        seq = self._outbox.allocate_seq()
-        if message.kind == "status":
-            self._replay_guard.record_own_status(message)
-            if message.has(NATIVE):
+        datagram = self._sender.encode_repeat(message, wall_s, load)
+        if not datagram:
+            if message.kind.startswith("NS_"):
+                return (self._sender.encode_unnumbered(message, wall_s),)
+            if message.kind == "status" and self._replay_guard.record_own_status(message):
+                self._repeats.forget()
+            if message.kind == "status" and message.has(NATIVE):
                 self._keys.advance_rotation(self._list_key_reporters())
-                new_key = self._keys.get_pending_fingerprint()
-                message = message.plus((NEW_KEY, new_key)) if new_key else message
-                signing = self._keys.signing.signing_key()
-                message = add_token(message, signing, self.identity.name, self.identity.generation, seq)
-        with_header = self._add_header(message, seq, wall_s, load)
-        datagram = self._encode(with_header)
-        self._outbox.keep(seq, with_header)
+            datagram = self._sender.encode_numbered(message, wall_s, load)
         self._counters["sent"] += 1
         return (datagram,)
 
@@ -153,33 +141,49 @@ class Endpoint:
         status.
         """
         kind = next((ping.kind for ping in self._settings.pings if ping.name == name), "ping")
-        return self._encode(build_ping_message(name, kind, wall_s))
+        return self._sender.encode(build_ping_message(name, kind, wall_s))
 
     def build_due_requests(self, now_ns: int, wall_s: int) -> tuple[bytes, ...]:
         """Return the retransmission requests that must be sent now."""
         self._wall_s = wall_s
         datagrams: list[bytes] = []
-        for name, inbox in self._peers.inboxes.items():
+        for name, inbox in self._peers.inboxes.items() if self._may_miss_messages else ():
             if self._statuses[name] not in ("up", "active"):
                 deadline = inbox.next_deadline()
                 if deadline is not None and deadline <= now_ns:
                     self._counters["abandoned"] += inbox.give_up_all()
                 continue
             for seq in inbox.take_due_requests(now_ns, self._interval_ns):
-                datagrams.append(self._encode_unnumbered(_build_rexmit_request(name, seq)))
+                datagrams.append(self._sender.encode_unnumbered(_build_rexmit_request(name, seq), wall_s))
                 self._counters["asked-for"] += 1
         return tuple(datagrams)
 
     def next_deadline(self) -> int | None:
         """Return when the next retransmission request is due (ns), or None."""
-        deadlines = [inbox.next_deadline() for inbox in self._peers.inboxes.values()]
-        return min((deadline for deadline in deadlines if deadline is not None), default=None)
+        if not self._may_miss_messages:
+            return None
+        deadline = find_earliest(inbox.next_deadline() for inbox in self._peers.inboxes.values())
+        self._may_miss_messages = deadline is not None
+        return deadline
 
     # --- receiving
 
     def receive(self, datagram: bytes, link: str, now_ns: int) -> ReceiveResult:
         """Process a datagram that arrived on ``link``. Never raises."""
         self._counters["received"] += 1
+        known, verdict = self._repeats.admit(datagram, now_ns)
+        if known is None or not verdict:
+            return self._receive_new(datagram, link, now_ns)
+        self.traffic.count(known.peer, link, verdict)
+        result = known.get_result(link, verdict)
+        if verdict != OK:
+            self._counters[Reason.DUPLICATE.value] += 1
+        elif (seq := known.inbox.record_repeat()) is not None:
+            ack = self._sender.encode_unnumbered(_build_ack(known.peer, seq), self._wall_s)
+            return ReceiveResult(result.event, (ack,), sender=known.peer)
+        return result
+
+    def _receive_new(self, datagram: bytes, link: str, now_ns: int) -> ReceiveResult:
         peer: str | None = None
         outcome = Outcome()
         try:
@@ -189,13 +193,7 @@ class Endpoint:
                 raise WireError(Reason.NOT_FOR_THIS_LINK, "a ping reply arrived on a link between nodes")
             self._admit_message(message, envelope, link, now_ns, outcome)
             if outcome.sender is not None and envelope.kind == "status" and envelope.seq is not None:
-                self._tokens[envelope.src] = read_token(datagram), envelope.seq
-                token_field = message.field(TOKEN)
-                last_token = token_field.value if token_field is not None else b""
-                used_key = find_token_key(
-                    self._keys.list_accepted_keys(), last_token, envelope.src, envelope.generation, envelope.seq
-                )
-                self._keys.record_peer_key(envelope.src, message.get(NEW_KEY), used_key)
+                self._record_newest_status(datagram, message, envelope, envelope.seq, outcome.event)
         except WireError as error:
             self._counters[error.reason.value] += 1
             known = peer if peer is not None and peer in self._peers.inboxes else ""
@@ -210,7 +208,7 @@ class Endpoint:
             )
         return ReceiveResult(outcome.event, tuple(outcome.datagrams), None, tuple(outcome.logs), outcome.sender)
 
-    def predict_tokens(self, peer: str) -> tuple[bytes, ...]:
+    def predict_tokens(self, peer: str, count: int) -> tuple[bytes, ...]:
         """Return the tokens of a peer's next statuses; empty for a peer that uses none."""
         last_token, seq = self._tokens.get(peer, (b"", 0))
         inbox = self._peers.inboxes.get(peer)
@@ -220,9 +218,25 @@ class Endpoint:
         if key is None:
             return ()
         last = inbox.last_seq or seq
-        return tuple(
-            compute_token(key, peer, inbox.generation, last + step) for step in range(1, _PREDICTED_TOKENS + 1)
-        )
+        return tuple(compute_token(key, peer, inbox.generation, last + step) for step in range(1, count + 1))
+
+    def _record_newest_status(
+        self, datagram: bytes, message: Message, envelope: Envelope, seq: int, event: Event | None
+    ) -> None:
+        peer, token = envelope.src, message.field(TOKEN)
+        self._tokens[peer] = read_token(datagram), seq
+        key = token and find_token_key(self._keys.list_accepted_keys(), token.value, peer, envelope.generation, seq)
+        self._keys.record_peer_key(peer, message.get(NEW_KEY), key)
+        incarnation = self._replay_guard.get_current(peer)
+        is_usual = key == self._keys.get_settled_key() and self._statuses[peer] != "dead" and not message.has("dest")
+        if (
+            is_usual
+            and key
+            and incarnation
+            and self._replay_guard.hears_us(incarnation)
+            and isinstance(event, MessageReceived)
+        ):
+            self._repeats.remember(datagram, event, key, self._peers.inboxes[peer], incarnation)
 
     def _decode_cached(self, datagram: bytes) -> tuple[Message, Envelope]:
         """Verify and decode a datagram, or take it from the cache. Raises WireError."""
@@ -256,6 +270,8 @@ class Endpoint:
             outcome.foreign_daemon = ForeignDaemon.OLDER_CLONE if older else ForeignDaemon.YOUNGER_CLONE
         inbox = self._peers.get_sender_inbox(envelope)
         peer = envelope.src
+        if envelope.seq is not None or envelope.generation != inbox.generation:
+            self._repeats.forget(peer)
         incarnation = self._replay_guard.track_incarnation(envelope, self._outbox.highest, now_ns)
         if envelope.seq is None:
             if envelope.kind == "NS_ackmsg" and envelope.is_for_node(self.identity):
@@ -356,6 +372,7 @@ class Endpoint:
         if delivery.restarted:
             self._outbox.reset_peer(peer)
         if delivery.lost:
+            self._may_miss_messages = True
             self._counters["lost"] += delivery.lost
             self.traffic.count(peer, "", LOST, delivery.lost)
             outcome.log(Level.NOTICE, "wire-lost", peer=peer, count=delivery.lost, seq=seq)
@@ -365,7 +382,7 @@ class Endpoint:
         if delivery.complete:
             outcome.log(Level.INFO, "wire-complete", peer=peer)
         if delivery.ack is not None:
-            self._queue_reply(Message.of(("t", "NS_ackmsg"), ("dest", peer), ("ackseq", f"{delivery.ack:x}")), outcome)
+            self._queue_reply(_build_ack(peer, delivery.ack), outcome)
 
     # --- acknowledgements and retransmissions
 
@@ -389,7 +406,7 @@ class Endpoint:
         spacing_ns = max(0, self._interval_ns - _SPACING_SLACK_MS * MS)
         resend = self._outbox.resend(peer, first, last, now_ns, spacing_ns)
         self._counters["resent"] += len(resend.messages)
-        outcome.datagrams += [self._encode(with_header) for with_header in resend.messages]
+        outcome.datagrams += [self._sender.encode(with_header) for with_header in resend.messages]
         for seq, why in resend.nak:
             nak = Message.of(("t", "NS_nak_rexmit"), ("firstseq", f"{seq:x}"), ("dest", peer), ("info", why))
             self._queue_reply(nak, outcome)
@@ -417,17 +434,11 @@ class Endpoint:
 
     def _queue_reply(self, message: Message, outcome: Outcome) -> None:
         if self._wall_s:  # the wall time is unknown until our first message
-            outcome.datagrams.append(self._encode_unnumbered(message))
+            outcome.datagrams.append(self._sender.encode_unnumbered(message, self._wall_s))
 
-    def _encode_unnumbered(self, message: Message) -> bytes:
-        return self._encode(self._add_header(message, None, self._wall_s, ""))
 
-    def _add_header(self, message: Message, seq: int | None, wall_s: int, load: str) -> Message:
-        destuuid = self._peers.get_uuid(message.get("dest")) if message.has("dest") else None
-        return add_header(message, self.identity, HeaderFields(destuuid, seq, wall_s, load, self._settings.ttl()))
-
-    def _encode(self, message: Message) -> bytes:
-        return encode(message, self._keys.signing, msgfmt=self._settings.msgfmt, compression=self._compression)
+def _build_ack(peer: str, seq: int) -> Message:
+    return Message.of(("t", "NS_ackmsg"), ("dest", peer), ("ackseq", f"{seq:x}"))
 
 
 def _build_rexmit_request(peer: str, seq: int) -> Message:

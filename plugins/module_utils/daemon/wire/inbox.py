@@ -20,6 +20,8 @@ MAX_MISSING = 250
 #: requests for one message before it is given up (the peer is alive, but can't or won't answer)
 MAX_REQUESTS = 100
 _ACK_EVERY = 10
+#: A peer that repeats its status is one of ours, and hears us. It needs ACKs only to shorten its history of 500.
+_ACK_REPEATS_EVERY = 100
 
 
 @dataclass(frozen=True)
@@ -110,6 +112,18 @@ class Inbox:
         return replace(
             delivery, restarted=restarted, after_partition=after_partition, given_up=given_up or delivery.given_up
         )
+
+    def get_next_seq(self) -> int:
+        """Return the number that follows the newest one."""
+        return (self.last_seq or 0) + 1
+
+    def record_repeat(self) -> int | None:
+        """Account for a status with the next number, while none is missing. Return the number to acknowledge."""
+        seq = self.last_seq = self._status_seq = self._status_seq + 1
+        if seq - self._acked < _ACK_REPEATS_EVERY:
+            return None
+        self._acked = seq
+        return seq
 
     def _resynchronise(self, seq: int) -> int:
         """Give up the messages that were missed while the peer counted as dead. Return how many they are."""

@@ -41,6 +41,10 @@ class Keys:
         """The keyring that signs outgoing messages."""
         return self._former if self._former is not None and self._waiting else self._ring
 
+    def get_settled_key(self) -> Key | None:
+        """Return the signing key, or None during a rotation."""
+        return self._ring.signing_key() if self._former is None else None
+
     def list_accepted_keys(self) -> tuple[Key, ...]:
         """Return every key that a peer may use."""
         return (*self._ring.keys, *(self._former.keys if self._former is not None else ()))

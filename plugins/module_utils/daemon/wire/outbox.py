@@ -7,8 +7,7 @@ Source: Linux-HA heartbeat 3.0.6, as measured (sender, ACK, retransmission reque
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-from dataclasses import dataclass
+from collections.abc import Callable, Iterable
 from typing import NamedTuple
 
 from ..protocol.message import Message
@@ -19,12 +18,6 @@ HISTORY = 500
 PER_REQUEST = 50
 #: unacknowledged messages from which on the C daemon warns
 BACKLOG_WARNING = 375
-
-
-@dataclass
-class _SentMessage:
-    message: Message
-    resent_ns: int | None = None
 
 
 class Resend(NamedTuple):
@@ -41,7 +34,8 @@ class Outbox:
     def __init__(self, highest: int = 0) -> None:
         """``highest``: numbers begin after this one."""
         self.highest = self._initial_seq = highest
-        self._history: dict[int, _SentMessage] = {}
+        self._history: dict[int, Message | Callable[[], Message]] = {}
+        self._resent_ns: dict[int, int] = {}
         self._acknowledged: dict[str, int] = {}
         self._baseline: dict[str, int] = {}
 
@@ -50,9 +44,9 @@ class Outbox:
         self.highest += 1
         return self.highest
 
-    def keep(self, seq: int, message: Message) -> None:
-        """Remember a message that is just being sent; the oldest beyond 500 is forgotten."""
-        self._history[seq] = _SentMessage(message)
+    def keep(self, seq: int, message: Message | Callable[[], Message]) -> None:
+        """Remember a message that is just being sent, or how to build it; the oldest beyond 500 is forgotten."""
+        self._history[seq] = message
         if len(self._history) > HISTORY:
             del self._history[next(iter(self._history))]
 
@@ -93,13 +87,14 @@ class Outbox:
         begin = max(first, self._acknowledged.get(peer, 0) + 1)
         end = min(last, self.highest, begin + PER_REQUEST - 1)
         oldest = next(iter(self._history), self.highest + 1)
+        self._resent_ns = {seq: at_ns for seq, at_ns in self._resent_ns.items() if now_ns - at_ns < spacing_ns}
         for seq in range(begin, end + 1):
             sent = self._history.get(seq)
             if sent is None:
                 nak.append((seq, "seqno too low" if seq < oldest else "seqno not found"))
-            elif sent.resent_ns is None or now_ns - sent.resent_ns >= spacing_ns:
-                sent.resent_ns = now_ns
-                messages.append(sent.message)
+            elif seq not in self._resent_ns:
+                self._resent_ns[seq] = now_ns
+                messages.append(sent if isinstance(sent, Message) else sent())
         return Resend(tuple(messages), tuple(nak), last > self.highest)
 
     def _trim_history(self, up_to: int) -> None:

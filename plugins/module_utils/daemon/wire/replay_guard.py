@@ -89,9 +89,14 @@ class ReplayGuard:
         self._incarnations: dict[str, dict[tuple[bytes | None, int], Incarnation]] = {}
         self._current: dict[str, Incarnation] = {}
 
-    def record_own_status(self, status: Message) -> None:
-        """Record the id of this run of our daemon from a status that we send."""
-        self._run = status.get(_RUN).partition(".")[0]
+    def record_own_status(self, status: Message) -> bool:
+        """Record the id of this run of our daemon from a status that we send. Return whether it is new."""
+        before, self._run = self._run, status.get(_RUN).partition(".")[0]
+        return before != self._run
+
+    def hears_us(self, incarnation: Incarnation) -> bool:
+        """Return whether the last status of an incarnation names this run of our daemon."""
+        return bool(self._run) and incarnation.heard_run == self._run
 
     def track_incarnation(self, envelope: Envelope, highest: int, now_ns: int) -> Incarnation:
         """Return the incarnation that sent this message. It is added if it is new."""
@@ -138,5 +143,5 @@ class ReplayGuard:
             node, _colon, stamp = item.rpartition(":")
             if node == self._name:
                 incarnation.heard_run = stamp.partition(".")[0]
-        if self._run and incarnation.heard_run == self._run:
+        if self.hears_us(incarnation):
             incarnation.heard_us_ns = now_ns

@@ -12,21 +12,21 @@ The token is the first field, so its offset is fixed. The C daemon ignores it.
 from __future__ import annotations
 
 import binascii
-import hmac
 from collections.abc import Iterable
 
 from ..config.model import Key
 from ..protocol.message import STRING, Field, Message
 from ..protocol.token import LENGTH, OFFSET
+from .digest import prepare_hmac
 
 FIELD = "sx"
-_PREFIX = b"###\n10:(0)sx="
+PREFIX = b"###\n10:(0)sx="
 
 
 def compute_token(key: Key, name: str, generation: int, seq: int) -> bytes:
     """Return the token of one status."""
     text = f"{name} {generation:x} {seq:x}".encode("utf-8", "surrogateescape")
-    return binascii.b2a_base64(hmac.digest(key.secret, text, "sha256")[:3])[:LENGTH]
+    return binascii.b2a_base64(prepare_hmac(key.secret, "sha256").compute(text)[:3])[:LENGTH]
 
 
 def add_token(message: Message, key: Key, name: str, generation: int, seq: int) -> Message:
@@ -36,7 +36,7 @@ def add_token(message: Message, key: Key, name: str, generation: int, seq: int) 
 
 def read_token(datagram: bytes) -> bytes:
     """Return the token of a datagram; empty if it has none at that place, for example because it is compressed."""
-    return datagram[OFFSET : OFFSET + LENGTH] if datagram.startswith(_PREFIX) else b""
+    return datagram[OFFSET : OFFSET + LENGTH] if datagram.startswith(PREFIX) else b""
 
 
 def find_token_key(keys: Iterable[Key], token: bytes, name: str, generation: int, seq: int) -> Key | None:

@@ -37,6 +37,7 @@ def describe_footprint(variables: _Variables, params: Params, _config: Optional[
             params["hbctl_path"],
             "/var/lib/heartbeat",
             "/var/lib/heartbeat/*.json",
+            "/var/lib/heartbeat/bytecode",
         ],
         directories=[f"{config_dir}/{name}" for name in ("resource.d", "notify.d", "notify")],
         secrets=[

@@ -44,7 +44,7 @@ def test_the_next_tokens_of_a_peer_are_known(msgfmt: MessageFormat, active: int)
         for _number in range(100):
             n1.receive(send(n2), "eth0", 10 * generation * SECOND)
             next_tokens = [extract_token(send(n2)) for _ in range(random.Random(1).randint(1, 9))]
-            assert list(n1.predict_tokens("n2")[: len(next_tokens)]) == next_tokens
+            assert list(n1.predict_tokens("n2", 32)[: len(next_tokens)]) == next_tokens
 
 
 def test_another_key_gives_other_tokens() -> None:
@@ -53,18 +53,18 @@ def test_another_key_gives_other_tokens() -> None:
     n1.receive(send(n2), "eth0", 0)
     other_key = replace(OLD, secret=b"another-secret")
     foreign_host = make_endpoint("n2", KeyRing(1, (other_key,)))
-    assert not {extract_token(send(foreign_host)) for _ in range(200)} & set(n1.predict_tokens("n2"))
+    assert not {extract_token(send(foreign_host)) for _ in range(200)} & set(n1.predict_tokens("n2", 32))
 
 
 def test_no_tokens_are_predicted_for_peers_that_send_none() -> None:
     ring = KeyRing(1, (OLD,))
     n1, n2 = make_endpoint("n1", ring), make_endpoint("n2", ring)
-    assert n1.predict_tokens("n2") == ()
+    assert n1.predict_tokens("n2", 32) == ()
     n1.receive(send(n2, STATUS.without(["sf"])), "eth0", 0)  # a C daemon, or the classic dialect
-    assert n1.predict_tokens("n2") == ()
+    assert n1.predict_tokens("n2", 32) == ()
     n1.receive(send(n2), "eth0", 0)
-    assert n1.predict_tokens("n2")
+    assert n1.predict_tokens("n2", 32)
     compressed = replace(SETTINGS, traditional_compression=True, compression_threshold_kib=0)
     n1.receive(send(make_endpoint("n2", ring, compressed, 101)), "eth0", 10 * SECOND)
-    assert n1.predict_tokens("n2") == ()
-    assert n1.predict_tokens("n9") == ()
+    assert n1.predict_tokens("n2", 32) == ()
+    assert n1.predict_tokens("n9", 32) == ()

@@ -13,7 +13,8 @@ import subprocess
 
 from ...config.directives import DIRECTIVES
 from ...config.load import read_node_name
-from ...control.client import RUNTIME_DIRECTORY, find_daemon_pid, send_request
+from ...control.client import find_daemon_pid, send_request
+from ...directories import RUNTIME_DIRECTORY
 from .call import VERSION, Call, Result
 
 _USAGE = (

@@ -253,6 +253,10 @@ class ClassicDialect:
 
     # --- reports ------------------------------------------------------------------------------------------
 
+    def find_end_of_rest(self) -> int:
+        """Return 0: this dialect checks its state at each keepalive."""
+        return 0
+
     def is_leaving(self) -> bool:
         """Return whether a shutdown is in progress."""
         return self._shutdown.is_requested

@@ -47,7 +47,6 @@ class NativeDialect:
         self._context = context
         self._state = OwnState(context.now & 0xFFFFFFFFFFFFFFFF)
         self._unsent: set[str] = set()  # groups whose state may have to be sent again
-        self._last_sent_ns = 0
         self._views = PeerViews(context)
         self._pending = PendingGroups()
         self._claims: dict[str, int] = {}  # our own
@@ -68,7 +67,6 @@ class NativeDialect:
         """Return the native fields. A changed state increases the version."""
         self._collect_changes()
         self._update_own_state()
-        self._last_sent_ns = self._context.now
         return self._state.build_fields({peer.name: view.stamp for peer, view in self._views.list_live_peers()})
 
     def get_announced_deadtime_ms(self) -> int:
@@ -263,6 +261,13 @@ class NativeDialect:
 
     # --- reports ------------------------------------------------------------------------------------------
 
+    def find_end_of_rest(self) -> int:
+        """Return until when our status stays the same (ns); 0 while anything is under way."""
+        is_busy = self._must_send or self._unsent or not self._pending.is_empty() or self._requests.is_busy()
+        if is_busy or not self._conditions.isolation.are_links_stable():
+            return 0
+        return self._views.find_summary_change()
+
     def is_leaving(self) -> bool:
         """Return whether a shutdown is in progress."""
         return self._requests.leaving
@@ -324,7 +329,7 @@ class NativeDialect:
         """Send our status if it has changed or a peer needs it. Long statuses are rate-limited."""
         if not self._unsent and not self._must_send:
             return
-        ready = self._last_sent_ns + self._state.compute_pause_ns()
+        ready = self._context.last_status_ns + self._state.compute_pause_ns()
         if self._context.now < ready:
             self._context.set_timer("send", ready)
             return

@@ -168,6 +168,10 @@ class OperatorRequests:
         for verb in (Verb.STANDBY, Verb.TAKEOVER):
             self._requests.set_result(verb, key, False, "no longer configured")
 
+    def is_busy(self) -> bool:
+        """Return whether a shutdown is in progress, or a command waits for its answer."""
+        return self.leaving or any(map(self._requests.list_open, (Verb.STANDBY, Verb.TAKEOVER)))
+
     def answer_finished(self, decided: tuple[str, ...], list_candidates: CandidateLookup) -> None:
         """Answer the commands whose groups have a result.
 

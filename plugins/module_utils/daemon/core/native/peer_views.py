@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
-from ...protocol.clock import MS
+from ...protocol.clock import MS, NEVER
 from ...protocol.effects import Level
 from ...protocol.message import Message
 from ...protocol.reasons import format_reason
@@ -20,6 +20,8 @@ from .peer_configs import PeerConfigs
 
 #: The summary is sent with every nth keepalive, for peers that hear this node but are not heard by it.
 OUTLINE_KEEPALIVES = 4
+#: A summary of up to this length is in each status. Then all statuses are equal, which costs less than its bytes do.
+_SHORT_SUMMARY = 400
 
 
 class PeerViews:
@@ -196,7 +198,7 @@ class PeerViews:
         holders = {key: name for name, view in unheard for key in self.list_held_groups(view)}
         extensions = self._configs.build_extensions(
             [view.extensions for _peer, view in live_peers],
-            include_summary=self._context.now // keepalive % OUTLINE_KEEPALIVES == 0,
+            include_summary=self._is_summary_cheap() or self._context.now // keepalive % OUTLINE_KEEPALIVES == 0,
             unsteady=not links_stable,
             hold_times={self.ids[key]: held_ms for key, held_ms in hold_times.items()},
             relayed_holders={
@@ -212,6 +214,17 @@ class PeerViews:
             if services.here
             else extensions
         )
+
+    def find_summary_change(self) -> int:
+        """Return when the periodic summary next comes into our status, or leaves it (ns)."""
+        if self._is_summary_cheap():
+            return NEVER
+        keepalive = self._context.configuration.settings.keepalive_ms * MS
+        number = self._context.now // keepalive
+        return (number + (-number % OUTLINE_KEEPALIVES or 1)) * keepalive
+
+    def _is_summary_cheap(self) -> bool:
+        return len(self._configs.own.packed) <= _SHORT_SUMMARY and not self._context.configuration.settings.serials
 
     def list_held_groups(self, view: Gossip) -> Iterable[str]:
         """Return the keys of the groups that the peer holds in this state."""

@@ -40,6 +40,10 @@ class PendingGroups:
         """Queue all groups."""
         self.add(self._order)
 
+    def is_empty(self) -> bool:
+        """Return whether no group is queued."""
+        return not self._queue
+
     def set_deadline(self, key: str, deadline: int | None) -> None:
         """Queue a group again at ``deadline`` (ns). None cancels its deadline."""
         if deadline is None:

@@ -15,7 +15,7 @@ from collections.abc import Set as AbstractSet
 from dataclasses import dataclass, field
 
 from ...config.model import Settings
-from ...protocol.clock import MS, find_earliest
+from ...protocol.clock import MS, NEVER, find_earliest
 from ..dialect import PeerDialect
 
 INIT, UP, ACTIVE, DEAD, PING = "init", "up", "active", "dead", "ping"
@@ -67,6 +67,10 @@ class Peer:
     def is_awaited(self) -> bool:
         """Return whether the start-up still waits for the first status of the peer."""
         return self.last_status_ns is None and self.status != DEAD
+
+    def get_probe_start(self) -> int:
+        """Return when the machine of a live peer is probed, if it stays silent (ns)."""
+        return self.silent_since_ns + self.dead_time_ns // 2
 
     def get_deadline(self) -> int | None:
         """Return when the peer times out (ns), or None if it is dead."""
@@ -160,6 +164,17 @@ class Membership:
             deadlines.append(peer.get_deadline())
             deadlines.extend(link.last_ns + peer.dead_time_ns for link in peer.links.values() if link.up)
         return find_earliest(deadlines)
+
+    def find_next_doubt(self) -> int:
+        """Return when a peer is probed, or a link or ping node times out (ns). Only while all peers are alive."""
+        times = [NEVER]
+        for peer in self.peers.values():
+            times.append(peer.get_probe_start())
+            for link in peer.links.values():
+                times.append(link.last_ns + peer.dead_time_ns if link.up else NEVER)
+        for ping in self.pings.values():
+            times.append(ping.get_deadline() or NEVER)
+        return min(times)
 
     def get_deadtime_ns(self) -> int:
         """Return the shortest dead time of this node and its live peers (ns)."""

@@ -261,4 +261,4 @@ class SilentPeers:
         """Return when probing of a peer starts (ns), or None if it has shut down cleanly."""
         if peer.has_left:
             return None
-        return peer.silent_since_ns + peer.dead_time_ns // 2 if peer.is_alive() else 0
+        return peer.get_probe_start() if peer.is_alive() else 0

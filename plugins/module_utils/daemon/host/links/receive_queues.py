@@ -16,6 +16,7 @@ import socket
 import struct
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
+from itertools import starmap
 
 from ...protocol.token import LENGTH, OFFSET
 
@@ -38,6 +39,7 @@ _NETWORK_HEADER = (1 << 32) - 0x100000  # SKF_NET_OFF
 #: Where the source address stands in the IP header, and how long that header is: IPv4, IPv6.
 _SOURCE, _LENGTH = (12, 8), (20, 40)
 _PORT, _SIZE, _HEADER = 0, 4, 8  # of UDP: source port, size (which counts this header), its length
+_INSTRUCTION = struct.Struct("=HBBI")
 _ACCEPT, _REFUSE = 0xFFFFFFFF, 0
 
 Instruction = tuple[int, int, int, int]  # code, skip if true, skip if false, operand
@@ -48,7 +50,7 @@ Program = tuple[Instruction, ...]
 class PeerFilter:
     """Identifies the datagrams of peers: by expected tokens, by flows (peers without tokens) and by addresses.
 
-    All addresses are of one IP version.
+    All addresses are of one IP version. There are at most 255 tokens, since a jump has one byte.
     """
 
     tokens: Collection[bytes] = ()
@@ -85,11 +87,12 @@ def _build_program(peer_filter: PeerFilter, verdicts: Sequence[int]) -> Program:
     program: list[Instruction] = [
         (_LOAD_HALF, 0, 0, udp + _SIZE),
         (_JUMP_NOT_LESS, 1, 0, _HEADER + OFFSET + LENGTH),
-        (_JUMP, 0, 0, 1 + 2 * len(peer_filter.tokens)),  # too short to have a token
+        (_JUMP, 0, 0, 3 + len(peer_filter.tokens)),  # too short to have a token
         (_LOAD_WORD, 0, 0, udp + _HEADER + OFFSET),
     ]
-    for token in peer_filter.tokens:
-        program += [(_JUMP_EQUAL, 0, 1, int.from_bytes(token, "big")), (_RETURN, 0, 0, verdicts[ReceiveQueue.VERIFIED])]
+    for distance, token in zip(range(len(peer_filter.tokens), 0, -1), peer_filter.tokens):
+        program.append((_JUMP_EQUAL, distance, 0, int.from_bytes(token, "big")))
+    program += [(_JUMP, 0, 0, 1), (_RETURN, 0, 0, verdicts[ReceiveQueue.VERIFIED])]
     for address, port in peer_filter.flows:
         program += _build_match(
             [(_LOAD_HALF, udp + _PORT, port), *_build_source_tests(address)], verdicts[ReceiveQueue.VERIFIED]
@@ -132,5 +135,5 @@ def attach_filter(target: socket.socket, program: Program) -> None:
 
 
 def _attach_program(target: socket.socket, option: int, program: Program) -> None:
-    code = ctypes.create_string_buffer(b"".join(struct.pack("=HBBI", *instruction) for instruction in program))
+    code = ctypes.create_string_buffer(b"".join(starmap(_INSTRUCTION.pack, program)))
     target.setsockopt(socket.SOL_SOCKET, option, struct.pack("HL", len(program), ctypes.addressof(code)))

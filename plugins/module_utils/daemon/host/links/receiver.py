@@ -15,6 +15,7 @@ from __future__ import annotations
 
 import socket
 from collections import deque
+from functools import partial
 from typing import TYPE_CHECKING, Callable
 
 from ...protocol.clock import MS, SECOND
@@ -43,20 +44,20 @@ _PAUSE_FACTOR = {ReceiveQueue.VERIFIED: 0.25, ReceiveQueue.KNOWN: 0.5, ReceiveQu
 _FLOWS_PER_PEER = 2
 #: The minimum time between two filter updates, except during a flood.
 _UPDATE_INTERVAL_NS = 100 * MS
-#: Tokens are renewed after this many messages of a peer. In a flood they are renewed after each message, because the
-#: attacker copies them.
-_RENEW_AFTER = 8
+#: Tokens are renewed when only so many of a peer are left, or half of them. In a flood they are renewed after each
+#: message, because the attacker copies them. Then fewer are computed.
+_SPARE_TOKENS, _FLOOD_TOKENS = 24, 32
 _FLOOD_NS = 10 * SECOND
 #: This many useless datagrams with a valid token in one loop iteration count as a flood.
 _FLOOD_THRESHOLD = 16
 #: The limit for the tokens of all peers: a filter must fit into net.core.optmem_max. If this leaves a peer fewer than
 #: the minimum, peers are identified by their flows.
-_MAX_TOKENS, _MIN_TOKENS_PER_PEER = 128, 8
+_MAX_TOKENS, _MIN_TOKENS_PER_PEER = 240, 8
 
 #: Gets a datagram and its source address. Returns the peer if this is a peer's newest message, else None.
 DatagramHandler = Callable[[bytes, str], "str | None"]
-#: The tokens of a peer's next statuses; none if it does not use them.
-TokenPredictor = Callable[[str], "Sequence[bytes]"]
+#: The tokens of so many of a peer's next statuses; none if it does not use them.
+TokenPredictor = Callable[[str, int], "Sequence[bytes]"]
 
 
 class Receiver:
@@ -87,7 +88,7 @@ class Receiver:
         self._newest: dict[str, bytes] = {}  # the last datagram of each peer
         self._message_counts: dict[str, int] = {}  # messages of each peer with tokens since they were renewed
         self._learned_ns = loop.now() - _UPDATE_INTERVAL_NS
-        self._flood_until = 0
+        self._flood_until = self._renew_after = 0
         self._sockets: dict[ReceiveQueue, socket.socket] = {}
         self._pause_timers: dict[ReceiveQueue, Timer] = {}
         try:
@@ -131,7 +132,7 @@ class Receiver:
 
     def _watch_queue(self, queue: ReceiveQueue) -> None:
         self._pause_timers.pop(queue, None)
-        self._loop.add_reader(self._sockets[queue], lambda: self._read_queue(queue))
+        self._loop.add_reader(self._sockets[queue], partial(self._read_queue, queue))
 
     def _read_queue(self, queue: ReceiveQueue) -> None:
         """Read and handle the datagrams of one queue. Pause the queue if it has more than its share."""
@@ -145,13 +146,13 @@ class Receiver:
                 self._on_error(error.strerror or str(error))
                 return
             for data, source in datagrams:
-                peer = self._on_datagram(data, str(source[0]))
+                peer = self._on_datagram(data, source[0])
                 if peer is None or self._newest.get(peer) == data:
                     useless += 1
                 else:
                     self._newest[peer] = data
-                    self._learn_source(peer, (str(source[0]), int(source[1])), queue)
-            if queue is ReceiveQueue.VERIFIED and useless >= _FLOOD_THRESHOLD and self._message_counts:
+                    self._learn_source(peer, source[:2], queue)
+            if useless >= _FLOOD_THRESHOLD and queue is ReceiveQueue.VERIFIED and self._message_counts:
                 useless = 0
                 self._enter_flood_mode()
             if len(datagrams) < _BATCH_SIZE:
@@ -183,11 +184,11 @@ class Receiver:
     def _learn_source(self, peer: str, flow: Flow, queue: ReceiveQueue) -> None:
         """Remember the address and port that a peer sends from, and update the kernel's filters if that is due."""
         now = self._loop.now()
-        flows = self._flows.setdefault(peer, deque(maxlen=_FLOWS_PER_PEER))
+        flows = self._flows.get(peer) or self._flows.setdefault(peer, deque(maxlen=_FLOWS_PER_PEER))
         needs_update = flow not in flows
         if peer in self._message_counts:
             self._message_counts[peer] += 1
-            needs_update |= queue is not ReceiveQueue.VERIFIED or self._message_counts[peer] >= _RENEW_AFTER
+            needs_update |= queue is not ReceiveQueue.VERIFIED or self._message_counts[peer] >= self._renew_after
         if (needs_update and now - self._learned_ns >= _UPDATE_INTERVAL_NS) or (
             peer in self._message_counts and now < self._flood_until
         ):
@@ -204,8 +205,11 @@ class Receiver:
         if len(self._sockets) < len(ReceiveQueue):
             return
         share = _MAX_TOKENS // len(self._flows) if self._flows else 0
+        if self._loop.now() < self._flood_until:
+            share = min(share, _FLOOD_TOKENS)
+        self._renew_after = max(share - _SPARE_TOKENS, share // 2)
         expected_tokens = {
-            peer: self._predict_tokens(peer)[:share] if share >= _MIN_TOKENS_PER_PEER else () for peer in self._flows
+            peer: self._predict_tokens(peer, share) if share >= _MIN_TOKENS_PER_PEER else () for peer in self._flows
         }
         self._message_counts = {peer: 0 for peer, tokens in expected_tokens.items() if tokens}
         peer_filter = PeerFilter(

@@ -15,6 +15,7 @@ import socket
 import struct
 from collections import deque
 from dataclasses import dataclass
+from functools import partial
 from typing import TYPE_CHECKING, Callable, Union
 
 from ...config.model import Bcast, Mcast, Medium, Method, Ucast
@@ -117,7 +118,7 @@ class Links:
         loop: Loop,
         on_datagram: Callable[[bytes, str, str], str | None],
         on_error: Callable[[str, str], None],
-        predict_tokens: TokenPredictor = lambda _peer: (),
+        predict_tokens: TokenPredictor = lambda _peer, _count: (),
     ) -> None:
         """Store the callbacks.
 
@@ -331,13 +332,13 @@ class Links:
             create_socket,
             bind,
             self._list_peer_addresses(key),
-            on_datagram=lambda data, source: self._handle_datagram(data, device, source),
+            on_datagram=partial(self._handle_datagram, device),
             predict_tokens=self._predict_tokens,
             on_error=lambda reason: self._on_error(f"receive {device}", reason),
             ipv6=family == socket.AF_INET6,
         )
 
-    def _handle_datagram(self, data: bytes, device: str, source: str) -> str | None:
+    def _handle_datagram(self, device: str, data: bytes, source: str) -> str | None:
         if data in self._recently_sent:  # broadcasts come back to their sender: not worth decoding
             self.looped_back += 1
             return None

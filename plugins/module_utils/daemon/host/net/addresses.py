@@ -143,12 +143,16 @@ class Addresses:
         self.missing_interfaces.pop(key, None)
         previous = self._up.get(key, ())
         results: dict[Placement, int] = {}
+        up = dict.fromkeys(previous)
+        wanted: tuple[Placement, ...] = ()
+        remaining: list[Placement] = []
         while True:
-            remaining = [
-                placement for placement in self._placements.get(key, ()) if placement not in results
-            ]  # a reload may change them
-            batch = remaining[:BATCH_SIZE]
-            self._up[key] = tuple(dict.fromkeys((*previous, *results, *batch)))
+            if wanted is not self._placements.get(key, ()):  # at first, and after a reload
+                wanted = self._placements.get(key, ())
+                remaining = [placement for placement in wanted if placement not in results]
+            batch, remaining = remaining[:BATCH_SIZE], remaining[BATCH_SIZE:]
+            up.update(dict.fromkeys(batch))
+            self._up[key] = tuple(up)
             problem = self._add_batch(key, batch, results)
             if problem is not None:
                 self._up[key] = previous
@@ -157,13 +161,15 @@ class Addresses:
                     self._list_address_ids(placement for placement, result in results.items() if result != errno.EEXIST)
                 )
                 return problem
-            if len(remaining) <= BATCH_SIZE:
+            if not remaining:
                 break
             yield
         self._up[key] = placements = self._placements.get(key, ())
         self._pending_ipv6[key] = [
             placement for placement in placements if results[placement] == 0 and ":" in placement.ip
         ]
+        if len(up) == len(placements) and key not in self._leftovers:
+            return None
         # a changed definition, or a leftover with another prefix or device
         desired = set(self._list_address_ids(placements))
         before = self._list_address_ids(self._filter_unshared(key, (*previous, *results)))

@@ -24,6 +24,7 @@ _NETLINK_CAP_ACK = 10
 _GROUPS = 0x1 | 0x10 | 0x100  # RTMGRP_LINK | RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR
 _BATCH = 64  # messages per write: their acknowledgements (36 bytes each) fit any receive buffer
 _TIMEOUT_S = 1.0
+_HEADER = struct.Struct("=IH6xI")  # of struct nlmsghdr: length, type and port
 
 
 class NetlinkError(OSError):
@@ -40,6 +41,8 @@ class Netlink:
         self._socket.setsockopt(_SOL_NETLINK, _NETLINK_CAP_ACK, 1)
         self._socket.settimeout(_TIMEOUT_S)
         self._seq = 0
+        #: The kernel names it in the notifications that our requests cause.
+        self.port: int = self._socket.getsockname()[0]
 
     def close(self) -> None:
         """Close the socket."""
@@ -59,7 +62,7 @@ class Netlink:
         results = dict.fromkeys(range(first, first + len(requests)), -1)
         try:
             self._socket.send(data)
-            while any(value < 0 for value in results.values()):
+            while results[self._seq] < 0:  # the kernel answers in order
                 for kind, _flags, seq, body in rtnl.split_messages(self._socket.recv(1 << 17)):
                     if kind == rtnl.NLMSG_ERROR and seq in results:
                         results[seq] = rtnl.parse_errno(body)
@@ -154,13 +157,16 @@ class Monitor:
         on_device: Callable[[rtnl.Device, bool], None],
         on_address: Callable[[rtnl.KernelAddress, bool], None],
         on_overrun: Callable[[], None],
+        own_port: int,
     ) -> None:
         """Subscribe to the notifications.
 
         The callbacks are ``on_device(device, removed)`` and ``on_address(address, removed)``. ``on_overrun()`` means
         that notifications were lost, so the caller must read everything again.
+        Addresses that ``own_port`` has added are left out: to parse them would double the time of a large takeover.
         """
         self._on_device, self._on_address, self._on_overrun = on_device, on_address, on_overrun
+        self._own_port = own_port
         flags = socket.SOCK_RAW | socket.SOCK_CLOEXEC | socket.SOCK_NONBLOCK
         self.socket = socket.socket(socket.AF_NETLINK, flags, socket.NETLINK_ROUTE)
         self.socket.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 1 << 20)
@@ -182,6 +188,8 @@ class Monitor:
                     self._on_overrun()
                     continue
                 raise
+            if _HEADER.unpack_from(data) == (len(data), rtnl.RTM_NEWADDR, self._own_port):
+                continue
             for kind, body in _extract_notifications(data):
                 self._dispatch_notification(kind, body)
 

@@ -11,7 +11,7 @@ import ipaddress
 import socket
 from dataclasses import dataclass, replace
 from functools import lru_cache
-from typing import TYPE_CHECKING, Callable, Union
+from typing import TYPE_CHECKING, Callable, NamedTuple, Union
 
 from ...config.model import Address, Configuration
 
@@ -29,8 +29,7 @@ class PlacementError(ValueError):
     """No device can be found for a VIP. The message is for the operator."""
 
 
-@dataclass(frozen=True)
-class Placement:
+class Placement(NamedTuple):
     """A VIP with everything the kernel needs. ``ip`` is in the kernel's spelling."""
 
     ip: str
@@ -159,7 +158,7 @@ def plan_placements(
                 errors.append(str(error))
                 continue
             label = "" if ":" in placement.ip else _allocate_label(placement.device, used_labels, numbers)
-            group_placements.append(replace(placement, label=label))
+            group_placements.append(placement._replace(label=label))
         placements[group.key] = tuple(group_placements)
     return PlacementPlan(placements, tuple(errors))
 

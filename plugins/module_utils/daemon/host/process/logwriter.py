@@ -10,7 +10,6 @@ from __future__ import annotations
 
 import os
 import pickle
-import platform
 import socket
 import threading
 import time
@@ -68,7 +67,7 @@ class LogWriter:
         self._files: dict[str, _File] = {}
         self._syslog: socket.socket | None = None
         self._pid = os.getppid()
-        self._host = platform.node().split(".")[0]
+        self._host = os.uname().nodename.split(".")[0]
 
     def configure(self, settings: Logging, pid: int) -> None:
         """Set the log files and the syslog facility."""

@@ -7,6 +7,7 @@ See ``worker.py`` for what the worker does and why it exists.
 
 from __future__ import annotations
 
+import gc
 import os
 import signal
 import socket
@@ -128,6 +129,8 @@ class WorkerClient:
                         os.close(int(name))
                     except OSError:
                         pass  # the descriptor of this very listing
+            gc.freeze()  # a collection would copy the pages that are shared with the daemon
+            gc.enable()
             logs = serve_logs(log_channel)
             Worker(channel, self._load).run()
             logs.join(timeout=1.0)

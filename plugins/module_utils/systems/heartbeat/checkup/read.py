@@ -15,10 +15,11 @@ from ....checkup.types import Member
 from ....daemon.config.authkeys import parse_authkeys
 from ....daemon.config.fingerprint import hash_configuration, hash_files
 from ....daemon.config.live import check_services
-from ....daemon.config.load import CONFIG_DIRECTORY, LoadResult, load_directory, read_node_name
+from ....daemon.config.load import LoadResult, load_directory, read_node_name
 from ....daemon.config.model import Configuration, KeyRing, Mcast, Settings, Ucast
 from ....daemon.config.this_machine import ThisMachine
-from ....daemon.control.client import RUNTIME_DIRECTORY, find_daemon_pid, send_request
+from ....daemon.control.client import find_daemon_pid, send_request
+from ....daemon.directories import CONFIG_DIRECTORY, RUNTIME_DIRECTORY
 from ....host import systemd
 from ....host.files import read_text
 from ....host.listeners import read_unit_name

@@ -77,8 +77,8 @@ class Bench:
         self.heard.append(data)
         return data[:2].decode()
 
-    def predict_tokens(self, peer: str) -> list[bytes]:
-        return [token(self.number + 1 + step) for step in range(32)] if peer == "n3" else []
+    def predict_tokens(self, peer: str, count: int) -> list[bytes]:
+        return [token(self.number + 1 + step) for step in range(count)] if peer == "n3" else []
 
     def run_loop(self, condition: Callable[[], object], number: int = 2000) -> bool:
         for _ in range(number):
