@@ -53,7 +53,7 @@ setup: prerequisites ## Make .venv with the pinned tools, link the checkout as s
 	@$(TOOLS)/venv
 
 ##@ Check
-.PHONY: test test-all examples verbs estates machines selinux matrix matrix-sample lint ansible-lint unit plays rendered simulation integration soak fuzz bench compare-runs workflows sanity molecule format
+.PHONY: test test-all records examples verbs estates machines selinux matrix matrix-sample lint ansible-lint unit plays rendered simulation integration soak fuzz bench compare-runs workflows sanity molecule format
 # QUICK is `make test`, fastest first. EVERYTHING is for CI. `~`: in the background, with idle processor time.
 # `=`: two at a time, the longest first. Redis and Elasticsearch run alone: on a busy machine their probes see false outages.
 QUICK := setup build lint+unit ~ansible-lint simulation integration =scenario:heartbeat
@@ -68,11 +68,17 @@ VERSIONS := plays plays@ansible=oldest rendered \
 	$(foreach line,oldest newest,$(SYSTEMS:%=scenario:%@ansible=$(line)@full=0@release=)) \
 	$(foreach major,7 8,scenario:elasticsearch@elasticsearch=$(major)@full=0@release=)
 SELDOM := workflows site =scenario:pacemaker_pair =scenario:heartbeat_devices =scenario:node =scenario:tutorials $(VERSIONS) examples verbs estates machines selinux matrix
+# With one of these, a stage would do less than its record says.
+NARROWING := ANSIBLE STEADFAST_ANSIBLE STEADFAST_IMAGE EXAMPLE SYSTEM CELL WITHOUT PLAY PYTEST_ADDOPTS
 test: ## Run the checks that a change must pass, fastest first; CI=1 adds the rest of the scenarios, and checks that take long
 	@MINUTES=1 SEED=1 WITHOUT=lab python3 $(TOOLS)/stages.py $(if $(CI),$(EVERYTHING),$(QUICK))
 
-test-all: ## The same with the slow tests, all drills of every scenario, on every Debian release, and on other versions
-	@MINUTES=10 MARKS= STEADFAST_RELEASE=all STEADFAST_FULL=1 STEADFAST_RECORD=1 python3 $(TOOLS)/stages.py $(EVERYTHING) $(SELDOM)
+test-all: ## The same with the slow tests, all drills, releases and versions; goes on where it stopped: make test-all [STAGES=regex]
+	@env $(NARROWING:%=--unset=%) MINUTES=10 MARKS= STEADFAST_RELEASE=all STEADFAST_FULL=1 STEADFAST_RECORD=1 \
+		python3 $(TOOLS)/stages.py '--record=$(value STAGES)' $(EVERYTHING) $(SELDOM)
+
+records: ## Show which stages of test-all have passed on this code
+	@python3 $(TOOLS)/records.py $(EVERYTHING) $(SELDOM)
 
 lint: setup ## Style, types, YAML, shell, changelog
 	@$(TOOLS)/lint
@@ -153,12 +159,16 @@ format: setup ## Format the Python files with ruff
 	@$(BIN)/ruff format --quiet . && $(BIN)/ruff check --quiet --fix . && $(BIN)/ruff format --quiet .
 
 ##@ Ship
-.PHONY: build site docs figures changelog release
+.PHONY: build site execution-environment docs figures changelog release
 build: setup ## Build and check the collection's artefact, and install it into build/collections
 	@$(PYTHON_ENV) $(TOOLS)/artefact.py build
 
 site: $(BUILD) ## Check the artefact as Galaxy does, and build its documentation into build/site/html
 	@$(TOOLS)/site
+
+execution-environment: $(BUILD) ## Check the definition of the execution environment, and write its build context to build/context
+	@source $(TOOLS)/uv-settings.sh; $(BIN)/uv tool run --quiet --python $(PYTHON_ENV) ansible-builder==3.1.1 \
+		create --file collection/execution-environment.yml --context build/context
 
 figures: prepare build ## Run the demo, and write the example report and the README's picture
 	@$(TOOLS)/figures

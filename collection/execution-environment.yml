@@ -2,9 +2,14 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Execution environment with steadfast.ha inside. Build the artefact first, then from this folder:
+# Execution environment with steadfast.ha inside. Build the artefact first, then in the checkout:
 #   make build && ansible-builder build --file collection/execution-environment.yml --context build/context
 version: 3
+
+# The default image of ansible-builder has a Python that is too old.
+images:
+  base_image:
+    name: almalinux:10
 
 dependencies:
   ansible_core:

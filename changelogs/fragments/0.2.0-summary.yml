@@ -28,6 +28,9 @@ major_changes:
   - The playbook ``heartbeat_migrate`` replaces a running Linux-HA pair. ``heartbeat_to_pacemaker`` moves a pair to Pacemaker.
   - role elasticsearch - runs the versions 8 and 9, takes PKCS#12 files, and refuses an upgrade that an old index would stop.
 minor_changes:
+  - role heartbeat - the default timers are ``heartbeat_keepalive=200ms`` and ``heartbeat_deadtime=2``. If you have set only a longer keepalive, set
+    the deadtime, too.
+  - heartbeat daemon - needs less processor time at rest and at its start, and takes many addresses faster.
   - The callback ``steadfast.ha.brief`` prints plan, changes, warnings and result, and not each task.
   - Runs on ansible-core 2.16 to 2.22. ``docs/tested.md`` says which system has run on which version and distribution.
 bugfixes:

@@ -31,7 +31,8 @@ GALAXY = Path(sys.executable).with_name("ansible-galaxy")
 
 #: Everything that is allowed at the top of the artefact. A new entry is a decision; see build_ignore in galaxy.yml.
 ALLOWED = frozenset(
-    "CHANGELOG.md CONTRIBUTING.md FILES.json LICENSE MANIFEST.json README.md bindep.txt changelogs docs examples "
+    "CHANGELOG.md CONTRIBUTING.md FILES.json LICENSE MANIFEST.json README.md SECURITY.md bindep.txt changelogs "
+    "docs examples "
     "inventories meta playbooks plugins roles tests".split()
 )
 REQUIRED = frozenset(

@@ -49,7 +49,7 @@ def convert_page(page: Path, root: Path, source: Path) -> str:
 def main(root: Path, source: Path) -> None:
     """Fill ``source``. Its index.md has only the navigation so far."""
     shutil.copytree(root / "docs", source / "docs")
-    for page in [*root.glob("docs/**/*.md"), root / "CHANGELOG.md", root / "CONTRIBUTING.md"]:
+    for page in [*root.glob("docs/**/*.md"), root / "CHANGELOG.md", root / "CONTRIBUTING.md", root / "SECURITY.md"]:
         (source / page.relative_to(root)).write_text(convert_page(page, root, source), encoding="utf-8")
     index = source / "index.md"
     index.write_text(f"{convert_page(root / 'README.md', root, source)}\n{index.read_text('utf-8')}", encoding="utf-8")

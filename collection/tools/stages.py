@@ -9,6 +9,7 @@ two at a time: scenarios spend most of their time waiting. ``plays@ansible=newes
 stage; several such settings may follow one another.
 A stage's output goes to ``build/log/STAGE.log``. A failure is shown as soon as it is known, and again, with the end of
 the log, when the stage is over. ``collection/test-times.json`` has the processor time that each stage may take.
+With ``--record=PATTERN`` first, results are recorded, and only matching stages run that have not passed on this code.
 The last line printed is ``N passed, N failed``, counting stages; the exit code is 0 only if every one passed.
 Standard library only: it also runs the stage that makes the virtual environment.
 """
@@ -26,6 +27,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
+import records
 from progress import OutputParser, Screen, estimate_seconds, format_duration, save_duration, shorten
 
 LOGS = Path("build/log")
@@ -135,7 +137,10 @@ class RunningStage:
 class Runner:
     """Runs stages, shows progress, and hands signals on."""
 
-    def __init__(self, stages: Sequence[str], screen: Screen) -> None:
+    def __init__(self, stages: Sequence[str], screen: Screen, *, is_recorded: bool = False) -> None:
+        # Before the artefact is built: a file that is edited during the run must not count as tested.
+        names = set(records.list_stage_names(stages)).difference(records.PREPARATIONS) if is_recorded else ()
+        self._checksums = {name: records.compute_checksum(name) for name in names}
         self._stages = stages
         self._screen = screen
         self._started = time.monotonic()
@@ -164,7 +169,7 @@ class Runner:
             if stage == "build":
                 os.environ["STEADFAST_BUILT"] = "1"
         self._wait_for(self._running)
-        names = [stage_name for stage in self._stages for stage_name in stage.lstrip("~=").split("+")]
+        names = records.list_stage_names(self._stages)
         return [self._outcomes.get(name, Outcome(name, "not run")) for name in names]
 
     def forward_signal(self, number: int, _frame: object) -> None:
@@ -195,6 +200,8 @@ class Runner:
 
     def _finish_stage(self, job: RunningStage) -> Outcome:
         outcome = job.finish()
+        if job.stage in self._checksums:
+            records.save_record(job.stage, self._checksums[job.stage], outcome.verdict, outcome.seconds)
         for line in job.format_failure() if outcome.verdict == "failed" else ():
             self._screen.print_line(line)
         self._screen.print_line(
@@ -256,10 +263,15 @@ def main(stages: list[str]) -> int:
         os.environ.pop(name, None)
     LOGS.mkdir(parents=True, exist_ok=True)
     budgets = json.loads(BUDGETS_FILE.read_text()) if BUDGETS_FILE.exists() else {}
-    names = [name for stage in stages for name in stage.lstrip("~=").split("+")]
+    is_recorded = stages[0].startswith("--record=")
+    if is_recorded:
+        selected = records.select_open(stages[1:], stages[0].partition("=")[2])
+        # The budget is for the sum of a whole run.
+        budgets, stages = budgets if selected == stages[1:] else {}, selected
+    names = records.list_stage_names(stages)
     budgets = {name: budgets[strip_settings(name)] for name in names if strip_settings(name) in budgets}
     started = time.monotonic()
-    runner = Runner(stages, Screen(sys.stdout))
+    runner = Runner(stages, Screen(sys.stdout), is_recorded=is_recorded)
     for number in (signal.SIGINT, signal.SIGTERM):
         signal.signal(number, runner.forward_signal)
     outcomes = runner.run()

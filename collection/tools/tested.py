@@ -3,6 +3,7 @@
 """Writes docs/tested.md: which system, version, distribution and ansible-core have run, or were only rendered.
 
 ``tested.py SCENARIO core|full`` first records the run of a scenario that has just passed.
+``tested.py --prune`` first removes the runs on other code.
 """
 
 from __future__ import annotations
@@ -15,6 +16,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 import yaml
+from records import compute_checksum
 
 ROOT = Path(__file__).resolve().parents[2]
 PAGE = ROOT / "docs" / "tested.md"
@@ -52,6 +54,8 @@ class Run:
     scenario: str
     steps: str
     date: str
+    #: of the files that the scenario has used
+    checksum: str = ""
 
 
 def is_within(version: str, line: str) -> bool:
@@ -86,10 +90,17 @@ def record_run(scenario: str, steps: str) -> None:
     name, _, number = versions.pop("release").partition("-")
     distribution = f"{DISTRIBUTIONS.get(name, name.capitalize())} {number}".strip()
     date = datetime.datetime.now(datetime.timezone.utc).date().isoformat()
-    run = Run(**versions, distribution=distribution, scenario=scenario, steps=steps, date=date)
-    runs = [other for other in read_runs() if dataclasses.replace(other, date=date) != run]
+    checksum = compute_checksum(f"scenario:{scenario}")
+    run = Run(**versions, distribution=distribution, scenario=scenario, steps=steps, date=date, checksum=checksum)
+    write_runs(
+        [run, *(other for other in read_runs() if dataclasses.replace(other, date=date, checksum=checksum) != run)]
+    )
+
+
+def write_runs(runs: Sequence[Run]) -> None:
+    """Replace the recorded runs."""
     lines = [line for line in RUNS.read_text(encoding="utf-8").splitlines(keepends=True) if not line.startswith("- ")]
-    for entry in sorted([*runs, run]):
+    for entry in sorted(runs):
         lines.append(
             f"- {yaml.safe_dump(dataclasses.asdict(entry), default_flow_style=True, sort_keys=False, width=999)}"
         )
@@ -133,7 +144,7 @@ def format_tables(runs: Sequence[Run], rendered: Sequence[Platform], lines: Sequ
         ]
         text += f"\n## {title}\n\n" + _format_table(["distribution", "version", *lines], rows)
     header = ["system", "distribution", "version", "ansible-core", "scenario", "steps", "date"]
-    return f"{text}\n## The runs\n\n" + _format_table(header, [dataclasses.astuple(run) for run in runs])
+    return f"{text}\n## The runs\n\n" + _format_table(header, [dataclasses.astuple(run)[: len(header)] for run in runs])
 
 
 def _format_table(header: Sequence[str], rows: Sequence[Sequence[str]]) -> str:
@@ -147,6 +158,8 @@ def render_page() -> str:
 
 
 if __name__ == "__main__":
-    if len(sys.argv) > 1:
+    if sys.argv[1:] == ["--prune"]:
+        write_runs([run for run in read_runs() if run.checksum == compute_checksum(f"scenario:{run.scenario}")])
+    elif len(sys.argv) > 1:
         record_run(*sys.argv[1:])
     PAGE.write_text(render_page(), encoding="utf-8")

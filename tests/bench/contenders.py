@@ -13,7 +13,7 @@ from functools import partial
 from pathlib import Path
 
 import yaml
-from module_utils.daemon.config.values import parse_time
+from module_utils.daemon.config.values import parse_time_ms
 from module_utils.systems.heartbeat.zipapp import build_zipapp, find_sources
 from netns import VIP, Node
 
@@ -76,7 +76,7 @@ def read_role_timers() -> dict[str, Setup]:
     advert_ms = round(1000 * options["keepalived_instances"]["options"]["advert_interval"]["default"])
     priority = options["keepalived_priority_start"]["default"] - options["keepalived_priority_step"]["default"]
     return {
-        OURS: Setup(*(parse_time(options[f"heartbeat_{name}"]["default"]) for name in ("keepalive", "deadtime"))),
+        OURS: Setup(*(parse_time_ms(options[f"heartbeat_{name}"]["default"]) for name in ("keepalive", "deadtime"))),
         KEEPALIVED: Setup(advert_ms, round(advert_ms * (4 - priority / 256))),
     }
 
@@ -118,6 +118,7 @@ def configure_keepalived(node: Node, setup: Setup) -> list[str]:
 
 def _write_ha_d(node: Node, setup: Setup, method: str) -> None:
     lines = [f"keepalive {setup.beat_ms}ms", f"deadtime {setup.dead_ms}ms", "initdead 20", "auto_failback on"]
+    lines += ["use_logd no", "logfacility daemon"]
     for number in range(1, setup.nodes + 1):
         lines += [f"ucast eth0 10.77.0.{number}", f"node n{number}"]
     resources = " ".join(f"IPaddr::{address}/eth0" for address in setup.addresses)

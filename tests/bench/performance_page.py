@@ -18,7 +18,7 @@ Samples = Mapping[str, Mapping[str, Sequence[float]]]
 
 @dataclass(frozen=True)
 class Row:
-    """A figure; less is better. Its goal is ``limit`` times the median of ``rival``, or without one ``limit`` itself."""
+    """A figure. Its goal is ``limit`` times the median of ``rival``, or without one ``limit`` itself."""
 
     key: str
     title: str

@@ -30,7 +30,7 @@ CONTROL = ("destuuid", "src", "srcuuid", "seq", "hg", "ts", "ld", "ttl", "auth")
 def make_endpoint(name: str, generation: int = 100, configuration: Configuration = CONFIGURATION) -> Endpoint:
     identity = Identity(name, name.encode().ljust(16, b"-"), generation)
     endpoint = Endpoint(identity, configuration, random.Random(name).randint)
-    endpoint._outbox = Outbox()  # tests count from one
+    endpoint._outbox = endpoint._sender._outbox = Outbox()  # tests count from one
     for peer in configuration.settings.nodes:
         endpoint.set_peer_status(peer, "active")
     return endpoint

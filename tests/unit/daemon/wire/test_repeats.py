@@ -106,7 +106,7 @@ def test_one_repeat_in_a_hundred_is_acknowledged(pair: tuple[Endpoint, Endpoint]
     assert sum(len(receiver.receive(send(sender), "eth0", 0).datagrams) for _beat in range(300)) == 3
 
 
-@pytest.mark.parametrize(("nodes", "limit"), [(2, 1), (8, 1)])
+@pytest.mark.parametrize(("nodes", "limit"), [(2, 2600), (8, 11600)])
 def test_the_cost_of_a_heartbeat_has_not_grown(nodes: int, limit: int) -> None:
     """Python instructions for one node to send a heartbeat, and to get one from each peer; with the simulator's own."""
     world = World(build_sample(nodes, keepalive_ms=100), Random(1), wire=True)

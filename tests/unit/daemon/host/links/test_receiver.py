@@ -176,7 +176,7 @@ def test_foreign_hosts_get_a_part_of_the_time_only(bench: Bench, monkeypatch: py
     monkeypatch.setattr(receiver, "_FOREIGN_LIMIT_NS", 0)  # as if each batch took all of it
     # A clock of our own: on a busy machine the real one would end the rest before the test has seen it.
     ticks = itertools.count(bench.loop.now())
-    monkeypatch.setattr(bench.loop, "_clock", lambda: next(ticks))
+    monkeypatch.setattr(bench.loop, "now", lambda: next(ticks))
     with sender(FOREIGN) as foreign_host:
         for _ in range(60):
             foreign_host.sendto(b"x", ("127.0.0.1", bench.port))
