@@ -12,9 +12,10 @@ import marshal
 import os
 import sys
 import zlib
-from importlib.machinery import ModuleSpec
-from importlib.util import MAGIC_NUMBER
-from types import CodeType, ModuleType
+from collections.abc import Sequence
+from importlib.machinery import ModuleSpec, SourceFileLoader
+from importlib.util import MAGIC_NUMBER, spec_from_file_location
+from types import CodeType
 from zipimport import zipimporter
 
 from .. import __version__
@@ -24,36 +25,37 @@ _PACKAGE = __name__.partition(".")[0]
 
 def enable_cache(state_directory: str) -> None:
     """Use a cache for all further modules of the daemon. Does nothing outside of a zipapp."""
-    if isinstance(__spec__.loader, zipimporter):
-        sys.meta_path.insert(0, _Importer(__spec__.loader, os.path.join(state_directory, "bytecode")))
+    loader: object = __spec__.loader
+    if isinstance(loader, zipimporter):
+        sys.meta_path.insert(0, _Finder(os.path.join(state_directory, "bytecode")))
 
 
-class _Importer:
-    def __init__(self, archive: zipimporter, directory: str) -> None:
-        self._archive, self._directory = archive, directory
+class _Finder:
+    def __init__(self, directory: str) -> None:
+        self._directory = directory
 
-    def find_spec(self, name: str, path: list[str] | None, _target: object = None) -> ModuleSpec | None:
+    def find_spec(self, name: str, path: Sequence[str] | None, _target: object = None) -> ModuleSpec | None:
         if not path or not name.startswith(f"{_PACKAGE}."):
             return None
-        base, is_package = f"{path[0]}/{name.rpartition('.')[2]}", zipimporter(path[0]).is_package(name)
-        spec = ModuleSpec(name, self, origin=f"{base}/__init__.py" if is_package else f"{base}.py")
-        spec.submodule_search_locations, spec.has_location = [base] if is_package else None, True
-        return spec
+        archive = zipimporter(path[0])
+        origin = f"{path[0]}/{name.rpartition('.')[2]}{'/__init__' if archive.is_package(name) else ''}.py"
+        return spec_from_file_location(name, origin, loader=_Loader(name, origin, archive, self._directory))
 
-    def create_module(self, _spec: ModuleSpec) -> None:
-        return None
 
-    def get_source(self, name: str) -> str:
-        """Return the text of a module that is being loaded, or for a traceback."""
-        return self._archive.get_data(str(sys.modules[name].__file__)).decode()
+class _Loader(SourceFileLoader):
+    def __init__(self, name: str, origin: str, archive: zipimporter, directory: str) -> None:
+        super().__init__(name, origin)
+        self._archive, self._cache_path = archive, os.path.join(directory, name)
 
-    def exec_module(self, module: ModuleType) -> None:
-        path = os.path.join(self._directory, module.__name__)
-        code = _read_code(path)
+    def get_data(self, path: str) -> bytes:
+        return self._archive.get_data(path)
+
+    def get_code(self, _name: str) -> CodeType:
+        code = _read_code(self._cache_path)
         if code is None:
-            code = compile(self.get_source(module.__name__), str(module.__file__), "exec", dont_inherit=True)
-            _write_code(path, code)
-        exec(code, module.__dict__)
+            code = self.source_to_code(self.get_data(self.path), self.path)
+            _write_code(self._cache_path, code)
+        return code
 
 
 def _build_header(path: str, body: bytes) -> bytes:
