@@ -88,9 +88,11 @@ def test_one_way_cut_towards_the_holder(cluster: Build, vip: str) -> None:
     assert c.moves(vip) == ["n1"]
 
 
-@pytest.mark.fault("The network fails for less than the deadtime", "Nothing moves")
-def test_an_outage_shorter_than_the_dead_time_changes_nothing(cluster: Build, vip: str) -> None:
-    c = cluster().up().do("isolate", "n1").run(700).do("heal").run(5000)
+@pytest.mark.fault("The network fails for less than the deadtime minus two keepalives", "Nothing moves")
+@pytest.mark.parametrize("phase_ms", range(0, 200, 50))
+def test_an_outage_shorter_than_the_dead_time_changes_nothing(cluster: Build, vip: str, phase_ms: int) -> None:
+    # If a fourth heartbeat is lost, the next one comes just at the deadtime, and chance decides.
+    c = cluster().up().run(phase_ms).do("isolate", "n1").run(599).do("heal").run(5000)
     assert c.moves(vip) == ["n1"]
 
 
