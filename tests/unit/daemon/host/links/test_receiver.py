@@ -77,8 +77,8 @@ class Bench:
         self.heard.append(data)
         return data[:2].decode()
 
-    def predict_tokens(self, peer: str) -> list[bytes]:
-        return [token(self.number + 1 + step) for step in range(32)] if peer == "n3" else []
+    def predict_tokens(self, peer: str, count: int) -> list[bytes]:
+        return [token(self.number + 1 + step) for step in range(count)] if peer == "n3" else []
 
     def run_loop(self, condition: Callable[[], object], number: int = 2000) -> bool:
         for _ in range(number):
@@ -176,7 +176,7 @@ def test_foreign_hosts_get_a_part_of_the_time_only(bench: Bench, monkeypatch: py
     monkeypatch.setattr(receiver, "_FOREIGN_LIMIT_NS", 0)  # as if each batch took all of it
     # A clock of our own: on a busy machine the real one would end the rest before the test has seen it.
     ticks = itertools.count(bench.loop.now())
-    monkeypatch.setattr(bench.loop, "_clock", lambda: next(ticks))
+    monkeypatch.setattr(bench.loop, "now", lambda: next(ticks))
     with sender(FOREIGN) as foreign_host:
         for _ in range(60):
             foreign_host.sendto(b"x", ("127.0.0.1", bench.port))
