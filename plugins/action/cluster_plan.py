@@ -217,6 +217,8 @@ class ActionModule(StepAction):
 
     def _print(self, subject: str, paragraphs: Sequence[str], steps: Sequence[Step]) -> None:
         texts = [*paragraphs, format_steps(steps) if steps else ""]
+        if steps and self.task_vars["ansible_check_mode"]:
+            texts.append("Nothing was changed. To carry out this plan, run without --check.")
         print_section(f"Plan: {subject}", *(mask_secrets(text, self._secrets) for text in texts))
 
     def _to_dry_run_result(self, plan: Plan) -> DryRunResult:

@@ -19,7 +19,7 @@ extends_documentation_fragment: [ansible.builtin.default_callback, ansible.built
 """
 
 import threading
-from typing import Any, Optional
+from typing import TYPE_CHECKING, Any, Optional
 
 from ansible import constants
 from ansible.executor.stats import AggregateStats
@@ -28,8 +28,8 @@ from ansible.plugins.callback.default import CallbackModule as DefaultCallback
 
 from ..plugin_utils.output import STOPS_ON_ALL_HOSTS, print_section
 
-#: Its class depends on the version of ansible-core.
-TaskResult = Any
+if TYPE_CHECKING:
+    from ansible.executor.task_result import CallbackTaskResult as TaskResult
 
 _SLOW_TASK_S = 10
 #: Actions whose failure is about the whole cluster.

@@ -315,7 +315,7 @@ argument_specs:
         default:
           vm.overcommit_memory: 1
           net.core.somaxconn: 1024
-        description: Kernel settings.
+        description: Kernel settings. With V({}), the role sets none.
       redis_cluster_transparent_hugepages:
         type: str
         default: madvise

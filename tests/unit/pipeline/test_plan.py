@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What a printed plan and a result leave out."""
 
+from __future__ import annotations
+
 import random
 
 from module_utils.pipeline.plan import Step, merge_steps

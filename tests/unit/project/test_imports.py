@@ -23,12 +23,13 @@ Graph = dict[Path, set[Path]]
 #: each package of the daemon, and the others that it may import
 MAY_IMPORT: dict[str, set[str]] = {
     "protocol": set(),
-    "config": set(),
+    "directories.py": set(),
+    "config": {"directories.py"},
     "migrate": {"config"},
     "wire": {"protocol", "config"},
     "core": {"protocol", "config"},
     "host": {"protocol", "config"},
-    "control": {"protocol", "config", "host"},
+    "control": {"protocol", "config", "host", "directories.py"},
     "simulator": {"protocol", "config", "wire", "core"},
 }
 #: These connect the packages, and may import all of them.

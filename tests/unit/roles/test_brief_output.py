@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The callback brief hides only what has nothing to say."""
 
+from __future__ import annotations
+
 from pathlib import Path
 
 from play_sandbox import conftest

@@ -19,6 +19,7 @@ from typing import Optional
 from ...host import network, packages, systemd
 from ...host.files import diff_entries, diff_texts, find_differing, read_text
 from ...host.process import Run
+from ...host.scripts import find_missing_interpreter
 from ...pipeline.templates import format_location, mask_secrets
 from ...pipeline.types import Unmet
 from .adverts import find_id_conflicts
@@ -169,6 +170,8 @@ def find_blocked_scripts(run: Run, document: Document, role_files: Sequence[str]
                 f"{script.location}: keepalived follows the link {program}, and may run it under another name, so "
                 "that this check always fails. Call it from a script"
             )
+        elif interpreter := find_missing_interpreter(path):
+            warnings.append(f"{script.location}: {program} needs {interpreter}, which is not on the node. Install it")
         elif not _may_execute(run, user, path):
             warnings.append(
                 f"{script.location}: the user {user} may not run {program}, so this check cannot work. Correct the "

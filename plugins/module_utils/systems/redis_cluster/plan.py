@@ -90,7 +90,9 @@ def plan_change(cluster: RedisCluster) -> Plan:
     details = Details(coordinator=coordinator)
     report = _plan_snapshots(cluster, instances, change, details)
     writers = [host for host, validation in cluster.validations.items() if validation["writes_password"]]
-    change.add("write_password", [Step(host, "write the password file", "it differs") for host in writers])
+    change.add(
+        "write_password", [Step(host, "write the password file", "it is missing, or differs") for host in writers]
+    )
     _plan_tls_switch(instances, change, details)
     _plan_starts_and_reloads(cluster, instances, starts, change, details)
 

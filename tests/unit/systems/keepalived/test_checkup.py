@@ -13,7 +13,7 @@ from keepalived_group import PATH, Group
 from module_utils.checkup.node import Node
 from module_utils.checkup.services import VIP_RULES
 from module_utils.systems.keepalived.checkup.adopt import adopt_cluster
-from module_utils.systems.keepalived.checkup.read import describe_member
+from module_utils.systems.keepalived.checkup.read import check_scripts, describe_member
 from module_utils.systems.keepalived.checkup.rules import RULES
 from module_utils.systems.keepalived.parser import parse_config, walk_statements
 from module_utils.systems.keepalived.routers import read_routers
@@ -123,3 +123,31 @@ def test_the_role_builds_the_adopted_pair(tmp_path: Path, old: str, new: str, is
         assert {line.keyword for line in walk_statements(before.statements) if line.words not in lines} <= {"auth_pass"}
     assert group.list_steps() == [("n2", "reload"), ("n1", "reload")]
     assert ("same priority" in str(group.warnings)) == (new == "y 100")
+
+
+@pytest.mark.parametrize(
+    ("first_line", "setting", "expected"),
+    [
+        ("#!/usr/bin/env sh", "", ""),
+        ("#! /bin/sh -e", "enable_script_security\nscript_user nobody", ""),
+        ("#!/bin/sh", "enable_script_security\nscript_user root", "others than root can change"),
+        ("#!/usr/bin/python1", "", "needs '/usr/bin/python1'"),
+        ("#!/usr/bin/env python1", "", "needs 'python1'"),
+        ("#!/bin/sh\r", "", r"needs '/bin/sh\r'"),
+    ],
+)
+def test_a_script_that_is_there_and_cannot_run(tmp_path: Path, first_line: str, setting: str, expected: str) -> None:
+    script = tmp_path / "notify"
+    script.write_text(f"{first_line}\n")
+    script.chmod(0o777)
+    text = f"global_defs {{\n{setting}\n}}\nvrrp_sync_group G {{\nnotify {script}\n}}\n"
+    messages = list(check_scripts(parse_config(text, PATH, "n1", lambda _pattern: {})))
+    assert [expected in message for message in messages] == [True] * bool(expected)
+
+
+def test_routes_have_to_lead_to_the_same_networks() -> None:
+    def read_shared(route: str) -> dict[str, str]:
+        text = TEXT.replace("track_script", f"virtual_routes {{\n{route}\n}}\ntrack_script")
+        return describe_member(Node(None), parse_config(text, PATH, "n1", lambda _pattern: {}), PATH).shared
+
+    assert read_shared("10.1.0.0/16 dev eth0") == read_shared("10.1.0.0/16 dev bond0") != read_shared("10.2.0.0/16")

@@ -16,8 +16,10 @@ from ....checkup.rule import FoundCluster
 from ....checkup.types import Member
 from ....host import systemd
 from ....host.files import read_text
-from ..config_test import parse_test_output
-from ..parser import Document, find_all, get_value, merge_blocks, parse_config, walk_statements
+from ....host.scripts import find_missing_interpreter, find_unsafe_part
+from ....pipeline.clients import list_web_sockets
+from ..config_test import has_user, parse_test_output
+from ..parser import Document, Statement, find_all, get_value, merge_blocks, parse_config, walk_statements
 from ..preprocessor import read_matching_files
 from ..routers import get_location, list_passwords, list_vips
 from ..state import DEFAULT_CONFIG_DIR, parse_options, read_state
@@ -82,6 +84,12 @@ def describe_member(node: Node, document: Document, path: str) -> Member[Details
         sorted({router["unicast_src_ip"], *router["unicast_peers"]}) for router in routers if router["unicast_peers"]
     ]
     servers = walk_statements(find_all(document.statements, "virtual_server", "virtual_server_group"))
+    routes = {
+        f"virtual_routes of router {get_value(entry.block, 'virtual_router_id')}": node.digest(
+            str(_list_route_targets(entry))
+        )
+        for entry in instances
+    }
     return Member(
         details,
         keys=[*(vip for vip in list_vips(routers) if "fe80:" not in vip), *map(" ".join, unicast)],
@@ -89,7 +97,7 @@ def describe_member(node: Node, document: Document, path: str) -> Member[Details
         ports=["vrrp"] if routers else [],
         vips=[address for router in routers for address in router["addresses"]],
         files=[path, *document.included_paths],
-        shared={"virtual_server": node.digest(str(sorted(line.words for line in servers)))},
+        shared={"virtual_server": node.digest(str(sorted(line.words for line in servers))), **routes},
         not_checked=list(summary["unreadable"]),
     )
 
@@ -104,7 +112,7 @@ def _read_member(node: Node, process: Process) -> Member[Details]:
     member.pid, member.units, details = process.pid, [process.unit] if process.unit else [], member.details
     member.version = "".join(re.findall(r"Keepalived v([\d.]+)", "".join(node.run([binary, "--version"])[1:])))
     details["config_id"], details["binary"] = options.config_id, binary
-    details["blocked_scripts"] = [*find_blocked_scripts(node.run, document), *_check_notify_scripts(document)]
+    details["blocked_scripts"] = [*find_blocked_scripts(node.run, document), *check_scripts(document)]
     if [int(number) for number in re.findall(r"\d+", member.version)] >= [2, 0, 7]:
         code, *outputs = node.run([binary, "--config-test", f"--config-id={options.config_id}", f"--use-file={path}"])
         member.config_errors = parse_test_output(code, "".join(outputs))
@@ -131,13 +139,34 @@ def _add_state(node: Node, member: Member[Details]) -> None:
     member.details["state"] = state
     member.keys += [vip for vip in state["vips"] if "fe80:" not in vip]
     services = {name for offer in (*state["offers"], *state["standby_offers"]) for name in offer["listeners"]}
+    for offer in (*state["offers"], *state["standby_offers"]):
+        # A check such as curl does not name its web server.
+        services.update(name for entry in list_web_sockets(offer) for name in entry["owners"])
     units = systemd.read_units(node.run, sorted(services), "UnitFileState")
     member.details["disabled_services"] = [
         name for name, unit in units.items() if unit.get("UnitFileState") == "disabled"
     ]
 
 
-def _check_notify_scripts(document: Document) -> Iterator[str]:
-    for line in find_all(walk_statements(document.statements), *_NOTIFY_KEYWORDS):
-        if not shutil.which(program := line.value.partition(" ")[0]):
+def check_scripts(document: Document) -> Iterator[str]:
+    """Yield why notify scripts cannot run, and the scripts that enable_script_security forbids to root."""
+    settings = merge_blocks(document.statements, "global_defs")
+    default_user = get_value(settings, "script_user", "keepalived_script" if has_user("keepalived_script") else "root")
+    notifications = find_all(walk_statements(document.statements), *_NOTIFY_KEYWORDS)
+    scripts = [(line, "".join(line.words[2:3]) or default_user) for line in notifications]
+    for check in find_all(document.statements, "vrrp_script"):
+        scripts += [(line, get_value(check.block, "user", default_user)) for line in find_all(check.block, "script")]
+    for line, user in scripts if find_all(settings, "enable_script_security") else ():
+        if user == "root" and (path := shutil.which(line.value.partition(" ")[0])) and (part := find_unsafe_part(path)):
+            yield f"{line.location}: keepalived would disable {path}, because others than root can change {part}"
+    for line in notifications:
+        if not (path := shutil.which(program := line.value.partition(" ")[0])):
             yield f"{line.location}: {program} is {'not executable' if os.path.exists(program) else 'missing'}"
+        elif interpreter := find_missing_interpreter(path):
+            yield f"{line.location}: {program} needs {interpreter}, which is missing"
+
+
+def _list_route_targets(instance: Statement) -> list[str]:
+    """Return the networks of its virtual_routes. Device and source may differ between the members."""
+    lines = merge_blocks(instance.block, "virtual_routes")
+    return sorted(word for line in lines for word in line.words if "/" in word or word.startswith("default"))
