@@ -34,6 +34,7 @@ minor_changes:
   - The callback ``steadfast.ha.brief`` prints plan, changes, warnings and result, and not each task.
   - Runs on ansible-core 2.16 to 2.22. ``docs/tested.md`` says which system has run on which version and distribution.
 bugfixes:
+  - role keepalived - ``preempt_delay`` had no effect on the preferred node, which started in the state MASTER.
   - role mod_jk - on EL, the default site of ``mod_ssl`` no longer hides a site with TLS and without ``server_name``.
   - role elasticsearch - on EL, installs ``tar``, and for the repository ``dnf-plugins-core`` and ``gnupg2``.
   - role drill - the values of ``drill_power_environment`` are no longer hidden in all later output.

@@ -94,6 +94,7 @@ def format_instructions(adoption: Adoption, directory: Path, command: str) -> st
     return "\n".join(
         [
             *(f"- {note.rstrip('.')}." for note in dict.fromkeys(adoption.notes)),
+            "- Secrets in arguments of your scripts are known only by their form. Read the files before a commit.",
             f"\nSee each difference:\n\n    {start}{playbook} --check --diff",
             f"\nTake the cluster over:\n\n    {start}{playbook}",
             f"\nBring the former files back:\n\n    {start}{undo}\n",

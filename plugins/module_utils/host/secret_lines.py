@@ -19,7 +19,13 @@ SECRET_AFTER_KEYWORD = re.compile(
     r"""(?ix)
     (   (?: \w*(?:passw(?:or)?d|passphrase|secret|api[_-]?key) | \b(?:\w+_)?(?:pass|pwd) | requirepass | masterauth
             | [\w-][_-]token | \bbearer ) ["']? (?:[ \t]*[=:][ \t]*|[ \t]+(?=[^\s{=:-])) ["']?
-      | token=["']?
+      | (?:token|[?&](?:key|sig|auth))=["']?
+      | authorization:[ \t]*(?:basic|token)[ \t]+
+      | [ \t](?:-u|--user)[ \t=]*["']?[\w.@-]+:                                             # curl
+      | \b(?:mysql|mariadb)\w*\b[^\n|;]{0,200}?[ \t](?-i:-p)["']?
+      | (?: (?:redis|valkey)-cli\b[^\n|;]{0,200}?[ \t]-a | ipmitool\b[^\n|;]{0,200}?[ \t](?-i:-P) | sshpass[ \t]+-p )
+        [ \t]+["']?
+      | https://(?:[^\s"'@]{0,100}?hook[\w.-]*/|api\.telegram\.org/|hc-ping\.com/)           # the URL is the key
       | ://[^/\s:@]+:(?=[^/\s@]+@) )
     (?: (?<=")[^"\n]+(?=") | (?<=')[^'\n]+(?=') | [^\s"']+(?=@) | [^\s"']+ )
     """

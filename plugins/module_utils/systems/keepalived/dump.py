@@ -4,13 +4,14 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
 import os
 import re
 import shutil
 import signal
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from typing import Any, Optional, TypeVar
 
 from ...host.files import read_text
@@ -38,6 +39,19 @@ def request_failed_scripts(pid: int, timeout_s: float) -> list[str]:
         return _request_file(pid, signal.SIGUSR1, "keepalived.data", timeout_s, parse_failed_scripts) or []
     except HostError:
         return []
+
+
+@contextlib.contextmanager
+def remove_new_dumps(pid: int) -> Iterator[None]:
+    """Leave no dump behind that was not there before. It has the passwords."""
+    names = [f"{directory}/keepalived.{kind}" for directory in _DUMP_DIRECTORIES for kind in ("json", "data")]
+    paths = [path for name in names if not os.path.lexists(path := f"/proc/{pid}/root/{name}")]
+    try:
+        yield
+    finally:
+        for path in paths:
+            with contextlib.suppress(OSError):
+                os.unlink(path)
 
 
 def _request_file(

@@ -87,6 +87,11 @@ def validate_node(run: Run, config: Config, is_check_mode: bool) -> Validation:
     diffs = [
         *diff_entries([*config["support_files"], config["drop_in"]]),
         diff_texts(conf["path"], content, conf["content"], _SECRET_KEYWORDS),
+        *(
+            diff_texts(f"{path} (stays, and is no longer read)", read_text(path), "", _SECRET_KEYWORDS)
+            for path in old_document.included_paths
+            if path not in new_document.included_paths
+        ),
     ]
     return {
         **change,

@@ -151,3 +151,24 @@ def test_routes_have_to_lead_to_the_same_networks() -> None:
         return describe_member(Node(None), parse_config(text, PATH, "n1", lambda _pattern: {}), PATH).shared
 
     assert read_shared("10.1.0.0/16 dev eth0") == read_shared("10.1.0.0/16 dev bond0") != read_shared("10.2.0.0/16")
+
+
+def test_preempt_delay_stays_in_force(tmp_path: Path) -> None:
+    test_the_role_builds_the_adopted_pair(tmp_path, "@n1 state MASTER", "state BACKUP\npreempt_delay 5", False)
+
+
+@pytest.mark.parametrize(
+    "command",
+    [
+        "chk -u mon:s3cr3t http://127.0.0.1/",
+        "curl -H 'Authorization: Basic s3cr3t' http://127.0.0.1/",
+        "curl https://hooks.slack.com/services/T01/B02/s3cr3t",
+        "curl https://discord.com/api/webhooks/1/s3cr3t",
+        "curl http://127.0.0.1/?a=b&key=s3cr3t",
+        "mysqladmin -P3306 -umon -ps3cr3t ping",
+        "redis-cli -p 6379 -a s3cr3t ping",
+        "sshpass -p s3cr3t ssh switch",
+    ],
+)
+def test_a_secret_in_a_command_is_vaulted(tmp_path: Path, command: str) -> None:
+    test_the_role_builds_the_adopted_pair(tmp_path, "killall -0 nginx", command, True)

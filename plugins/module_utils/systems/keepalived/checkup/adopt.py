@@ -106,7 +106,7 @@ def adopt_cluster(cluster: FoundCluster[Details], exports: Mapping[str, Export])
         f"keepalived.conf is your template, because {obstacle}. So drain, move and rotate are not available"
         if obstacle
         else "keepalived.conf loses its comments, and gets promote_secondaries and the switch for keepalived_drain. "
-        "state follows from the priorities",
+        "The highest priority gets state MASTER, unless it has nopreempt or preempt_delay",
         "Your check and notify scripts stay on the nodes, and are not managed. For their sake, the sandbox is off",
         "The first run sets ip_nonlocal_bind, lets systemd restart a crashed daemon, and restarts each node once",
     ]
@@ -143,7 +143,8 @@ def _find_obstacle(cluster: FoundCluster[Details], documents: Mapping[str, Docum
             has_secret = line.keyword not in ("auth_pass", "auth_type") and mask_after_keywords(text) != text
             has_options = line.keyword == "unicast_peer" and any(peer.words[1:] for peer in line.block)
             is_reversed = line.keyword == "track_script" and any(entry.words[3:] for entry in line.block)
-            if has_secret or has_options or is_reversed or "\\" in text:
+            is_fraction = line.keyword == "preempt_delay" and not line.value.isdecimal()
+            if has_secret or is_fraction or has_options or is_reversed or "\\" in text:
                 return f"of {line.keyword} at {line.location}"
     return ""
 
@@ -182,10 +183,13 @@ def _declare_instance(
 ) -> Value:
     authentication = merge_blocks(body, "authentication")
     auth_type, password = get_value(authentication, "auth_type"), get_value(authentication, "auth_pass")
+    delay = get_value(body, "preempt_delay")
+    has_delay = delay.isdecimal() and router["preempts"] and get_value(body, "state").upper() != "MASTER"
     optional: dict[str, Value] = {
         "auth": auth_type and password and {"type": auth_type, "password": adoption.add_secret("password", password)},
         "track_scripts": list(map(_declare_tracked, merge_blocks(body, "track_script"))),
-        "extra": _format_lines(body, *_DECLARED),
+        "preempt_delay": has_delay and int(delay),
+        "extra": _format_lines(body, *_DECLARED, *["preempt_delay"] * has_delay),
     }
     return {
         "name": router["name"],

@@ -19,6 +19,7 @@ from ....host.files import read_text
 from ....host.scripts import find_missing_interpreter, find_unsafe_part
 from ....pipeline.clients import list_web_sockets
 from ..config_test import has_user, parse_test_output
+from ..dump import remove_new_dumps
 from ..parser import Document, Statement, find_all, get_value, merge_blocks, parse_config, walk_statements
 from ..preprocessor import read_matching_files
 from ..routers import get_location, list_passwords, list_vips
@@ -125,7 +126,8 @@ def _read_member(node: Node, process: Process) -> Member[Details]:
     held = [vip for vip in list_vips(details["routers"]) if vip in local_addresses]
     member.is_serving, member.role = bool(held), f"master of {', '.join(held)}" if held else "backup"
     if process.pid:
-        _add_state(node, member)
+        with remove_new_dumps(process.pid):
+            _add_state(node, member)
     return member
 
 

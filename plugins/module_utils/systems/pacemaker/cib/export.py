@@ -107,7 +107,7 @@ class Export:
 
     def _find_objection(self, part: Configuration) -> str:
         if self._is_exact and mask_after_keywords(repr(part)) != repr(part):
-            return "a value seems to have a secret in it"
+            return "a value seems to be confidential"
         try:
             desired = compose_cib({**part, "without_fencing": WITHOUT_FENCING}, {}, {}, self._existing)
             changes = merge_cib(self._cib, desired, Scope.ADDITIVE).changes if self._is_exact else ()
