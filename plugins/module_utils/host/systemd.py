@@ -80,9 +80,8 @@ def parse_units(output: str) -> dict[str, Unit]:
 def list_commands(run: Run, *words: str) -> dict[str, list[str]]:
     """Return service -> its ExecStart, for those with one of these words in their name or their file."""
     files = [*Path(ADMIN_DIR).glob("*.service"), *Path(ADMIN_DIR).glob("*.wants/*.service")]
-    names = {
-        file.name for file in files if "@." not in file.name and any(word in read_text(str(file)) for word in words)
-    }
+    # An instance of a template has no file while it is disabled.
+    names = {file.name.replace("@.", "@*.") for file in files if any(word in read_text(str(file)) for word in words)}
     patterns = [pattern for word in words for pattern in (f"{word}.service", f"*{word}*.service")]
     units = read_units(run, [*sorted(names), *patterns], "ExecStart")
     return {

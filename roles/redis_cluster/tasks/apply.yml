@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Start Redis instances, and apply the settings that need no restart
+- name: Apply the changes that need no restart of Redis
   steadfast.ha.redis_cluster_step:
     step: apply
     config: "{{ __redis_cluster_config }}"

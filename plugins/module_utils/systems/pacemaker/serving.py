@@ -23,7 +23,7 @@ def get_own_name(state: State) -> str:
     return node.name if node else ""
 
 
-def _is_banned(state: State, local: LocalResource) -> bool:
+def is_banned(state: State, local: LocalResource) -> bool:
     """Return whether a constraint keeps a resource off this node. A ban for a lost carrier does not count."""
     return any(
         ban["node"] == get_own_name(state)
@@ -50,7 +50,7 @@ def check_local_resources(state: State) -> Iterator[Finding]:
         yield from (Finding("takeover", message) for message in describe_boot_starts(name, local))
         if local["is_active"] is not None and local["is_active"] != is_holder and _is_managed(state, resource):
             yield from _describe_difference(name, local, resource)
-        if not is_holder and (_is_banned(state, local) or not state["symmetric"]):
+        if not is_holder and (is_banned(state, local) or not state["symmetric"]):
             continue
         if local["dead_interface"]:
             effect = f"clients cannot reach {name}" if is_holder else f"this node cannot take over {name}"

@@ -14,7 +14,7 @@ from module_utils.checkup.node import Node
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.pacemaker import uninstall
 from module_utils.systems.pacemaker.checkup.adopt import adopt_cluster
-from module_utils.systems.pacemaker.checkup.read import describe_member
+from module_utils.systems.pacemaker.checkup.read import describe_member, find_missing_files
 from module_utils.systems.pacemaker.checkup.rules import RULES
 from module_utils.systems.pacemaker.cib.export import Export
 from module_utils.systems.pacemaker.cib.summary import summarize_cib
@@ -79,6 +79,7 @@ FAULTS: dict[str, dict[str, Any]] = {
     "resource-unhealthy": {"local": {"is_active": True}},
     "resource-cannot-start": {"local": {"missing": "the unit is masked"}},
     "service-cannot-start": {"details": {"config_tests": {"nginx": "unknown directive"}}},
+    "agent-cannot-run": {"details": {"missing_files": {"power": ["the agent fence_apc"]}}},
     "no-takeover": {"details": {"violations": {"no-takeover": [["no other node may run web", ""]]}}},
 }
 
@@ -102,13 +103,25 @@ def build(**fault: Any) -> Any:
 
 
 def test_a_sound_pair_has_no_finding_and_shows_no_secret() -> None:
-    assert [outcome for rule in RULES for outcome in rule.check(build())] == []
+    (outcome,) = (outcome for rule in RULES for outcome in rule.check(build()))
+    assert outcome.reason.startswith("no fence agent was run")
     assert "Zq7x" not in repr(build())
 
 
 @pytest.mark.parametrize("name", [rule.name for rule in RULES])
 def test_each_rule_finds_its_fault(name: str) -> None:
     assert name in list_firing(RULES, build(**FAULTS[name]))
+
+
+def test_a_node_that_lacks_the_unit_is_no_standby() -> None:
+    assert "no-takeover" in list_firing(RULES, build(**FAULTS["resource-cannot-start"]))
+
+
+@pytest.mark.parametrize(("name", "is_needed"), [("identity_file", True), ("debug_file", False), ("password", False)])
+def test_a_fence_device_needs_its_files_on_each_node(name: str, is_needed: bool) -> None:
+    cib = fromstring(CIB.replace('"password" value="Zq7x"', f'"{name}" value="/gone"').replace("_apc", "_gone"))
+    missing = find_missing_files({**build().members[0].details["state"], "symmetric": True}, cib)
+    assert missing == {"power": [f"the {name} /gone"] * is_needed + ["the agent fence_gone"]}
 
 
 def adopt(**fault: Any) -> Any:

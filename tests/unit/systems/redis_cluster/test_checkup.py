@@ -44,6 +44,7 @@ def build(old: str = "", new: str = "", **changes: Any) -> FoundCluster[Any]:
             "info": {"cluster_state": "ok", "master_link_status": "up"},
             "settings": {**DEFAULTS, "appendonly": "yes", "maxmemory": "1gb"},
             "locations": {}, "unsaved": {}, "login_error": "", "early_start": "", "is_in_memory": False,
+            "start_errors": [], "start_doubts": [],
             "shared_file": "", "node_memory": 4 << 30, "backup_jobs": ["/etc/cron.d/redis"],
         }  # fmt: skip
         details.update({key: {**details[key], **own} if isinstance(own, dict) else own for key, own in changes.items()})
@@ -78,6 +79,7 @@ FIRING = {
     "no-persistence": build(settings={"appendonly": "no", "save": ""}),
     "restarts-without-data": build(early_start="starts at boot"),
     "masterauth-wrong": build(login_error="masterauth is not set"),
+    "next-start-fails": build(start_errors=[["redis.conf:1", "logfile: /log does not exist"]]),
     "saves-fail": build(info={"rdb_last_bgsave_status": "err"}),
     "memory-unlimited": build(node_memory=2 << 30),
     "data-files-shared": build(shared_file="/data/dump.rdb"),
@@ -122,6 +124,7 @@ def test_an_instance_that_cannot_be_asked_gives_no_finding(silent: list[int]) ->
         ("cluster-slave-no-failover YES", "cluster-replica-no-failover", "yes", False),
         ("", "cluster-replica-no-failover", "yes", True),
         ("save 900 1\nsave 300 10", "save", "900 1 300 10", False),
+        ("appendfsync sometimes", "appendfsync", "everysec", True),
         ("", "save", "", True),
         ("notify-keyspace-events Ex", "notify-keyspace-events", "xE", False),
         ("requirepass hidden-1", "requirepass", "hidden-2", True),
@@ -173,7 +176,7 @@ def build_exports(cluster: FoundCluster[Any], password: str = "hidden") -> dict[
 
 
 def test_an_adoption_declares_what_runs_and_has_no_secret() -> None:
-    adoption = adopt_cluster(build(), build_exports(build()))
+    adoption = adopt_cluster(build(unsaved={"user shop": "it is in no file"}), build_exports(build()))
     assert adoption.variables["redis_cluster_config"] == {
         "rename-command": ["{{ vault_redis_cluster_directive }}"],
         "hz": "20",

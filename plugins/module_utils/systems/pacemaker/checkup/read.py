@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import os
 import re
+import shutil
 import tempfile
 from collections.abc import Iterator
 from typing import Optional, TypedDict
@@ -26,11 +27,13 @@ from ..corosync.parser import Config, ParseError, get_link_port, index_nodes, pa
 from ..health import list_resources_on
 from ..layout import DEFAULT_LAYOUT, Layout, get_config_path, get_key_path
 from ..rules import WARNING_RULES
-from ..serving import check_failover, get_own_name
+from ..serving import check_failover, get_own_name, is_banned
 from ..state import read_state
 from ..types import State
 
 CIB_COMMAND = "cibadmin --query"
+#: the parameters of agents that name a file which has to be there before the start
+_INPUT = re.compile(r"(token|identity|key|bin|conf|config|credentials?)_?file|passw(or)?d_script|config|binary|httpd")
 
 
 class Details(TypedDict):
@@ -44,6 +47,8 @@ class Details(TypedDict):
     expected_votes: int
     #: see ``run_config_tests``
     config_tests: dict[str, str]
+    #: a resource or a fence device that may run here -> the files that it needs, and that this node lacks
+    missing_files: dict[str, list[str]]
 
 
 def build_cli(node: Node) -> Cli:
@@ -105,6 +110,7 @@ def _ask_tools(cli: Cli, member: Member[Details], cib: Optional[Element]) -> Non
         member.config_errors.append(f"'corosync -t' does not accept {details['config_file']}")
     if cib is None or not details["state"]["running"]:
         return
+    details["missing_files"] = find_missing_files(details["state"], cib)
     member.config_errors += cli.verify_cib(cib)
     try:
         failover = check_failover(cli, details["state"])
@@ -115,6 +121,26 @@ def _ask_tools(cli: Cli, member: Member[Details], cib: Optional[Element]) -> Non
         details["violations"]["no-takeover"] = [
             [message, command] for message in (*failover.errors, *failover.warnings)
         ]
+
+
+def find_missing_files(state: State, cib: Element) -> dict[str, list[str]]:
+    """Return ``missing_files``. Pacemaker monitors a fence device on one node, but may use it on each."""
+    missing = {}
+    for own in list_primitives(cib.findall("configuration/resources/*")):
+        local = state["local"].get(own.name)
+        if not state["symmetric"] or (local and is_banned(state, local)):
+            continue
+        names = [
+            f"the {name} {path}"
+            for name, path in own.parameters.items()
+            if _INPUT.fullmatch(name) and re.fullmatch(r"/[\w./@+-]+", path) and not os.path.exists(path)
+        ]
+        agent = own.agent.removeprefix("stonith:")
+        if agent.startswith("fence_") and not shutil.which(agent, path="/usr/sbin:/sbin"):
+            names.append(f"the agent {agent}")
+        if names:
+            missing[own.name] = names
+    return missing
 
 
 def describe_member(node: Node, state: State, cib: Optional[Element], path: str, text: str) -> Member[Details]:
@@ -136,7 +162,9 @@ def describe_member(node: Node, state: State, cib: Optional[Element], path: str,
         for violation in find_violations(Setup(cib, keys)):
             violations.setdefault(violation.rule, []).append([violation.message, CIB_COMMAND])
     member = Member(
-        details=Details(state=state, config_file=path, violations=violations, expected_votes=0, config_tests={}),
+        details=Details(
+            state=state, config_file=path, violations=violations, expected_votes=0, config_tests={}, missing_files={}
+        ),
         keys=[f"{name}/{peer}" for peer in addresses or state["cib"]["nodes"].values()],
         cluster_name=name,
         role=f"runs {', '.join(resources)}" if resources else "runs no service",

@@ -11,7 +11,7 @@ from ....checkup.services import judge_config_tests
 from ..corosync.parser import index_nodes
 from ..health import check_cluster_properties, check_corosync, check_status, list_switches
 from ..rules import count_device_votes
-from ..serving import check_local_resources, describe_boot_starts
+from ..serving import check_local_resources, describe_boot_starts, get_own_name, is_banned
 from ..types import State
 from .read import CIB_COMMAND, Details
 
@@ -151,6 +151,35 @@ def _check_service_configs(cluster: _Cluster) -> Iterator[Outcome]:
     for member in cluster.members:
         has_storage = any(own["agent"].endswith("Filesystem") for own in member.details["state"]["resources"].values())
         yield from judge_config_tests(member.host, member.details["config_tests"], has_storage=has_storage)
+
+
+def _check_files(cluster: _Cluster) -> Iterator[Outcome]:
+    for member in cluster.members:
+        state = member.details["state"]
+        has_storage = any(own["agent"].endswith("Filesystem") for own in state["resources"].values())
+        for name, files in member.details["missing_files"].items():
+            text = f"{name} lacks {' and '.join(files)}"
+            if has_storage and name not in state["fencing"]["devices"]:
+                yield NotChecked(f"{text} on {member.host}, which may come with the takeover")
+            else:
+                yield Evidence(member.host, text, CIB_COMMAND)
+    if any(member.details["state"]["fencing"]["devices"] for member in cluster.members):
+        yield NotChecked("no fence agent was run, so it is unknown whether each node can log in at the fence devices")
+
+
+def _check_takeover(cluster: _Cluster) -> Iterator[Outcome]:
+    """Pacemaker's simulation counts on nodes that lack a unit or an agent."""
+    yield from _report_nodes("no-takeover")(cluster)
+    states = {get_own_name(own.details["state"]): own.details["state"] for own in cluster.members}
+    for member in cluster.members:
+        state = member.details["state"]
+        holder = get_own_name(state)
+        others = [states.get(name) for name in state["nodes"] if name != holder]
+        for name in (name for name, own in state["resources"].items() if own["nodes"] == [holder]):
+            places = [(other, other["local"][name]) for other in others if other and name in other["local"]]
+            allowed = [local for other, local in places if not is_banned(other, local)]
+            if len(places) == len(others) and allowed and all(local["missing"] for local in allowed):
+                yield Evidence(member.host, f"if {holder} fails, no node that may run {name} can start it", CIB_COMMAND)
 
 
 RULES: Sequence[Rule[Details]] = (
@@ -378,6 +407,15 @@ RULES: Sequence[Rule[Details]] = (
         _check_prerequisites,
     ),
     Rule(
+        "agent-cannot-run",
+        "high",
+        "A node lacks a file for a fence device or a resource",
+        "The fencing from that node fails, or the takeover",
+        "Copy the file there, or install the agent",
+        _MANUAL,
+        _check_files,
+    ),
+    Rule(
         "service-cannot-start",
         "high",
         "A service would not start on a standby node",
@@ -393,6 +431,6 @@ RULES: Sequence[Rule[Details]] = (
         "The service ends with its node",
         "See crm_mon -1 --include=bans,failcounts, and remove what keeps it off the others",
         "crm_simulate(8)",
-        _report_nodes("no-takeover"),
+        _check_takeover,
     ),
 )

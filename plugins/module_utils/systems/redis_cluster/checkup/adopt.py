@@ -23,7 +23,7 @@ from .read import DEFAULTS, Details, Export
 from .rules import Cluster, merge_views
 
 #: CONFIG REWRITE may have written unixsocketperm, which would open the role's socket.
-_MANAGED = {*" ".join(MANAGED_DIRECTIVES.values()).split(), "unixsocketperm"}
+_MANAGED = {*" ".join(MANAGED_DIRECTIVES.values()).split(), "unixsocketperm", "user"}
 #: Each line of these counts, not only the last.
 _REPEATED = ("rename-command", "loadmodule", "client-output-buffer-limit")
 
@@ -169,7 +169,7 @@ def _declare_directives(adoption: Adoption, member: Member[Details], export: Exp
         lines = [adoption.add_secret("directive", line) if SECRET_DIRECTIVE.fullmatch(name) else line for line in lines]
         if name.replace("slave", "replica") not in member.details["unsaved"]:
             directives[name] = lines if name in _REPEATED else lines[-1]
-    for name in (name for name in member.details["unsaved"] if name not in _MANAGED):
+    for name in (name for name in member.details["unsaved"] if name.split()[0] not in _MANAGED):
         value = export["values"][name]
         directives[name] = adoption.add_secret("directive", value) if SECRET_DIRECTIVE.fullmatch(name) else value
     # A drain sets it, and a line in the role's file would override that.

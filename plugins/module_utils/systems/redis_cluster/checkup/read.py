@@ -8,7 +8,8 @@ import contextlib
 import glob
 import os
 import re
-from collections.abc import Mapping
+import time
+from collections.abc import Mapping, Sequence
 from typing import TypedDict
 
 from ....checkup.node import Node
@@ -19,16 +20,18 @@ from ....host.memory import read_memory_limit
 from ....host.mounts import is_in_memory
 from ....host.process import HostError
 from .. import risks
-from ..acl import parse_acl
+from ..acl import index_users, parse_acl
 from ..instance.adoption import SECRET_DIRECTIVE, find_obstacles, read_former_settings, read_user
 from ..instance.found import FoundInstance, find_instances
+from ..instance.local import read_saved_nodes
 from ..instance.own_dir import list_new_paths
 from ..memory import parse_size
-from ..parser import Config
-from ..replies import parse_fields, parse_nodes
+from ..parser import Config, FileError
+from ..replies import NodeLine, parse_fields, parse_nodes
 from ..resp import CommandError
 from ..rules import SHARED_DEFAULTS, check_cluster_member, check_restart_delay
 from ..unit import parse_service
+from .next_start import find_bad_lines, find_bad_paths
 
 #: the directives that the rules judge -> the server's default
 DEFAULTS = {
@@ -39,6 +42,7 @@ DEFAULTS = {
     "cluster-replica-no-failover": "no",
 }
 _INFO = re.compile(r"master_(link_status|replid2?)|rdb_last_bgsave_status|aof_last_write_status|used_memory")
+_UNIT_DIRS = {"RuntimeDirectory": "/run/", "LogsDirectory": "/var/log/", "StateDirectory": "/var/lib/"}
 _JOB_FILES = (
     "/etc/crontab",
     "/etc/cron.*/*",
@@ -59,6 +63,9 @@ class Details(TypedDict):
     locations: dict[str, str]
     #: directive -> how the running value differs from the file
     unsaved: dict[str, str]
+    #: [location, message] of what would end its next start; and what is not known of that start
+    start_errors: list[list[str]]
+    start_doubts: list[str]
     #: why it could not log in at a master with its own users, or ''
     login_error: str
     #: the setting of its unit that starts it before a replica has taken over, or ''
@@ -104,6 +111,8 @@ def _read_member(node: Node, instance: FoundInstance) -> Member[Details]:
         settings={},
         locations={_get_name(line.name): f"{line.path}:{line.line}" for line in config.directives if line.path},
         unsaved={},
+        start_errors=[],
+        start_doubts=[],
         login_error="",
         early_start=_find_early_start(node, instance),
         is_in_memory=is_in_memory(config.get("dir")),
@@ -119,7 +128,8 @@ def _read_member(node: Node, instance: FoundInstance) -> Member[Details]:
             _ask_instance(node, instance, member)
     except (CommandError, OSError) as error:
         member.not_checked.append(f"the instance cannot be asked: {error}")
-    lines = parse_nodes(details["nodes"]) or instance.read_nodes()
+    _check_paths(node, instance, details)
+    lines = parse_nodes(details["nodes"]) or instance.read_nodes() or read_open_nodes(instance.pid)
     member.keys = [line.id for line in lines]
     member.peers = {
         line.host: instance.nodes_path for line in lines if line.host and not line.host.startswith(("127.", "::1"))
@@ -136,6 +146,69 @@ def _read_member(node: Node, instance: FoundInstance) -> Member[Details]:
     names = [name for name in config.tls_file_directives if "cert" in name and config.uses_tls]
     member.certificates = [os.path.join(config.get("dir"), config.get(name)) for name in names]
     return member
+
+
+def read_open_nodes(pid: int) -> Sequence[NodeLine]:
+    """Return the members in the file that a server keeps locked. That needs neither its redis.conf nor a login."""
+    for link in glob.glob(f"/proc/{pid}/fd/*"):
+        with contextlib.suppress(OSError):
+            path = os.readlink(link).removesuffix(" (deleted)")
+            if path.endswith(".conf") and os.path.isfile(path) and (lines := read_saved_nodes(*os.path.split(path))):
+                return lines
+    return ()
+
+
+def _locate(error: FileError) -> list[str]:
+    return [f"{error.path}:{error.line}" if error.line else error.path, error.message]
+
+
+def _check_paths(node: Node, instance: FoundInstance, details: Details) -> None:
+    for error in find_bad_paths(instance.config, instance.pid) if instance.pid else ():
+        unit = node.run(["systemctl", "cat", instance.unit])[1] if instance.unit else ""
+        is_made = any(f"\n{setting}=" in unit and parent in error.message for setting, parent in _UNIT_DIRS.items())
+        if is_made or re.search(r"(?m)^ExecStartPre=(?!\S*sleep )|^SourcePath=", unit):
+            details["start_doubts"].append(f"{error.message}, but {instance.unit} may repair that")
+        else:
+            details["start_errors"].append(_locate(error))
+
+
+def _check_lines(instance: FoundInstance, details: Details, info: Mapping[str, str]) -> None:
+    config, started_at = instance.config, time.time() - int(info["uptime_in_seconds"]) + 1
+    paths = {line.path for line in config.directives if line.path}
+    changed = sorted(path for path in paths if os.stat(path).st_ctime > started_at)
+    if changed and instance.is_foreign:
+        details["start_doubts"].append(f"{changed[0]} has changed since the start, and only a start tests all values")
+    # An older server does not tell all directives. A newer one tells the hidden ones only by name.
+    if changed and int(info["redis_version"].partition(".")[0]) >= 7:
+        with contextlib.suppress(CommandError), instance.connect() as client:
+            pairs = client.call("CONFIG", "GET", *config.names)
+            details["start_errors"] += map(_locate, find_bad_lines(config, changed, dict(zip(pairs[::2], pairs[1::2]))))
+
+
+def describe_users(lines: Sequence[str], version: str) -> dict[str, str]:
+    """Return what has to be equal on all members, from the reply to ACL LIST. Each version spells rights its way."""
+    users = index_users(lines)
+    return {
+        "the names of the users in ACL LIST": " ".join(sorted(users)),
+        **{
+            f"the user {name} in ACL LIST of version {version}": " ".join(sorted(set(rules) - {"sanitize-payload"}))
+            for name, rules in users.items()
+        },
+    }
+
+
+def find_unsaved_users(config: Config, acl_text: str, lines: Sequence[str]) -> dict[str, str]:
+    """Return the logins that the next start would change. ``lines`` is the reply to ACL LIST."""
+    texts = ([*(f"user {line.value}" for line in config.find_all("user")), acl_text], lines)
+    written, running = (
+        {own.name: (own.is_on, own.needs_no_password, own.password_hashes) for own in parse_acl("\n".join(text)).users}
+        for text in texts
+    )
+    changes = {name: "is in no file, and is gone" for name in running if name not in ("default", *written)}
+    for name, login in written.items():
+        if login != running.get(name):
+            changes[name] = "has another login" if name in running else "exists only"
+    return {f"user {name}": f"the user {name} {text} after a restart" for name, text in changes.items()}
 
 
 def _ask_instance(node: Node, instance: FoundInstance, member: Member[Details]) -> None:
@@ -163,11 +236,16 @@ def _ask_instance(node: Node, instance: FoundInstance, member: Member[Details]) 
     if isinstance(users, CommandError):  # before version 6
         is_accepted = password == client.credentials.password
     else:
+        member.shared.update({name: node.digest(text) for name, text in describe_users(users, member.version).items()})
+        if instance.config_path:
+            acl_text = read_text(instance.config.resolve(values.get("aclfile", "")))
+            details["unsaved"].update(find_unsaved_users(instance.config, acl_text, users))
         is_accepted = parse_acl("\n".join(users)).accepts(user, password) or not (
             password or client.credentials.password
         )
     if not is_accepted:
         details["login_error"] = f"masterauth is {f'no password of the user {user}' if password else 'not set'}"
+    _check_lines(instance, details, info)
 
 
 def list_written(config: Config) -> dict[str, str]:
@@ -184,7 +262,8 @@ def find_unsaved(written: Mapping[str, str], running: Mapping[str, str]) -> dict
             if current != value:
                 differences[name] = f"{name} is not that of its file"
             continue
-        is_different = (name in DEFAULTS or {value, current} == {"yes", "no"}) and current != value.lower()
+        is_choice = current in ("yes", "no") or name in ("appendfsync", "loglevel", "repl-diskless-load")
+        is_different = (name in DEFAULTS or is_choice) and current != value.lower()
         with contextlib.suppress(ValueError):
             is_different = parse_size(current) != parse_size(value) and name not in ("maxclients", "databases")
         if bool(current) != bool(value) if name == "save" else is_different:

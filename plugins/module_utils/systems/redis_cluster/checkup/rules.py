@@ -152,9 +152,14 @@ def _check_saves(member: Member[Details]) -> Iterator[Outcome]:
 
 def _check_unsaved(member: Member[Details]) -> Iterator[Outcome]:
     for name, text in member.details["unsaved"].items():
-        yield Evidence(
-            member.host, f"port {member.instance}: {text}", member.details["locations"].get(name, f"CONFIG GET {name}")
-        )
+        command = "ACL LIST" if name.startswith("user ") else f"CONFIG GET {name}"
+        yield Evidence(member.host, f"port {member.instance}: {text}", member.details["locations"].get(name, command))
+
+
+def _check_next_start(member: Member[Details]) -> Iterator[Outcome]:
+    for location, text in member.details["start_errors"]:
+        yield Evidence(member.host, f"port {member.instance}: {text}", location)
+    yield from (NotChecked(f"on {member.label}, {text}") for text in member.details["start_doubts"])
 
 
 def _check_lone_writes(member: Member[Details]) -> Iterator[Outcome]:
@@ -322,6 +327,15 @@ RULES: Sequence[Rule[Details]] = (
         _for_each(_check_login),
     ),
     Rule(
+        "next-start-fails",
+        "high",
+        "An instance would not start again",
+        "After a crash or a reboot it stays down",
+        "Correct the line, or restore the path with its owner",
+        "Redis configuration manual",
+        _for_each(_check_next_start),
+    ),
+    Rule(
         "saves-fail",
         "high",
         "An instance cannot write its data",
@@ -353,7 +367,7 @@ RULES: Sequence[Rule[Details]] = (
         "medium",
         "A running setting differs from the file",
         "The next restart changes it, and that was never tested",
-        "Correct the file, or the running value with CONFIG SET",
+        "Correct the file, or the running value with CONFIG SET or ACL SETUSER",
         "Redis configuration manual",
         _for_each(_check_unsaved),
     ),

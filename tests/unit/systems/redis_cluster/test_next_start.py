@@ -1,0 +1,55 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the check-up reads of the next start of an instance: its unit, its lines, its paths and its users."""
+
+from __future__ import annotations
+
+import os
+from pathlib import Path
+from unittest.mock import Mock
+
+import pytest
+from module_utils.host import systemd
+from module_utils.systems.redis_cluster.acl import hash_password
+from module_utils.systems.redis_cluster.checkup import read
+from module_utils.systems.redis_cluster.parser import parse_config
+
+
+def test_disabled_instances_of_a_template_are_asked_for(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    (tmp_path / "cache@.service").write_text("ExecStart=/usr/bin/redis-server /opt/%i.conf")
+    monkeypatch.setattr(systemd, "ADMIN_DIR", str(tmp_path))
+    systemd.list_commands(run := Mock(return_value=(0, "", "")), "redis-server")
+    assert "cache@*.service" in run.call_args[0][0]
+
+
+def test_an_instance_without_a_login_is_known_by_its_open_file(tmp_path: Path) -> None:
+    (path := tmp_path / "nodes-1.conf").write_text("a 192.0.2.1:1@2 myself,master - 0 0 1 connected\n")
+    with path.open():
+        assert [line.id for line in read.read_open_nodes(os.getpid())] == ["a"]
+
+
+@pytest.mark.parametrize(
+    ("line", "count"),
+    [("hidden 5", 1), ("maxmemory 1gb # a", 1), ("maxmemory 1GiB", 1), ("maxmemory 1GB", 0), ("user a on", 0)],
+)
+def test_lines_that_came_after_the_start_are_judged(line: str, count: int) -> None:
+    errors = list(read.find_bad_lines(parse_config(line, "/a"), ["/a"], {"maxmemory": "0"}))
+    assert len(errors) == count
+    assert "hidden" not in str(errors)
+    assert not any(read.find_bad_lines(parse_config(line, "/a"), [], {}))
+
+
+@pytest.mark.parametrize(
+    ("line", "count"),
+    [("logfile @/a/log", 1), ("logfile @/log", 0), ('logfile ""', 0), ("aclfile @/a", 1), ("dir @/a", 1)],
+)
+def test_a_start_needs_its_paths(line: str, count: int, tmp_path: Path) -> None:
+    config = parse_config(line.replace("@", str(tmp_path))).extend({"dir": "/"})
+    assert len(list(read.find_bad_paths(config, os.getpid()))) == count
+
+
+def test_users_are_compared_with_the_files_and_between_members() -> None:
+    config, users = parse_config("user a on >b +get"), ["user default on nopass", f"user a on #{hash_password('b')}"]
+    assert not read.find_unsaved_users(config, "", users)
+    assert set(read.find_unsaved_users(config, "user c", ["user a on", "user d"])) == {"user a", "user c", "user d"}
+    assert read.describe_users(users[:1], "7").items() - read.describe_users(users, "7").items()
