@@ -157,8 +157,10 @@ def _choose_action(host: PacemakerHost, keys: Keys, content: str) -> tuple[Actio
     if not corosync["loaded"]:
         return "start", ["corosync does not run"]
     differences = compare_keys(corosync["loaded"], keys, [*corosync["file"]["secret_keys"], *find_secret_keys(content)])
-    if host.params["current_authkey"] != host.values["authkey"] or not corosync["is_key_loaded"]:
+    if host.params["current_authkey"] != host.values["authkey"]:
         differences = {"totem.keyfile": "the key changes", **differences}
+    elif not host.values["is_key_loaded"]:
+        differences = {"totem.keyfile": "the key file is newer than the start of corosync", **differences}
     # corosync does not show these as they are written, so compare with the old file
     for key in sorted({*keys, *corosync["file"]["keys"]}):
         if not key.startswith(COMPARED_SECTIONS) and keys.get(key) != corosync["file"]["keys"].get(key):

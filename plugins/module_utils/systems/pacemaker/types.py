@@ -345,6 +345,8 @@ class Values(TypedDict):
     coordinator: str
     #: whether corosync has quorum on that host
     is_cluster_quorate: bool
+    #: whether corosync is known to run with the key of its file
+    is_key_loaded: bool
     #: the names of the nodes in this run, except those that stay stopped
     present_nodes: list[str]
     #: those of them on which pcsd was not stopped by hand

@@ -11,6 +11,7 @@ from collections.abc import Iterator
 
 from ...pipeline.errors import ValidationError, raise_errors
 from .identity import Identity, get_node_name, identify_cluster
+from .serving import get_own_name
 from .types import KnownNode, NodeValues, PacemakerCluster, Values
 
 #: variables that must be equal on all hosts
@@ -40,6 +41,7 @@ def compute_values(cluster: PacemakerCluster) -> dict[str, Values]:
             known_nodes=known_nodes,
             coordinator=identity.coordinator,
             is_cluster_quorate=cluster.states[identity.coordinator]["corosync"]["quorate"],
+            is_key_loaded=is_key_loaded(cluster, host),
             present_nodes=[node["name"] for node in present],
             pcs_nodes=[
                 node["name"] for node in present if "pcsd" not in cluster.states[node["host"]]["stopped_helpers"]
@@ -53,6 +55,16 @@ def compute_values(cluster: PacemakerCluster) -> dict[str, Values]:
         for host in cluster.members
         if host in cluster.params
     }
+
+
+def is_key_loaded(cluster: PacemakerCluster, host: str) -> bool:
+    """A file that is newer than corosync has its key if a node that has loaded the same bytes hears this one."""
+    name, key = get_own_name(cluster.states[host]), cluster.params[host]["current_authkey"]
+    return any(
+        other == host or (name in state["nodes"] and state["nodes"][name]["online"])
+        for other, state in cluster.states.items()
+        if state["corosync"]["is_key_loaded"] and cluster.params[other]["current_authkey"] == key
+    )
 
 
 def _check_shared_variables(cluster: PacemakerCluster, coordinator: str) -> Iterator[str]:

@@ -93,6 +93,7 @@ def _plan_failovers(cluster: RedisCluster, *, is_needed: bool) -> Plan:
     return Plan(
         steps=[Step("cluster", "fail over", description, "they reconnect") for description in preview["steps"]],
         tasks=["change_topology"] if preview["steps"] else [],
+        warnings=preview["warnings"] if preview["steps"] and cluster.request.verb != "undrain" else [],
         details=Details(coordinator=coordinator, planned_losses=[], tolerates_failed_repair=False),
         expected=build_expected(cluster),
     )

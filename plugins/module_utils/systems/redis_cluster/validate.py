@@ -119,11 +119,13 @@ def preview_topology(config: NodeConfig) -> Preview:
         preview = preview_changes(desired, credentials, GOSSIP_SECONDS)
     elif goal["state"] in ("balanced", "spread", "failover"):
         try:
-            preview["steps"] = plan_goal(desired, topology, goal).descriptions
+            plan = plan_goal(desired, topology, goal)
+            preview["steps"], preview["warnings"] = plan.descriptions, list(plan.risks)
         except ValidationError as error:
             preview["errors"] = error.messages
     preview["cluster_problems"] = report["problems"]
-    preview["warnings"] = list(dict.fromkeys(preview["warnings"] + report["warnings"]))
+    if goal["state"] != "failover":
+        preview["warnings"] = list(dict.fromkeys(preview["warnings"] + report["warnings"]))
     return preview
 
 

@@ -6,13 +6,15 @@ from __future__ import annotations
 
 import json
 from typing import Any
+from unittest.mock import Mock
 from xml.etree.ElementTree import fromstring
 
 import pytest
 from checkup_world import build_cluster, list_firing
 from module_utils.checkup.node import Node
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.pacemaker import uninstall
+from module_utils.systems.pacemaker import uninstall, values
+from module_utils.systems.pacemaker.checkup import adopt as checkup_adopt
 from module_utils.systems.pacemaker.checkup.adopt import adopt_cluster
 from module_utils.systems.pacemaker.checkup.read import describe_member, find_missing_files
 from module_utils.systems.pacemaker.checkup.rules import RULES
@@ -180,3 +182,32 @@ def test_the_former_file_comes_back_only_if_it_still_fits(token: int, units: lis
     }
     errors = uninstall.check_former_files(DEFAULT_LAYOUT, lambda path: files.get(path, CONF).encode())
     assert bool(list(errors)) == is_refused
+
+
+def test_a_webhook_stays_in_the_cib_and_an_added_property_is_not_called_left_alone() -> None:
+    alert = (
+        '<alerts><alert id="a" path="/a"><recipient id="r" value="https://hooks.example.com/Zq7x"/></alert></alerts>'
+    )
+    cib = CIB.replace("<constraints/>", f"<constraints/>{alert}").replace(FENCING, 'name="batch-limit" value="1"')
+    export = Export(fromstring(cib), is_exact=True)
+    assert "Zq7x" not in repr((export.to_variables(), export.not_expressible))
+    assert "The first run adds property stonith-enabled = true" in map(
+        checkup_adopt.describe_entry, export.not_expressible
+    )
+
+
+@pytest.mark.parametrize(
+    ("key", "is_old", "is_online", "is_loaded"),
+    [("a", True, True, True), ("b", True, True, False), ("a", False, True, False), ("a", True, False, False)],
+)
+def test_a_peer_proves_that_a_newer_key_file_is_loaded(
+    key: str, is_old: bool, is_online: bool, is_loaded: bool
+) -> None:
+    states = {member.host: member.details["state"] for member in build(corosync={"is_key_loaded": False}).members}
+    states["node1"]["corosync"]["is_key_loaded"], states["node1"]["nodes"]["node2"]["online"] = is_old, is_online
+    cluster = Mock(states=states, params={"node1": {"current_authkey": "a"}, "node2": {"current_authkey": key}})
+    assert values.is_key_loaded(cluster, "node2") == is_loaded
+
+
+def test_adopt_announces_the_restart_for_a_key_that_may_be_new() -> None:
+    assert "restarts corosync on all" in str(adopt(corosync={"is_key_loaded": False}).notes)

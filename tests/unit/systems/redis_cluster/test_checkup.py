@@ -164,6 +164,7 @@ def build_exports(cluster: FoundCluster[Any], password: str = "hidden") -> dict[
     export = {
         "obstacles": [],
         "new_dir": "",
+        "unit_settings": [],
         "config": "port 1\nrequirepass hidden\nrename-command KEYS hidden-keys\nhz 10\nhz 20",
         "values": {**values, "logfile": "/log", "pidfile": "", "unixsocket": "", "masteruser": ""},
         "users": [f"user default on #{hash_password(password)} ~* +@all", "user shop on #hidden-hash ~cart:* +get"],
@@ -210,3 +211,12 @@ def test_without_config_and_acl_the_files_count() -> None:
     settings = complete_settings(ServerSettings(info, {}, []), config, "")
     assert (settings.values["save"], settings.values["appendonly"]) == ("2 2 3 3", "yes")
     assert settings.users == ["user default on nopass ~* &* +@all", f"user shop on #{hash_password('hidden')} +get"]
+
+
+def test_an_adoption_names_the_consent_for_a_socket_and_the_lost_unit_settings() -> None:
+    exports = build_exports(build())
+    exports["db1:7000"]["values"]["unixsocket"] = "/run/a"
+    exports["db1:7000"]["unit_settings"] = ["User", "Nice", "ExecStartPost"]
+    notes = str(adopt_cluster(build(), exports).notes)
+    assert "-e redis_cluster_allow_unsafe_change=true" in notes
+    assert "ExecStartPost, Nice" in notes

@@ -135,3 +135,10 @@ def test_a_restore_takes_exactly_the_snapshots_of_its_backup(tmp_path: Path) -> 
     result = plan(make_cluster(request, restore_replaces=True))
     assert result.details["files"] == [f"{tmp_path}/n1-7000.rdb"]
     assert result.consent
+
+
+@pytest.mark.parametrize("verb", ["move", "drain"])
+def test_the_plan_has_the_risks_of_its_failovers(verb: str) -> None:
+    cluster = make_cluster(Request(verb, "n2"))
+    cluster.validations["n1"]["preview"].update(steps=["promote"], warnings=["n2 will hold 2 of 3 masters"])
+    assert plan(cluster).warnings == ["n2 will hold 2 of 3 masters"]

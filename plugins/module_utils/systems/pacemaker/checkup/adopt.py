@@ -56,9 +56,7 @@ def read_export(node: Node, member: Member[Details]) -> NodeExport:
     """Return corosync.conf, the packages, and the CIB without its secrets. Raises HostError and OSError."""
     export, names = Export(build_cli(node).query_cib(), is_exact=True), [*_PACKAGES, *_AGENT_PACKAGES]
     missing = find_missing(node.run, names, detect_os_family())
-    notes = [
-        f"Not declared, and left alone in the CIB: {mask_after_keywords(entry)}" for entry in export.not_expressible
-    ]
+    notes = list(map(describe_entry, export.not_expressible))
     notes += [
         f"{', '.join(own)} of {owner} stays in the CIB. A new cluster needs it in pacemaker_secrets"
         for owner, own in export.secrets.items()
@@ -70,6 +68,12 @@ def read_export(node: Node, member: Member[Details]) -> NodeExport:
         notes=[*notes, *(warning.rstrip(".") for warning in export.warnings)],
         refusal=export.refusal,
     )
+
+
+def describe_entry(entry: str) -> str:
+    """Return the note for an entry of ``Export.not_expressible``."""
+    start = "The first run" if entry.startswith("adds ") else "Not declared, and left alone in the CIB:"
+    return f"{start} {mask_after_keywords(entry)}"
 
 
 def adopt_cluster(cluster: FoundCluster[Details], exports: Mapping[str, NodeExport]) -> Adoption:
@@ -117,6 +121,11 @@ def adopt_cluster(cluster: FoundCluster[Details], exports: Mapping[str, NodeExpo
         "corosync's key stays on the nodes. pcsd, sbd, qnetd, /etc/hosts, the firewall and the clock are left alone",
         "The first run adds a header to corosync.conf, a delay of Pacemaker at boot, and two agents that are not used",
     ]
+    if not any(state["corosync"]["is_key_loaded"] for state in states.values()):
+        adoption.notes.append(
+            "Each key file is newer than the start of corosync, and may have another key. "
+            "So the first run restarts corosync on all nodes, while the resources run"
+        )
     if not first.files:
         adoption.notes.append(
             "There is no key. The first run writes one, and restarts corosync while the resources run"

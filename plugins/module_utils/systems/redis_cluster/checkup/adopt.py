@@ -24,6 +24,9 @@ from .rules import Cluster, merge_views
 
 #: CONFIG REWRITE may have written unixsocketperm, which would open the role's socket.
 _MANAGED = {*" ".join(MANAGED_DIRECTIVES.values()).split(), "unixsocketperm", "user"}
+_CONSENT = "redis_cluster_allow_unsafe_change=true"
+#: settings of a unit that are declared, or that need no word
+_PLAIN_SETTINGS = "User LimitNOFILE MemoryMax Description Documentation WantedBy Type ExecStart PIDFile".split()
 #: Each line of these counts, not only the last.
 _REPEATED = ("rename-command", "loadmodule", "client-output-buffer-limit")
 
@@ -192,6 +195,8 @@ def _list_notes(member: Member[Details], export: Export) -> Iterator[str]:
             f"{unit} replaces {member.units[0]}, and starts at boot. Of that, "
             "only User, LimitNOFILE and MemoryMax are declared"
         )
+        if lost := sorted(set(export["unit_settings"]).difference(_PLAIN_SETTINGS)):
+            yield f"not copied from its unit: {', '.join(lost)}. Put what you need into redis_cluster_unit_extra"
     else:
         yield (
             "it was started by hand, and gets a unit that starts at boot. Remove it from your start scripts. "
@@ -204,7 +209,7 @@ def _list_notes(member: Member[Details], export: Export) -> Iterator[str]:
     for name, instead in (
         ("logfile", "it logs to the journal"),
         ("pidfile", "systemd knows the process"),
-        ("unixsocket", "clients have to use TCP"),
+        ("unixsocket", f"move its clients to TCP. Then add -e {_CONSENT} to the first run, and to its --check"),
         ("masteruser", "replicas log in as default"),
     ):
         if values[name]:

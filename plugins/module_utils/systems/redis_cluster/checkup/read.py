@@ -90,6 +90,8 @@ class Export(TypedDict):
     binary: str
     user: str
     unit: dict[str, str]
+    #: the names of the settings in the files of its unit
+    unit_settings: list[str]
     #: where its keys are copied to, or ''
     new_dir: str
 
@@ -158,13 +160,17 @@ def read_open_nodes(pid: int) -> Sequence[NodeLine]:
     return ()
 
 
+def _read_unit_text(node: Node, instance: FoundInstance) -> str:
+    return node.run(["systemctl", "cat", instance.unit])[1] if instance.unit else ""
+
+
 def _locate(error: FileError) -> list[str]:
     return [f"{error.path}:{error.line}" if error.line else error.path, error.message]
 
 
 def _check_paths(node: Node, instance: FoundInstance, details: Details) -> None:
     for error in find_bad_paths(instance.config, instance.pid) if instance.pid else ():
-        unit = node.run(["systemctl", "cat", instance.unit])[1] if instance.unit else ""
+        unit = _read_unit_text(node, instance)
         is_made = any(f"\n{setting}=" in unit and parent in error.message for setting, parent in _UNIT_DIRS.items())
         if is_made or re.search(r"(?m)^ExecStartPre=(?!\S*sleep )|^SourcePath=", unit):
             details["start_doubts"].append(f"{error.message}, but {instance.unit} may repair that")
@@ -278,7 +284,7 @@ def _get_name(directive: str) -> str:
 def _find_early_start(node: Node, instance: FoundInstance) -> str:
     if not instance.unit:
         return ""
-    service = parse_service(node.run(["systemctl", "cat", instance.unit])[1], instance.port)
+    service = parse_service(_read_unit_text(node, instance), instance.port)
     if not any(risks.check_boot_delay(instance.config, service)):
         return ""
     if any(check_restart_delay(instance.config, service)):
@@ -311,5 +317,6 @@ def read_export(node: Node, member: Member[Details]) -> Export:
         binary=instance.program,
         user=read_user(instance),
         unit=dict(systemd.read_unit(node.run, instance.unit, "LimitNOFILE", "MemoryMax")) if instance.unit else {},
+        unit_settings=re.findall(r"(?m)^(\w+) *=", _read_unit_text(node, instance)),
         new_dir=list_new_paths(instance).get("dir", ""),
     )

@@ -24,6 +24,8 @@ class Plan:
     """What an earlier change has left half done."""
     replan_after: Optional[int] = None
     """Number of steps after which the cluster is read and planned again. None means all steps."""
+    risks: tuple[str, ...] = ()
+    """What failovers leave behind. Not for those of a restart, which are undone."""
 
     @property
     def descriptions(self) -> list[str]:

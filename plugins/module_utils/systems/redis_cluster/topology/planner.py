@@ -5,11 +5,12 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from ....pipeline.errors import ValidationError, raise_errors, suggest
 from ..types import Goal
 from .builder import Plan, PlanBuilder
-from .checks import RUN_FIX, find_unfinished_changes
+from .checks import RUN_FIX, find_majority_machine, find_unfinished_changes
 from .desired import DesiredTopology, find_design_warnings
 from .losses import check_reassigned_replicas
 from .model import Member, Topology
@@ -97,6 +98,10 @@ def plan_failover(desired: DesiredTopology, topology: Topology, targets: Sequenc
             _add_failover(builder, member)
         elif not to_master and member.serves_slots:
             _add_failover(builder, _choose_successor(builder, member, {other.id for other in members}))
+    if machine := find_majority_machine(desired, builder.topology):
+        counts = builder.topology.count_masters_by_machine()
+        risk = f"{machine} will hold {counts[machine]} of {sum(counts.values())} masters"
+        return replace(builder.build_plan(), risks=(f"{risk}: its loss would then stop the cluster",))
     return builder.build_plan()
 
 

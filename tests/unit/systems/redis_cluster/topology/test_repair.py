@@ -290,6 +290,7 @@ def test_the_masters_of_a_machine_fail_over_and_back(cluster: FakeCluster, decla
     cluster.reconcile(desired)
     plan = plan_failover(desired, cluster.read_topology(desired), ["a0", "a1"], to_master=False)
     assert len(plan.steps) == 1
+    assert "will hold 2 of 3 masters" in plan.risks[0]
     cluster.run(plan)
     assert "a" not in cluster.read_topology(desired).count_masters_by_machine()
     assert plan_failover(desired, cluster.read_topology(desired), ["a0", "a1"], to_master=False).steps == ()
