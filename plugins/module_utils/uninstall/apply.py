@@ -10,6 +10,7 @@ import os
 import pwd
 import shutil
 import tempfile
+import time
 from collections.abc import Sequence
 from pathlib import Path
 
@@ -33,6 +34,8 @@ from .types import Footprint, Removal
 
 #: Longer than the roles' own units wait for a clean stop. Pacemaker would wait for half an hour.
 _STOP_TIMEOUT_S = 330
+#: For most units, systemd reports a start before the program has read its files.
+_SETTLE_S = 3
 
 
 def prepare_stop(uninstall: Uninstall) -> None:
@@ -153,6 +156,26 @@ def _remove_packages(uninstall: Uninstall, names: Sequence[str]) -> None:
     record.requested_packages = sorted(brought.difference(names))
 
 
+def _resume_units(run: Run, entry: Entry) -> None:
+    """A unit that fails keeps no other one from its start."""
+    errors = []
+    for verb, units in (("enable", entry.enabled), ("reload-or-restart", entry.running)):
+        for unit in (unit for unit in units if systemd.read_unit(run, unit, "LoadState").get("LoadState") == "loaded"):
+            try:
+                systemd.systemctl(run, verb, unit)
+            except HostError as error:
+                errors.append(str(error))
+    if entry.predecessors:
+        time.sleep(_SETTLE_S)
+        errors += [
+            f"{name} does not stay up with its former files. See 'journalctl -u {name}', correct them, and run again"
+            for name, state in systemd.read_units(run, list(entry.predecessors), "SubState").items()
+            if state.get("SubState") in ("failed", "auto-restart")
+        ]
+    if errors:
+        raise HostError("; ".join(errors))
+
+
 def finish_uninstall(uninstall: Uninstall) -> None:
     """Run what ran before, and take the system out of the record."""
     run, record, entry = uninstall.run, uninstall.record, uninstall.entry
@@ -163,9 +186,7 @@ def finish_uninstall(uninstall: Uninstall) -> None:
             with contextlib.suppress(OSError):  # not empty
                 os.rmdir(directory)
     systemd.systemctl(run, "daemon-reload")
-    for verb, units in (("enable", entry.enabled), ("reload-or-restart", entry.running)):
-        for unit in (unit for unit in units if systemd.read_unit(run, unit, "LoadState").get("LoadState") == "loaded"):
-            systemd.systemctl(run, verb, unit)
+    _resume_units(run, entry)
     has_data = bool(uninstall.find_removal()["kept_data"])
     record.systems.pop(uninstall.system, None)
     record.leftovers.pop(uninstall.system, None)

@@ -10,7 +10,7 @@
     footprint: &footprint "{{ lookup('ansible.builtin.vars', '__' ~ cluster_system ~ '_state').footprint }}"
     delete_data: &delete_data "{{ __cluster_plan.details.delete_data }}"
 
-- name: Stop the cluster, and remove VIPs if it has any
+- name: Stop the units and remove the VIPs that the plan names, if any
   steadfast.ha.cluster_uninstall:
     system: "{{ cluster_system }}"
     step: stop

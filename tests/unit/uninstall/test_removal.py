@@ -220,3 +220,20 @@ def test_a_socket_that_the_node_had_is_left_alone(machine: Machine) -> None:
     machine.record(paths=["etc/*"])
     machine.uninstall()
     assert (machine.root / "etc/socket").is_socket()
+
+
+@pytest.mark.parametrize("state", ["failed", "auto-restart"])
+def test_a_former_unit_that_ends_at_once_is_an_error(
+    machine: Machine, monkeypatch: pytest.MonkeyPatch, state: str
+) -> None:
+    monkeypatch.setattr("time.sleep", lambda _seconds: None)
+    machine.record()
+    record.record_predecessors(run := machine.run, "web", ["a.service", "b.service"])
+    with monkeypatch.context() as patch:
+        reply = (0, f"Id=a.service\nSubState={state}", "")
+        patch.setattr(machine, "run", lambda words: reply if "--property=Id,SubState" in words else run(words))
+        with pytest.raises(HostError, match=r"a\.service"):
+            machine.uninstall()
+    assert "b.service" in machine.running
+    machine.uninstall()
+    assert not Path(record.RECORD_DIR).exists()

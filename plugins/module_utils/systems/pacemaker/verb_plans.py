@@ -81,7 +81,7 @@ def plan_rotate(cluster: PacemakerCluster) -> Plan:
         "key": any(own["current_authkey"] != cluster.values[host]["authkey"] for host, own in cluster.params.items()),
         "tokens of pcs": "pcs" in plan.tasks,
         f"password of {params['layout']['user']}": any(
-            "password" in own["pcs_reason"] for own in cluster.validations.values()
+            "password" in (own["pcs_reason"] or "") for own in cluster.validations.values()
         ),
         "certificate": "certificate" in plan.tasks,
     }

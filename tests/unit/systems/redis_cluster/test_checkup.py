@@ -190,7 +190,12 @@ def test_an_adoption_declares_what_runs_and_has_no_secret() -> None:
 
 
 @pytest.mark.parametrize(
-    ("cluster", "password", "text"), [(build(), "", "the user default"), (FIRING["failed-member"], "a", "192.0.2.19")]
+    ("cluster", "password", "text"),
+    [
+        (build(), "", "the user default"),
+        (FIRING["next-start-fails"], "a", "no way back"),
+        (FIRING["failed-member"], "a", "192.0.2.19"),
+    ],
 )
 def test_an_adoption_is_refused(cluster: FoundCluster[Any], password: str, text: str) -> None:
     with pytest.raises(ValidationError, match=text):

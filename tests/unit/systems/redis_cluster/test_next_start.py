@@ -53,3 +53,10 @@ def test_users_are_compared_with_the_files_and_between_members() -> None:
     assert not read.find_unsaved_users(config, "", users)
     assert set(read.find_unsaved_users(config, "user c", ["user a on", "user d"])) == {"user a", "user c", "user d"}
     assert read.describe_users(users[:1], "7").items() - read.describe_users(users, "7").items()
+
+
+@pytest.mark.parametrize(
+    "text", ["user a on\nuser a off", "user a on\naclfile /b", "rename-command a b\nrename-command A c"]
+)
+def test_lines_that_exclude_each_other_are_found(text: str) -> None:
+    assert len(list(read.find_bad_lines(parse_config(text, "/a"), ["/a"], {"aclfile": ""}))) == 1

@@ -84,6 +84,8 @@ def adopt_cluster(cluster: Cluster, exports: Mapping[str, Export]) -> Adoption:
 
 def _check_instance(member: Member[Details], export: Export) -> Iterator[str]:
     yield from export["obstacles"]
+    for location, text in member.details["start_errors"]:
+        yield f"it would not start with its own files, so there is no way back. Correct {location}: {text}"
     if check_version(f"version {member.version}"):
         yield f"it has version {member.version}, and the role needs 7.0. Upgrade one at a time, the replicas first"
     if any(check_acl(parse_acl("\n".join(export["users"])), export["password"])):

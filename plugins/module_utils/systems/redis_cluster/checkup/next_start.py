@@ -23,6 +23,7 @@ _TEXT = re.compile(r".*(auth|pass|user|name|file|ident|cpulist|template)")
 
 def find_bad_lines(config: Config, changed: Collection[str], running: Mapping[str, str]) -> Iterator[FileError]:
     """Judge the files that have changed since the start. No word is quoted: a stray line may be a password."""
+    yield from _find_conflicts(config) if changed else ()
     for line in config.directives:
         if line.path not in changed or _UNLISTED.fullmatch(line.name):
             continue
@@ -33,6 +34,18 @@ def find_bad_lines(config: Config, changed: Collection[str], running: Mapping[st
                 yield line.make_error(f"{line.name} takes one value, and no comment")
         elif running[line.name].isdecimal() and not _TEXT.fullmatch(line.name) and not _NUMBER.fullmatch(line.value):
             yield line.make_error(f"{line.name} needs a number")
+
+
+def _find_conflicts(config: Config) -> Iterator[FileError]:
+    """CONFIG REWRITE repeats the users of an included file, which the server then refuses."""
+    seen: dict[tuple[str, str], str] = {}
+    for line in (line for line in config.directives if line.name in ("user", "rename-command") and line.arguments):
+        key = (line.name, line.arguments[0] if line.name == "user" else line.arguments[0].upper())
+        if key in seen:
+            yield line.make_error(f"this {line.name} is also in {seen[key]}, and the server accepts it only once")
+        seen[key] = f"{line.path}:{line.line}"
+    if config.get("aclfile") and config.find("user"):
+        yield config.make_error("user", "the server accepts no user beside an aclfile")
 
 
 def find_bad_paths(config: Config, pid: int) -> Iterator[FileError]:

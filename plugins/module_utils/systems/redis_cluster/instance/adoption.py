@@ -121,6 +121,7 @@ def validate_adoption(run: Run, node: NodeConfig, instance: InstanceConfig, form
         + ("" if SECRET_DIRECTIVE.fullmatch(name) else f" from {current.values[name]!r} to {wanted[name]!r}")
         for name in changed
     ]
+    result.warnings += [f"the socket {path} is not kept"] if (path := current.values["unixsocket"]) else []
     reasons = [f"take over from {former.unit or 'a start by hand'}"]
     result.warnings += [f"its keys are copied to {new_dir}, which becomes its dir"] if new_dir else []
     reasons += [
