@@ -104,10 +104,15 @@ def run_corosync_test(cli: Cli, file: RenderedFile) -> list[str]:
         return []
     line = re.search(rf"{re.escape(path)}:(\d+): ", output + error_output)
     text = re.sub(rf"parser error: |{re.escape(path)}:\d+: ", "", output + error_output)
-    message = " ".join(_LOG_NOISE.sub("", text).split())
+    message = extract_message(text)
     paths = [word.rstrip(".:,") for word in message.split() if word.startswith("/")]
     location = format_location(file, int(line[1]) if line else find_value_line(file["text"], *paths))
     return [f"{location}: corosync does not accept it: {message}"]
+
+
+def extract_message(output: str) -> str:
+    """Return the output of ``corosync -t`` as one line, without the frame of its log."""
+    return " ".join(_LOG_NOISE.sub("", output).split())
 
 
 def is_name_resolution_error(error: str) -> bool:

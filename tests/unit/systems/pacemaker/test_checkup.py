@@ -122,7 +122,9 @@ def test_a_node_that_lacks_the_unit_is_no_standby() -> None:
 @pytest.mark.parametrize(("name", "is_needed"), [("identity_file", True), ("debug_file", False), ("password", False)])
 def test_a_fence_device_needs_its_files_on_each_node(name: str, is_needed: bool) -> None:
     cib = fromstring(CIB.replace('"password" value="Zq7x"', f'"{name}" value="/gone"').replace("_apc", "_gone"))
-    missing = find_missing_files({**build().members[0].details["state"], "symmetric": True}, cib)
+    missing = find_missing_files(
+        Mock(return_value=(0, "", "")), {**build().members[0].details["state"], "symmetric": True}, cib
+    )
     assert missing == {"power": [f"the {name} /gone"] * is_needed + ["the agent fence_gone"]}
 
 
@@ -211,3 +213,22 @@ def test_a_peer_proves_that_a_newer_key_file_is_loaded(
 
 def test_adopt_announces_the_restart_for_a_key_that_may_be_new() -> None:
     assert "restarts corosync on all" in str(adopt(corosync={"is_key_loaded": False}).notes)
+
+
+@pytest.mark.parametrize(
+    ("text", "count"),
+    [
+        ("ExecStart={ path=/gone ; argv[]=/gone Zq7x ; ignore_errors=no }", 1),
+        ("ExecStartPre={ path=/gone ; argv[]=/gone ; ignore_errors=yes }", 0),
+        ("ExecStart={ path=/bin/sh ; argv[]=/bin/sh ; ignore_errors=no }\nUser=root", 0),
+        ("EnvironmentFiles=/gone (ignore_errors=no)\nWorkingDirectory=/gone\nUser=gone", 3),
+        ("WorkingDirectory=/gone\nRootDirectory=/jail", 0),
+        ("WorkingDirectory=/var/lib/gone\nStateDirectory=gone\nUser=gone\nDynamicUser=yes", 0),
+    ],
+)
+def test_a_unit_needs_its_program_its_files_and_its_user(text: str, count: int) -> None:
+    cib = CIB.replace("<constraints/>", '<alerts><alert id="a" path="/gone"/></alerts>')
+    state = {**build().members[0].details["state"], "symmetric": True}
+    missing = find_missing_files(Mock(return_value=(0, text, "")), state, fromstring(cib))
+    assert (len(missing.get("web", ())), missing["the alert a"]) == (count, ["the program /gone"])
+    assert "Zq7x" not in str(missing)

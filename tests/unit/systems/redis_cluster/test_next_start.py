@@ -60,3 +60,12 @@ def test_users_are_compared_with_the_files_and_between_members() -> None:
 )
 def test_lines_that_exclude_each_other_are_found(text: str) -> None:
     assert len(list(read.find_bad_lines(parse_config(text, "/a"), ["/a"], {"aclfile": ""}))) == 1
+
+
+def test_a_start_needs_to_write_its_state(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    path = tmp_path / "nodes.conf"
+    assert "another id" in next(read.find_bad_state(str(path), "/none", os.getpid())).message
+    path.touch(0o644)
+    assert not any(read.find_bad_state(str(path), "/none", os.getpid()))
+    monkeypatch.setattr(f"{read.find_bad_state.__module__}.read_text", lambda _path: "Uid:\t54321")
+    assert "may not write" in next(read.find_bad_state(str(path), "/none", os.getpid())).message

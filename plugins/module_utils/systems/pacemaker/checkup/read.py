@@ -14,8 +14,9 @@ from xml.etree.ElementTree import Element
 
 from ....checkup.node import Node
 from ....checkup.types import Member
+from ....checkup.units import list_program_needs, list_unit_needs
 from ....host.files import hash_file, read_text
-from ....host.process import HostError
+from ....host.process import HostError, Run
 from ....host.service_config import TEST_COMMANDS, run_config_tests
 from ....pipeline.errors import ValidationError
 from ..cib.elements import get_id, list_primitives, read_pairs
@@ -30,6 +31,7 @@ from ..rules import WARNING_RULES
 from ..serving import check_failover, get_own_name, is_banned
 from ..state import read_state
 from ..types import State
+from ..validate import extract_message
 
 CIB_COMMAND = "cibadmin --query"
 #: the parameters of agents that name a file which has to be there before the start
@@ -47,7 +49,7 @@ class Details(TypedDict):
     expected_votes: int
     #: see ``run_config_tests``
     config_tests: dict[str, str]
-    #: a resource or a fence device that may run here -> the files that it needs, and that this node lacks
+    #: an alert, a resource or a fence device that may run here -> the files that it needs, and that this node lacks
     missing_files: dict[str, list[str]]
 
 
@@ -103,14 +105,14 @@ def _ask_tools(cli: Cli, member: Member[Details], cib: Optional[Element]) -> Non
     # In corosync 2, -t has no -c.
     if "version '3" not in cli.try_output("corosync", "-v"):
         member.not_checked.append("corosync.conf was not tested, because that needs corosync 3")
-    elif not member.config_errors and cli.run(["corosync", "-t", "-c", details["config_file"]])[0] not in (
-        0,
-        NOT_INSTALLED,
-    ):
-        member.config_errors.append(f"'corosync -t' does not accept {details['config_file']}")
+    elif not member.config_errors:
+        code, *outputs = cli.run(["corosync", "-t", "-c", details["config_file"]])
+        if code not in (0, NOT_INSTALLED):
+            reason = extract_message("".join(outputs))
+            member.config_errors.append(f"'corosync -t' does not accept {details['config_file']}: {reason}")
     if cib is None or not details["state"]["running"]:
         return
-    details["missing_files"] = find_missing_files(details["state"], cib)
+    details["missing_files"] = find_missing_files(cli.run, details["state"], cib)
     member.config_errors += cli.verify_cib(cib)
     try:
         failover = check_failover(cli, details["state"])
@@ -123,9 +125,12 @@ def _ask_tools(cli: Cli, member: Member[Details], cib: Optional[Element]) -> Non
         ]
 
 
-def find_missing_files(state: State, cib: Element) -> dict[str, list[str]]:
+def find_missing_files(run: Run, state: State, cib: Element) -> dict[str, list[str]]:
     """Return ``missing_files``. Pacemaker monitors a fence device on one node, but may use it on each."""
-    missing = {}
+    missing = {
+        f"the alert {get_id(alert)}": list_program_needs(alert.get("path", ""))
+        for alert in cib.findall("configuration/alerts/alert")
+    }
     for own in list_primitives(cib.findall("configuration/resources/*")):
         local = state["local"].get(own.name)
         if not state["symmetric"] or (local and is_banned(state, local)):
@@ -138,9 +143,8 @@ def find_missing_files(state: State, cib: Element) -> dict[str, list[str]]:
         agent = own.agent.removeprefix("stonith:")
         if agent.startswith("fence_") and not shutil.which(agent, path="/usr/sbin:/sbin"):
             names.append(f"the agent {agent}")
-        if names:
-            missing[own.name] = names
-    return missing
+        missing[own.name] = [*names, *(list_unit_needs(run, own.unit) if own.unit else ())]
+    return {owner: names for owner, names in missing.items() if names}
 
 
 def describe_member(node: Node, state: State, cib: Optional[Element], path: str, text: str) -> Member[Details]:

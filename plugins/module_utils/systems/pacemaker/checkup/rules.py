@@ -159,7 +159,7 @@ def _check_files(cluster: _Cluster) -> Iterator[Outcome]:
         has_storage = any(own["agent"].endswith("Filesystem") for own in state["resources"].values())
         for name, files in member.details["missing_files"].items():
             text = f"{name} lacks {' and '.join(files)}"
-            if has_storage and name not in state["fencing"]["devices"]:
+            if has_storage and name in state["resources"] and name not in state["fencing"]["devices"]:
                 yield NotChecked(f"{text} on {member.host}, which may come with the takeover")
             else:
                 yield Evidence(member.host, text, CIB_COMMAND)
@@ -409,8 +409,8 @@ RULES: Sequence[Rule[Details]] = (
     Rule(
         "agent-cannot-run",
         "high",
-        "A node lacks a file for a fence device or a resource",
-        "The fencing from that node fails, or the takeover",
+        "A resource, a fence device or an alert lacks a file",
+        "The takeover, the fencing or the alert fails on that node",
         "Copy the file there, or install the agent",
         _MANUAL,
         _check_files,

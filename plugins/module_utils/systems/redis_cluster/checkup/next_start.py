@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import contextlib
+import glob
 import os
 import re
 from collections.abc import Collection, Iterator, Mapping
@@ -61,6 +62,17 @@ def find_bad_paths(config: Config, pid: int) -> Iterator[FileError]:
             path = os.path.dirname(path)
         if problem := _describe_access(pid, path, os.W_OK if line.name in ("dir", *names[:2]) else os.R_OK):
             yield line.make_error(f"{line.name}: {problem}")
+
+
+def find_bad_state(nodes_path: str, data_path: str, pid: int) -> Iterator[FileError]:
+    """Yield what is wrong with the files that the server has written itself. See ``FoundInstance`` for the paths."""
+    if not os.path.exists(nodes_path) and _describe_access(pid, nodes_path, os.W_OK):
+        yield FileError(nodes_path, 0, "it is gone, so a start gives another id. Send CLUSTER SAVECONFIG")
+    for path in (nodes_path, data_path, *glob.glob(f"{glob.escape(data_path)}.*.*.*"), f"{data_path}.manifest"):
+        mode = os.W_OK if path == nodes_path or path.endswith(".incr.aof") else os.R_OK
+        with contextlib.suppress(FileNotFoundError):  # A rewrite has just replaced it.
+            if (problem := _describe_access(pid, path, mode)) and os.path.exists(path):
+                yield FileError(path, 0, problem)
 
 
 def _describe_access(pid: int, path: str, mode: int) -> str:

@@ -9,7 +9,7 @@ import glob
 import os
 import re
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import TypedDict
 
 from ....checkup.node import Node
@@ -31,7 +31,7 @@ from ..replies import NodeLine, parse_fields, parse_nodes
 from ..resp import CommandError
 from ..rules import SHARED_DEFAULTS, check_cluster_member, check_restart_delay
 from ..unit import parse_service
-from .next_start import find_bad_lines, find_bad_paths
+from .next_start import find_bad_lines, find_bad_paths, find_bad_state
 
 #: the directives that the rules judge -> the server's default
 DEFAULTS = {
@@ -130,7 +130,7 @@ def _read_member(node: Node, instance: FoundInstance) -> Member[Details]:
             _ask_instance(node, instance, member)
     except (CommandError, OSError) as error:
         member.not_checked.append(f"the instance cannot be asked: {error}")
-    _check_paths(node, instance, details)
+    _add_path_errors(node, instance, details, find_bad_paths(instance.config, instance.pid) if instance.pid else ())
     lines = parse_nodes(details["nodes"]) or instance.read_nodes() or read_open_nodes(instance.pid)
     member.keys = [line.id for line in lines]
     member.peers = {
@@ -168,8 +168,8 @@ def _locate(error: FileError) -> list[str]:
     return [f"{error.path}:{error.line}" if error.line else error.path, error.message]
 
 
-def _check_paths(node: Node, instance: FoundInstance, details: Details) -> None:
-    for error in find_bad_paths(instance.config, instance.pid) if instance.pid else ():
+def _add_path_errors(node: Node, instance: FoundInstance, details: Details, errors: Iterable[FileError]) -> None:
+    for error in errors:
         unit = _read_unit_text(node, instance)
         is_made = any(f"\n{setting}=" in unit and parent in error.message for setting, parent in _UNIT_DIRS.items())
         if is_made or re.search(r"(?m)^ExecStartPre=(?!\S*sleep )|^SourcePath=", unit):
@@ -252,6 +252,8 @@ def _ask_instance(node: Node, instance: FoundInstance, member: Member[Details]) 
     if not is_accepted:
         details["login_error"] = f"masterauth is {f'no password of the user {user}' if password else 'not set'}"
     _check_lines(instance, details, info)
+    if nodes_path := instance.config.resolve(values.get("cluster-config-file", "")):
+        _add_path_errors(node, instance, details, find_bad_state(nodes_path, instance.data_path, instance.pid))
 
 
 def list_written(config: Config) -> dict[str, str]:

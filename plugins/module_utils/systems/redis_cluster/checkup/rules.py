@@ -330,7 +330,7 @@ RULES: Sequence[Rule[Details]] = (
         "next-start-fails",
         "high",
         "An instance would not start again",
-        "After a crash or a reboot it stays down",
+        "After a crash or a reboot it stays down, or outside the cluster",
         "Correct the line, or restore the path with its owner",
         "Redis configuration manual",
         _for_each(_check_next_start),
