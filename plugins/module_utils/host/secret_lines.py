@@ -17,8 +17,8 @@ _MARK_LINE = re.compile(rf"(?m)^(?:#|<!--) {_MARK}((?: \d+:\w+)+)(?: -->)?\n")
 #: Text that is probably followed by a secret. "token" alone is a timeout of corosync.
 SECRET_AFTER_KEYWORD = re.compile(
     r"""(?ix)
-    (   (?: \w*(?:passw(?:or)?d|passphrase|secret|api[_-]?key) | \b(?:\w+_)?(?:pass|pwd) | requirepass | masterauth
-            | [\w-][_-]token | \bbearer ) ["']? (?:[ \t]*[=:][ \t]*|[ \t]+(?=[^\s{=:-])) ["']?
+    (   (?: \w*(?:passw(?:or)?d|passphrase|secret|api[_-]?key) | \b(?:\w+_)?(?:pass|pwd|pw(?==)) | requirepass | masterauth
+            | [\w-][_-]token | \bbearer ) ["']? (?:[ \t]*[=:][ \t]*|[ \t]+(?=[^\s{=:-])(?!\w+=["']\w)) ["']?
       | (?:token|[?&](?:key|sig|auth))=["']?
       | authorization:[ \t]*(?:basic|token)[ \t]+
       | [ \t](?:-u|--user)[ \t=]*["']?[\w.@-]+:                                             # curl
@@ -26,6 +26,7 @@ SECRET_AFTER_KEYWORD = re.compile(
       | (?: (?:redis|valkey)-cli\b[^\n|;]{0,200}?[ \t]-a | ipmitool\b[^\n|;]{0,200}?[ \t](?-i:-P) | sshpass[ \t]+-p )
         [ \t]+["']?
       | https://(?:[^\s"'@]{0,100}?hook[\w.-]*/|api\.telegram\.org/|hc-ping\.com/)           # the URL is the key
+      | jdbc:oracle:\w+:\w+/
       | ://[^/\s:@]+:(?=[^/\s@]+@) )
     (?: (?<=")[^"\n]+(?=") | (?<=')[^'\n]+(?=') | [^\s"']+(?=@) | [^\s"']+ )
     """

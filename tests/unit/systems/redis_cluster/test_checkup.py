@@ -225,3 +225,10 @@ def test_an_adoption_names_the_consent_for_a_socket_and_the_lost_unit_settings()
     notes = str(adopt_cluster(build(), exports).notes)
     assert "-e redis_cluster_allow_unsafe_change=true" in notes
     assert "ExecStartPost, Nice" in notes
+
+
+def test_a_refusal_names_the_values_that_differ() -> None:
+    exports = build_exports(build())
+    exports["db1:7001"] = {**exports["db1:7001"], "user": "ann"}
+    with pytest.raises(ValidationError, match="'ann' and 'redis'"):
+        adopt_cluster(build(), exports)

@@ -270,3 +270,27 @@ def test_verify_goes_by_the_variables_unless_all_nodes_are_foreign() -> None:
     discovery = {"discovers": True, "paths": ["/shop"]}
     assert tomcat_discovery(["a"], hostvars, named) == tomcat_discovery(["a", "b"], hostvars, unnamed) == discovery
     assert tomcat_discovery(["a", "b"], hostvars, named) == {}
+
+
+@pytest.mark.parametrize(
+    "element",
+    [
+        """<Environment name="mail/password" type="a" value='Zq7xmail'/>""",
+        '<Environment value="Zq7x a" type="a" name="stripe"/>',
+        '<Resource type="a" url="jdbc:oracle:thin:shop/Zq7xora@db:1521/x"/>',
+        '<Resource type="a" dbPw="Zq7xpw" authToken="Zq7xtoken"/>',
+    ],
+)
+def test_the_values_of_an_application_go_into_the_vault(tmp_path: Path, element: str) -> None:
+    cluster, exports = build(tmp_path, {"<Service>": f"{element}<Service>"})
+    exports["app1"]["tomcat"]["java_options"] += " -Dshop.login=Zq7xjvm"
+    render_adopted(tmp_path, cluster, exports)
+    assert 'type="a"' in (tmp_path / "templates/server.xml.j2").read_text()
+
+
+def test_a_port_of_catalina_properties_is_written_out(tmp_path: Path) -> None:
+    for host in ("app1", "app2", "app3"):
+        (tmp_path / host / "conf").mkdir(parents=True)
+        (tmp_path / host / "conf/catalina.properties").write_text("ajp.port=8009\n")
+    rendered = render_adopted(tmp_path, *build(tmp_path, {"${ajp}": "${ajp.port}"}))
+    assert 'port="8009"' in get_instance(rendered, "app2")["server_xml"]["text"]

@@ -50,7 +50,8 @@ def adopt_cluster(cluster: Cluster, exports: Mapping[str, Export]) -> Adoption:
         variables[own.name]["address"] = own.view.myself.host
     first = {host: next(member.label for member in cluster.members if member.host == host) for host in cluster.hosts}
     raise_errors(
-        f"{member.label} and {first[member.host]} need one redis_cluster_{name}, and differ. Make them equal"
+        f"{member.label} and {first[member.host]} need one redis_cluster_{name}, "
+        f"and run with {value!r} and {variables[first[member.host]][name]!r}. Make them equal"
         for member in cluster.members
         for name, value in variables[member.label].items()
         if value != variables[first[member.host]][name]

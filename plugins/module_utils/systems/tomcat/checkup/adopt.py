@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import os
 import re
+import shlex
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 from urllib.parse import quote
@@ -40,8 +41,11 @@ _DEFAULTS_OF_MOD_JK = {
     "lb": {"recover_time": "60", "error_escalation_time": "30", "max_reply_timeouts": "0"},
 }
 _SECRET_ATTRIBUTE = (
-    r"""(?i)(?:secret|pass|password|key|credentials?|shutdown)\s*=\s*(["'])(?!SHUTDOWN\1)((?:(?!\1).)+)"""
+    r"""(?i)(?:secret|pass|password|pwd?|token|key|credentials?|shutdown)\s*=\s*(["'])(?!SHUTDOWN\1)((?:(?!\1).)+)"""
 )
+#: No name tells whether an application takes the value of an <Environment> or a <Parameter> for a secret.
+_APPLICATION_VALUE = r"""\b(?:value|connectionProperties)\s*=\s*(["'])(?!(?:.{0,3}|true|false)\1)((?:(?!\1)[\s\S])+)"""
+_PUBLIC_OPTION = re.compile(r"-X|--|-D(javax?|jdk|sun|com\.sun|file|user|org\.apache)\.")
 _SECRET_DIRECTIVE = r"(?im)^[\s#]*(?:SetEnv|JkEnvVar|RequestHeader[ \t]+\w+)[ \t]+\S*(?:auth|key|token)\S*[ \t]+(.+)"
 _PUBLIC_ENVIRONMENT = re.compile(r"JAVA_HOME|JRE_HOME|HOSTNAME|LANG|LC_\w+|TZ|LD_LIBRARY_PATH")
 _MEMBERSHIP_CONTEXT = '<Context path="/.steadfast" docBase="${catalina.base}/conf/membership">'
@@ -143,9 +147,9 @@ def _find_address(cluster: FoundCluster[Details], label: str, tomcat: TomcatDeta
     return reached if is_wildcard(tomcat["ajp_address"]) else tomcat["ajp_address"]
 
 
-def _to_template(adoption: Adoption, text: str, secret_pattern: str) -> str:
+def _to_template(adoption: Adoption, text: str, *secret_patterns: str) -> str:
     """Return the Jinja that renders to a text, with variables for its secrets."""
-    adoption.add_template("draft", text, secret_pattern)
+    adoption.add_template("draft", text, *secret_patterns)
     return adoption.files.pop("templates/draft.j2")
 
 
@@ -179,9 +183,7 @@ def _declare_host(adoption: Adoption, tomcats: Sequence[_Tomcat]) -> dict[str, V
         name = f"ajp-{tomcat.details['port']}" if tomcats[1:] else "main"
         environment = _declare_environment(adoption, export["environment"].items() - shared)
         options = export["java_options"]
-        has_secret = mask_after_keywords(options) != options or re.search(
-            r"(?i)(key|token|credentials?|pass)=", options
-        )
+        has_secret = _may_have_secret(options, tomcat.details["route"])
         instances.append(
             {
                 "name": name,
@@ -225,6 +227,12 @@ def _declare_host(adoption: Adoption, tomcats: Sequence[_Tomcat]) -> dict[str, V
     }
 
 
+def _may_have_secret(options: str, route: str) -> bool:
+    values = [option.partition("=")[2] for option in shlex.split(options) if not _PUBLIC_OPTION.match(option)]
+    has_keyword = mask_after_keywords(options) != options or re.search(r"(?i)(key|token|credentials?|pass)=", options)
+    return bool(has_keyword) or not all(is_plain_value(value) or value == route for value in values)
+
+
 def _leave_applications(tomcat: _Tomcat) -> _Tomcat:
     return tomcat._replace(export={**tomcat.export, "archives": {}, "contexts": {}, "is_plain": False})
 
@@ -241,6 +249,8 @@ def _list_notes(export: TomcatExport) -> Iterator[str]:
         yield f"The Tomcat of {export['base']} will start at boot. If rc.local, cron or a script starts it, remove that"
     if "bin/setenv.sh" in export["links"]:
         yield "setenv.sh is no longer read. Its options and environment are variables now; a CLASSPATH is not"
+    for name in export["written_out"]:
+        yield f"The template has the value of {name} from catalina.properties, so that the role can check it"
     if export["user"] == "root":
         yield "Tomcat runs as root, and stays so"
 
@@ -294,7 +304,9 @@ def _convert_server_xml(adoption: Adoption, tomcat: _Tomcat) -> str:
             r"""\b(secret|requiredSecret)\s*=\s*("[^"]+"|'[^']+')""", r'\1="{{ computed.ajp_secret | escape }}"', tag
         )
 
-    template = edit_tags(_to_template(adoption, text, _SECRET_ATTRIBUTE), "Connector", edit_connector)
+    template = edit_tags(
+        _to_template(adoption, text, _SECRET_ATTRIBUTE, _APPLICATION_VALUE), "Connector", edit_connector
+    )
     receiver = f'address="{"".join(tomcat.details["receiver"][:1])}"'
     template = edit_tags(
         template, "Receiver", lambda tag: tag.replace(receiver, 'address="{{ computed.instance.cluster_address }}"')

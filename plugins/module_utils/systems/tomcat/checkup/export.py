@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import contextlib
 import glob
+import html
 import os
 import pwd
 import re
@@ -23,9 +24,11 @@ from ....host import systemd
 from ....host.files import hash_file, read_text
 from ....host.process import HostError, read_environment, read_user_id
 from ....host.process_unit import find_supervisor, format_unit
+from ....host.secret_lines import is_plain_value
 from ....pipeline.templates import format_mark
 from .. import ajp
 from ..catalina import parser
+from ..catalina.edit import edit_tags
 from ..catalina.types import CONTEXTS, OWN_FILES
 from ..catalina.war import to_context_path
 from ..discovery.apache import MAIN_FILES, FoundApache, find_apache
@@ -67,6 +70,8 @@ class TomcatExport(TypedDict):
     home: str
     user: str
     server_xml: str
+    #: the properties whose values it has in place of their names
+    written_out: list[str]
     secret: str
     #: kind -> port, as in ``tomcat_ports``
     ports: dict[str, int]
@@ -186,12 +191,14 @@ def export_tomcat(node: Node, tomcat: FoundTomcat) -> TomcatExport:
         # Its options are variables now, and catalina.sh would add them once more.
         links["bin/setenv.sh"] = os.devnull
     contexts = {own.name: _format_context(own) for own in others}
+    server_xml, written_out = _write_out_properties(tomcat)
     return TomcatExport(
         unit=tomcat.name,
         base=tomcat.base,
         home=tomcat.home,
         user=pwd.getpwuid(read_user_id(tomcat.pid)).pw_name,
-        server_xml=tomcat.server_xml,
+        server_xml=server_xml,
+        written_out=written_out,
         secret=server.secret,
         ports={"http": -1, **{listener.kind: listener.port for listener, _line in reversed(server.listeners)}},
         java_options=select_java_options(tomcat.options),
@@ -208,6 +215,28 @@ def export_tomcat(node: Node, tomcat: FoundTomcat) -> TomcatExport:
         # In server.xml, the filters of such a context would count for the whole cluster.
         and not any("<Manager" in context for context in contexts.values()),
     )
+
+
+def _write_out_properties(tomcat: FoundTomcat) -> tuple[str, list[str]]:
+    """Return server.xml with the ports and addresses of catalina.properties, which the role does not read."""
+    text, names = tomcat.server_xml, set()
+
+    def write_out(match: re.Match[str]) -> str:
+        name, value = match[2], tomcat.properties.get(match[2], "")
+        if (
+            not value
+            or "/" in value
+            or f"-D{name}={value}" in tomcat.options
+            or not (match[1] or is_plain_value(value))
+        ):
+            return match[0]
+        names.add(name)
+        return f"{match[1] or ''}{html.escape(value)}"
+
+    pattern = re.compile(r"""((?:address|host|bind)=["'])?\$\{([\w.-]+)(?::-[^}]*)?\}""")
+    for element in ("Server", "Connector", "Cluster", "Receiver", "Membership", "Member", "LocalMember"):
+        text = edit_tags(text, element, lambda tag: pattern.sub(write_out, tag))
+    return text, sorted(names)
 
 
 def _list_unit_settings(node: Node, tomcat: FoundTomcat) -> list[str]:
