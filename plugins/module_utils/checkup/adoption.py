@@ -63,6 +63,14 @@ class Adoption:
         The last group of each regular expression matches a secret, which becomes a variable. So does what follows a
         word such as ``password=``, also in comments.
         """
+        return self.add_file(f"templates/{name}.j2", self._replace_secrets(text, secret_patterns))
+
+    def hide_secrets(self, text: str) -> str:
+        """Return the value for a variable: the text, or an ``Expression`` with variables in place of its secrets."""
+        template = self._replace_secrets(text, ())
+        return text if template == _escape_jinja(text) else Expression(template)
+
+    def _replace_secrets(self, text: str, secret_patterns: Sequence[str]) -> str:
         patterns = [*map(re.compile, secret_patterns), SECRET_AFTER_KEYWORD]
         spans = {match.span(match.lastindex or 0) for pattern in patterns[:-1] for match in pattern.finditer(text)}
         spans.update(
@@ -75,7 +83,7 @@ class Adoption:
             if position <= start < end:
                 parts += [_escape_jinja(text[position:start]), self.add_secret("secret", text[start:end])]
                 position = end
-        return self.add_file(f"templates/{name}.j2", "".join([*parts, _escape_jinja(text[position:])]))
+        return "".join([*parts, _escape_jinja(text[position:])])
 
     def set_by_host(self, name: str, values: Mapping[str, Value]) -> None:
         """Set a variable for the group if all hosts have the same value, and otherwise for each host."""

@@ -129,7 +129,7 @@ def build_offer(name: str, addresses: Collection[str], services: Collection[str]
         "has_services": bool(services),
         "listeners": listeners,
         "other_listeners": [] if names <= listeners.keys() else others,
-        "ports_elsewhere": sorted({listener["port"] for listener in elsewhere}),
+        "ports_elsewhere": sorted({entry["port"] for entry in elsewhere} - {entry["port"] for entry in others}),
     }
 
 

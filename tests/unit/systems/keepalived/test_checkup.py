@@ -4,6 +4,8 @@
 
 from __future__ import annotations
 
+import json
+import re
 from pathlib import Path
 from typing import Any
 
@@ -12,6 +14,7 @@ from checkup_world import build_cluster, list_firing
 from keepalived_group import PATH, Group
 from module_utils.checkup.node import Node
 from module_utils.checkup.services import VIP_RULES
+from module_utils.host.listeners import build_offer
 from module_utils.systems.keepalived.checkup.adopt import adopt_cluster
 from module_utils.systems.keepalived.checkup.read import check_scripts, describe_member
 from module_utils.systems.keepalived.checkup.rules import RULES
@@ -99,7 +102,7 @@ def test_no_rule_fires(old: str, new: str) -> None:
 
 @pytest.mark.parametrize(
     ("old", "new", "is_template"),
-    [("", "", False), ("interface", UNICAST, False), ("y 90", "y 100", True), ("now", "--token=s3cr3t", True)],
+    [("", "", False), ("interface", UNICAST, False), ("y 90", "y 100", True), ("now", "--token=s3cr3t", False)],
 )
 def test_the_role_builds_the_adopted_pair(tmp_path: Path, old: str, new: str, is_template: bool) -> None:
     text = TEXT.replace(old, new)
@@ -112,7 +115,7 @@ def test_the_role_builds_the_adopted_pair(tmp_path: Path, old: str, new: str, is
         (tmp_path / "own.j2").write_text(text)
         variables["config_template"] = "own.j2"
     else:
-        variables["instances"][0]["auth"]["password"] = adoption.secrets["vault_keepalived_password"]
+        variables = json.loads(re.sub(r"{{ (\w+) }}", lambda match: adoption.secrets[match[1]], json.dumps(variables)))
     group = Group(2, tmp_path, **{"instances": [], **variables})
     for host in group.members:
         group.run_file(host, text)
@@ -171,4 +174,11 @@ def test_preempt_delay_stays_in_force(tmp_path: Path) -> None:
     ],
 )
 def test_a_secret_in_a_command_is_vaulted(tmp_path: Path, command: str) -> None:
-    test_the_role_builds_the_adopted_pair(tmp_path, "killall -0 nginx", command, True)
+    test_the_role_builds_the_adopted_pair(tmp_path, "killall -0 nginx", command, False)
+    test_the_role_builds_the_adopted_pair(tmp_path, "/usr/local/bin/mail.sh now", command, False)
+
+
+def test_a_port_is_not_closed_because_it_is_also_open_for_ipv6() -> None:
+    sockets: Any = [{"protocol": "tcp", "address": own, "port": 80, "owners": ["nginx"]} for own in ("::", "0.0.0.0")]
+    assert build_offer("VI_1", ["192.0.2.10"], [], sockets[:1])["ports_elsewhere"] == [80]
+    assert build_offer("VI_1", ["192.0.2.10"], [], sockets)["ports_elsewhere"] == []

@@ -23,7 +23,7 @@ from ..parser import Document, Statement, find_all, get_value, merge_blocks, par
 from ..preprocessor import read_matching_files
 from ..routers import Router, get_location
 from ..rules import check_agreement
-from .read import Details
+from .read import NOTIFY_KEYWORDS, Details
 
 _PASSWORD = r'auth_pass[ \t]+(?:"([^"\n]*)"|([^\s}]+))'
 #: keywords of an instance for which the role's template writes lines of its own
@@ -140,7 +140,8 @@ def _find_obstacle(cluster: FoundCluster[Details], documents: Mapping[str, Docum
             return f"of {blocks[0].keyword} at {blocks[0].location}"
         for line in walk_statements(statements):
             text = " ".join(line.words)
-            has_secret = line.keyword not in ("auth_pass", "auth_type") and mask_after_keywords(text) != text
+            is_vaulted = line.keyword in ("auth_pass", "auth_type", "script", *NOTIFY_KEYWORDS)
+            has_secret = not is_vaulted and mask_after_keywords(text) != text
             has_options = line.keyword == "unicast_peer" and any(peer.words[1:] for peer in line.block)
             is_reversed = line.keyword == "track_script" and any(entry.words[3:] for entry in line.block)
             is_fraction = line.keyword == "preempt_delay" and not line.value.isdecimal()
@@ -166,15 +167,19 @@ def _declare_file(
         "scripts": [
             {
                 "name": script.value,
-                "command": " ".join(word for line in find_all(script.block, "script")[-1:] for word in line.words[1:]),
+                "command": adoption.hide_secrets(
+                    " ".join(word for line in find_all(script.block, "script")[-1:] for word in line.words[1:])
+                ),
                 "interval": get_value(script.block, "interval", "1"),
-                "extra": _format_lines(script.block, "script", "interval"),
+                "extra": adoption.hide_secrets(_format_lines(script.block, "script", "interval")),
             }
             for script in find_all(document.statements, "vrrp_script")
         ],
         "instances": [_declare_instance(adoption, cluster, router, body) for router, body in zip(routers, bodies)],
         "addresses": {router["name"]: router["unicast_src_ip"] for router in routers if router["unicast_src_ip"]},
-        "extra": _format_lines(document.statements, "global_defs", "vrrp_script", "vrrp_instance"),
+        "extra": adoption.hide_secrets(
+            _format_lines(document.statements, "global_defs", "vrrp_script", "vrrp_instance")
+        ),
     }
 
 
@@ -189,7 +194,7 @@ def _declare_instance(
         "auth": auth_type and password and {"type": auth_type, "password": adoption.add_secret("password", password)},
         "track_scripts": list(map(_declare_tracked, merge_blocks(body, "track_script"))),
         "preempt_delay": has_delay and int(delay),
-        "extra": _format_lines(body, *_DECLARED, *["preempt_delay"] * has_delay),
+        "extra": adoption.hide_secrets(_format_lines(body, *_DECLARED, *["preempt_delay"] * has_delay)),
     }
     return {
         "name": router["name"],

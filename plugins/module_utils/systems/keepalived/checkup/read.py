@@ -27,7 +27,7 @@ from ..state import DEFAULT_CONFIG_DIR, parse_options, read_state
 from ..types import FileSummary, State
 from ..validate import describe_file, find_blocked_scripts
 
-_NOTIFY_KEYWORDS = ("notify", "notify_master", "notify_backup", "notify_fault", "notify_stop")
+NOTIFY_KEYWORDS = ("notify", "notify_master", "notify_backup", "notify_fault", "notify_stop")
 
 
 class Details(FileSummary):
@@ -154,7 +154,7 @@ def check_scripts(document: Document) -> Iterator[str]:
     """Yield why notify scripts cannot run, and the scripts that enable_script_security forbids to root."""
     settings = merge_blocks(document.statements, "global_defs")
     default_user = get_value(settings, "script_user", "keepalived_script" if has_user("keepalived_script") else "root")
-    notifications = find_all(walk_statements(document.statements), *_NOTIFY_KEYWORDS)
+    notifications = find_all(walk_statements(document.statements), *NOTIFY_KEYWORDS)
     scripts = [(line, "".join(line.words[2:3]) or default_user) for line in notifications]
     for check in find_all(document.statements, "vrrp_script"):
         scripts += [(line, get_value(check.block, "user", default_user)) for line in find_all(check.block, "script")]
