@@ -21,7 +21,7 @@ extends_documentation_fragment: [ansible.builtin.default_callback, ansible.built
 import threading
 from typing import TYPE_CHECKING, Any, Optional
 
-from ansible import constants
+from ansible import constants, context
 from ansible.executor.stats import AggregateStats
 from ansible.playbook.task import Task
 from ansible.plugins.callback.default import CallbackModule as DefaultCallback
@@ -86,8 +86,9 @@ class CallbackModule(DefaultCallback):
     def _end_task(self) -> None:
         if self._timer:
             self._timer.cancel()
+        word = "would change" if context.CLIARGS.get("check") else "changed"
         for name, hosts in self._changed_hosts.items():
-            self._display.display(f"changed: [{', '.join(sorted(hosts))}] {name}", color=constants.COLOR_CHANGED)
+            self._display.display(f"{word}: [{', '.join(sorted(hosts))}] {name}", color=constants.COLOR_CHANGED)
         self._changed_hosts = {}
 
     def v2_runner_on_ok(self, result: TaskResult) -> None:
