@@ -142,7 +142,8 @@ def check_health(states: Mapping[str, State]) -> Health:
     problems += [f"a session of {path} does not reach all Tomcats. Run steadfast.ha.checkup" for path in lost]
     problems = problems or _check_service(states)
     parts = {
-        "Applications": sorted({f"{path}/" for instance in instances.values() for path in instance["serves"]}),
+        "Applications": sorted({f"{path}/" for instance in instances.values() for path in instance["serves"]})
+        or ["none checked"],
         "Tomcats": list(instances),
         "Balancers": [host for host, balancer in balancers.items() if balancer["running"]],
     }

@@ -23,6 +23,7 @@ from module_utils.systems.tomcat.checkup.adopt import adopt_cluster
 from module_utils.systems.tomcat.checkup.rules import RULES
 from module_utils.systems.tomcat.discovery.apache import read_apache
 from module_utils.systems.tomcat.discovery.tomcats import FoundTomcat
+from module_utils.systems.tomcat.health import check_health
 from module_utils.systems.tomcat.rollout import Rollout
 from module_utils.systems.tomcat.system import TOMCAT
 from tomcat_cluster import NEW_NODE, QuickRun, get_instance, get_workers
@@ -294,3 +295,7 @@ def test_a_port_of_catalina_properties_is_written_out(tmp_path: Path) -> None:
         (tmp_path / host / "conf/catalina.properties").write_text("ajp.port=8009\n")
     rendered = render_adopted(tmp_path, *build(tmp_path, {"${ajp}": "${ajp.port}"}))
     assert 'port="8009"' in get_instance(rendered, "app2")["server_xml"]["text"]
+
+
+def test_a_summary_does_not_deny_applications_that_are_left_alone() -> None:
+    assert check_health({}).summary.startswith("Applications: none checked.")

@@ -234,7 +234,7 @@ def _write_out_properties(tomcat: FoundTomcat) -> tuple[str, list[str]]:
         return f"{match[1] or ''}{html.escape(value)}"
 
     pattern = re.compile(r"""((?:address|host|bind)=["'])?\$\{([\w.-]+)(?::-[^}]*)?\}""")
-    for element in ("Server", "Connector", "Cluster", "Receiver", "Membership", "Member", "LocalMember"):
+    for element in "Server Connector Cluster Receiver Membership Member LocalMember Transport Interceptor".split():
         text = edit_tags(text, element, lambda tag: pattern.sub(write_out, tag))
     return text, sorted(names)
 
