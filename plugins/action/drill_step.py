@@ -60,6 +60,7 @@ class ActionModule(ActionBase):
         self._machine, phase = load_machine(), Phase(name)
         host = str(self._task.delegate_to or CONTROLLER)
         if self._machine.phase is phase and self._machine.pending[:1] == [host]:
+            self._watch_connection()
             handle_reply(self._machine, self._execute_request(build_request(self._machine), host), self._assess)
             for message in self._machine.messages:
                 if phase is Phase.PLAN:
@@ -100,6 +101,15 @@ class ActionModule(ActionBase):
         if not machine.settings.may_break and not self._is_check_mode():
             _stop_play("Nothing was broken, and nothing is proven. To run these drills, add -e drill_confirm=yes.")
         return {"verdicts": machine.verdicts, "report_dir": machine.report_dir}
+
+    def _watch_connection(self) -> None:
+        """Keep SSH from waiting for hours for a node that is reset in the middle of a call."""
+        connection = self._connection
+        if connection.transport == "ssh":
+            options = connection.get_option("ssh_extra_args") or ""
+            connection.set_option("ssh_extra_args", f"{options} -o ServerAliveInterval=10")
+            if self._machine.phase is Phase.CHECK and not self._machine.measurement_count:
+                connection.reset()  # An earlier run may have left a shared connection without that option.
 
     def _is_check_mode(self) -> bool:
         return bool(self._task.check_mode or self._task_vars["ansible_check_mode"])

@@ -61,6 +61,10 @@ ports:
   description: The TCP ports that are open on all addresses.
   type: list
   returned: success
+systems:
+  description: The systems of this collection that run on the node.
+  type: list
+  returned: success
 host_name:
   description: The name of the machine.
   type: str
@@ -96,6 +100,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.host import network, 
 from ansible_collections.steadfast.ha.plugins.module_utils.host.listeners import read_listeners
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process_unit import attach_process, notice_exit
+from ansible_collections.steadfast.ha.plugins.module_utils.host.running_systems import list_running_systems
 
 
 def run_shell(module: AnsibleModule, command: str) -> tuple[int, str, str]:
@@ -163,6 +168,7 @@ def main() -> None:
         changed=has_started or bool(params["heal_command"] or params["process"]),
         addresses=[entry["address"] for name, entries in interfaces.items() if name != "lo" for entry in entries],
         ports=sorted({entry["port"] for entry in everywhere if entry["protocol"] == "tcp"}),
+        systems=list_running_systems(),
         host_name=os.uname().nodename,
         has_started=has_started,
         has_waited=has_waited,

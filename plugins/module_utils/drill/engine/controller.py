@@ -18,7 +18,7 @@ from .client import describe_client, list_probes
 from .names import find_missing_names
 from .series import format_title, suggest_word
 from .state import Machine, Measurement, Phase
-from .steps import PlannedStep, find_data_risk, has_local_standby, plan_steps
+from .steps import PlannedStep, describe_other_systems, find_data_risk, has_local_standby, plan_steps
 from .types import Assess, DrillError, Reply, Request
 
 _GOOD = ("pass", "measured")
@@ -44,6 +44,8 @@ def finish_plan(machine: Machine, _assess: Assess) -> Phase:
     rows = [[planned.title, planned.target, _describe_effect(planned)] for planned in steps]
     lines += ["", format_table(["FAULT", "NODE (NOW)", "CLIENTS NOTICE"], rows)]
     lines += ["", profile.warning] if profile and profile.warning else []
+    if warnings := describe_other_systems(settings, cluster, steps):
+        lines += ["", *warnings]
     if profile and profile.processes:
         lines += [
             "",

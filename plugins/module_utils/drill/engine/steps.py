@@ -151,6 +151,20 @@ def find_data_risk(planned: PlannedStep, cluster: Cluster) -> str:
     return cluster.profile.data_risk if cluster.profile and planned.fault in _SPLITS else ""
 
 
+def describe_other_systems(settings: Settings, cluster: Cluster, steps: Sequence[PlannedStep]) -> list[str]:
+    """Return a warning for each node that also runs other systems, if a step breaks more than one unit."""
+    if not settings.system or all(planned.fault in (*_UNIT_FAULTS, "heal") for planned in steps):
+        return []
+    # Not only the present targets: the holder changes during a series.
+    others = {node: sorted(set(facts.get("systems", ())) - {settings.system}) for node, facts in cluster.facts.items()}
+    return [
+        f"WARNING: {node} also runs {', '.join(names)}. Its loss interrupts their clients, too"
+        f"{', and Pacemaker may fence it' * ('pacemaker' in names)}. To spare them: -e drill_fault=service_stop"
+        for node, names in others.items()
+        if names
+    ]
+
+
 def has_local_standby(planned: PlannedStep, cluster: Cluster) -> bool:
     """Return whether a step concerns only one of the members that share the only machine."""
     profile = cluster.profile

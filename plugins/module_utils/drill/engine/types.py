@@ -146,6 +146,7 @@ class NodeFacts(TypedDict, total=False):
 
     addresses: list[str]
     ports: list[int]
+    systems: list[str]
     host_name: str
     has_started: bool
     has_waited: bool

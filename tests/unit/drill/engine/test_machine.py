@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 from drill_world import POWER, PROFILE, SILENCE, VIP, World
 
-from drill.engine.controller import find_failure
+from drill.engine.controller import find_failure, finish_plan
 from drill.engine.series import group_steps
 from drill.engine.types import Assessment, DrillError, Reply, Request
 from drill.profile import NO_OUTAGE, Bound, Effect, ModuleCall, Profile
@@ -376,3 +376,13 @@ def test_the_cluster_forgets_a_check_that_has_timed_out_because_its_daemon_was_f
     world.play(drills=group_steps([{"fault": "freeze", "target": "other"}]))
     commands = {host: request.node.get("heal_command") for host, request in world.requests if request.node}
     assert subprocess.check_output(["sh", "-c", str(commands["n2"])], text=True) == "forget\n"
+
+
+def test_the_plan_warns_of_other_systems_on_the_nodes() -> None:
+    machine = World().play(may_break=False)
+    machine.cluster.facts["n1"]["systems"] = [machine.settings.system, "pacemaker"]
+    finish_plan(machine, None)
+    assert "n1 also runs pacemaker. Its loss interrupts their clients, too, and Pacemaker may" in machine.messages[-1]
+    del machine.queue[1:]
+    finish_plan(machine, None)
+    assert "also runs" not in machine.messages[-1]

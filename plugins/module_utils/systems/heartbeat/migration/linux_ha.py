@@ -21,7 +21,8 @@ from ..status import SCHEMA_VERSION, GroupStatus, Status
 _SOCKET = "/run/heartbeat/register"
 _FIFO = "/var/lib/heartbeat/fifo"
 #: the one file in its state directory that only our daemon uses
-OUR_STATE = ("/var/lib/heartbeat/memory.json", "/var/lib/heartbeat/services.json", "/var/lib/heartbeat/bytecode")
+OUR_STATE = ("/var/lib/heartbeat/memory.json", "/var/lib/heartbeat/services.json")
+OUR_BYTECODE = "/var/lib/heartbeat/bytecode"
 _UNITS = ("/usr/lib/systemd/system/heartbeat.service", "/lib/systemd/system/heartbeat.service")
 #: lines of a unit that are right for one of the two daemons only
 _DAEMON_SPECIFIC_SETTING = re.compile(r"(?m)^\s*(ExecStart|ExecStop|ExecReload|Type|PIDFile)\s*=")
