@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Edits a server.xml that somebody else has written. Comments and line numbers stay."""
+"""Edits a server.xml that the role did not write. Comments and line numbers stay."""
 
 from __future__ import annotations
 
