@@ -7,9 +7,11 @@ Every host has to fail, so that a rescue goes on with all of them. With ``run_on
 
 from __future__ import annotations
 
+import os
 import time
 from typing import NoReturn, Optional, TypedDict
 
+from ansible import constants
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 
@@ -42,8 +44,24 @@ class ActionModule(ActionBase):
         reason = self.validate_argument_spec(argument_spec={"msg": {"type": "str", "required": True}})[1]["msg"]
         if task_vars is None:
             raise StopError(reason)
-        first_host, *other_hosts = list_batch(task_vars["ansible_play_batch"], task_vars.get("__maintain_stage"))
-        if task_vars["inventory_hostname"] != first_host:
+        host = task_vars["inventory_hostname"]
+        batch = list_batch(task_vars["ansible_play_batch"], task_vars.get("__maintain_stage"))
+        first_host, *other_hosts = batch or [host]
+        first_host = self._agree_on_host(first_host)
+        if host != first_host:
             raise StopError(f"{STOPS_ON_ALL_HOSTS} {first_host} has the reason.")
         time.sleep(min(_DELAY_PER_HOST_S * len(other_hosts), _LONGEST_DELAY_S))
         raise StopError(reason)
+
+    def _agree_on_host(self, proposal: str) -> str:
+        """Return the host that was proposed first in this task.
+
+        A host that has waited for a free fork sees another batch: the hosts that have failed are gone from it.
+        Ansible removes the directory at the end of the run.
+        """
+        link = os.path.join(constants.DEFAULT_LOCAL_TMP, f"steadfast-stop-{self._task._uuid}")
+        try:
+            os.symlink(proposal, link)
+        except FileExistsError:
+            return os.readlink(link)
+        return proposal

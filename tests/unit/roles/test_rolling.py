@@ -29,7 +29,7 @@ TASKS = {
 
 
 def run_rolling_change(
-    directory: Path, failing: str = "", losing: str = "", is_rescued: bool = False
+    directory: Path, failing: str = "", losing: str = "", is_rescued: bool = False, forks: int = 5
 ) -> tuple[int, str, list[str]]:
     """Return the exit code, the output, and the messages of the task files in their order."""
     for name, tasks in TASKS.items():
@@ -48,7 +48,8 @@ def run_rolling_change(
         "cluster_system": "invented", "cluster_tasks": ["rolling"], "__invented_plan": {"turns": turns},
         "__cluster_system_tasks": str(directory), "failing": failing, "losing": losing,
     }  # fmt: skip
-    result = conftest.ansible_playbook("-i", "hosts.json", "play.json", "-e", json.dumps(variables), cwd=directory)
+    arguments = ["-i", "hosts.json", "play.json", "-e", json.dumps(variables), f"--forks={forks}"]
+    result = conftest.ansible_playbook(*arguments, cwd=directory)
     lines = [
         line.strip().removeprefix("msg: ").removeprefix('"msg": ').strip('"') for line in result.stdout.splitlines()
     ]
@@ -66,18 +67,19 @@ def test_the_hosts_take_turns_in_the_order_of_the_plan(tmp_path: Path) -> None:
 
 
 def test_a_failure_stops_all_hosts_and_says_how_far_the_change_has_come(tmp_path: Path) -> None:
-    code, output, messages = run_rolling_change(tmp_path, failing="alpha")
+    code, output, messages = run_rolling_change(tmp_path, failing="alpha", forks=1)
     assert (code != 0, messages) == (True, list_messages("gamma", "alpha")[:-1]), output
     reason = "the change of alpha failed at the task 'Break': on purpose -- Done: gamma. Not touched: beta."
     # YAML doubles quotation marks.
     assert output.replace("''", "'").count(reason) == 1
-    assert output.count("Origin:") <= 1, "only the task Break may have an excerpt"
+    assert output.count("Origin:") <= 1, f"only the task Break may have an excerpt: {output}"
 
 
 def test_the_reason_in_the_result_of_a_turn_stops_all_hosts_and_is_printed_once(tmp_path: Path) -> None:
-    code, output, messages = run_rolling_change(tmp_path, failing="alpha quietly")
+    code, output, messages = run_rolling_change(tmp_path, failing="alpha quietly", forks=1)
     assert (code != 0, messages) == (True, list_messages("gamma", "alpha")), output
     assert (output.count("only once"), "the change of alpha failed on alpha: only once" in output) == (1, True), output
+    assert output.count("STOPPED") == 1, output
 
 
 def test_a_failure_stops_all_hosts_also_if_the_caller_rescues_them(tmp_path: Path) -> None:
