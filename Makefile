@@ -53,7 +53,7 @@ setup: prerequisites ## Make .venv with the pinned tools, link the checkout as s
 	@$(TOOLS)/venv
 
 ##@ Check
-.PHONY: test test-all records examples verbs estates machines selinux matrix matrix-sample lint ansible-lint unit plays rendered simulation integration soak fuzz bench compare-runs workflows sanity molecule format
+.PHONY: test test-all records examples verbs estates machines selinux matrix matrix-sample lint ansible-lint unit plays rendered simulation integration soak fuzz bench compare-runs role-times many-hosts workflows sanity molecule format
 # QUICK is `make test`, fastest first. EVERYTHING is for CI. `~`: in the background, with idle processor time.
 # `=`: two at a time, the longest first. Redis and Elasticsearch run alone: on a busy machine their probes see false outages.
 QUICK := setup build lint+unit ~ansible-lint simulation integration =scenario:heartbeat
@@ -123,6 +123,12 @@ bench: setup ## Run the benchmarks on an idle machine, and write docs/performanc
 
 compare-runs: $(BUILD) ## Processor time of a run with nothing to do, against a revision (root): make compare-runs REVISION=main [SYSTEM=heartbeat]
 	@$(AS_ROOT) $(PYTHON_ENV) $(TOOLS)/compare_runs.py $(or $(REVISION),HEAD) $(SYSTEM)
+
+role-times: $(BUILD) ## First run, second run and a change of the role keepalived, against a revision (root): make role-times REVISION=main [ROUNDS=3]
+	@$(AS_ROOT) env PYTHONPATH=$(TOOLS):molecule/lab $(PYTHON_ENV) tests/bench/role_times.py $(or $(REVISION),HEAD) $(ROUNDS:%=--rounds %)
+
+many-hosts: setup ## Time and memory of the controller with 10, 50 and 200 stand-in hosts: make many-hosts [SYSTEM=checkup] [HOSTS="10 50"]
+	@PYTHONPATH=$(TOOLS):plugins:tests/unit $(PYTHON_ENV) tests/bench/many_hosts.py $(SYSTEM:%=--role %) $(if $(HOSTS),--hosts $(HOSTS))
 
 workflows: ## Check the GitHub workflows with actionlint
 	@$(TOOLS)/workflows

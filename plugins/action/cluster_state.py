@@ -33,13 +33,21 @@ class ActionModule(StepAction):
             absent = params["absent_members"] if params else []
         query = StateQuery(params, self._get_variable, self.host, absent, request=self.request)
         expected, wait = self.arguments["expected"], self.arguments["wait"]
+        if complete := self.system.complete_expected:
+            expected = complete(
+                expected, lambda host: to_builtin(self.get_result("values")["by_host"][host]), self.host
+            )
         arguments = {**self.system.build_state_arguments(query), **expected, "wait": wait}
         started = time.time()
         state = self.run_module(f"steadfast.ha.{self.system.name}_info", arguments)
         # With this, the clocks of the nodes can be compared.
         state["read_between"] = [started, time.time()]
+        if state.get("failed"):
+            return state
+        if self.system.shorten_state:
+            state = self.system.shorten_state(state)
         # A state has parts of the running configuration, into which a user's template may have put secrets.
-        return state if state.get("failed") else {**state, "_ansible_no_log": self.is_hidden}
+        return {**state, "_ansible_no_log": self.is_hidden}
 
     def _read_removal(self) -> Arguments:
         """Ask the record of the node, and not the cluster: that may be broken, or half removed."""

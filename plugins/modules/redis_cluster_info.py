@@ -142,6 +142,9 @@ cluster:
       description: V(ok) when every instance that answers reports this, V(fail) otherwise.
       type: str
       sample: ok
+    reachable_count:
+      description: The number of instances that answer.
+      type: int
     slots_covered:
       description: Number of slots that have a master; 16384 are all.
       type: int

@@ -12,7 +12,7 @@ from ..module_utils.host.client import Answer
 from ..module_utils.pipeline import clients, node_ports, standby_config
 from ..module_utils.pipeline.errors import ValidationError
 from ..module_utils.pipeline.types import CommonState, Findings
-from .results import read_results
+from .results import list_hosts, read_results
 from .step import StepAction, StepResult
 from .variables import to_builtin
 
@@ -21,15 +21,20 @@ def ask_services(action: StepAction, state_variable: str) -> list[Answer]:
     """Return what this host gets as a client. No module runs if it has nothing to ask."""
     if not (action.system.list_offers or action.system.list_client_ports):
         return []
-    states = to_builtin(read_results(action, state_variable))
     try:
         declared = _read_client_ports(action)
     except ValidationError:
         return []  # The step that judges the answers reports it, once.
     if action.system.list_offers:
+        states = to_builtin(read_results(action, state_variable))
         endpoints = clients.list_endpoints(action.host, _list_offers(action, states), declared)
     else:
-        endpoints = node_ports.list_endpoints(action.host, _list_ports(action, states), declared)
+        ports = node_ports.read_preceding_ports(
+            action.host,
+            list_hosts(action),
+            lambda host: _list_ports(action, to_builtin(read_results(action, state_variable, [host]))),
+        )
+        endpoints = node_ports.list_endpoints(action.host, ports, declared)
     if not endpoints:
         return []
     result = action.run_module("steadfast.ha.cluster_client", {"endpoints": endpoints})
@@ -41,6 +46,8 @@ def ask_services(action: StepAction, state_variable: str) -> list[Answer]:
 
 def inspect_standby(action: StepAction, state_variable: str) -> StepResult:
     """Return ``config_tests`` and ``sockets`` of the module cluster_client, if this host would take over a service."""
+    if not action.system.list_offers:
+        return {}
     offers = _list_offers(action, to_builtin(read_results(action, state_variable)))
     units = standby_config.list_units(action.host, offers)
     has_services = any(offer["listeners"] for host, held in offers.items() if host != action.host for offer in held)

@@ -23,11 +23,15 @@ _FREE_STRATEGIES = ("free", "host_pinned")
 _ADDRESS_VARIABLES = ("ansible_host", "node_cluster_address")
 
 
+def list_hosts(action: StepAction) -> list[str]:
+    """Return the hosts that run this task together."""
+    return list_batch(action.task_vars["ansible_play_batch"], action.task_vars.get("__maintain_stage"))
+
+
 def read_results(action: StepAction, variable: str, hosts: Optional[Iterable[str]] = None) -> dict[str, Result]:
     """Return host -> registered result, for the hosts on which that task has succeeded. The default is the batch."""
     hostvars = action.task_vars["hostvars"]
-    if hosts is None:
-        hosts = list_batch(action.task_vars["ansible_play_batch"], action.task_vars.get("__maintain_stage"))
+    hosts = list_hosts(action) if hosts is None else hosts
     results = {str(host): hostvars[host].get(variable) for host in hosts if host in hostvars}
     return {
         host: to_builtin(result)

@@ -7,7 +7,7 @@ A node's own request passes no firewall and no cable, so it does not show that c
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 
 from ..host.client import Answer, Endpoint
 from .clients import VARIABLE, Declared
@@ -15,6 +15,19 @@ from .types import Findings
 
 #: running node -> where it waits for clients, without loopback
 Ports = Mapping[str, Sequence[Endpoint]]
+
+
+def read_preceding_ports(host: str, hosts: Iterable[str], read_ports: Callable[[str], Ports]) -> Ports:
+    """Return as much of the sorted ports of all hosts as ``list_endpoints`` needs for one of them.
+
+    That ends with the second serving node before it. If each node read all, the work would grow with their square.
+    """
+    ports = dict(read_ports(host))
+    for other in sorted(set(hosts) - {host}, key=lambda name: (name < host, name), reverse=True):
+        ports.update(read_ports(other))
+        if sum(bool(endpoints) for name, endpoints in ports.items() if name != host) > 1:
+            break
+    return {name: ports[name] for name in sorted(ports)}
 
 
 def list_endpoints(host: str, ports: Ports, declared: Declared) -> list[Endpoint]:

@@ -71,6 +71,11 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
 
     #: where the operator finds the logs, as in "See ... on these nodes"
     logs: str
+    #: For large clusters, in which a list of all members for each host would fill the controller's memory.
+    #: Return ``Plan.expected`` of a host, with what it needs of other hosts' values.
+    complete_expected: Optional[Callable[[Arguments, Callable[[str], ValuesT], str], Arguments]] = None
+    #: Return what the controller keeps of a state. A drill gets all of it.
+    shorten_state: Optional[Callable[[StateT], StateT]] = None
     #: validate: return the packages that this run would install on a node. The package manager is asked for them.
     list_packages: Optional[Callable[[ParamsT, ConfigT, ValidationT], Sequence[PackageRequest]]] = None
     #: For systems with VIPs: return what this node offers there. Another node then asks it as a client would.

@@ -4,7 +4,7 @@
 
 - name: Change masters, replicas and slots
   module_defaults:
-    group/steadfast.ha.redis_cluster: "{{ __redis_cluster_config.connection }}"
+    group/steadfast.ha.redis_cluster: "{{ __redis_cluster_connection }}"
   steadfast.ha.redis_cluster:
     state: "{{ __redis_cluster_config.goal.state }}"
     targets: "{{ __redis_cluster_config.goal.targets }}"

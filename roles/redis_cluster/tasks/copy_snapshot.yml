@@ -4,7 +4,7 @@
 
 - name: Restore the keys of one RDB snapshot
   module_defaults:
-    group/steadfast.ha.redis_cluster: "{{ __redis_cluster_config.connection }}"
+    group/steadfast.ha.redis_cluster: "{{ __redis_cluster_connection }}"
   block:
     - name: Upload the RDB file of the backup to a Redis node
       ansible.builtin.copy:

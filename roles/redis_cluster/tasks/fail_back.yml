@@ -5,12 +5,12 @@
 # An operator may have chosen this master.
 - name: Fail back to the restarted master {{ cluster_turn.name }}
   module_defaults:
-    group/steadfast.ha.redis_cluster: "{{ __redis_cluster_config.connection }}"
+    group/steadfast.ha.redis_cluster: "{{ __redis_cluster_connection }}"
   steadfast.ha.redis_cluster:
     state: failover
     targets: ["{{ cluster_turn.name }}"]
     target_role: master
-    nodes: "{{ cluster_turn.nodes }}"
+    nodes: "{{ __redis_cluster_nodes_in_turn }}"
   register: __redis_cluster_failback
   when: __redis_cluster_failover is changed  # noqa: no-handler - it has to happen within this turn
   failed_when: __redis_cluster_failback is failed and not redis_cluster_allow_unsafe_change | bool

@@ -4,7 +4,7 @@
 
 - name: Promote new instances, so that masters are spread evenly over the machines
   module_defaults:
-    group/steadfast.ha.redis_cluster: "{{ __redis_cluster_config.connection }}"
+    group/steadfast.ha.redis_cluster: "{{ __redis_cluster_connection }}"
   steadfast.ha.redis_cluster:
     state: spread
     targets: "{{ __redis_cluster_plan.details.new }}"

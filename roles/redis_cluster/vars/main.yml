@@ -24,3 +24,9 @@ __redis_cluster_labels: >-
 
 # The rendered files of this node, and the other arguments of its modules.
 __redis_cluster_config: "{{ __redis_cluster_render.config }}"
+# Only the values of the coordinator list all instances.
+__redis_cluster_coordinator: "{{ __redis_cluster_values.by_host[inventory_hostname].coordinator }}"
+__redis_cluster_nodes: "{{ __redis_cluster_values.by_host[__redis_cluster_coordinator].connection.nodes }}"
+__redis_cluster_connection: "{{ __redis_cluster_config.connection | combine({'nodes': __redis_cluster_nodes}) }}"
+# For the time of a restart, an instance with "role: replica" may take over, too.
+__redis_cluster_nodes_in_turn: "{{ __redis_cluster_nodes | map('combine', {'role': 'any'}) | list }}"

@@ -79,7 +79,8 @@ def has_failover(params: Params) -> bool:
 
 def has_members_down(cluster: RedisCluster) -> bool:
     """Return whether the run goes on without an absent member, or an instance that was stopped by hand."""
-    return any(node["is_down"] for node in cluster.values[cluster.shared_params["host"]]["connection"]["nodes"])
+    coordinator = cluster.values[cluster.shared_params["host"]]["coordinator"]
+    return any(node["is_down"] for node in cluster.values[coordinator]["connection"]["nodes"])
 
 
 def needs_snapshot(cluster: RedisCluster, instance: PlannedInstance) -> bool:
@@ -245,7 +246,7 @@ def _check_tls_ports(cluster: RedisCluster) -> list[str]:
 def _check_tls_switch_is_complete(cluster: RedisCluster, instances: Sequence[PlannedInstance]) -> list[str]:
     """Return an error if running members are outside of this run, and so would miss the change of TLS."""
     reports = [state["cluster"] for state in cluster.states.values() if state["cluster"]]
-    members = max((sum(node["reachable"] for node in report["nodes"].values()) for report in reports), default=0)
+    members = max((report["reachable_count"] for report in reports), default=0)
     if members <= sum(instance.state["running"] for instance in instances):
         return []
     return [

@@ -32,7 +32,7 @@ from .passwords import ADVISE_REVOKE, NO_PASSWORD
 from .risks import find_unneeded_consent
 from .starts import StartPlan
 from .topology.losses import COMMAND_LINE_REPAIRS
-from .types import NodeArgument, Preparation, Preview, RedisCluster, TlsSwitch, Values
+from .types import Preparation, Preview, RedisCluster, TlsSwitch, Values
 
 
 class Details(TypedDict, total=False):
@@ -302,15 +302,13 @@ def _describe_restart(cluster: RedisCluster, instance: PlannedInstance) -> Step:
 def _plan_turn(cluster: RedisCluster, instance: PlannedInstance) -> Turn:
     """Return the tasks for one instance in the rolling restart: fail over, restart, wait, fail back."""
     params, values = cluster.shared_params, cluster.values[instance.host]
-    # For the time of the restart, an instance with "role: replica" may take over, too.
-    nodes: list[NodeArgument] = [{**node, "role": "any"} for node in values["connection"]["nodes"]]
     expected = {**_build_health_arguments(values), "ports": [instance.port], "write_test": False}
     # Also a replica fails over: it may have become a master since the plan.
     tasks = ["fail_over"] if has_failover(params) else []
     tasks += ["snapshot_before_restart"] if needs_snapshot(cluster, instance) else []
     tasks += ["restart", "wait_unchecked" if params["allow_unsafe_change"] else "wait_healthy"]
     tasks += ["fail_back"] if has_failover(params) else []
-    arguments = {"name": instance.name, "port": instance.port, "nodes": nodes, "expected": expected}
+    arguments = {"name": instance.name, "port": instance.port, "expected": expected}
     return Turn(instance.name, {instance.host: arguments}, tasks)
 
 

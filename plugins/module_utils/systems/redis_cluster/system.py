@@ -4,6 +4,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
+
 from ...host.availability import PackageRequest, build_request
 from ...pipeline.system import System
 from ...pipeline.types import Arguments, StateQuery
@@ -28,6 +30,23 @@ def build_state_arguments(query: StateQuery[Params]) -> Arguments:
     return {"absent": list(query.absent), "ports": ports, "write_test": True, **query.params["layout"]}
 
 
+def complete_expected(expected: Arguments, get_values: Callable[[str], Values], host: str) -> Arguments:
+    """Return the arguments of a health check with all instances, which only the coordinator's values list."""
+    if "nodes" not in expected:
+        return expected
+    return {**expected, "nodes": get_values(get_values(host)["coordinator"])["connection"]["nodes"]}
+
+
+def shorten_state(state: State) -> State:
+    """Return a state whose report lists only the instances that do not answer. Plan and health need no others."""
+    if not state["cluster"]:
+        return state
+    report = state["cluster"].copy()
+    report["nodes"] = {name: node for name, node in report["nodes"].items() if not node["reachable"]}
+    report["shards"], report["restart_order"], report["masters_by_machine"] = [], [], {}
+    return {**state, "cluster": report}
+
+
 def list_packages(params: Params, node: NodeConfig, validation: Validation) -> list[PackageRequest]:
     """Return what the run installs on a node."""
     packages = node["server"]["packages"]
@@ -45,6 +64,8 @@ REDIS_CLUSTER: System[Params, State, Values, NodeConfig, Validation] = System(
     templates=[config.CONFIG, config.ACL, config.UNIT, config.TMPFILES],
     parse_params=parse_params,
     build_state_arguments=build_state_arguments,
+    complete_expected=complete_expected,
+    shorten_state=shorten_state,
     compute_values=compute_values,
     render_config=config.render_config,
     check_configs=check_configs,

@@ -204,6 +204,7 @@ class ClusterReport(TypedDict):
     created: bool
     state: str
     slots_covered: int
+    reachable_count: int
     problems: list[str]
     warnings: list[str]
     majority_machine: str
@@ -286,6 +287,7 @@ class Values(TypedDict):
     #: the passwords that stay valid until ``ha_revoke``, the newest last
     rotation: list[str]
     has_drained: bool
+    #: Only the coordinator has ``nodes`` in it, and ``stopped``: these lists grow with the cluster.
     connection: Connection
     goal: Goal
     #: the host that reads and changes the topology

@@ -44,15 +44,17 @@ def compute_values(cluster: RedisCluster) -> dict[str, Values]:
     has_unlinked = not all(instance["is_linked"] or name in left_stopped for name, instance in instances.items())
     is_applying = not operation and cluster.request.verb in ("", "restart", "rotate")
     needs_repair = operation == "present" and has_unlinked
+    coordinator, has_drained = _choose_coordinator(cluster), bool(list_drained(cluster.states))
+    stopped = [name for name, instance in instances.items() if instance["stopped"]]
     return {
         host: Values(
             password=password,
             rotation=rotation,
-            has_drained=bool(list_drained(cluster.states)),
-            connection=_build_connection(params, nodes),
+            has_drained=has_drained,
+            connection=_build_connection(params, nodes if host == coordinator else []),
             goal=goal,
-            coordinator=_choose_coordinator(cluster),
-            stopped=[name for name, instance in instances.items() if instance["stopped"]],
+            coordinator=coordinator,
+            stopped=stopped if host == coordinator else [],
             left_stopped=_list_ports_left_stopped(cluster, host),
             counts_keys=has_unlinked,
             manages_instances=is_declared and (is_applying or needs_repair),

@@ -51,6 +51,7 @@ def describe_cluster(
     topology = build_topology(views)
     states = {view.cluster.get("cluster_state") for view in views if not view.error}
     majority_risk = checks.find_majority_risk(desired, topology)
+    nodes = _report_nodes(topology, views)
     report = ClusterReport(
         created=bool(topology.list_serving_masters()),
         state="ok" if states == {"ok"} else "fail",
@@ -61,7 +62,8 @@ def describe_cluster(
         masters_by_machine=topology.count_masters_by_machine(),
         shards=checks.list_shards(topology),
         restart_order=checks.order_restarts(topology),
-        nodes=_report_nodes(topology, views),
+        nodes=nodes,
+        reachable_count=sum(node["reachable"] for node in nodes.values()),
     )
     return report, topology
 

@@ -1,0 +1,81 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Measures how the controller's processor time and memory grow with the number of hosts.
+
+The real roles run with ``--check``, on stand-ins. No time for connections or modules hides what the controller does.
+"""
+
+from __future__ import annotations
+
+import argparse
+import json
+import shutil
+import sys
+
+import stand_in_hosts
+from compare_runs import BIN, ROOT, run_command
+
+#: role -> its hosts, and what a complete run prints
+ROLES = {
+    "checkup": (stand_in_hosts.build_estate, "report.html"),
+    "redis_cluster": (stand_in_hosts.build_redis, "fail over, restart, fail back"),
+    "elasticsearch": (stand_in_hosts.build_elasticsearch, "To carry out this plan"),
+}
+_FACTS = {"os_family": "Debian", "distribution": "Debian", "distribution_major_version": "12", "interfaces": []}
+#: Linear growth: a host costs no more in a large run than in a smaller one. The fifth is for noise.
+LIMIT = 1.2
+#: In a process of its own, because the peak of memory is that of all earlier children.
+_MEASURE = """import os, sys
+_pid, status, usage = os.wait4(os.spawnv(os.P_NOWAIT, sys.argv[1], sys.argv[1:]), 0)
+print(usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024)
+sys.exit(bool(status))"""
+
+
+def measure_role(role: str, count: int) -> tuple[float, float]:
+    """Return the processor seconds of a run, and the MiB of its largest process. Exits if the run fails."""
+    directory, hosts = ROOT / "build" / "many-hosts" / role, stand_in_hosts.list_hosts(count)
+    shutil.rmtree(directory, ignore_errors=True)
+    directory.mkdir(parents=True)
+    inventory, (build_hosts, expected) = {}, ROLES[role]
+    for host, (variables, results) in zip(hosts, build_hosts(hosts)):
+        inventory[host] = {f"{role}_{name}": value for name, value in variables.items()}
+        (directory / f"{host}.json").write_text(json.dumps({**results, "setup": {"ansible_facts": _FACTS}}))
+    play = {"hosts": "all", "gather_facts": False, "connection": "local", "roles": [f"steadfast.ha.{role}"]}
+    (directory / "play.json").write_text(json.dumps([{**play, "vars": {"checkup_fail_on": "never"}}]))
+    (directory / "inventory.json").write_text(json.dumps({role: {"hosts": inventory}}))
+    output = run_command(
+        directory,
+        *(sys.executable, "-c", _MEASURE, BIN / "ansible-playbook", "--check", "-i", "inventory.json", "play.json"),
+        STAND_INS=str(directory),
+        ANSIBLE_CALLBACK_PLUGINS=str(ROOT / "tests" / "bench" / "callback"),
+        ANSIBLE_COLLECTIONS_PATH=str(ROOT / "collection"),
+        ANSIBLE_LOG_PATH=str(directory / "log"),
+        # Otherwise the time for polling depends on the load of the machine.
+        ANSIBLE_CONFIG=str(ROOT / "ansible.cfg"),
+        PYTHONPATH="",
+    )
+    if expected not in output or "does not understand" in output:
+        sys.exit(f"{role} has not done all its work. See {directory / 'log'}")
+    seconds, memory = map(float, output.split()[-2:])
+    return seconds, memory
+
+
+def main() -> int:
+    """Print a row for each run. Return 1 if a cost grows faster than the number of hosts."""
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--role", action="append", choices=ROLES)
+    parser.add_argument("--hosts", type=int, nargs="+", default=[10, 50, 200])
+    arguments, is_linear = parser.parse_args(), True
+    print("| role | hosts | processor time | for each host | memory |\n| --- | --- | --- | --- | --- |")
+    for role in arguments.role or ROLES:
+        shares: list[float] = []
+        for count in arguments.hosts:
+            seconds, memory = measure_role(role, count)
+            print(f"| {role} | {count} | {seconds:.0f} s | {seconds / count:.2f} s | {memory:.0f} MiB |", flush=True)
+            is_linear &= all(cost / count <= LIMIT * share for cost, share in zip((seconds, memory), shares))
+            shares = [seconds / count, memory / count]
+    return 0 if is_linear else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())
