@@ -24,6 +24,8 @@ class CheckResult(TypedDict, total=False):
     validation: CommonValidation
     reports: dict[str, UnitReport]
     availability: Availability
+    #: for the argument ``packages`` of SYSTEM_step, or empty
+    availabilities: list[Availability]
 
 
 class ActionModule(StepAction):
@@ -34,10 +36,13 @@ class ActionModule(StepAction):
         secrets = self._secrets = rendered["secrets"]
         validate = self.system.validate_on_controller
         validation = to_builtin(validate(rendered["config"])) if validate else None
+        # A first run makes its plan up to three times.
+        self._granted: list[PackageRequest] = to_builtin(self.get_result("validation").get("available_packages", []))
+        self._answers: list[tuple[PackageRequest, Availability]] = []
         if validation is None:
-            validation = self._run_check(f"{self.system.name}_step", config=rendered["config"])["validation"]
+            validation = self._validate_on_node(rendered["config"])
         missing_programs = self._test_units(rendered["units"], validation)
-        available_packages = self._check_packages(rendered["config"], validation)
+        self._check_packages(rendered["config"], validation)
         for key in ("errors", "warnings"):
             validation[key] = [mask_secrets(text, secrets) for text in validation[key]]
         validation["diffs"] = [mask_diff(diff, secrets) for diff in validation["diffs"]]
@@ -47,11 +52,22 @@ class ActionModule(StepAction):
             "changed": False,
             "validation": validation,
             "missing_programs": missing_programs,
-            "available_packages": available_packages,
+            "available_packages": self._granted,
             # Here, so that a run with nothing to do needs no further task to see that clients are served.
             "answers": ask_services(self, f"__{self.system.name}_state"),
             "_ansible_no_log": self.is_hidden,
         }
+
+    def _validate_on_node(self, config: object) -> CommonValidation:
+        module, list_packages = f"{self.system.name}_step", self.system.list_packages_while_listening
+        if not list_packages:
+            return self._run_check(module, config=config)["validation"]
+        requests = [request for request in list_packages(config) if request not in self._granted]
+        is_same_play = self.get_result("plan").get("play") == self.task_vars["ansible_play_name"]
+        earlier = to_builtin(self.get_result("validation").get("validation", {})) if is_same_play else {}
+        result = self._run_check(module, config=config, packages=requests, earlier=earlier)
+        self._answers = list(zip(requests, result["availabilities"]))
+        return result["validation"]
 
     def _run_check(self, module: str, **arguments: object) -> CheckResult:
         """Return the result of a module of this collection. If it fails, fail the task with a masked message."""
@@ -62,23 +78,21 @@ class ActionModule(StepAction):
         checked: CheckResult = to_builtin(result)
         return checked
 
-    def _check_packages(self, config: object, validation: CommonValidation) -> list[PackageRequest]:
-        """Add the packages that cannot be installed to the validation. Return the requests that are granted."""
+    def _check_packages(self, config: object, validation: CommonValidation) -> None:
+        """Add the packages that cannot be installed to the validation, and the other requests to the granted ones."""
         if not self.system.list_packages:
-            return []
+            return
         requests = self.system.list_packages(to_builtin(self.get_result("params")["params"]), config, validation)
-        # A first run makes its plan up to three times.
-        granted: list[PackageRequest] = to_builtin(self.get_result("validation").get("available_packages", []))
-        for request in (request for request in requests if request["packages"] and request not in granted):
-            availability = self._run_check("cluster_packages", **request)["availability"]
+        for request in (request for request in requests if request["packages"] and request not in self._granted):
+            answer = next((answer for asked, answer in self._answers if asked == request), None)
+            availability = answer or self._run_check("cluster_packages", **request)["availability"]
             errors, refresh_error = availability["errors"], availability["refresh_error"]
             remedies: list[Prerequisite] = ["repositories", "network"] if refresh_error else ["repositories"]
             validation["unmet"] += [{"prerequisites": remedies, "message": message} for message in errors]
             if refresh_error and not errors:
                 validation["warnings"].append(f"the packages were checked with lists that may be old: {refresh_error}")
             elif not errors:
-                granted.append(request)
-        return granted
+                self._granted.append(request)
 
     def _test_units(self, units: Sequence[RenderedFile], validation: CommonValidation) -> list[str]:
         """Add what systemd says about the user's units to the validation. Return the programs that it misses."""

@@ -68,19 +68,15 @@ availability:
   returned: success
 """
 
-import shutil
-import tempfile
 from collections.abc import Sequence
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.availability import (
-    Availability,
-    Manager,
     PackageRequest,
-    check_availability,
+    check_missing,
+    find_manager,
 )
-from ansible_collections.steadfast.ha.plugins.module_utils.host.package_managers import Apt, Dnf
-from ansible_collections.steadfast.ha.plugins.module_utils.host.packages import detect_os_family, find_missing
+from ansible_collections.steadfast.ha.plugins.module_utils.host.package_managers import Dnf
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.types import select_keys
 
@@ -97,27 +93,14 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    if not (shutil.which("apt-get") or shutil.which("dnf")):
-        module.fail_json(msg="This machine has neither apt nor dnf. Use Debian, Ubuntu or Enterprise Linux")
 
     def run(command: Sequence[str]) -> tuple[int, str, str]:
-        result: tuple[int, str, str] = module.run_command(["env", "LC_ALL=C", *command], expand_user_and_vars=False)
+        result: tuple[int, str, str] = module.run_command(list(command), expand_user_and_vars=False)
         return result
 
-    request, os_family = select_keys(PackageRequest, module.params), detect_os_family()
-    missing = find_missing(run, request["packages"], os_family)
-    manager: Manager = Apt(run) if os_family == "Debian" else Dnf(run)
-    availability = Availability(errors=[], refresh_error="", repository="")
     try:
-        if missing:
-            request["packages"] = {name: request["packages"][name] for name in missing}
-            with tempfile.TemporaryDirectory(prefix="steadfast-packages-") as directory:
-                if module.check_mode or request["url"]:
-                    manager.use_private_lists(directory, request["url"])
-                availability = check_availability(manager, request)
-            will_install = not module.check_mode and not availability["errors"]
-            if will_install and isinstance(manager, Apt) and (error := manager.wait_for_lock()):
-                availability["errors"].append(error)
+        manager, request = find_manager(run), select_keys(PackageRequest, module.params)
+        missing, availability = check_missing(run, manager, request, is_check_mode=module.check_mode)
         if module.params["prepare"] and availability["errors"]:
             module.fail_json(msg=" ".join(availability["errors"]))
         is_enabling = module.params["prepare"] and bool(availability["repository"])

@@ -2,13 +2,13 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Module cluster_uninstall: records what a node has before a system comes, and returns the node to that."""
+"""Module cluster_uninstall: returns a node to what it had before a system."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: cluster_uninstall
-short_description: Record what a node had before a system, or return it to that
+short_description: Return a node to what it had before a system
 version_added: 0.2.0
 description:
   - Internal. The roles of this collection use it.
@@ -28,15 +28,15 @@ options:
     required: true
   step:
     description:
-      - V(record) comes before a change. V(secrets) is for a node that has left its cluster.
+      - V(secrets) is for a node that has left its cluster.
       - An uninstall takes V(read), V(prepare), V(stop) and V(remove). All nodes finish a step before the next begins.
     type: str
-    choices: [record, secrets, read, prepare, stop, remove]
+    choices: [secrets, read, prepare, stop, remove]
     required: true
   footprint:
     description:
       - See C(Footprint) in C(plugins/module_utils/uninstall/types.py).
-      - Steps other than V(record) use it only if the node has no record of the system.
+      - It is used only if the node has no record of the system.
     type: dict
     default: {}
   delete_data:
@@ -72,7 +72,7 @@ from collections.abc import Sequence
 from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError, Run
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import ENV, HostError, Run
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT, ValidationError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.tools import Tools
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.node import apply as node_apply
@@ -129,10 +129,6 @@ def remove_system(uninstall: Uninstall) -> None:
 
 def run_step(run: Run, step: str, system: str, footprint: Footprint, deletes_data: bool) -> UninstallState | StepResult:
     """Return the result of the module. Raises HostError, ValidationError and OSError."""
-    if step == "record":
-        record.record_system(run, system, footprint)
-        # Otherwise a node that the plan leaves alone would count as changed.
-        return {"changed": False}
     recorded = record.read_record()
     if step == "secrets":
         own = recorded.systems[system].footprint if system in recorded.systems else footprint
@@ -152,7 +148,7 @@ def run_step(run: Run, step: str, system: str, footprint: Footprint, deletes_dat
 
 def main() -> None:
     """Run the module."""
-    steps = ["record", "secrets", "read", "prepare", "stop", "remove"]
+    steps = ["secrets", "read", "prepare", "stop", "remove"]
     module = AnsibleModule(
         argument_spec={
             "system": {"type": "str", "required": True},
@@ -167,7 +163,7 @@ def main() -> None:
     os.umask(0o022)
 
     def run(command: Sequence[str]) -> tuple[int, str, str]:
-        result: tuple[int, str, str] = module.run_command([*node_state.ENV, *command], expand_user_and_vars=False)
+        result: tuple[int, str, str] = module.run_command([*ENV, *command], expand_user_and_vars=False)
         return result
 
     params = module.params

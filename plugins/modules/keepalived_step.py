@@ -21,6 +21,15 @@ options:
     description: The result of M(steadfast.ha.cluster_render) for this node.
     type: dict
     required: true
+  earlier:
+    description: The validation for an earlier plan of this play. The node does not listen again for its ids.
+    type: dict
+    default: {}
+  packages:
+    description: Arguments of M(steadfast.ha.cluster_packages). A node without keepalived checks them while it listens.
+    type: list
+    elements: dict
+    default: []
 notes:
   - Needs root. In check mode, checked services need not be installed yet.
 """
@@ -36,26 +45,54 @@ validation:
   description: See C(Validation) in C(plugins/module_utils/systems/keepalived/types.py).
   type: dict
   returned: success
+availabilities:
+  description: The answer for each of O(packages). Empty if keepalived is installed.
+  type: list
+  elements: dict
+  returned: success
 """
 
 import os
+from collections.abc import Sequence
+from concurrent.futures import ThreadPoolExecutor
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.host.availability import check_missing, find_manager
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.keepalived.validate import validate_node
 
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(argument_spec={"config": {"type": "dict", "required": True}}, supports_check_mode=True)
+    module = AnsibleModule(
+        argument_spec={
+            "config": {"type": "dict", "required": True},
+            "earlier": {"type": "dict", "default": {}},
+            "packages": {"type": "list", "elements": "dict", "default": []},
+        },
+        supports_check_mode=True,
+    )
     if os.geteuid():
         module.fail_json(msg=NEEDS_ROOT)
-    validation = validate_node(
-        lambda command: module.run_command(list(command), expand_user_and_vars=False),
-        module.params["config"],
-        module.check_mode,
-    )
-    module.exit_json(changed=False, validation=validation)
+
+    def run(command: Sequence[str]) -> tuple[int, str, str]:
+        result: tuple[int, str, str] = module.run_command(list(command), expand_user_and_vars=False)
+        return result
+
+    config, free_ids = module.params["config"], module.params["earlier"].get("free_ids", [])
+    requests = [] if os.path.exists(config["binary"]) else module.params["packages"]
+    try:
+        with ThreadPoolExecutor(1) as pool:
+            checks = [
+                pool.submit(check_missing, run, find_manager(run), request, is_check_mode=module.check_mode)
+                for request in requests
+            ]
+            validation = validate_node(run, config, module.check_mode, free_ids)
+        availabilities = [check.result()[1] for check in checks]
+    except (HostError, OSError) as error:
+        module.fail_json(msg=str(error))
+    module.exit_json(changed=False, validation=validation, availabilities=availabilities)
 
 
 if __name__ == "__main__":

@@ -54,8 +54,8 @@ from collections.abc import Callable, Sequence
 from typing import Optional
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.node import apply, rollback, state
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import ENV, HostError
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.node import apply, rollback
 
 
 def main() -> None:
@@ -74,7 +74,7 @@ def main() -> None:
     os.umask(0o022)
 
     def run(command: Sequence[str]) -> tuple[int, str, str]:
-        result: tuple[int, str, str] = module.run_command([*state.ENV, *command], expand_user_and_vars=False)
+        result: tuple[int, str, str] = module.run_command([*ENV, *command], expand_user_and_vars=False)
         return result
 
     steps: dict[str, Callable[[], Optional[list[str]]]] = {

@@ -56,7 +56,7 @@ problems:
 import os
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError, poll
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import ENV, HostError, poll
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.node import health, state
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.node.types import State
@@ -73,7 +73,7 @@ def main() -> None:
 
     def read() -> State:
         node = state.read_state(
-            lambda command: module.run_command([*state.ENV, *command], expand_user_and_vars=False),
+            lambda command: module.run_command([*ENV, *command], expand_user_and_vars=False),
             module.params["requested"],
         )
         return {**node, "problems": health.find_node_problems(node)}

@@ -42,4 +42,7 @@ def add_recording(action: StepAction, cluster: AnyCluster, plan: Result) -> Resu
         packages = {*own.packages, *(name for request in requests for name in request["packages"])}
         own = dataclasses.replace(own, addresses=sorted({*own.addresses, *vips}), packages=sorted(packages))
         footprints[host] = to_builtin(dataclasses.asdict(own))
+    if action.task_vars.get("__cluster_is_replanning"):
+        is_recorded = to_builtin(action.get_result("plan").get("footprints")) == footprints
+        lists = [] if is_recorded else lists
     return {**plan, **{key: ["record_before", *plan[key]] for key in lists}, "footprints": footprints}

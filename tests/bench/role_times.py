@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import argparse
 import json
+import shutil
 import statistics
 import time
 from pathlib import Path
@@ -56,6 +57,10 @@ def measure_tree(tree: Path) -> dict[str, float]:
     example = Example("readme", "times")
     try:
         example.boot()
+        for node in example.nodes:
+            run_command(ROOT, "molecule/lab/lab", "exec", "--lab", example.lab_name, node, "--", "apt-get", "update")
+        # Ansible would prefer a collection beside the playbook.
+        shutil.rmtree(example.directory / "collections")
         seconds = {run: measure_run(example, tree, run) for run in RUNS}
     finally:
         example.remove()

@@ -21,9 +21,11 @@ from pathlib import Path
 from types import CodeType
 from typing import Any
 
+import jinja2
 from ansible.executor import module_common
 from ansible.plugins import loader
 from ansible.plugins.callback import CallbackBase
+from ansible.release import __version__
 from ansible.utils.collection_loader import _collection_finder
 
 DOCUMENTATION = r"""
@@ -34,6 +36,7 @@ description: Caches the imports of modules and the compiled code of collections,
 """
 
 CACHE = Path(__file__).resolve().parents[3] / "build" / "bytecode" / "controller"
+_FILTERS = CACHE.parents[2] / "plugins" / "filter"
 _parse: Any = getattr(module_common, "_compile_module_ast", lambda _name, source: ast.parse(source))
 
 
@@ -66,6 +69,29 @@ def _compile_cached(source: str | bytes, filename: str, **options: Any) -> CodeT
     return marshal.loads(load_or_compute(filename, source, lambda: marshal.dumps(compile(source, filename, **options))))
 
 
+def _cache_templates() -> None:
+    """Cache what Jinja compiles. Only since 2.19: older versions evaluate constant expressions while they compile."""
+    bits = sys.modules.get("ansible._internal._templating._jinja_bits")
+    if not hasattr(bits, "_TemplateCompileContext") or not hasattr(bits, "_TEMPLATE_OVERRIDE_FIELD_NAMES"):
+        return
+    compile_template = bits.AnsibleEnvironment.compile
+    # The code depends on which of our filters exist, and on the arguments that they ask for.
+    versions = [__version__, jinja2.__version__, [path.read_bytes() for path in sorted(_FILTERS.glob("*.py"))]]
+    version = hashlib.sha256(repr(versions).encode()).hexdigest()
+
+    def compile_cached(environment: Any, source: Any, *arguments: Any, **options: Any) -> Any:
+        if arguments or options:
+            return compile_template(environment, source, *arguments, **options)
+        context = bits._TemplateCompileContext.current(optional=True)
+        settings = [getattr(environment, name) for name in bits._TEMPLATE_OVERRIDE_FIELD_NAMES]
+        name = f"{version} {settings} {context and context.escape_backslashes}"
+        return marshal.loads(
+            load_or_compute(name, repr(source), lambda: marshal.dumps(compile_template(environment, source)))
+        )
+
+    bits.AnsibleEnvironment.compile = compile_cached
+
+
 class CallbackModule(CallbackBase):
     """Takes effect when it is loaded."""
 
@@ -82,6 +108,7 @@ class CallbackModule(CallbackBase):
             # Before 2.19 the file calls compile() itself, and only to find imports.
             module_common.compile = lambda source, name, _mode, _flags: _parse_imports_cached(name, source)
         _collection_finder.compile = _compile_cached
+        _cache_templates()
         # What nearly every task loads: once, before the forks.
         loader.filter_loader.get("bool")
         loader.test_loader.get("match")

@@ -5,10 +5,14 @@
 from __future__ import annotations
 
 import re
+import shutil
+import tempfile
 from collections.abc import Iterable, Sequence
 from typing import TypedDict, Union
 
 from .package_managers import Apt, Dnf
+from .packages import detect_os_family, find_missing
+from .process import HostError, Run
 
 Manager = Union[Apt, Dnf]
 
@@ -45,6 +49,35 @@ def build_request(
     return PackageRequest(
         packages=packages, repositories=list(repositories), repository_variable=repository_variable, url=url
     )
+
+
+def _in_english(run: Run) -> Run:
+    return lambda command: run(["env", "LC_ALL=C", *command])
+
+
+def find_manager(run: Run) -> Manager:
+    """Return the package manager of this machine. Raises HostError."""
+    if not (shutil.which("apt-get") or shutil.which("dnf")):
+        raise HostError("This machine has neither apt nor dnf. Use Debian, Ubuntu or Enterprise Linux")
+    return Apt(_in_english(run)) if detect_os_family() == "Debian" else Dnf(_in_english(run))
+
+
+def check_missing(
+    run: Run, manager: Manager, request: PackageRequest, *, is_check_mode: bool
+) -> tuple[list[str], Availability]:
+    """Return the packages that are not installed, and whether they can be. Raises HostError and OSError."""
+    missing = find_missing(_in_english(run), request["packages"], detect_os_family())
+    if not missing:
+        return [], Availability(errors=[], refresh_error="", repository="")
+    request = {**request, "packages": {name: request["packages"][name] for name in missing}}
+    with tempfile.TemporaryDirectory(prefix="steadfast-packages-") as directory:
+        if is_check_mode or request["url"]:
+            manager.use_private_lists(directory, request["url"])
+        availability = check_availability(manager, request)
+    will_install = not is_check_mode and not availability["errors"]
+    if will_install and isinstance(manager, Apt) and (error := manager.wait_for_lock()):
+        availability["errors"].append(error)
+    return missing, availability
 
 
 def check_availability(manager: Manager, request: PackageRequest) -> Availability:

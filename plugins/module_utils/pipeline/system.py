@@ -78,6 +78,9 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     shorten_state: Optional[Callable[[StateT], StateT]] = None
     #: validate: return the packages that this run would install on a node. The package manager is asked for them.
     list_packages: Optional[Callable[[ParamsT, ConfigT, ValidationT], Sequence[PackageRequest]]] = None
+    #: Whether SYSTEM_step spends time listening to the network. It then takes ``earlier``, its validation for an
+    #: earlier plan of this play, and ``packages``, the requests that this function returns. It checks them meanwhile.
+    list_packages_while_listening: Optional[Callable[[ConfigT], Sequence[PackageRequest]]] = None
     #: For systems with VIPs: return what this node offers there. Another node then asks it as a client would.
     list_offers: Optional[Callable[[StateT], Sequence[Offer]]] = None
     #: For systems without VIPs: return where this node waits for clients. Another node then asks it there.

@@ -3,7 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Record what the node has now, for an uninstall
-  steadfast.ha.cluster_uninstall:
+  steadfast.ha.cluster_record:
     system: "{{ cluster_system }}"
-    step: record
     footprint: "{{ __cluster_plan.footprints[inventory_hostname] }}"

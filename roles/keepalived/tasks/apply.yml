@@ -5,7 +5,7 @@
 # Afterwards the role cluster reloads or restarts the daemon.
 - name: Install the version in keepalived_version
   ansible.builtin.package:
-    name: "{{ __keepalived_package }}"
+    name: "{{ __keepalived_config.packages[0] }}"
   when: keepalived_version | length > 0
 
 - name: Keep a dated copy of a file that this role did not write

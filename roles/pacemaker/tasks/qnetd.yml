@@ -20,9 +20,8 @@
   tags: [install]
 
 - name: Record what the host has now, for an uninstall
-  steadfast.ha.cluster_uninstall:
+  steadfast.ha.cluster_record:
     system: qnetd
-    step: record
     footprint:
       units: ["{{ pacemaker_qnetd_service_name }}"]
       packages: "{{ pacemaker_qnetd_packages }}"

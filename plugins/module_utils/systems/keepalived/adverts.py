@@ -87,12 +87,10 @@ def describe_conflicts(
     return list(dict.fromkeys(errors))
 
 
-def find_id_conflicts(
-    new_routers: Sequence[Router], old_routers: Sequence[Router], member_addresses: Sequence[str], seconds: float
-) -> list[str]:
+def find_id_conflicts(new_routers: Sequence[Router], member_addresses: Sequence[str], seconds: float) -> list[str]:
     """Listen for ``seconds``, and return an error for each new id that a machine outside of the group uses."""
     interfaces = [name for _index, name in socket.if_nameindex()]
-    routers = [router for router in list_new_routers(new_routers, old_routers) if router["interface"] in interfaces]
+    routers = [router for router in new_routers if router["interface"] in interfaces]
     if seconds <= 0 or not routers:
         return []
     try:

@@ -301,5 +301,10 @@ def _describe_effect(cluster: KeepalivedCluster, host: str, is_all_at_once: bool
 
 def list_packages(_params: Params, config: Config, validation: Validation) -> list[PackageRequest]:
     """Return what the run installs on a node."""
+    return [] if validation["is_installed"] else list_needed_packages(config)
+
+
+def list_needed_packages(config: Config) -> list[PackageRequest]:
+    """Return what the run installs on a node that has no keepalived."""
     variables = "keepalived_packages or keepalived_version" if config["version"] else "keepalived_packages"
-    return [] if validation["is_installed"] else [build_request((config["packages"], variables))]
+    return [build_request((config["packages"], variables))]

@@ -252,6 +252,8 @@ class Validation(CommonValidation, Change, FileSummary):
     #: what the tag install has to add
     missing: list[str]
     new_addresses: list[AddressProbe]
+    #: the new virtual router ids that no other machine has advertised, with their interfaces and addresses
+    free_ids: list[str]
     #: whether the present file has text that the role did not write
     needs_backup: bool
 

@@ -22,7 +22,7 @@ from ...host.process import Run
 from ...host.scripts import find_missing_interpreter
 from ...pipeline.templates import format_location, mask_secrets
 from ...pipeline.types import Unmet
-from .adverts import find_id_conflicts
+from .adverts import find_id_conflicts, list_new_routers
 from .changes import RunningConfig, decide_change
 from .checks import find_direct_routing, find_maintenance_file, find_unchecked_instances
 from .config_test import has_user, run_config_test
@@ -30,7 +30,7 @@ from .file_rules import check_file
 from .header import parse_header
 from .parser import Document, find_all, find_last, get_value, merge_blocks, parse_config
 from .preprocessor import read_matching_files
-from .routers import list_passwords, list_vips, read_routers
+from .routers import Router, list_passwords, list_vips, read_routers
 from .state import Options, find_daemon, read_options
 from .types import Config, FileSummary, Validation
 from .weights import read_weighted_checks
@@ -44,8 +44,8 @@ _IS_MISSING = re.compile(r"(?i)not found|n.t exist|non-existent|unable to access
 _SECRET_KEYWORDS = ("auth_pass", "password", "checksum of the lines below")
 
 
-def validate_node(run: Run, config: Config, is_check_mode: bool) -> Validation:
-    """Return the validation of this node. Changes nothing."""
+def validate_node(run: Run, config: Config, is_check_mode: bool, free_ids: Sequence[str] = ()) -> Validation:
+    """Return the validation of this node. Changes nothing. ``free_ids`` are those of an earlier validation."""
     conf = config["conf"]
     unit = systemd.read_unit(run, f"{config['service_name']}.service", *_PROPERTIES)
     options = read_options(systemd.get_main_pid(unit) if systemd.is_running(unit) else 0, conf["path"])
@@ -67,7 +67,10 @@ def validate_node(run: Run, config: Config, is_check_mode: bool) -> Validation:
     if not is_installed and (other_binary := shutil.which("keepalived")):
         errors.append(f"keepalived_binary: {config['binary']} does not exist. Set it to {other_binary}")
     errors += [] if systemd.is_running(unit) else _check_other_daemon(config)
-    errors += find_id_conflicts(routers, old_routers, config["member_addresses"], config["listen_seconds"])
+    new_ids = _index_new_ids(run, routers, old_routers) if config["listen_seconds"] > 0 else {}
+    unheard = [router for name, router in new_ids.items() if name not in free_ids]
+    conflicts = find_id_conflicts(unheard, config["member_addresses"], config["listen_seconds"])
+    errors += conflicts
     new_addresses = network.probe_addresses(run, set(list_vips(routers)) - set(list_vips(old_routers)))
     warnings = [
         f"{probe['address']} is in no network of the node. Check it: clients need a route to it"
@@ -104,7 +107,18 @@ def validate_node(run: Run, config: Config, is_check_mode: bool) -> Validation:
         "is_installed": is_installed,
         "missing": missing,
         "new_addresses": new_addresses,
+        "free_ids": [] if conflicts else list(new_ids),
         "needs_backup": content not in ("", conf["content"]) and (header.is_edited or not header.shared_hash),
+    }
+
+
+def _index_new_ids(run: Run, routers: Sequence[Router], old_routers: Sequence[Router]) -> dict[str, Router]:
+    """Name each new id with the addresses of its interface: until the role node has set that up, it hears nothing."""
+    new_routers = list_new_routers(routers, old_routers)
+    interfaces = network.read_interfaces(run) if new_routers else {}
+    return {
+        f"{own['virtual_router_id']} IPv{own['family']} {own['interface']} {interfaces.get(own['interface'])}": own
+        for own in new_routers
     }
 
 

@@ -20,7 +20,7 @@ from ...host import network, systemd
 from ...host.files import read_text
 from ...host.machine import list_update_timers, read_machine_id
 from ...host.packages import detect_os_family, find_missing
-from ...host.process import Run
+from ...host.process import PATH, Run
 from ...host.selinux import has_selinux, read_path_aliases
 from ...pipeline.types import StateQuery
 from . import apply, host_firewall
@@ -30,9 +30,6 @@ from .types import Clock, Connection, Disk, Link, Needs, Params, Selinux, State
 
 #: has the scripts of a network change that is not confirmed yet
 GUARD_DIR = "/var/lib/steadfast-network"
-PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
-#: In front of each command: for English output, and for an exit code if the program is missing.
-ENV = ("env", f"PATH={PATH}", "LC_ALL=C")
 _PROGRAMS = ("nft", "chronyc", "semanage", "iscsiadm", "multipath")
 _DAEMONS = ("heartbeat", "keepalived", "corosync", "*redis*", "*elasticsearch*", "*tomcat*")
 _TIMERS = [timer for timers in updates.TIMERS.values() for timer in timers]
