@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import functools
 import ipaddress
 import re
 from collections import Counter
@@ -35,6 +36,7 @@ def find_clusters(
     return clusters
 
 
+@functools.cache
 def is_loopback(address: str) -> bool:
     """Return whether only the host itself can be reached at an address."""
     return ipaddress.ip_address(address).is_loopback

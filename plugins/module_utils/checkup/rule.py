@@ -46,7 +46,7 @@ class NotChecked:
 Outcome = Union[Evidence, NotChecked]
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, eq=False)
 class FoundCluster(Generic[DetailsT]):
     """Members that belong together by what they say."""
 
@@ -76,8 +76,9 @@ class FoundCluster(Generic[DetailsT]):
     def get_failure_domain(self, host: str) -> str:
         """Return the hosts that fail together with this one. If all do, a common rule says so; then only this one."""
         own = self.machines[host]["physical_id"]
-        together = [other for other in self.hosts if own and self.machines[other]["physical_id"] == own]
-        return " and ".join(together) if 0 < len(together) < len(self.hosts) else host
+        hosts = self.hosts
+        together = [other for other in hosts if own and self.machines[other]["physical_id"] == own]
+        return " and ".join(together) if 0 < len(together) < len(hosts) else host
 
     @property
     def others(self) -> list[Member[DetailsT]]:

@@ -58,9 +58,18 @@ class NodeLine:
         return f"{self.host}:{self.port}"
 
 
-def parse_nodes(text: str) -> tuple[NodeLine, ...]:
-    """Parse a reply to CLUSTER NODES, without unfinished handshakes. Raises ValueError with the bad line."""
-    lines = (_parse_line(line) for line in text.splitlines() if line.strip())
+def parse_nodes(text: str, parsed: dict[str, NodeLine] | None = None) -> tuple[NodeLine, ...]:
+    """Parse a reply to CLUSTER NODES, without unfinished handshakes. Raises ValueError with the bad line.
+
+    All members of a cluster report nearly the same. With one ``parsed`` for all their replies, they share equal lines.
+    """
+    parsed, lines = {} if parsed is None else parsed, []
+    for line in filter(str.strip, text.splitlines()):
+        words = line.split()
+        without_times = " ".join(words[:4] + words[6:])
+        if without_times not in parsed:
+            parsed[without_times] = _parse_line(line)
+        lines.append(parsed[without_times])
     return tuple(line for line in lines if "handshake" not in line.flags)
 
 

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import functools
 from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from ....checkup.rule import Evidence, FoundCluster, NotChecked, Outcome, Rule
@@ -11,7 +12,7 @@ from ....checkup.types import Member
 from .. import risks
 from ..memory import parse_size
 from ..parser import Config, Directive
-from ..replies import parse_nodes
+from ..replies import NodeLine, parse_nodes
 from ..topology import checks
 from ..topology.desired import Instance
 from ..topology.discovery import build_topology
@@ -25,11 +26,13 @@ _NODES = "CLUSTER NODES"
 _USABLE_MEMORY = 0.8
 
 
+@functools.lru_cache(maxsize=1)
 def merge_views(cluster: Cluster) -> Topology:
-    """Return the topology. Members that have answered are named by their labels."""
+    """Return the topology. Members that have answered are named by their labels. All rules share the result."""
     views = []
+    parsed: dict[str, NodeLine] = {}
     for member in _list_answering(cluster):
-        lines, info = parse_nodes(member.details["nodes"]), member.details["info"]
+        lines, info = parse_nodes(member.details["nodes"], parsed), member.details["info"]
         own = next(line for line in lines if line.is_myself)
         instance = Instance(member.label, own.host, own.port, cluster.get_failure_domain(member.host))
         views.append(View(own.address, member.label, instance, info=info, cluster=info, nodes=lines))

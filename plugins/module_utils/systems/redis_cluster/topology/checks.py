@@ -75,12 +75,11 @@ def knows_address(view: View, other: View) -> bool:
     """Return whether an instance knows another one by the address that it announces now."""
     own = other.myself
     hosts = (own.host, other.address.rpartition(":")[0])
-    return any(
-        # Behind address translation neither host fits. Then a link that works is the proof.
-        line.bus_port == own.bus_port and (line.host in hosts or (line.is_connected and not line.is_failing))
-        for line in view.nodes
-        if line.id == own.id
-    )
+    line = view.lines_by_id.get(own.id)
+    if line is None or line.bus_port != own.bus_port:
+        return False
+    # Behind address translation neither host fits. Then a link that works is the proof.
+    return line.host in hosts or (line.is_connected and not line.is_failing)
 
 
 def find_bus_problems(topology: Topology) -> list[str]:
@@ -89,7 +88,7 @@ def find_bus_problems(topology: Topology) -> list[str]:
     for member in running:
         unaware_names = [other.name for other in running if not knows_address(other.view, member.view)]
         cut_off_members = [
-            other for other in running for line in other.view.nodes if line.id == member.id and line.is_failing
+            other for other in running if (line := other.view.lines_by_id.get(member.id)) and line.is_failing
         ]
         if unaware_names:
             errors.append(f"{member.name} is not known at {member.address} to {', '.join(unaware_names)}. {RUN_FIX}")

@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from functools import cached_property
 from typing import Optional
 
 from ..replies import NodeLine
@@ -41,7 +42,12 @@ class View:
     missing_keys: int = 0
     """Number of keys that its master has and it lacks. Read only if it has unique keys."""
 
-    @property
+    @cached_property
+    def lines_by_id(self) -> dict[str, NodeLine]:
+        """The line of each member that it knows."""
+        return {line.id: line for line in self.nodes}
+
+    @cached_property
     def myself(self) -> NodeLine:
         """The instance's line about itself."""
         return next(line for line in self.nodes if line.is_myself)
