@@ -47,6 +47,7 @@
         group: "{{ redis_cluster_flavour }}"
         mode: "0640"
       loop: [tls.crt, tls.key]
+      diff: false
 
     - name: Run the role
       ansible.builtin.include_role:

@@ -252,6 +252,8 @@ def test_https_checks_the_certificate(start: Start, tmp_path: Path) -> None:
     thread = threading.Thread(target=server.serve_forever, daemon=True)
     thread.start()
     common = {"kind": "http", "target": "127.0.0.1", "port": server.server_address[1], "tls": True, "interval_ms": 100}
+    # This server makes one handshake at a time, and has no priority. Its speed is not what is tested.
+    common["timeout_ms"] = 10_000
     run = start(
         [
             {"name": "trusted", "ca_file": str(cert), **common},
@@ -259,7 +261,12 @@ def test_https_checks_the_certificate(start: Start, tmp_path: Path) -> None:
             {"name": "careless", "verify_tls": False, **common},
         ]
     )
-    time.sleep(1)
+
+    def has_answers() -> bool:
+        probes = read_recording_file(run.get_samples_path()).samples
+        return all(sum(sample.outcome is not Outcome.PENDING for sample in samples) >= 3 for samples in probes)
+
+    wait_until(has_answers)
     recording = read_samples(run)
     server.shutdown()
     server.server_close()
