@@ -56,9 +56,9 @@ setup: prerequisites ## Make .venv with the pinned tools, link the checkout as s
 .PHONY: test test-all records examples verbs estates machines selinux matrix matrix-sample lint ansible-lint unit plays rendered simulation integration soak fuzz bench compare-runs role-times many-hosts workflows sanity molecule format
 # QUICK is `make test`, fastest first. EVERYTHING is for CI. `~`: in the background, with idle processor time.
 # `=`: two at a time, the longest first. Redis and Elasticsearch run alone: on a busy machine their probes see false outages.
-QUICK := setup build lint+unit ~ansible-lint simulation integration =scenario:heartbeat
-REST := $(addprefix =scenario:,tomcat_mod_jk pacemaker keepalived tomcat_single_host \
-	heartbeat_interop) =matrix-sample scenario:elasticsearch@ansible=newest scenario:redis_cluster scenario:redis_single_host
+QUICK := setup build lint+unit ~ansible-lint ~simulation integration =scenario:heartbeat
+REST := $(addprefix =scenario:,tomcat_mod_jk pacemaker keepalived heartbeat_interop) \
+	=matrix-sample scenario:elasticsearch@ansible=newest scenario:redis_cluster
 # What needs only processor time, and has no timeout, fills the gaps of the stages that wait.
 BACKGROUND := ~ansible-lint ~sanity ~plays@ansible=newest ~simulation
 EVERYTHING := setup build lint+unit $(BACKGROUND) integration soak+fuzz =scenario:heartbeat $(REST)
@@ -67,7 +67,8 @@ SYSTEMS := heartbeat keepalived pacemaker elasticsearch tomcat_mod_jk redis_clus
 VERSIONS := plays plays@ansible=oldest rendered \
 	$(foreach line,oldest newest,$(SYSTEMS:%=scenario:%@ansible=$(line)@full=0@release=)) \
 	$(foreach major,7 8,scenario:elasticsearch@elasticsearch=$(major)@full=0@release=)
-SELDOM := workflows site =scenario:pacemaker_pair =scenario:heartbeat_devices =scenario:node =scenario:tutorials $(VERSIONS) examples verbs estates machines selinux matrix
+SELDOM := scenario:redis_single_host workflows site =scenario:tomcat_single_host \
+	=scenario:pacemaker_pair =scenario:heartbeat_devices =scenario:node =scenario:tutorials $(VERSIONS) examples verbs estates machines selinux matrix
 # With one of these, a stage would do less than its record says.
 NARROWING := ANSIBLE STEADFAST_ANSIBLE STEADFAST_IMAGE EXAMPLE SYSTEM CELL WITHOUT PLAY PYTEST_ADDOPTS
 test: ## Run the checks that a change must pass, fastest first; CI=1 adds the rest of the scenarios, and checks that take long

@@ -33,10 +33,9 @@ class ActionModule(StepAction):
             absent = params["absent_members"] if params else []
         query = StateQuery(params, self._get_variable, self.host, absent, request=self.request)
         expected, wait = self.arguments["expected"], self.arguments["wait"]
-        if complete := self.system.complete_expected:
-            expected = complete(
-                expected, lambda host: to_builtin(self.get_result("values")["by_host"][host]), self.host
-            )
+        if "nodes" in expected and self.system.list_expected_nodes:
+            values = self.get_result("values")["by_host"]
+            expected["nodes"] = self.system.list_expected_nodes(self.host, lambda host: to_builtin(values[host]))
         arguments = {**self.system.build_state_arguments(query), **expected, "wait": wait}
         started = time.time()
         state = self.run_module(f"steadfast.ha.{self.system.name}_info", arguments)

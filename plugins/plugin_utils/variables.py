@@ -75,6 +75,9 @@ def resolve_variables(options: Mapping[str, Option], task_vars: Variables, templ
     for name, option in options.items():
         if name not in task_vars:
             continue
+        if _is_final(option, task_vars[name]):
+            variables[name] = to_builtin(task_vars[name])
+            continue
         try:
             value = to_builtin(template(task_vars[name]))
         except Exception as error:  # A template can raise anything. The name of its variable is what helps.
@@ -92,6 +95,18 @@ def resolve_variables(options: Mapping[str, Option], task_vars: Variables, templ
             variables[name] = _drop_unset(option, value, result.validated_parameters[name])
     raise_errors(errors)
     return variables
+
+
+def _is_final(option: Option, value: object) -> bool:
+    """Return whether Jinja and the validator would leave a value as it is. Both are slow."""
+    kind = "" if "choices" in option else option.get("type")
+    if isinstance(value, str):
+        return kind in ("str", "path") and "{" not in value and not value.startswith("#jinja2:")
+    if isinstance(value, int):
+        return kind == ("bool" if isinstance(value, bool) else "int")
+    if isinstance(value, dict):
+        return kind == "dict" and not value and "options" not in option
+    return kind == "list" and isinstance(value, list) and not value
 
 
 def _check_strings(path: str, option: Option, value: object) -> list[str]:

@@ -23,7 +23,7 @@ ROOT = Path(__file__).resolve().parents[2]
 with warnings.catch_warnings():
     warnings.simplefilter("ignore")
     from ansible.parsing.dataloader import DataLoader
-    from ansible.plugins.loader import init_plugin_loader
+    from ansible.plugins.loader import filter_loader, init_plugin_loader, test_loader
     from ansible.template import Templar
 
     init_plugin_loader([str(ROOT / "collection")])
@@ -57,6 +57,8 @@ def _compile(environment: Any, source: Any, *arguments: Any, **keywords: Any) ->
 
 
 jinja2.Environment.compile = _compile
+# For each template and filter, Ansible searches its directories again.
+filter_loader.get, test_loader.get = cache(filter_loader.get), cache(test_loader.get)
 
 
 @contextmanager

@@ -16,7 +16,7 @@ import marshal
 import os
 import pickle
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from pathlib import Path
 from types import CodeType
 from typing import Any
@@ -37,6 +37,20 @@ description: Caches the imports of modules and the compiled code of collections,
 
 CACHE = Path(__file__).resolve().parents[3] / "build" / "bytecode" / "controller"
 _FILTERS = CACHE.parents[2] / "plugins" / "filter"
+_JINJA_FILTERS = (
+    "first",
+    "float",
+    "int",
+    "join",
+    "last",
+    "length",
+    "list",
+    "lower",
+    "replace",
+    "sort",
+    "string",
+    "trim",
+)
 _parse: Any = getattr(module_common, "_compile_module_ast", lambda _name, source: ast.parse(source))
 
 
@@ -92,6 +106,15 @@ def _cache_templates() -> None:
     bits.AnsibleEnvironment.compile = compile_cached
 
 
+def _cache_searches(plugin_loader: Any, names: Iterable[str]) -> None:
+    """Search once for these names of Jinja. Ansible goes through all its plugins before each use of them."""
+    search = plugin_loader.get
+    results = {name: search(name) for name in names}
+    plugin_loader.get = lambda name, *rest, **options: (
+        results[name] if name in results else search(name, *rest, **options)
+    )
+
+
 class CallbackModule(CallbackBase):
     """Takes effect when it is loaded."""
 
@@ -110,8 +133,8 @@ class CallbackModule(CallbackBase):
         _collection_finder.compile = _compile_cached
         _cache_templates()
         # What nearly every task loads: once, before the forks.
-        loader.filter_loader.get("bool")
-        loader.test_loader.get("match")
+        _cache_searches(loader.filter_loader, _JINJA_FILTERS)
+        _cache_searches(loader.test_loader, ("eq", "in", "mapping", "none", "string"))
         for name in ("env", "file", "template", "vars"):
             loader.lookup_loader.get(f"ansible.builtin.{name}", class_only=True)
         # Garbage collection in a forked process copies every memory page that it scans.

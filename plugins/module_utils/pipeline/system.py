@@ -72,8 +72,8 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     #: where the operator finds the logs, as in "See ... on these nodes"
     logs: str
     #: For large clusters, in which a list of all members for each host would fill the controller's memory.
-    #: Return ``Plan.expected`` of a host, with what it needs of other hosts' values.
-    complete_expected: Optional[Callable[[Arguments, Callable[[str], ValuesT], str], Arguments]] = None
+    #: Return the argument ``nodes`` in ``Plan.expected`` of a host, from the values of whichever host has that list.
+    list_expected_nodes: Optional[Callable[[str, Callable[[str], ValuesT]], Sequence[object]]] = None
     #: Return what the controller keeps of a state. A drill gets all of it.
     shorten_state: Optional[Callable[[StateT], StateT]] = None
     #: validate: return the packages that this run would install on a node. The package manager is asked for them.

@@ -16,7 +16,7 @@ from .health import check_health, find_stopped_members, list_drained, list_serve
 from .params import parse_params
 from .plan import plan_change
 from .rules import check_configs
-from .types import Layout, NodeConfig, Params, State, Validation, Values
+from .types import Layout, NodeArgument, NodeConfig, Params, State, Validation, Values
 from .uninstall import describe_footprint
 from .values import compute_values
 
@@ -30,11 +30,9 @@ def build_state_arguments(query: StateQuery[Params]) -> Arguments:
     return {"absent": list(query.absent), "ports": ports, "write_test": True, **query.params["layout"]}
 
 
-def complete_expected(expected: Arguments, get_values: Callable[[str], Values], host: str) -> Arguments:
-    """Return the arguments of a health check with all instances, which only the coordinator's values list."""
-    if "nodes" not in expected:
-        return expected
-    return {**expected, "nodes": get_values(get_values(host)["coordinator"])["connection"]["nodes"]}
+def list_expected_nodes(host: str, get_values: Callable[[str], Values]) -> list[NodeArgument]:
+    """Return all declared instances. Only the values of the coordinator list them."""
+    return get_values(get_values(host)["coordinator"])["connection"]["nodes"]
 
 
 def shorten_state(state: State) -> State:
@@ -64,7 +62,7 @@ REDIS_CLUSTER: System[Params, State, Values, NodeConfig, Validation] = System(
     templates=[config.CONFIG, config.ACL, config.UNIT, config.TMPFILES],
     parse_params=parse_params,
     build_state_arguments=build_state_arguments,
-    complete_expected=complete_expected,
+    list_expected_nodes=list_expected_nodes,
     shorten_state=shorten_state,
     compute_values=compute_values,
     render_config=config.render_config,

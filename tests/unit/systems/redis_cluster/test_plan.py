@@ -63,7 +63,7 @@ def make_plan(
         }
         for port, instance in instances.items():
             instance["data"] = dict(data).get(f"{host}:{port}")
-        report = {"problems": list(problems), "warnings": [], "nodes": {}}
+        report = {"problems": list(problems), "warnings": [], "nodes": {}, "reachable_count": 0}
         states[host] = make_state(running=True, instances=instances, cluster=report, problems=list(problems))
         validations[host] = {
             "instances": instances, "server": target, "is_installed": True, "support_files": [],
