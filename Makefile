@@ -65,21 +65,25 @@ EVERYTHING := setup build lint+unit $(BACKGROUND) integration soak+fuzz =scenari
 # Only in test-all.
 SYSTEMS := heartbeat keepalived pacemaker elasticsearch tomcat_mod_jk redis_cluster
 VERSIONS := plays plays@ansible=oldest rendered \
-	$(foreach line,oldest newest,$(SYSTEMS:%=scenario:%@ansible=$(line)@full=0@release=)) \
-	$(foreach major,7 8,scenario:elasticsearch@elasticsearch=$(major)@full=0@release=)
+	$(foreach line,oldest newest,$(SYSTEMS:%=scenario:%@ansible=$(line)@full=0)) \
+	$(foreach major,7 8,scenario:elasticsearch@elasticsearch=$(major)@full=0)
 SELDOM := scenario:redis_single_host workflows site =scenario:tomcat_single_host \
 	=scenario:pacemaker_pair =scenario:heartbeat_devices =scenario:node =scenario:tutorials $(VERSIONS) examples verbs estates machines selinux matrix
+# Each full list has a record for each release: both together take up to two hours.
+LISTS := $(filter-out $(VERSIONS),$(filter scenario:% =scenario:%,$(EVERYTHING) $(SELDOM)))
+RECORDED := $(filter-out $(LISTS),$(EVERYTHING)) $(foreach release,bookworm trixie,$(LISTS:%=%@release=$(release))) \
+	$(filter-out $(LISTS),$(SELDOM))
 # With one of these, a stage would do less than its record says.
-NARROWING := ANSIBLE STEADFAST_ANSIBLE STEADFAST_IMAGE EXAMPLE SYSTEM CELL WITHOUT PLAY PYTEST_ADDOPTS
+NARROWING := ANSIBLE STEADFAST_ANSIBLE STEADFAST_IMAGE STEADFAST_RELEASE EXAMPLE SYSTEM CELL WITHOUT PLAY PYTEST_ADDOPTS
 test: ## Run the checks that a change must pass, fastest first; CI=1 adds the rest of the scenarios, and checks that take long
 	@MINUTES=1 SEED=1 WITHOUT=lab python3 $(TOOLS)/stages.py $(if $(CI),$(EVERYTHING),$(QUICK))
 
 test-all: ## The same with the slow tests, all drills, releases and versions; goes on where it stopped: make test-all [STAGES=regex]
-	@env $(NARROWING:%=--unset=%) MINUTES=10 MARKS= STEADFAST_RELEASE=all STEADFAST_FULL=1 STEADFAST_RECORD=1 \
-		python3 $(TOOLS)/stages.py '--record=$(value STAGES)' $(EVERYTHING) $(SELDOM)
+	@env $(NARROWING:%=--unset=%) MINUTES=10 MARKS= STEADFAST_FULL=1 STEADFAST_RECORD=1 \
+		python3 $(TOOLS)/stages.py '--record=$(value STAGES)' $(RECORDED)
 
 records: ## Show which stages of test-all have passed on this code
-	@python3 $(TOOLS)/records.py $(EVERYTHING) $(SELDOM)
+	@python3 $(TOOLS)/records.py $(RECORDED)
 
 lint: setup ## Style, types, YAML, shell, changelog
 	@$(TOOLS)/lint

@@ -10,6 +10,7 @@ stage; several such settings may follow one another.
 A stage's output goes to ``build/log/STAGE.log``. A failure is shown as soon as it is known, and again, with the end of
 the log, when the stage is over. ``collection/test-times.json`` has the processor time that each stage may take.
 With ``--record=PATTERN`` first, results are recorded, and only matching stages run that have not passed on this code.
+Such a run takes hours, so it goes on after a failure.
 The last line printed is ``N passed, N failed``, counting stages; the exit code is 0 only if every one passed.
 Standard library only: it also runs the stage that makes the virtual environment.
 """
@@ -142,6 +143,7 @@ class Runner:
         names = set(records.list_stage_names(stages)).difference(records.PREPARATIONS) if is_recorded else ()
         self._checksums = {name: records.compute_checksum(name) for name in names}
         self._stages = stages
+        self._is_interrupted = False
         self._screen = screen
         self._started = time.monotonic()
         self._running: list[RunningStage] = []
@@ -150,14 +152,15 @@ class Runner:
         self._usual = f" of about {format_duration(sum(usual))}" if usual and all(usual) else ""
 
     def run(self) -> list[Outcome]:
-        """Run all stages in order. Those after the first failure are reported as not run."""
+        """Run all stages in order. Those after a failure are reported as not run, unless that is recorded."""
         parallel_jobs: list[RunningStage] = []
         for stage in self._stages:
             if stage[0] != "~":
                 self._wait_for(parallel_jobs, may_remain=PARALLEL_STAGES - 1 if stage[0] == "=" else 0)
                 # A scenario has one lab, whatever its settings are.
                 self._wait_for([job for job in parallel_jobs if strip_settings(job.stage) == strip_settings(stage[1:])])
-            if any(outcome.verdict == "failed" for outcome in self._outcomes.values()):
+            failed = {name for name, outcome in self._outcomes.items() if outcome.verdict == "failed"}
+            if self._is_interrupted or failed.difference(self._checksums):
                 break
             if stage[0] in "~=":
                 self._running.append(RunningStage(stage[1:], idle=stage[0] == "~"))
@@ -177,6 +180,7 @@ class Runner:
 
         Stages in our own session get Ctrl-C from the terminal.
         """
+        self._is_interrupted = True
         for job in self._running:
             if job.idle:
                 os.killpg(job.process.pid, number)

@@ -24,7 +24,7 @@ def read_targets(project: Path) -> dict[str, str]:
 
 def list_all_stages(project: Path) -> list[str]:
     """Return the stages of make test-all, as the Makefile hands them to stages.py."""
-    command = ["make", "--silent", "--eval=everything: ; @echo $(EVERYTHING) $(SELDOM)", "everything"]
+    command = ["make", "--silent", "--eval=everything: ; @echo $(RECORDED)", "everything"]
     return subprocess.run(command, cwd=project, check=True, capture_output=True, text=True).stdout.split()
 
 

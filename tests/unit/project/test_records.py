@@ -44,13 +44,13 @@ def test_a_run_goes_on_where_it_has_stopped(project: Path) -> None:
     def run_stages() -> list[str]:
         write("build/ran", "")
         subprocess.run(
-            [sys.executable, project / "collection/tools/stages.py", "--record=", "setup", "a", "=b"], check=False
+            [sys.executable, project / "collection/tools/stages.py", "--record=", "setup", "b", "=a"], check=False
         )
         return Path("build/ran").read_text(encoding="utf-8").split()
 
     write("Makefile", "setup a b:\n\techo $@ >> build/ran; test $@ != b -o -e build/mended\n")
-    assert (run_stages(), records.main(["a+b"])) == (["setup", "a", "b"], 1)
+    assert (run_stages(), records.main(["a+b"])) == (["setup", "b", "a"], 1)
     write("build/mended", "")
     assert (run_stages(), records.main(["a+b"])) == (["setup", "b"], 0)
     write("plugins/new.py", "")
-    assert (records.main(["a+b"]), run_stages()) == (1, ["setup", "a", "b"])
+    assert (records.main(["a+b"]), run_stages()) == (1, ["setup", "b", "a"])
