@@ -34,6 +34,8 @@ minor_changes:
   - The callback ``steadfast.ha.brief`` prints plan, changes, warnings and result, and not each task.
   - Runs on ansible-core 2.16 to 2.22. ``docs/tested.md`` says which system has run on which version and distribution.
 bugfixes:
+  - role keepalived - a run with ``keepalived_version`` no longer fails at an undefined variable.
+  - A stopped run prints its reason once, and no error of Python, also if there are more hosts than forks.
   - role keepalived - ``preempt_delay`` had no effect on the preferred node, which started in the state MASTER.
   - role mod_jk - on EL, the default site of ``mod_ssl`` no longer hides a site with TLS and without ``server_name``.
   - role elasticsearch - on EL, installs ``tar``, and for the repository ``dnf-plugins-core`` and ``gnupg2``.

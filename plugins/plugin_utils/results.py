@@ -32,7 +32,8 @@ def read_results(action: StepAction, variable: str, hosts: Optional[Iterable[str
     """Return host -> registered result, for the hosts on which that task has succeeded. The default is the batch."""
     hostvars = action.task_vars["hostvars"]
     hosts = list_hosts(action) if hosts is None else hosts
-    results = {str(host): hostvars[host].get(variable) for host in hosts if host in hostvars}
+    # A result has no templates. Searching it for them takes long in a large cluster.
+    results = {str(host): hostvars.raw_get(host).get(variable) for host in hosts if host in hostvars}
     return {
         host: to_builtin(result)
         for host, result in results.items()

@@ -39,6 +39,8 @@ _NUMBERS = {"int": "a whole number", "float": "a number"}
 
 def to_builtin(value: Any) -> Any:
     """Return a value as dict, list, str, int, float, bool or None. Ansible's vaulted and tagged strings become str."""
+    if isinstance(value, str):
+        return str(value)
     if value is None or isinstance(value, (bool, int, float)):
         return value
     if isinstance(value, Mapping):
