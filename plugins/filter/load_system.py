@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import functools
 import gc
 from collections.abc import Callable
 
@@ -35,14 +36,19 @@ _value:
 """
 
 
-def load_system(name: str) -> str:
-    """Import a system, and return its name. An unknown name is left to the task, which refuses it."""
+@functools.cache  # Garbage that is frozen is never freed. So freeze only once for a system.
+def _load_once(name: str) -> None:
     from ..plugin_utils.systems import SYSTEMS  # Ansible loads all filter files together
 
     if name in SYSTEMS:
         SYSTEMS[name]()
     # Otherwise the garbage collector of each fork would visit all objects that exist now, and so copy their memory.
     gc.freeze()
+
+
+def load_system(name: str) -> str:
+    """Import a system, and return its name. An unknown name is left to the task, which refuses it."""
+    _load_once(str(name))
     return name
 
 

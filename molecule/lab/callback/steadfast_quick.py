@@ -140,3 +140,12 @@ class CallbackModule(CallbackBase):
         # Garbage collection in a forked process copies every memory page that it scans.
         gc.freeze()
         gc.set_threshold(200_000)
+        self._blocks = sys.getallocatedblocks()
+
+    def v2_playbook_on_play_start(self, play: object) -> None:
+        """Free what earlier plays have left. A full list would grow to 500 MiB, which makes each fork slow."""
+        if sys.getallocatedblocks() > self._blocks + 100_000:
+            gc.unfreeze()
+            gc.collect()
+            gc.freeze()
+            self._blocks = sys.getallocatedblocks()
