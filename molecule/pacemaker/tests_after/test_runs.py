@@ -26,7 +26,8 @@ def test_shared_settings_change_in_maintenance_mode(runs: Runs) -> None:
     ]
     for task in ("Stop corosync", "Start corosync and Pacemaker"):
         assert tasks.count(task) == 3, task
-    assert tasks[0] == "Enable maintenance mode"
+    # The role node comes first, and records the new addresses.
+    assert next(task for task in tasks if task != "Configure the node") == "Enable maintenance mode"
     assert tasks[-1] == "Disable maintenance mode"
 
 

@@ -17,7 +17,7 @@ from .elements import find_members, find_secret_owners, get_id, has_rule, read_a
 from .schema import RESOURCE_TAGS, SET_TAGS, is_secret, parse_duration_ms
 
 #: shown instead of a secret
-HIDDEN = "********"
+HIDDEN = "***"
 #: label of an object, such as 'resource vip' -> setting -> value. The only setting of a property is ''.
 Objects = dict[str, dict[str, str]]
 PAIR_SECTIONS = {"crm_config": "property", "rsc_defaults": "resource default", "op_defaults": "operation default"}
