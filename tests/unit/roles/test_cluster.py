@@ -62,10 +62,10 @@ class ActionModule(ActionBase):
     def run(self, tmp=None, task_vars=None):
         return {"changed": True, "arguments": self._task.args}
 """
-#: In place of the module cluster_packages, which would update the package lists of this machine.
-PACKAGE_MANAGER = """#!/usr/bin/python
-# WANT_JSON
-print('{}')
+#: In place of apt, which would update the package lists of this machine.
+PACKAGE_MANAGER = """
+def check_missing(*args, **kwargs):
+    return [], {}
 """
 RULE = """
 _{0} = {0}
@@ -125,8 +125,9 @@ class CollectionCopy:
 
     def set_package_errors(self, *errors: str) -> None:
         """Set what the package manager answers."""
-        answer = json.dumps({"availability": {"errors": errors, "refresh_error": ""}})
-        (self.root / "plugins/modules/cluster_packages.py").write_text(PACKAGE_MANAGER.format(answer))
+        answer = {"errors": list(errors), "refresh_error": "", "repository": ""}
+        path = self.root / "plugins/module_utils/host/availability.py"
+        path.write_text(path.read_text() + PACKAGE_MANAGER.format(answer))
 
     def append(self, name: str, code: str) -> None:
         """Add code to a file of the system."""
