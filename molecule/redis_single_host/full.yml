@@ -73,4 +73,6 @@
       ansible.builtin.include_tasks: ../lab/tasks/expect_refusal.yml
       vars:
         redis_cluster_flavour: valkey
+        # Debian 12 has no Valkey, and that refusal would come first. Nothing is installed.
+        redis_cluster_packages: [hello]
         step: {refusal: valkey can neither load nor replicate the data of redis 8}

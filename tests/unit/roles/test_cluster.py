@@ -64,6 +64,8 @@ class ActionModule(ActionBase):
 """
 #: In place of apt, which would update the package lists of this machine.
 PACKAGE_MANAGER = """
+def find_manager(run):
+    return None
 def check_missing(*args, **kwargs):
     return [], {}
 """
