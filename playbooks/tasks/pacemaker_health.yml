@@ -24,10 +24,12 @@
     - not (operation_state.manual_stop and operation_running | length > 0)
     - inventory_hostname == ansible_play_hosts[0] or operation_state.problems | length > 0
 
+- name: Collect the problems of all hosts
+  ansible.builtin.set_fact:
+    operation_failures: >-
+      {{ ansible_play_hosts | map('extract', hostvars, 'operation_health') | reject('skipped') | rejectattr('verdict', 'eq', 'healthy') | list }}
+
 - name: Stop if the cluster is not healthy
   steadfast.ha.cluster_stop:
     msg: "{{ operation_failures[0].msg }}"
-  vars:
-    operation_failures: >-
-      {{ ansible_play_hosts | map('extract', hostvars, 'operation_health') | reject('skipped') | rejectattr('verdict', 'eq', 'healthy') | list }}
   when: operation_failures | length > 0 and not ansible_check_mode

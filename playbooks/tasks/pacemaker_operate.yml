@@ -30,12 +30,14 @@
   register: operation_result
   failed_when: false  # The next task prints the reason once.
 
+- name: Collect the errors of all hosts
+  ansible.builtin.set_fact:
+    operation_errors: >-
+      {{ ansible_play_hosts | map('extract', hostvars, 'operation_result') | selectattr('msg', 'defined') | map(attribute='msg') | list }}
+
 - name: Stop if the Pacemaker operation has failed
   steadfast.ha.cluster_stop:
     msg: "{{ operation_errors | unique | join(' ') }}"
-  vars:
-    operation_errors: >-
-      {{ ansible_play_hosts | map('extract', hostvars, 'operation_result') | selectattr('msg', 'defined') | map(attribute='msg') | list }}
   when: operation_errors | length > 0
 
 - name: Warn about the nodes that are offline

@@ -10,6 +10,7 @@ from __future__ import annotations
 import os
 import time
 from typing import NoReturn, Optional, TypedDict
+from urllib.parse import quote
 
 from ansible import constants
 from ansible.errors import AnsibleActionFail
@@ -47,19 +48,21 @@ class ActionModule(ActionBase):
         host = task_vars["inventory_hostname"]
         batch = list_batch(task_vars["ansible_play_batch"], task_vars.get("__maintain_stage"))
         first_host, *other_hosts = batch or [host]
-        first_host = self._agree_on_host(first_host)
+        first_host = self._agree_on_host(host, first_host)
+        for member in batch:
+            self._agree_on_host(member, first_host)
         if host != first_host:
             raise StopError(f"{STOPS_ON_ALL_HOSTS} {first_host} has the reason.")
         time.sleep(min(_DELAY_PER_HOST_S * len(other_hosts), _LONGEST_DELAY_S))
         raise StopError(reason)
 
-    def _agree_on_host(self, proposal: str) -> str:
-        """Return the host that was proposed first in this task.
+    def _agree_on_host(self, host: str, proposal: str) -> str:
+        """Return the host that prints the reason for ``host``: the one that was proposed first in this task.
 
         A host that has waited for a free fork sees another batch: the hosts that have failed are gone from it.
         Ansible removes the directory at the end of the run.
         """
-        link = os.path.join(constants.DEFAULT_LOCAL_TMP, f"steadfast-stop-{self._task._uuid}")
+        link = os.path.join(constants.DEFAULT_LOCAL_TMP, f"steadfast-stop-{self._task._uuid}-{quote(host, safe='')}")
         try:
             os.symlink(proposal, link)
         except FileExistsError:

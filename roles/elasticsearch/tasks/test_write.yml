@@ -11,15 +11,17 @@
   register: __elasticsearch_write
   failed_when: false
 
+- name: Collect the failed test writes
+  ansible.builtin.set_fact:
+    __elasticsearch_failed: >-
+      {{ ansible_play_hosts | select('in', __elasticsearch_params.params.members) | map('extract', hostvars, '__elasticsearch_write')
+         | reject('skipped') | rejectattr('is_done', 'defined') | list }}
+
 - name: Stop if the test write has failed on a node
   steadfast.ha.cluster_stop:
     msg: >-
       Clients are not served: {{ __elasticsearch_failed | map(attribute='msg', default='a module has crashed') | unique | join('; ') }}.
       See GET _cluster/settings.
-  vars:
-    __elasticsearch_failed: >-
-      {{ ansible_play_hosts | select('in', __elasticsearch_params.params.members) | map('extract', hostvars, '__elasticsearch_write')
-         | reject('skipped') | rejectattr('is_done', 'defined') | list }}
   when: __elasticsearch_failed | length > 0
 
 - name: Show how long a master election can take
