@@ -5,15 +5,16 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TypedDict
+from typing import Optional, TypedDict
 
 from ansible.errors import AnsibleActionFail
 
 from ..module_utils.host.availability import Availability, PackageRequest
+from ..module_utils.host.client import Answer
 from ..module_utils.host.systemd import UnitReport
 from ..module_utils.pipeline.templates import RenderedFile, mask_diff, mask_secrets
 from ..module_utils.pipeline.types import CommonValidation, Prerequisite
-from ..plugin_utils.clients import ask_services
+from ..plugin_utils.clients import ask_services, list_endpoints
 from ..plugin_utils.step import SKIPPED, StepAction, StepResult
 from ..plugin_utils.variables import to_builtin
 
@@ -26,6 +27,8 @@ class CheckResult(TypedDict, total=False):
     availability: Availability
     #: for the argument ``packages`` of SYSTEM_step, or empty
     availabilities: list[Availability]
+    #: for its argument ``endpoints``
+    answers: list[Answer]
 
 
 class ActionModule(StepAction):
@@ -38,7 +41,8 @@ class ActionModule(StepAction):
         validation = to_builtin(validate(rendered["config"])) if validate else None
         # A first run makes its plan up to three times.
         self._granted: list[PackageRequest] = to_builtin(self.get_result("validation").get("available_packages", []))
-        self._answers: list[tuple[PackageRequest, Availability]] = []
+        self._availabilities: list[tuple[PackageRequest, Availability]] = []
+        self._answers: Optional[list[Answer]] = None
         if validation is None:
             validation = self._validate_on_node(rendered["config"])
         missing_programs = self._test_units(rendered["units"], validation)
@@ -54,7 +58,7 @@ class ActionModule(StepAction):
             "missing_programs": missing_programs,
             "available_packages": self._granted,
             # Here, so that a run with nothing to do needs no further task to see that clients are served.
-            "answers": ask_services(self, f"__{self.system.name}_state"),
+            "answers": ask_services(self, f"__{self.system.name}_state") if self._answers is None else self._answers,
             "_ansible_no_log": self.is_hidden,
         }
 
@@ -65,8 +69,10 @@ class ActionModule(StepAction):
         requests = [request for request in list_packages(config) if request not in self._granted]
         is_same_play = self.get_result("plan").get("play") == self.task_vars["ansible_play_name"]
         earlier = to_builtin(self.get_result("validation").get("validation", {})) if is_same_play else {}
-        result = self._run_check(module, config=config, packages=requests, earlier=earlier)
-        self._answers = list(zip(requests, result["availabilities"]))
+        endpoints = list_endpoints(self, f"__{self.system.name}_state")
+        result = self._run_check(module, config=config, packages=requests, earlier=earlier, endpoints=endpoints)
+        self._answers = result["answers"]
+        self._availabilities = list(zip(requests, result["availabilities"]))
         return result["validation"]
 
     def _run_check(self, module: str, **arguments: object) -> CheckResult:
@@ -84,7 +90,7 @@ class ActionModule(StepAction):
             return
         requests = self.system.list_packages(to_builtin(self.get_result("params")["params"]), config, validation)
         for request in (request for request in requests if request["packages"] and request not in self._granted):
-            answer = next((answer for asked, answer in self._answers if asked == request), None)
+            answer = next((answer for asked, answer in self._availabilities if asked == request), None)
             availability = answer or self._run_check("cluster_packages", **request)["availability"]
             errors, refresh_error = availability["errors"], availability["refresh_error"]
             remedies: list[Prerequisite] = ["repositories", "network"] if refresh_error else ["repositories"]

@@ -30,6 +30,11 @@ options:
     type: list
     elements: dict
     default: []
+  endpoints:
+    description: As for M(steadfast.ha.cluster_client). The node asks them meanwhile.
+    type: list
+    elements: dict
+    default: []
 notes:
   - Needs root. In check mode, checked services need not be installed yet.
 """
@@ -45,6 +50,11 @@ validation:
   description: See C(Validation) in C(plugins/module_utils/systems/keepalived/types.py).
   type: dict
   returned: success
+answers:
+  description: The answer of each of O(endpoints).
+  type: list
+  elements: dict
+  returned: success
 availabilities:
   description: The answer for each of O(packages). Empty if keepalived is installed.
   type: list
@@ -58,6 +68,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.availability import check_missing, find_manager
+from ansible_collections.steadfast.ha.plugins.module_utils.host.client import ask_services
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.keepalived.validate import validate_node
@@ -70,6 +81,7 @@ def main() -> None:
             "config": {"type": "dict", "required": True},
             "earlier": {"type": "dict", "default": {}},
             "packages": {"type": "list", "elements": "dict", "default": []},
+            "endpoints": {"type": "list", "elements": "dict", "default": []},
         },
         supports_check_mode=True,
     )
@@ -80,19 +92,20 @@ def main() -> None:
         result: tuple[int, str, str] = module.run_command(list(command), expand_user_and_vars=False)
         return result
 
-    config, free_ids = module.params["config"], module.params["earlier"].get("free_ids", [])
+    config = module.params["config"]
     requests = [] if os.path.exists(config["binary"]) else module.params["packages"]
     try:
         with ThreadPoolExecutor(1) as pool:
+            asking = pool.submit(ask_services, module.params["endpoints"])
             checks = [
                 pool.submit(check_missing, run, find_manager(run), request, is_check_mode=module.check_mode)
                 for request in requests
             ]
-            validation = validate_node(run, config, module.check_mode, free_ids)
+            validation = validate_node(run, config, module.check_mode, module.params["earlier"] or None)
         availabilities = [check.result()[1] for check in checks]
     except (HostError, OSError) as error:
         module.fail_json(msg=str(error))
-    module.exit_json(changed=False, validation=validation, availabilities=availabilities)
+    module.exit_json(changed=False, validation=validation, availabilities=availabilities, answers=asking.result())
 
 
 if __name__ == "__main__":

@@ -8,7 +8,7 @@ from collections.abc import Mapping
 
 from ansible.errors import AnsibleActionFail
 
-from ..module_utils.host.client import Answer
+from ..module_utils.host.client import Answer, Endpoint
 from ..module_utils.pipeline import clients, node_ports, standby_config
 from ..module_utils.pipeline.errors import ValidationError
 from ..module_utils.pipeline.types import CommonState, Findings
@@ -17,8 +17,8 @@ from .step import StepAction, StepResult
 from .variables import to_builtin
 
 
-def ask_services(action: StepAction, state_variable: str) -> list[Answer]:
-    """Return what this host gets as a client. No module runs if it has nothing to ask."""
+def list_endpoints(action: StepAction, state_variable: str) -> list[Endpoint]:
+    """Return what this host has to ask as a client."""
     if not (action.system.list_offers or action.system.list_client_ports):
         return []
     try:
@@ -27,14 +27,18 @@ def ask_services(action: StepAction, state_variable: str) -> list[Answer]:
         return []  # The step that judges the answers reports it, once.
     if action.system.list_offers:
         states = to_builtin(read_results(action, state_variable))
-        endpoints = clients.list_endpoints(action.host, _list_offers(action, states), declared)
-    else:
-        ports = node_ports.read_preceding_ports(
-            action.host,
-            list_hosts(action),
-            lambda host: _list_ports(action, to_builtin(read_results(action, state_variable, [host]))),
-        )
-        endpoints = node_ports.list_endpoints(action.host, ports, declared)
+        return clients.list_endpoints(action.host, _list_offers(action, states), declared)
+    ports = node_ports.read_preceding_ports(
+        action.host,
+        list_hosts(action),
+        lambda host: _list_ports(action, to_builtin(read_results(action, state_variable, [host]))),
+    )
+    return node_ports.list_endpoints(action.host, ports, declared)
+
+
+def ask_services(action: StepAction, state_variable: str) -> list[Answer]:
+    """Return what this host gets as a client. No module runs if it has nothing to ask."""
+    endpoints = list_endpoints(action, state_variable)
     if not endpoints:
         return []
     result = action.run_module("steadfast.ha.cluster_client", {"endpoints": endpoints})

@@ -127,7 +127,8 @@ def resolve_neighbours(run: Run, addresses: Sequence[str], wait_s: float) -> dic
         for entry in json.loads(run(["ip", "-json", "neighbour", "show"])[1] or "[]"):
             if entry.get("dst") in macs and entry.get("lladdr"):
                 macs[entry["dst"]] = entry["lladdr"].lower()
-        time.sleep(0.05)
+        if not all(macs.values()):
+            time.sleep(0.05)
     return macs
 
 

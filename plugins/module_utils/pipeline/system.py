@@ -79,7 +79,8 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     #: validate: return the packages that this run would install on a node. The package manager is asked for them.
     list_packages: Optional[Callable[[ParamsT, ConfigT, ValidationT], Sequence[PackageRequest]]] = None
     #: Whether SYSTEM_step spends time listening to the network. It then takes ``earlier``, its validation for an
-    #: earlier plan of this play, and ``packages``, the requests that this function returns. It checks them meanwhile.
+    #: earlier plan of this play, and ``packages``, the requests that this function returns. It checks them meanwhile,
+    #: and asks ``endpoints`` as a client.
     list_packages_while_listening: Optional[Callable[[ConfigT], Sequence[PackageRequest]]] = None
     #: For systems with VIPs: return what this node offers there. Another node then asks it as a client would.
     list_offers: Optional[Callable[[StateT], Sequence[Offer]]] = None

@@ -41,10 +41,13 @@
         enabled: "{{ omit if __keepalived_config.is_stopped_by_hand else keepalived_enabled }}"
         masked: "{{ omit if __keepalived_config.is_stopped_by_hand else false }}"
         daemon_reload: true
+      # Otherwise the next task reloads systemd.
+      when: __keepalived_node.unit_file_state != keepalived_enabled | bool | ternary('enabled', 'disabled') or not __keepalived_config.restart_units
 
     - name: Enable the units that restart a service when its check asks for that
       ansible.builtin.systemd_service:
         name: "{{ item }}"
         state: started
         enabled: true
+        daemon_reload: true
       loop: "{{ __keepalived_config.restart_units }}"

@@ -167,7 +167,9 @@ class CollectionCopy:
 )
 def test_a_new_health_rule_shows_in_plan_verify_and_drills(tmp_path: Path, system: str, rules: list[str]) -> None:
     copy = CollectionCopy(tmp_path, system)
-    copy.append("health.py", "".join(RULE.format(rule) for rule in rules))
+    for rule in rules:
+        is_apart = (system, rule) == ("keepalived", "find_node_problems")
+        copy.append("node_health.py" if is_apart else "health.py", RULE.format(rule))
     output = copy.run([copy.role("main"), copy.role("verify"), {"import_playbook": "steadfast.ha.drill"}], "--check")
     plan, verify, drill = output.split("\nPLAY [")[1:]
     assert "fatal:" not in plan, plan

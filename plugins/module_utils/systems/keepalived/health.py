@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 
 from ...host.listeners import Offer, is_listening_at
 from ...pipeline import vips
@@ -12,44 +12,9 @@ from ...pipeline.clients import list_web_sockets
 from ...pipeline.manual_stops import check_manual_stops
 from ...pipeline.types import Health
 from ...pipeline.vip_verbs import describe_drained
-from .checks import ARP_CHECK
 from .header import OWN_TEMPLATE
+from .node_health import is_blocked_by_arp_check
 from .types import Params, State
-
-
-def find_node_problems(state: State, holds: Iterable[str] = ()) -> list[str]:
-    """Return what is wrong with one running node. These rules also hold while another node is down or changing.
-
-    ``holds`` are the instances that have to be master here.
-    """
-    is_blocked = _is_blocked_by_arp_check(state)
-    problems = [
-        f"no node answers at {address}" for address, mac in state["neighbours"].items() if not (mac or is_blocked)
-    ]
-    problems += [f"{name} has moved away from this node" for name in holds if name not in state["held_here"]]
-    local_addresses = {entry["address"] for entries in state["interfaces"].values() for entry in entries}
-    for name, instance in state["instances"].items():
-        role = instance["state"]
-        if role == "fault" and not (state["is_in_maintenance"] or is_blocked):
-            failed = ", ".join(state["failed_scripts"])
-            cause = f"the check {failed} fails" if failed else "a check fails, or an interface is down"
-            problems.append(f"{name} is in state fault: {cause}")
-        elif role == "master" and state["is_in_maintenance"]:
-            problems.append(f"{name} is master, although {state['maintenance_file']} should drain this node")
-        elif role not in ("master", "backup", "fault"):
-            problems.append(f"{name} is in state {role}")
-        missing = [address for address in instance["addresses"] if address not in local_addresses]
-        remaining = [address for address in instance["addresses"] if address in local_addresses]
-        if role == "master" and missing:
-            problems.append(f"{name} is master, but the interface lacks {', '.join(missing)}")
-        if role != "master" and remaining:
-            problems.append(f"{name} is {role}, but the interface still has {', '.join(remaining)}")
-    return problems
-
-
-def _is_blocked_by_arp_check(state: State) -> bool:
-    """Return whether only ``arp_check`` keeps the node in the state fault, to prevent a second master."""
-    return bool(state["failed_scripts"]) and all(name.startswith(ARP_CHECK) for name in state["failed_scripts"])
 
 
 def check_health(states: Mapping[str, State]) -> Health:
@@ -65,7 +30,7 @@ def _check_nodes(states: Mapping[str, State]) -> Health:
         f"{node} hears no adverts, and waits because another machine answers for the VIP. Check that keepalived works "
         "on the master, and that firewalls let VRRP through (IP protocol 112)"
         for node, state in states.items()
-        if _is_blocked_by_arp_check(state)
+        if is_blocked_by_arp_check(state)
     ]
     running = {node: state for node, state in states.items() if state["running"]}
     names = sorted({name for state in running.values() for name in state["instances"]})
@@ -123,7 +88,7 @@ def list_ready_nodes(states: Mapping[str, State]) -> list[str]:
         and not (
             state["is_in_maintenance"]
             or state["problems"]
-            or _is_blocked_by_arp_check(state)
+            or is_blocked_by_arp_check(state)
             or any(check_standby(node, states))
         )
     ]

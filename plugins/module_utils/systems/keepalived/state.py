@@ -4,33 +4,32 @@
 
 from __future__ import annotations
 
+import functools
 import os
-import socket
 from collections.abc import Sequence
-from dataclasses import dataclass
 from typing import TypedDict
 
 from ...host import network, systemd
 from ...host.files import read_text
 from ...host.listeners import build_offer, read_listeners
 from ...host.packages import detect_os_family
-from ...host.process import HostError, Run, poll, read_arguments
+from ...host.process import HostError, Run, poll
 from ...host.selinux import has_selinux
 from ...pipeline.types import StateQuery
 from .checks import compute_check_s, find_maintenance_file, list_checked_names
 from .dump import request_dump, request_failed_scripts
 from .header import parse_header
-from .health import find_node_problems
+from .node_health import find_node_problems
+from .options import DEFAULT_CONFIG_DIR, read_options
 from .parser import parse_config
 from .preprocessor import read_matching_files
 from .routers import list_vips, read_routers
 from .types import Params, State
 
-#: keepalived's built-in defaults
-DEFAULT_CONFIG_DIR, _DEFAULT_PID_FILE = "/etc/keepalived", "/run/keepalived.pid"
 #: Seconds to wait for the dump. Without VRRP, as for virtual servers alone, there is no process that writes one.
 _DUMP_TIMEOUT_S, _SHORT_DUMP_TIMEOUT_S = 5.0, 1.0
-_NEIGHBOUR_TIMEOUT_S = 3.0
+#: Seconds to wait for an answer at a VIP. During an election nobody answers, and a long wait would miss its end.
+_NEIGHBOUR_TIMEOUT_S, _SHORT_NEIGHBOUR_TIMEOUT_S = 3.0, 0.2
 #: What move.yml writes into the maintenance file. A drain writes 1.
 _MOVE_MARK = "2\n"
 
@@ -40,14 +39,6 @@ class StateArguments(TypedDict):
 
     service_name: str
     config_dir: str
-
-
-@dataclass(frozen=True)
-class Options:
-    """The command line options that decide which configuration a daemon reads."""
-
-    config_file: str
-    config_id: str
 
 
 def build_state_arguments(query: StateQuery[Params]) -> StateArguments:
@@ -63,46 +54,16 @@ def read_state(run: Run, arguments: StateArguments, wait_s: float = 0.0, holds: 
 
     ``holds`` are the instances that have to be master here.
     """
-    return poll(lambda: _read_current_state(run, arguments, holds), _is_healthy_or_stopped, wait_s, 0.5)
+    read = functools.partial(_read_current_state, run, arguments, holds)
+    state = poll(lambda: read(_SHORT_NEIGHBOUR_TIMEOUT_S), _is_healthy_or_stopped, wait_s, 0.25)
+    return state if all(state["neighbours"].values()) else read(_NEIGHBOUR_TIMEOUT_S)
 
 
 def _is_healthy_or_stopped(state: State) -> bool:
     return not state["problems"] or bool(state["manual_stop"])
 
 
-def read_options(pid: int, default_file: str) -> Options:
-    """Return the options of a process. Process 0 has none."""
-    return parse_options(read_arguments(pid), default_file)
-
-
-def find_daemon(config_file: str) -> int:
-    """Return the process in keepalived's default pid file if it runs with this file, whatever its unit is; or 0."""
-    pid = read_text(_DEFAULT_PID_FILE).strip()
-    arguments = read_arguments(int(pid)) if pid.isdecimal() else []
-    is_keepalived = bool(arguments) and os.path.basename(arguments[0]) == "keepalived"
-    options = parse_options(arguments, f"{DEFAULT_CONFIG_DIR}/keepalived.conf")
-    return int(pid) if is_keepalived and options.config_file == config_file else 0
-
-
-def parse_options(arguments: Sequence[str], default_file: str) -> Options:
-    """Return the options in a command line. If one is repeated, the last counts."""
-    return Options(
-        _find_option(arguments, "-f", "--use-file") or default_file,
-        _find_option(arguments, "-i", "--config-id") or socket.gethostname().partition(".")[0],
-    )
-
-
-def _find_option(arguments: Sequence[str], short: str, long: str) -> str:
-    value = ""
-    for argument, following in zip(arguments, [*arguments[1:], ""]):
-        if argument in (short, long):
-            value = following
-        elif argument.startswith((short, f"{long}=")):
-            value = argument.removeprefix(short).removeprefix(f"{long}=")
-    return value
-
-
-def _read_current_state(run: Run, arguments: StateArguments, holds: Sequence[str]) -> State:
+def _read_current_state(run: Run, arguments: StateArguments, holds: Sequence[str], neighbour_timeout_s: float) -> State:
     name = arguments["service_name"]
     unit = systemd.read_unit(run, f"{name}.service", "ActiveState", "MainPID", "UnitFileState")
     pid, is_enabled = (
@@ -151,7 +112,7 @@ def _read_current_state(run: Run, arguments: StateArguments, holds: Sequence[str
     }
     if not pid:
         return state
-    state = _add_daemon_state(run, state, bool(routers or unreadable), holds)
+    state = _add_daemon_state(run, state, bool(routers or unreadable), holds, neighbour_timeout_s)
     sockets = read_listeners(run) if state["instances"] else []
     for name, instance in sorted(state["instances"].items()):
         offers = state["offers"] if name in state["held_here"] else state["standby_offers"]
@@ -159,7 +120,9 @@ def _read_current_state(run: Run, arguments: StateArguments, holds: Sequence[str
     return state
 
 
-def _add_daemon_state(run: Run, state: State, expects_instances: bool, holds: Sequence[str]) -> State:
+def _add_daemon_state(
+    run: Run, state: State, expects_instances: bool, holds: Sequence[str], neighbour_timeout_s: float
+) -> State:
     """Return the state with the instances that the running keepalived reports.
 
     It is asked even if its file has no instance, because it may have loaded an older file.
@@ -179,7 +142,7 @@ def _add_daemon_state(run: Run, state: State, expects_instances: bool, holds: Se
         "instances": instances,
         "held_here": sorted(name for name, instance in instances.items() if instance["state"] == "master"),
         "vips": sorted(vips.union(state["vips"])),
-        "neighbours": network.resolve_neighbours(run, sorted(vips - local_addresses), _NEIGHBOUR_TIMEOUT_S),
+        "neighbours": network.resolve_neighbours(run, sorted(vips - local_addresses), neighbour_timeout_s),
     }
     if not state["is_in_maintenance"] and any(instance["state"] == "fault" for instance in instances.values()):
         running["failed_scripts"] = request_failed_scripts(state["pid"], _SHORT_DUMP_TIMEOUT_S)

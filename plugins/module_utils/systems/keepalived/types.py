@@ -254,6 +254,8 @@ class Validation(CommonValidation, Change, FileSummary):
     new_addresses: list[AddressProbe]
     #: the new virtual router ids that no other machine has advertised, with their interfaces and addresses
     free_ids: list[str]
+    #: as systemd says it, such as "enabled" or "masked"
+    unit_file_state: str
     #: whether the present file has text that the role did not write
     needs_backup: bool
 

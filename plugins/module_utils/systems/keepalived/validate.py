@@ -16,22 +16,22 @@ import time
 from collections.abc import Sequence
 from typing import Optional
 
-from ...host import network, packages, systemd
+from ...host import packages, systemd
 from ...host.files import diff_entries, diff_texts, find_differing, read_text
 from ...host.process import Run
 from ...host.scripts import find_missing_interpreter
 from ...pipeline.templates import format_location, mask_secrets
 from ...pipeline.types import Unmet
-from .adverts import find_id_conflicts, list_new_routers
 from .changes import RunningConfig, decide_change
 from .checks import find_direct_routing, find_maintenance_file, find_unchecked_instances
 from .config_test import has_user, run_config_test
 from .file_rules import check_file
 from .header import parse_header
+from .options import Options, find_daemon, read_options
 from .parser import Document, find_all, find_last, get_value, merge_blocks, parse_config
 from .preprocessor import read_matching_files
-from .routers import Router, list_passwords, list_vips, read_routers
-from .state import Options, find_daemon, read_options
+from .routers import list_passwords, read_routers
+from .survey import survey_network
 from .types import Config, FileSummary, Validation
 from .weights import read_weighted_checks
 
@@ -44,8 +44,8 @@ _IS_MISSING = re.compile(r"(?i)not found|n.t exist|non-existent|unable to access
 _SECRET_KEYWORDS = ("auth_pass", "password", "checksum of the lines below")
 
 
-def validate_node(run: Run, config: Config, is_check_mode: bool, free_ids: Sequence[str] = ()) -> Validation:
-    """Return the validation of this node. Changes nothing. ``free_ids`` are those of an earlier validation."""
+def validate_node(run: Run, config: Config, is_check_mode: bool, earlier: Optional[Validation] = None) -> Validation:
+    """Return the validation of this node. Changes nothing. ``earlier`` is that for an earlier plan of this play."""
     conf = config["conf"]
     unit = systemd.read_unit(run, f"{config['service_name']}.service", *_PROPERTIES)
     options = read_options(systemd.get_main_pid(unit) if systemd.is_running(unit) else 0, conf["path"])
@@ -67,14 +67,11 @@ def validate_node(run: Run, config: Config, is_check_mode: bool, free_ids: Seque
     if not is_installed and (other_binary := shutil.which("keepalived")):
         errors.append(f"keepalived_binary: {config['binary']} does not exist. Set it to {other_binary}")
     errors += [] if systemd.is_running(unit) else _check_other_daemon(config)
-    new_ids = _index_new_ids(run, routers, old_routers) if config["listen_seconds"] > 0 else {}
-    unheard = [router for name, router in new_ids.items() if name not in free_ids]
-    conflicts = find_id_conflicts(unheard, config["member_addresses"], config["listen_seconds"])
-    errors += conflicts
-    new_addresses = network.probe_addresses(run, set(list_vips(routers)) - set(list_vips(old_routers)))
+    survey = survey_network(run, config, routers, old_routers, earlier)
+    errors += survey.conflicts
     warnings = [
         f"{probe['address']} is in no network of the node. Check it: clients need a route to it"
-        for probe in new_addresses
+        for probe in survey.new_addresses
         if not probe["is_local"]
     ]
     warnings += check_scripts(run, new_document, config) if is_changing else []
@@ -106,19 +103,10 @@ def validate_node(run: Run, config: Config, is_check_mode: bool, free_ids: Seque
         "diffs": [mask_secrets(diff, passwords) for diff in diffs if diff],
         "is_installed": is_installed,
         "missing": missing,
-        "new_addresses": new_addresses,
-        "free_ids": [] if conflicts else list(new_ids),
+        "new_addresses": survey.new_addresses,
+        "free_ids": survey.free_ids,
+        "unit_file_state": unit.get("UnitFileState", ""),
         "needs_backup": content not in ("", conf["content"]) and (header.is_edited or not header.shared_hash),
-    }
-
-
-def _index_new_ids(run: Run, routers: Sequence[Router], old_routers: Sequence[Router]) -> dict[str, Router]:
-    """Name each new id with the addresses of its interface: until the role node has set that up, it hears nothing."""
-    new_routers = list_new_routers(routers, old_routers)
-    interfaces = network.read_interfaces(run) if new_routers else {}
-    return {
-        f"{own['virtual_router_id']} IPv{own['family']} {own['interface']} {interfaces.get(own['interface'])}": own
-        for own in new_routers
     }
 
 

@@ -21,7 +21,7 @@ from module_utils.host.listeners import build_offer
 from module_utils.pipeline.errors import ValidationError, raise_errors
 from module_utils.pipeline.plan import Plan
 from module_utils.systems.keepalived import health, validate
-from module_utils.systems.keepalived.state import Options
+from module_utils.systems.keepalived.options import Options
 from module_utils.systems.keepalived.system import KEEPALIVED
 from pipeline_run import ROOT
 

@@ -11,7 +11,8 @@ from typing import Any
 import pytest
 from keepalived_group import PATH, VIP, make_idle
 from module_utils.host.process import HostError
-from module_utils.systems.keepalived import dump, health, state
+from module_utils.systems.keepalived import dump, health, options, state
+from module_utils.systems.keepalived.node_health import find_node_problems
 
 #: two instances as keepalived 2.2.7 writes them, shortened
 RECORDED = [
@@ -83,7 +84,7 @@ def test_the_daemon_is_asked_whatever_its_file_says(
 )
 def test_problems_of_one_node(role: str, is_drained: bool, addresses: list[str], problem: str) -> None:
     interfaces = {"eth0": [{"address": address} for address in addresses]}
-    problems = health.find_node_problems(make_state(role, is_in_maintenance=is_drained, interfaces=interfaces))
+    problems = find_node_problems(make_state(role, is_in_maintenance=is_drained, interfaces=interfaces))
     assert [problem in message for message in problems] == ([True] if problem else [])
 
 
@@ -93,22 +94,22 @@ def test_a_fault_is_told_with_its_check() -> None:
     with pytest.raises(HostError):
         dump.parse_failed_scripts(text)
     failed = dump.parse_failed_scripts(f"{text}------< Interfaces >------\n")
-    assert health.find_node_problems(make_state("fault", failed_scripts=failed)) == [
+    assert find_node_problems(make_state("fault", failed_scripts=failed)) == [
         "web is in state fault: the check chk_nginx fails"
     ]
 
 
 def test_a_node_that_waits_for_a_silent_master_is_at_rest_but_the_group_is_not_healthy() -> None:
     waiting = make_state("fault", failed_scripts=["arp_check_web"], neighbours={"2001:db8::100": ""})
-    assert health.find_node_problems(waiting) == []
+    assert find_node_problems(waiting) == []
     assert "n2 hears no adverts" in " ".join(health.check_health({"n1": make_state("master"), "n2": waiting}).problems)
     assert health.list_ready_nodes({"n2": waiting}) == []
-    assert health.find_node_problems({**waiting, "failed_scripts": ["arp_check_web", "chk_nginx"]})
+    assert find_node_problems({**waiting, "failed_scripts": ["arp_check_web", "chk_nginx"]})
 
 
 def test_an_address_without_an_answer_and_an_instance_that_had_to_stay_are_problems() -> None:
     backup = make_state("backup", neighbours={"192.0.2.1": "", "192.0.2.2": "aa"})
-    assert health.find_node_problems(backup, ["web"]) == [
+    assert find_node_problems(backup, ["web"]) == [
         "no node answers at 192.0.2.1",
         "web has moved away from this node",
     ]
@@ -177,9 +178,29 @@ def test_a_group_without_instances_is_not_called_ready() -> None:
     ],
 )
 def test_the_file_and_the_id_of_a_daemon_follow_from_its_arguments(arguments: list[str], path: str) -> None:
-    assert state.parse_options([*arguments, "-i", "left"], PATH) == state.Options(path, "left")
+    assert options.parse_options([*arguments, "-i", "left"], PATH) == options.Options(path, "left")
 
 
 def test_a_daemon_that_does_not_start_at_boot_is_a_warning_also_if_none_does() -> None:
     states = {"n1": make_state("master", is_enabled=False), "n2": make_state("backup", is_enabled=False)}
     assert ["does not start at boot" in warning for warning in health.check_health(states).warnings] == [True, True]
+
+
+@pytest.mark.parametrize(("latency_s", "waits"), [(0.01, [0.2]), (1.0, [0.2, 3.0])])
+def test_only_a_slow_master_gets_the_long_wait(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, latency_s: float, waits: list[float]
+) -> None:
+    timeouts = []
+
+    def resolve(_run: object, _addresses: object, wait_s: float) -> dict[str, str]:
+        timeouts.append(wait_s)
+        return {VIP: "aa" if wait_s > latency_s else ""}
+
+    monkeypatch.setattr(state, "request_dump", lambda *_arguments: {})
+    monkeypatch.setattr(state.network, "resolve_neighbours", resolve)
+    unit = "Id=keepalived.service\nActiveState=active\nMainPID=4194304\n"
+    result = state.read_state(
+        lambda command: (0, unit if command[0] == "systemctl" else "", ""),
+        {"service_name": "keepalived", "config_dir": str(tmp_path)},
+    )
+    assert (result["problems"], timeouts) == ([], waits)

@@ -20,10 +20,11 @@ from ....host.scripts import find_missing_interpreter, find_unsafe_part
 from ....pipeline.clients import list_web_sockets
 from ..config_test import has_user, parse_test_output
 from ..dump import remove_new_dumps
+from ..options import DEFAULT_CONFIG_DIR, parse_options
 from ..parser import Document, Statement, find_all, get_value, merge_blocks, parse_config, walk_statements
 from ..preprocessor import read_matching_files
 from ..routers import get_location, list_passwords, list_vips
-from ..state import DEFAULT_CONFIG_DIR, parse_options, read_state
+from ..state import read_state
 from ..types import FileSummary, State
 from ..validate import describe_file, find_blocked_scripts
 
