@@ -10,12 +10,15 @@
   register: from_heartbeat_files
   no_log: "{{ ha_no_log | default(true) }}"
 
+- name: Collect haresources of all nodes
+  ansible.builtin.set_fact:
+    from_heartbeat_texts: "{{ ansible_play_hosts | map('extract', hostvars, ['from_heartbeat_files', 'results', 1, 'content']) | list }}"
+  no_log: "{{ ha_no_log | default(true) }}"
+
 - name: Stop if haresources differs between the nodes
   steadfast.ha.cluster_stop:
     msg: "haresources differs between nodes, which heartbeat forbids; make it the same first: {{ ansible_play_hosts | join(', ') }}"
   when: from_heartbeat_texts | unique | length > 1
-  vars:
-    from_heartbeat_texts: "{{ ansible_play_hosts | map('extract', hostvars, ['from_heartbeat_files', 'results', 1, 'content']) | list }}"
 
 - name: List the scripts in resource.d
   ansible.builtin.find:

@@ -7,7 +7,7 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
-import conftest
+from play_sandbox import conftest
 
 PLAYBOOK = """
 - hosts: all
