@@ -14,6 +14,9 @@ BIN := .venv/bin
 PYTHON_ENV := $(BIN)/python
 # ANSIBLE=oldest|newest|2.18 runs plays and scenarios on another ansible-core. See collection/ansible-versions.txt.
 export STEADFAST_ANSIBLE := $(or $(ANSIBLE),$(STEADFAST_ANSIBLE))
+# A stage of test-all such as verbs@system=tomcat.
+SYSTEM ?= $(STEADFAST_SYSTEM)
+EXAMPLE ?= $(STEADFAST_SYSTEM)
 PYTEST = $(BIN)/python -m pytest -q
 # Only for tests that share nothing and measure nothing: one worker for each core.
 SPREAD := --numprocesses auto --dist worksteal
@@ -54,27 +57,9 @@ setup: prerequisites ## Make .venv with the pinned tools, link the checkout as s
 
 ##@ Check
 .PHONY: test test-all records examples verbs estates machines selinux matrix matrix-sample lint ansible-lint unit plays rendered simulation integration soak fuzz bench compare-runs role-times many-hosts workflows sanity molecule format
-# QUICK is `make test`, fastest first. EVERYTHING is for CI. `~`: in the background, with idle processor time.
-# `=`: two at a time, the longest first. Redis and Elasticsearch run alone: on a busy machine their probes see false outages.
-QUICK := setup build lint+unit ~ansible-lint ~simulation integration =scenario:heartbeat
-REST := $(addprefix =scenario:,tomcat_mod_jk pacemaker keepalived heartbeat_interop) \
-	=matrix-sample scenario:elasticsearch@ansible=newest scenario:redis_cluster
-# What needs only processor time, and has no timeout, fills the gaps of the stages that wait.
-BACKGROUND := ~ansible-lint ~sanity ~plays@ansible=newest ~simulation
-EVERYTHING := setup build lint+unit $(BACKGROUND) integration soak+fuzz =scenario:heartbeat $(REST)
-# Only in test-all.
-SYSTEMS := heartbeat keepalived pacemaker elasticsearch tomcat_mod_jk redis_cluster
-VERSIONS := plays plays@ansible=oldest rendered \
-	$(foreach line,oldest newest,$(SYSTEMS:%=scenario:%@ansible=$(line)@full=0)) \
-	$(foreach major,7 8,scenario:elasticsearch@elasticsearch=$(major)@full=0)
-SELDOM := scenario:redis_single_host workflows site =scenario:tomcat_single_host \
-	=scenario:pacemaker_pair =scenario:heartbeat_devices =scenario:node =scenario:tutorials $(VERSIONS) examples verbs estates machines selinux matrix
-# Each full list has a record for each release: both together take up to two hours.
-LISTS := $(filter-out $(VERSIONS),$(filter scenario:% =scenario:%,$(EVERYTHING) $(SELDOM)))
-RECORDED := $(filter-out $(LISTS),$(EVERYTHING)) $(foreach release,bookworm trixie,$(LISTS:%=%@release=$(release))) \
-	$(filter-out $(LISTS),$(SELDOM))
+include collection/stages.mk
 # With one of these, a stage would do less than its record says.
-NARROWING := ANSIBLE STEADFAST_ANSIBLE STEADFAST_IMAGE STEADFAST_RELEASE EXAMPLE SYSTEM CELL WITHOUT PLAY PYTEST_ADDOPTS
+NARROWING := ANSIBLE STEADFAST_ANSIBLE STEADFAST_IMAGE STEADFAST_RELEASE STEADFAST_SYSTEM EXAMPLE SYSTEM CELL WITHOUT PLAY PYTEST_ADDOPTS
 test: ## Run the checks that a change must pass, fastest first; CI=1 adds the rest of the scenarios, and checks that take long
 	@MINUTES=1 SEED=1 WITHOUT=lab python3 $(TOOLS)/stages.py $(if $(CI),$(EVERYTHING),$(QUICK))
 

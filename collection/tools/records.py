@@ -25,11 +25,25 @@ PREPARATIONS = ("setup", "build")
 #: Records, documentation and changelog.
 _NOT_CODE = re.compile(r"tests/records/|tests/matrix/.*[.]json$|tests/platforms/run[.]yml|docs/|changelogs/|.*[.]md$")
 _VERSION = re.compile(rb"^(version:|__version__ =) .*", re.MULTILINE)
-#: The directories of tests that only one stage runs, and from which no other imports.
-_OWN_TESTS = ("bench", "verbs", "estates", "examples")
-#: A scenario uses the files of these systems only if it names them.
+#: They read the whole checkout.
+_CHECKS_OF_ALL_FILES = ("lint", "unit", "ansible-lint")
+#: They decide when a stage runs and how that is shown, or make pages and releases.
+_NOT_RUN_BY_TESTS = re.compile(
+    r"[.]github/|collection/(stages[.]mk|test-times[.]json|tools/(usual_seconds[.]json|stages[.]py|records[.]py"
+    r"|release|changelog|clean|figures|lint|ansible-lint|sanity|site|site_pages[.]py|workflows))$"
+)
+#: a stage that builds the examples in the lab -> the only directory of tests that it uses
+_LAB_TESTS = {
+    **{name: f"tests/{name}" for name in ("examples", "verbs", "estates", "machines")},
+    "selinux": "tests/machines",
+    "matrix": "molecule/lab/steadfast_matrix",
+    "matrix-sample": "molecule/lab/steadfast_matrix",
+}
+_TEST_DIRECTORY = re.compile(r"(tests/\w+|molecule/lab/steadfast_matrix)/")
+#: heartbeat and keepalived are not among them: they also run beside other systems.
 _SYSTEM_FILE = re.compile(
-    r"(?:roles|playbooks|plugins/modules|plugins/module_utils/systems)/(elasticsearch|redis|tomcat|pacemaker)"
+    r"(?:roles|playbooks|plugins/modules|plugins/module_utils/systems|molecule/lab/drills|tests/verbs|tests/estates)"
+    r"/(?:tasks/|test_)?(elasticsearch|redis|tomcat|pacemaker)"
 )
 
 
@@ -43,22 +57,25 @@ def list_used_files(stage: str) -> list[str]:
     output = subprocess.check_output(["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"], text=True)
     paths = sorted(path for path in set(output.split("\0")) if os.path.isfile(path) and not _NOT_CODE.match(path))
     kind, _colon, scenario = stage.partition("@")[0].partition(":")
-    if kind in ("lint", "unit", "ansible-lint"):
+    if kind in _CHECKS_OF_ALL_FILES:
         return paths
-    if not scenario:
-        return [
-            path
-            for path in paths
-            if not path.startswith(tuple(f"tests/{name}/" for name in _OWN_TESTS if name != kind))
-        ]
-    own = [Path(path).read_text("utf-8", "replace") for path in paths if path.startswith(f"molecule/{scenario}/")]
-    text = "\n".join([scenario, "lab", *own])
+    paths = [path for path in paths if not _NOT_RUN_BY_TESTS.match(path) or kind in path]
+    if scenario:
+        own = [Path(path).read_text("utf-8", "replace") for path in paths if path.startswith(f"molecule/{scenario}/")]
+        text = "\n".join([scenario, *own])
+        return [path for path in paths if _is_named(path, directories=text, systems=text)]
+    if kind in _LAB_TESTS:
+        # The check-up of an estate looks for all systems.
+        system = "" if kind == "estates" else stage.partition("@system=")[2]
+        return [path for path in paths if _is_named(path, directories=_LAB_TESTS[kind], systems=system)]
+    return [path for path in paths if not path.startswith(("tests/bench/", *_LAB_TESTS.values()))]
 
-    def is_used(path: str) -> bool:
-        owner = re.match(r"molecule/(\w+)/", path) or re.match(r"(tests/\w+)/", path) or _SYSTEM_FILE.match(path)
-        return owner is None or owner[1] in text
 
-    return list(filter(is_used, paths))
+def _is_named(path: str, *, directories: str, systems: str) -> bool:
+    """Return whether the texts name the directory of tests and the system of a file. No ``systems`` means all."""
+    directory = _TEST_DIRECTORY.match(path) or re.match(r"molecule/(?!lab/)(\w+)/", path)
+    system = _SYSTEM_FILE.match(path) if systems else None
+    return (not directory or directory[1] in directories) and (not system or system[1] in systems)
 
 
 def compute_checksum(stage: str) -> str:

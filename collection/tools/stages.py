@@ -157,7 +157,8 @@ class Runner:
         for stage in self._stages:
             if stage[0] != "~":
                 self._wait_for(parallel_jobs, may_remain=PARALLEL_STAGES - 1 if stage[0] == "=" else 0)
-                # A scenario has one lab, whatever its settings are.
+            if stage[0] == "=" and "@system=" not in stage:
+                # A stage has one lab for each system, whatever its other settings are.
                 self._wait_for([job for job in parallel_jobs if strip_settings(job.stage) == strip_settings(stage[1:])])
             failed = {name for name, outcome in self._outcomes.items() if outcome.verdict == "failed"}
             if self._is_interrupted or failed.difference(self._checksums):

@@ -65,7 +65,7 @@ def test_the_drill_passes(example: Example) -> None:
 @pytest.mark.parametrize(
     ("slip", "message"),
     [
-        ("--limit=heartbeat", "Remove --limit"),
+        pytest.param("--limit=heartbeat", "Remove --limit", id="limit"),
         ("--extra-vars=dril_fault=reboot", "did you mean drill_fault"),
         ("--extra-vars=drill_target=web2", "no effect without drill_fault"),
         ("--extra-vars=ha_client_ports=80", '"msg": "ha_client_ports'),

@@ -21,9 +21,9 @@ PAIR = ("-e", "target=db1:db2")
 STOP, START = (f"systemctl {verb} steadfast-redis@7000" for verb in ("stop", "start"))
 
 
-@pytest.fixture(scope="module")
-def example() -> Iterator[Example]:
-    with open_example(Example("redis_cluster", "maintain", VARIABLES)) as built:
+@pytest.fixture(scope="module", params=["redis_cluster"])
+def example(request: pytest.FixtureRequest) -> Iterator[Example]:
+    with open_example(Example(request.param, "maintain", VARIABLES)) as built:
         built.check_playbook("steadfast.ha.keepalived", *PAIR)
         yield built
 

@@ -34,7 +34,7 @@ class System:
     name: str
     title: str
     faults: Sequence[Fault]
-    #: folders of the artefact; after a change in them, the cells are played again
+    #: folders of the artefact that concern only the systems that name them here
     sources: Sequence[str]
     #: the unit that must never run on two nodes
     single_unit: str = ""
@@ -127,7 +127,13 @@ SYSTEMS: Mapping[str, System] = {
             "tomcat",
             "Tomcat behind mod_jk",
             [*_list_process_faults("daemon", "Tomcat"), *_APACHE, *_MACHINE],
-            ["roles/tomcat", "roles/mod_jk", f"{_CODE}/systems/tomcat"],
+            [
+                "roles/tomcat",
+                "roles/mod_jk",
+                f"{_CODE}/systems/tomcat",
+                "roles/keepalived",
+                f"{_CODE}/systems/keepalived",
+            ],
         ),
     )
 }

@@ -11,7 +11,7 @@ from typing import TypedDict
 
 from steadfast_examples import ROOT, read_example
 
-from .cells import Cell
+from .cells import SYSTEMS, Cell
 from .limits import find_limit
 
 RECORDS = ROOT / "tests" / "matrix"
@@ -59,12 +59,14 @@ class Record(TypedDict):
 
 
 def compute_checksum(cell: Cell, collection: Path) -> str:
-    """Return a checksum of the code of the system, of its example, of the fault and of the remedy."""
+    """Return a checksum of all code but that of other systems, of the example, of the fault and of the remedy."""
     limit = find_limit(cell) if cell.remedy else None
     digest = hashlib.sha256(repr((read_example(cell.system.name), cell.fault, limit and limit.variables)).encode())
-    for folder in cell.system.sources:
+    foreign = {folder for system in SYSTEMS.values() for folder in system.sources}.difference(cell.system.sources)
+    prefixes = tuple(f"{collection / folder}/" for folder in foreign)
+    for folder in ("playbooks", "plugins", "roles"):
         for path in sorted((collection / folder).rglob("*")):
-            if path.is_file() and path.suffix not in (".pyc", ".md"):
+            if path.is_file() and path.suffix not in (".pyc", ".md") and not str(path).startswith(prefixes):
                 digest.update(str(path.relative_to(collection)).encode() + path.read_bytes())
     return digest.hexdigest()[:16]
 

@@ -83,6 +83,9 @@ def test_a_change_to_a_system_outdates_its_cells_only(tmp_path: Path) -> None:
     (tmp_path / "roles/keepalived/main.yml").write_text("---\n", encoding="utf-8")
     assert compute_checksum(POWER, tmp_path) != before[0]
     assert compute_checksum(other, tmp_path) == before[1]
+    (tmp_path / "playbooks").mkdir()
+    (tmp_path / "playbooks" / "drill.yml").write_text("shared")
+    assert compute_checksum(other, tmp_path) != before[1]
 
 
 def test_a_run_adds_to_the_records_of_the_one_before(tmp_path: Path) -> None:

@@ -7,6 +7,7 @@ from __future__ import annotations
 import json
 import re
 import subprocess
+import sys
 from pathlib import Path
 
 RULE = re.compile(r"^(?P<target>[A-Za-z][\w./-]*):(?!=)(?P<rest>.*)$", re.MULTILINE)
@@ -81,3 +82,18 @@ def test_ci_runs_make_test_and_nothing_else(project: Path) -> None:
 def test_commands_are_read_from_code_only() -> None:
     text = "make sure that `make lint unit` works\n```sh\nmake demo   # to make things clear\n```\n"
     assert find_named_targets(text) == {"lint", "unit", "demo"}
+
+
+def test_each_test_that_is_split_by_system_is_in_one_stage(project: Path) -> None:
+    paths = ["tests/examples", "tests/verbs", "tests/estates", "tests/machines/test_delivered.py"]
+    output = subprocess.check_output(
+        [sys.executable, "-m", "pytest", "-q", "--collect-only", *paths], cwd=project, text=True
+    )
+    stages = re.findall(r"(\w+)@system=(\w+)", " ".join(list_all_stages(project)))
+    counts = {
+        test: sum(test.startswith(f"tests/{target}/") and system in test.lower() for target, system in stages)
+        for test in output.splitlines()
+        if "::" in test
+    }
+    assert len(counts) > 100
+    assert {test: count for test, count in counts.items() if count != 1} == {}

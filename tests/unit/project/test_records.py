@@ -54,3 +54,22 @@ def test_a_run_goes_on_where_it_has_stopped(project: Path) -> None:
     assert (run_stages(), records.main(["a+b"])) == (["setup", "b"], 0)
     write("plugins/new.py", "")
     assert (records.main(["a+b"]), run_stages()) == (1, ["setup", "b", "a"])
+
+
+@pytest.mark.parametrize(
+    ("stage", "used", "unused"),
+    [
+        ("verbs@system=tomcat", "roles/keepalived/a.yml", "roles/redis_cluster/a.yml"),
+        ("verbs@system=tomcat", "tests/verbs/test_uninstall.py", "tests/verbs/test_elasticsearch.py"),
+        ("verbs@system=redis_cluster", "plugins/modules/redis_cluster_info.py", "molecule/redis_cluster/a.yml"),
+        ("estates@system=tomcat", "plugins/module_utils/systems/pacemaker/a.py", "tests/unit/a.py"),
+        ("matrix@system=tomcat", "molecule/lab/steadfast_matrix/a.py", "collection/stages.mk"),
+        ("selinux", "roles/pacemaker/a.yml", "molecule/lab/steadfast_matrix/a.py"),
+        ("sanity", "collection/tools/sanity", "collection/tools/site"),
+        ("workflows", ".github/workflows/a.yml", "tests/verbs/a.py"),
+    ],
+)
+def test_what_a_stage_uses(stage: str, used: str, unused: str) -> None:
+    write(used, "")
+    write(unused, "")
+    assert {used, unused}.intersection(records.list_used_files(stage)) == {used}
