@@ -35,8 +35,9 @@ class ActionModule(StepAction):
                 missing = health.find_never_applied(self.task_vars["hostvars"][host], state)
                 problems += [f"{host}: {problem}" for problem in missing]
         fatal = problems if self.arguments["strict"] else self.system.check_health(states).problems
-        if self.arguments["strict"] and "__cluster_is_verifying" not in self.task_vars:
-            print_section("Result: node verify", health.summarize(states))
+        if "__maintain_node" not in self.task_vars:
+            is_last = self.arguments["strict"] and "__cluster_is_verifying" not in self.task_vars
+            print_section("Result: node verify" if is_last else "Nodes", health.summarize(states))
         for problem in (problem for problem in problems if problem not in fatal):
             Display().warning(problem)
         return {"error": format_list("The nodes are not healthy.", fatal) if fatal else ""}
