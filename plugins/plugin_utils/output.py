@@ -14,5 +14,8 @@ _WIDTH = 80
 def print_section(title: str, *paragraphs: str, color: str = "bright cyan") -> None:
     """Print the paragraphs below a heading that stands out among Ansible's own. Print nothing if all are empty."""
     if text := "\n".join(filter(None, paragraphs)):
-        Display().display("\n" + f"=== {title} ".ljust(_WIDTH, "="), color=color)
+        heading = "\n" + f"=== {title} ".ljust(_WIDTH, "=")
+        # With log_path, ansible-core 2.16 hangs for ever on a colour for which it has no log level.
+        Display().display(heading, color=color, screen_only=True)
+        Display().display(heading, log_only=True)
         Display().display(text)
