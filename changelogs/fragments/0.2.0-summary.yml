@@ -34,6 +34,9 @@ minor_changes:
   - The callback ``steadfast.ha.brief`` prints plan, changes, warnings and result, and not each task.
   - Runs on ansible-core 2.16 to 2.22. ``docs/tested.md`` says which system has run on which version and distribution.
 bugfixes:
+  - With ansible-core 2.16 and ``log_path``, a run no longer hangs when it prints its plan.
+  - role node - the verify of each system shows the time source, the offset and the disks of the nodes again.
+  - With ``serial``, each batch that stops prints its own reason.
   - role keepalived - a run with ``keepalived_version`` no longer fails at an undefined variable.
   - A stopped run prints its reason once, and no error of Python, also if there are more hosts than forks.
   - role keepalived - ``preempt_delay`` had no effect on the preferred node, which started in the state MASTER.
