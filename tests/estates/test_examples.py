@@ -15,7 +15,7 @@ FINDINGS = {
     "redis_cluster": {"no-backup", "writes-without-replica"},
     "elasticsearch": {"no-backup"},
     "keepalived": {"arp-not-repeated"},
-    "heartbeat": {"single-link", "client-network-not-checked"},
+    "heartbeat": {"client-network-not-checked"},
     "pacemaker": {"single-link"},
     "tomcat": set(),
 }
