@@ -28,7 +28,7 @@ from .types import Params, State
 
 #: Seconds to wait for the dump. Without VRRP, as for virtual servers alone, there is no process that writes one.
 _DUMP_TIMEOUT_S, _SHORT_DUMP_TIMEOUT_S = 5.0, 1.0
-#: Seconds to wait for an answer at a VIP. During an election nobody answers, and a long wait would miss its end.
+#: Seconds to wait for an answer at a VIP. During an election no node answers, and a long wait would miss its end.
 _NEIGHBOUR_TIMEOUT_S, _SHORT_NEIGHBOUR_TIMEOUT_S = 3.0, 0.2
 #: What move.yml writes into the maintenance file. A drain writes 1.
 _MOVE_MARK = "2\n"
