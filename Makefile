@@ -144,7 +144,7 @@ machines: $(BUILD) ## The same examples with the firewalls and network managers 
 selinux: $(BUILD) ## The confined daemons in an emulated machine with SELinux enforcing (root)
 	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider tests/machines/test_selinux.py
 
-MATRIX := env PYTHONPATH=molecule/lab:plugins $(PYTHON_ENV) -m steadfast_matrix
+MATRIX := env PYTHONPATH=molecule/lab:plugins:$(TOOLS) $(PYTHON_ENV) -m steadfast_matrix
 matrix: $(BUILD) ## Every fault on every system; goes on where it stopped (root): make matrix [SYSTEM=keepalived] [CELL=power/serving] [JOBS=2]
 	@$(AS_ROOT) $(MATRIX) $(SYSTEM:%=--system %) $(CELL:%=--cell '%') $(JOBS:%=--jobs %) $(if $(AGAIN),--again)
 

@@ -15,10 +15,8 @@ from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from steadfast_examples import ARTEFACT
-
 from .cells import SYSTEMS, Cell
-from .cluster import build_cluster, is_usable, make_example, mark_healthy, update_cluster
+from .cluster import build_cluster, is_usable, make_example, mark_healthy
 from .judge import list_failures
 from .limits import list_all_cells
 from .page import format_result, write_page
@@ -44,7 +42,8 @@ def parse_arguments() -> argparse.Namespace:
 def is_done(cell: Cell, directory: Path) -> bool:
     """Return whether a cell has held with the present code."""
     record = load_records(directory, cell.system.name).get(cell.name)
-    return bool(record and record["checksum"] == compute_checksum(cell, ARTEFACT) and not list_failures(cell, record))
+    checksum = compute_checksum(cell.system.name)
+    return bool(record and record["checksum"] == checksum and not list_failures(cell, record))
 
 
 def play_system(cells: Sequence[Cell], directory: Path, keeps_labs: bool) -> list[Cell]:
@@ -59,7 +58,6 @@ def play_system(cells: Sequence[Cell], directory: Path, keeps_labs: bool) -> lis
                     return unplayed
                 if is_usable(example):
                     mark_healthy(example, False)
-                    update_cluster(example, cell)
                 else:
                     print(f"{cell.system.name}: building the cluster; see {example.directory}/log", flush=True)
                     build_cluster(example, cell)
@@ -104,7 +102,7 @@ def main() -> int:
     signal.signal(signal.SIGINT, _interrupt)
     with tempfile.TemporaryDirectory() as scratch, ThreadPoolExecutor(arguments.jobs) as pool:
         directory = Path(scratch) if arguments.no_record else RECORDS
-        due = [[cell for cell in cells if arguments.again or not is_done(cell, directory)] for cells in chosen]
+        due = [[cell for cell in cells if not is_done(cell, directory) or arguments.again] for cells in chosen]
         unplayed = list(itertools.chain(*pool.map(lambda cells: play_system(cells, directory, arguments.keep), due)))
         failed = [
             f"{cell.system.name} {cell.name}"

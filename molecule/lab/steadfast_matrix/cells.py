@@ -34,8 +34,6 @@ class System:
     name: str
     title: str
     faults: Sequence[Fault]
-    #: folders of the artefact that concern only the systems that name them here
-    sources: Sequence[str]
     #: the unit that must never run on two nodes
     single_unit: str = ""
 
@@ -81,7 +79,6 @@ _SINGLE_NGINX = [replace(fault, hits_idle_node=False) for fault in _NGINX]
 _APACHE = [
     replace(fault, hosts=("lb1", "lb2")) for fault in _list_process_faults("apache", "Apache", "apache2.service")
 ]
-_CODE = "plugins/module_utils"
 
 SYSTEMS: Mapping[str, System] = {
     system.name: system
@@ -90,14 +87,12 @@ SYSTEMS: Mapping[str, System] = {
             "heartbeat",
             "heartbeat",
             [*_list_process_faults("daemon", "heartbeat"), *_SINGLE_NGINX, *_MACHINE],
-            ["roles/heartbeat", f"{_CODE}/systems/heartbeat", f"{_CODE}/daemon"],
             "nginx.service",
         ),
         System(
             "keepalived",
             "keepalived",
             [*_list_process_faults("daemon", "keepalived"), *_NGINX, *_MACHINE],
-            ["roles/keepalived", f"{_CODE}/systems/keepalived"],
         ),
         System(
             "pacemaker",
@@ -108,32 +103,22 @@ SYSTEMS: Mapping[str, System] = {
                 *_SINGLE_NGINX,
                 *_MACHINE,
             ],
-            ["roles/pacemaker", f"{_CODE}/systems/pacemaker"],
             "nginx.service",
         ),
         System(
             "redis_cluster",
             "Redis Cluster",
             [*_list_process_faults("daemon", "Redis"), *_MACHINE],
-            ["roles/redis_cluster", f"{_CODE}/systems/redis_cluster"],
         ),
         System(
             "elasticsearch",
             "Elasticsearch",
             [*_list_process_faults("daemon", "Elasticsearch"), *_MACHINE],
-            ["roles/elasticsearch", f"{_CODE}/systems/elasticsearch"],
         ),
         System(
             "tomcat",
             "Tomcat behind mod_jk",
             [*_list_process_faults("daemon", "Tomcat"), *_APACHE, *_MACHINE],
-            [
-                "roles/tomcat",
-                "roles/mod_jk",
-                f"{_CODE}/systems/tomcat",
-                "roles/keepalived",
-                f"{_CODE}/systems/keepalived",
-            ],
         ),
     )
 }

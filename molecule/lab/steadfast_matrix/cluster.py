@@ -4,9 +4,7 @@
 
 from __future__ import annotations
 
-import shutil
-
-from steadfast_examples import ARTEFACT, HERE, Example
+from steadfast_examples import HERE, Example
 from steadfast_lab import LabError
 
 from .cells import Cell
@@ -21,28 +19,20 @@ def make_example(cell: Cell) -> Example:
 
 
 def is_usable(example: Example) -> bool:
-    """Return whether the cluster is up, and was healthy after its last cell."""
+    """Return whether the cluster is up, has the present code, and was healthy after its last cell."""
     try:
         example.lab.status()
     except LabError:
         return False
-    return (example.directory / "healthy").exists()
-
-
-def update_cluster(example: Example, cell: Cell) -> None:
-    """Give the operator the present artefact. Run its playbook if the system has changed. Raises RuntimeError."""
-    is_current = compute_checksum(cell, example.collection) == compute_checksum(cell, ARTEFACT)
-    shutil.copytree(ARTEFACT, example.collection, dirs_exist_ok=True)
-    example.write_inventory()
-    if not is_current:
-        _run_playbooks(example, cell)
+    marker = example.directory / "healthy"
+    return marker.exists() and marker.read_text(encoding="utf-8") == compute_checksum(example.name)
 
 
 def mark_healthy(example: Example, is_healthy: bool) -> None:
     """Take note for ``is_usable``, which may be asked by a later run."""
     marker = example.directory / "healthy"
     if is_healthy:
-        marker.touch()
+        marker.write_text(compute_checksum(example.name), encoding="utf-8")
     else:
         marker.unlink(missing_ok=True)
 
@@ -59,10 +49,6 @@ def build_cluster(example: Example, cell: Cell) -> None:
     limit = find_limit(cell) if cell.remedy else None
     if limit and limit.preparation:
         example.check_playbook(str(HERE / limit.preparation), by_lab=True)
-    _run_playbooks(example, cell)
-
-
-def _run_playbooks(example: Example, cell: Cell) -> None:
     example.check_playbook(f"steadfast.ha.{example.system}")
     system, arguments = find_drilled_system(cell)
     if system != example.system:

@@ -52,7 +52,7 @@ def play_cell(example: Example, cell: Cell) -> Record:
         verify_after = _wait_until_green(example, cell, _RECOVERY_S)
     error = find_error(output) if code else ""
     return {
-        "checksum": compute_checksum(cell, example.collection),
+        "checksum": compute_checksum(cell.system.name),
         "date": time.strftime("%Y-%m-%d"),
         "machine": f"{os.cpu_count()} cores, {platform.machine()}, Linux {platform.release().split('-')[0]}",
         "target": target,

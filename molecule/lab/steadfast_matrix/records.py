@@ -4,15 +4,16 @@
 
 from __future__ import annotations
 
+import functools
 import hashlib
 import json
 from pathlib import Path
 from typing import TypedDict
 
+from records import compute_checksum as compute_stage_checksum
 from steadfast_examples import ROOT, read_example
 
-from .cells import SYSTEMS, Cell
-from .limits import find_limit
+from .cells import Cell
 
 RECORDS = ROOT / "tests" / "matrix"
 
@@ -58,17 +59,11 @@ class Record(TypedDict):
     verify_after: Verification
 
 
-def compute_checksum(cell: Cell, collection: Path) -> str:
-    """Return a checksum of all code but that of other systems, of the example, of the fault and of the remedy."""
-    limit = find_limit(cell) if cell.remedy else None
-    digest = hashlib.sha256(repr((read_example(cell.system.name), cell.fault, limit and limit.variables)).encode())
-    foreign = {folder for system in SYSTEMS.values() for folder in system.sources}.difference(cell.system.sources)
-    prefixes = tuple(f"{collection / folder}/" for folder in foreign)
-    for folder in ("playbooks", "plugins", "roles"):
-        for path in sorted((collection / folder).rglob("*")):
-            if path.is_file() and path.suffix not in (".pyc", ".md") and not str(path).startswith(prefixes):
-                digest.update(str(path.relative_to(collection)).encode() + path.read_bytes())
-    return digest.hexdigest()[:16]
+@functools.cache
+def compute_checksum(system: str) -> str:
+    """Return a checksum of a system's example, and of the files that its stage uses, as they were at the first call."""
+    text = repr((read_example(system), compute_stage_checksum(f"matrix@system={system}")))
+    return hashlib.sha256(text.encode()).hexdigest()[:16]
 
 
 def load_records(directory: Path, system: str) -> dict[str, Record]:

@@ -5,12 +5,13 @@
 from __future__ import annotations
 
 import os
+import subprocess
 from dataclasses import replace
 from pathlib import Path
 
 import pytest
 from steadfast_matrix import __main__ as program
-from steadfast_matrix.cells import IDLE, SERVING, SYSTEMS, Cell, list_cells
+from steadfast_matrix.cells import IDLE, SYSTEMS, list_cells
 from steadfast_matrix.judge import list_failures
 from steadfast_matrix.limits import LIMITS, find_limit, list_all_cells
 from steadfast_matrix.page import PAGE, format_result, render_page
@@ -76,16 +77,24 @@ def test_each_limit_names_cells_that_exist() -> None:
         assert set(limit.cells) <= {cell.name for cell in list_cells(SYSTEMS[limit.system])}
 
 
-def test_a_change_to_a_system_outdates_its_cells_only(tmp_path: Path) -> None:
-    other = Cell(SYSTEMS["redis_cluster"], POWER.fault, SERVING)
-    before = [compute_checksum(cell, tmp_path) for cell in (POWER, other)]
-    (tmp_path / "roles/keepalived").mkdir(parents=True)
-    (tmp_path / "roles/keepalived/main.yml").write_text("---\n", encoding="utf-8")
-    assert compute_checksum(POWER, tmp_path) != before[0]
-    assert compute_checksum(other, tmp_path) == before[1]
-    (tmp_path / "playbooks").mkdir()
-    (tmp_path / "playbooks" / "drill.yml").write_text("shared")
-    assert compute_checksum(other, tmp_path) != before[1]
+@pytest.mark.parametrize(
+    ("path", "outdated"),
+    [
+        ("playbooks/redis_cluster.yml", {"redis_cluster"}),
+        ("playbooks/drill.yml", set(SYSTEMS)),
+        ("molecule/lab/steadfast_matrix/judge.py", set(SYSTEMS)),
+        ("docs/drills/matrix.md", set()),
+    ],
+)
+def test_which_cells_a_change_outdates(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, path: str, outdated: set[str]
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    subprocess.run(["git", "init", "--quiet"], check=True)
+    before = {system: compute_checksum.__wrapped__(system) for system in SYSTEMS}
+    Path(path).parent.mkdir(parents=True)
+    Path(path).touch()
+    assert {system for system in SYSTEMS if compute_checksum.__wrapped__(system) != before[system]} == outdated
 
 
 def test_a_run_adds_to_the_records_of_the_one_before(tmp_path: Path) -> None:
