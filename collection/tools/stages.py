@@ -17,6 +17,7 @@ Standard library only: it also runs the stage that makes the virtual environment
 
 from __future__ import annotations
 
+import contextlib
 import json
 import os
 import re
@@ -38,6 +39,8 @@ TOOLS = Path(__file__).resolve().parent
 TAIL = 400 if os.environ.get("CI") else 40
 #: A run fails if it takes more than this many times its budget of processor time. Machines and runs vary.
 BUDGET_FACTOR = 2
+#: A stage that has printed nothing for so many seconds hangs. It is ended, and has failed.
+SILENCE_LIMIT_S = 90 * 60
 #: How many stages with ``=`` run at a time.
 PARALLEL_STAGES = 2
 #: What is worth knowing before a stage ends: a failed test, a failed check.
@@ -76,6 +79,17 @@ def estimate_added_seconds(stage: str) -> float:
     return longest / PARALLEL_STAGES if stage[0] == "=" else longest
 
 
+def terminate_tree(pid: int) -> None:
+    """Send SIGTERM to a process and to all that it has started. A shell acts on it only after its command."""
+    with contextlib.suppress(OSError):  # ended meanwhile
+        children = [
+            child for path in Path(f"/proc/{pid}/task").glob("*/children") for child in path.read_text().split()
+        ]
+        for child in map(int, children):
+            terminate_tree(child)
+        os.kill(pid, signal.SIGTERM)
+
+
 class RunningStage:
     """A running stage, with its process and its log."""
 
@@ -100,10 +114,20 @@ class RunningStage:
         self._rest = b""
         self._reported_failures: set[str] = set()
         self.output = OutputParser()
+        self._last_output = self.started
+        self._has_hung = False
+
+    def end_if_silent(self) -> None:
+        """End a stage that hangs, so that a run of many hours goes on."""
+        if time.monotonic() - self._last_output > SILENCE_LIMIT_S:
+            self._last_output, self._has_hung = time.monotonic(), True
+            terminate_tree(self.process.pid)
 
     def read_new_failures(self) -> list[str]:
         """Read on in the log; return the failures that are new there."""
         chunk = self._reader.read()
+        if chunk:
+            self._last_output = time.monotonic()
         self.output.feed(chunk)
         *lines, self._rest = (self._rest + chunk).split(b"\n")
         failures = [text for line in lines if FAILURE.match(text := line.decode(errors="replace"))]
@@ -117,6 +141,9 @@ class RunningStage:
         self._reader.close()
         seconds = time.monotonic() - self.started
         cpu = float(self._cpu_file.read_text()) if self._cpu_file.exists() else 0.0
+        if self._has_hung:
+            cause = f"ended after {SILENCE_LIMIT_S / 60:.0f} minutes without output. See the end of {self.log}"
+            return Outcome(self.stage, "failed", seconds, cpu, [cause])
         if self.process.returncode:
             self.output.flush()
             return Outcome(self.stage, "failed", seconds, cpu, self.output.describe_failure())
@@ -200,6 +227,8 @@ class Runner:
                 if has_ended:
                     self._running.remove(job)
                     self._outcomes[job.stage] = self._finish_stage(job)
+                else:
+                    job.end_if_silent()
             self._screen.show_status(f"{self._format_elapsed()}  {', '.join(map(self._format_status, self._running))}")
             time.sleep(0.1)
 

@@ -173,3 +173,14 @@ def test_processor_time_includes_detached_processes(tmp_path: Path, project: Pat
     assert code == 0
     seconds = {name: float((tmp_path / f"build/log/{name}.seconds").read_text()) for name in ("idle", "left")}
     assert seconds["left"] >= 0.5 > seconds["idle"]
+
+
+def test_a_stage_that_hangs_is_ended_and_fails(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(stages, "SILENCE_LIMIT_S", 1)
+    stages.LOGS.mkdir(parents=True)
+    Path("Makefile").write_text("one:\n\t@trap : TERM; sleep 60 && touch slept\n")
+    (outcome,) = stages.Runner(["one"], stages.Screen(sys.stdout)).run()
+    assert outcome.verdict == "failed"
+    assert "without output" in outcome.cause[0]
+    assert not Path("slept").exists()
