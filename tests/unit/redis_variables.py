@@ -50,7 +50,7 @@ FIREWALL = [
     ),
 ]
 #: variable, its new value. The role node applies these without a restart. No file of this role changes.
-KERNEL = [("sysctl", {"net.core.somaxconn": 4096}), ("manage_selinux", False)]
+KERNEL = [("sysctl", {"net.core.somaxconn": 8192}), ("manage_selinux", False)]
 #: variable -> why a change of it alone changes nothing on a node
 WITHOUT_EFFECT = {
     "allowed_repairs": "consent for steps that the plan names",

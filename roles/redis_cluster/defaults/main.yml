@@ -66,7 +66,7 @@ redis_cluster_keep_clear_port: false
 # Node and units
 redis_cluster_sysctl:
   vm.overcommit_memory: 1
-  net.core.somaxconn: 1024
+  net.core.somaxconn: 4096
 redis_cluster_transparent_hugepages: madvise
 redis_cluster_manage_selinux: true
 redis_cluster_limit_nofile: 65536

@@ -314,7 +314,7 @@ argument_specs:
         type: dict
         default:
           vm.overcommit_memory: 1
-          net.core.somaxconn: 1024
+          net.core.somaxconn: 4096
         description: Kernel settings. With V({}), the role sets none.
       redis_cluster_transparent_hugepages:
         type: str
