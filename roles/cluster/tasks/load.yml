@@ -15,8 +15,8 @@
       ansible.builtin.systemd_service:
         name: "{{ __cluster_params.service_name }}"
         enabled: "{{ __cluster_params.enabled }}"
-        # Always, because an interrupted run may have written the unit.
-        daemon_reload: true
+        # Also if this run has not written the unit: an interrupted one may have.
+        daemon_reload: "{{ __cluster_validation.action != 'reload' or not __cluster_validation.is_unit_current | default(false) }}"
         # Not "started": systemd may be about to restart a crashed daemon with its old unit.
         state: "{{ (__cluster_validation.action == 'reload') | ternary('reloaded', 'restarted') }}"
       throttle: "{{ (__cluster_validation.action == 'start' and __cluster_plan.details.starts_in_order | default(false)) | ternary(1, 0) }}"

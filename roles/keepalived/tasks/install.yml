@@ -28,11 +28,8 @@
       diff: false
 
     - name: Apply the kernel settings, and create the runtime directory of the checks
-      ansible.builtin.command:
-        argv: "{{ item }}"
-      loop:
-        - [sysctl, --ignore, "--load={{ keepalived_sysctl_path }}"]
-        - [systemd-tmpfiles, --create, "{{ keepalived_tmpfiles_path }}"]
+      ansible.builtin.shell:
+        cmd: sysctl --ignore --load={{ keepalived_sysctl_path | quote }} && systemd-tmpfiles --create {{ keepalived_tmpfiles_path | quote }}
       changed_when: false
 
     - name: Reload systemd, and set whether keepalived starts at boot
@@ -49,5 +46,6 @@
         name: "{{ item }}"
         state: started
         enabled: true
-        daemon_reload: true
+        # To enable a unit, systemctl reloads systemd itself.
+        daemon_reload: "{{ item == __keepalived_config.restart_units[0] and not __keepalived_node.has_disabled_units }}"
       loop: "{{ __keepalived_config.restart_units }}"

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import functools
 import os
+import time
 from collections.abc import Sequence
 from typing import TypedDict
 
@@ -30,6 +31,8 @@ from .types import Params, State
 _DUMP_TIMEOUT_S, _SHORT_DUMP_TIMEOUT_S = 5.0, 1.0
 #: Seconds to wait for an answer at a VIP. During an election no node answers, and a long wait would miss its end.
 _NEIGHBOUR_TIMEOUT_S, _SHORT_NEIGHBOUR_TIMEOUT_S = 3.0, 0.2
+#: Seconds that an election takes at most with the default interval. After them, a slow network gets the long wait.
+_ELECTION_S = 5.0
 #: What move.yml writes into the maintenance file. A drain writes 1.
 _MOVE_MARK = "2\n"
 
@@ -55,8 +58,12 @@ def read_state(run: Run, arguments: StateArguments, wait_s: float = 0.0, holds: 
     ``holds`` are the instances that have to be master here.
     """
     read = functools.partial(_read_current_state, run, arguments, holds)
-    state = poll(lambda: read(_SHORT_NEIGHBOUR_TIMEOUT_S), _is_healthy_or_stopped, wait_s, 0.25)
-    return state if all(state["neighbours"].values()) else read(_NEIGHBOUR_TIMEOUT_S)
+    started = time.monotonic()
+    state = poll(lambda: read(_SHORT_NEIGHBOUR_TIMEOUT_S), _is_healthy_or_stopped, min(wait_s, _ELECTION_S), 0.1)
+    remaining_s = wait_s - (time.monotonic() - started)
+    if all(state["neighbours"].values()) and (_is_healthy_or_stopped(state) or remaining_s <= 0):
+        return state
+    return poll(lambda: read(_NEIGHBOUR_TIMEOUT_S), _is_healthy_or_stopped, remaining_s, 0.25)
 
 
 def _is_healthy_or_stopped(state: State) -> bool:

@@ -256,6 +256,10 @@ class Validation(CommonValidation, Change, FileSummary):
     free_ids: list[str]
     #: as systemd says it, such as "enabled" or "masked"
     unit_file_state: str
+    #: whether systemd has read the unit, and the change leaves it as it is
+    is_unit_current: bool
+    #: whether a unit that restarts a service is not installed or not enabled
+    has_disabled_units: bool
     #: whether the present file has text that the role did not write
     needs_backup: bool
 

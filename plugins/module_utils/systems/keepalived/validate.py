@@ -13,7 +13,7 @@ import os
 import re
 import shutil
 import time
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import Optional
 
 from ...host import packages, systemd
@@ -82,7 +82,8 @@ def validate_node(run: Run, config: Config, is_check_mode: bool, earlier: Option
         else:
             unmet.append({"prerequisites": ["packages", "services"], "message": message})
 
-    content, missing = read_text(conf["path"]), _list_missing(run, config, unit)
+    restart_units = _read_restart_units(run, config["restart_units"])
+    content, missing = read_text(conf["path"]), _list_missing(config, unit, restart_units)
     header, passwords = parse_header(content), [*list_passwords(old_document), *list_passwords(new_document)]
     diffs = [
         *diff_entries([*config["support_files"], config["drop_in"]]),
@@ -106,6 +107,12 @@ def validate_node(run: Run, config: Config, is_check_mode: bool, earlier: Option
         "new_addresses": survey.new_addresses,
         "free_ids": survey.free_ids,
         "unit_file_state": unit.get("UnitFileState", ""),
+        "is_unit_current": unit.get("NeedDaemonReload") == "no" and not find_differing([config["drop_in"]]),
+        "has_disabled_units": any(
+            own.get("UnitFileState") in ("", "disabled")
+            for name, own in restart_units.items()
+            if name.endswith(".path")
+        ),
         "needs_backup": content not in ("", conf["content"]) and (header.is_edited or not header.shared_hash),
     }
 
@@ -240,7 +247,11 @@ def _describe_test_errors(config: Config, lines: Sequence[str]) -> tuple[list[st
     return errors, unmet
 
 
-def _list_missing(run: Run, config: Config, unit: systemd.Unit) -> list[str]:
+def _read_restart_units(run: Run, names: Sequence[str]) -> Mapping[str, systemd.Unit]:
+    return systemd.read_units(run, [*names, *(name.replace(".path", ".service") for name in names)], *_PROPERTIES)
+
+
+def _list_missing(config: Config, unit: systemd.Unit, units: Mapping[str, systemd.Unit]) -> list[str]:
     """Return the user, support files, kernel settings and units that the role has yet to install."""
     missing = [] if has_user(config["user"]) else [f"user {config['user']}"]
     missing += [f"file {path}" for path in find_differing(config["support_files"])]
@@ -250,9 +261,7 @@ def _list_missing(run: Run, config: Config, unit: systemd.Unit) -> list[str]:
         path = "/proc/sys/" + (name if "/" in name else name.replace(".", "/"))
         if os.path.exists(path) and read_text(path).split() != value.split():
             missing.append(f"kernel setting {name}={value}")
-    names = config["restart_units"]
-    units = systemd.read_units(run, [*names, *(name.replace(".path", ".service") for name in names)], *_PROPERTIES)
-    for name in names:
+    for name in config["restart_units"]:
         if (units.get(name, {}).get("ActiveState"), units.get(name, {}).get("UnitFileState")) != ("active", "enabled"):
             missing.append(f"unit {name}")
     # systemd refuses every request for such a unit. The tag config replaces the drop-in, and enables the unit.
