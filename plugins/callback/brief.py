@@ -9,7 +9,7 @@ DOCUMENTATION = r"""
 name: brief
 type: stdout
 short_description: Show plans, changes, warnings and errors, and little else
-version_added: 0.2.0
+version_added: 1.0.0
 description:
   - Set C(stdout_callback = steadfast.ha.brief) in the section C([defaults]) of C(ansible.cfg).
   - A task that changes hosts takes one line. Other tasks are shown if they fail, print a message, or take long.

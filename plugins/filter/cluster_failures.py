@@ -10,7 +10,7 @@ from typing import TypedDict
 DOCUMENTATION = r"""
 name: cluster_failures
 short_description: List why hosts have not finished their part of a change
-version_added: 0.2.0
+version_added: 1.0.0
 author: the steadfast.ha authors (@steadfast-ha)
 description:
   - Internal. A rescue of the role C(cluster) records the failure of a host. An unreachable host leaves the play.

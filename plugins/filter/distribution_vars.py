@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 DOCUMENTATION = r"""
 name: distribution_vars
 short_description: Read the variables of a role for a distribution
-version_added: 0.2.0
+version_added: 1.0.0
 author: the steadfast.ha authors (@steadfast-ha)
 description:
   - Internal. Merges C(FAMILY.yml), C(FAMILY-MAJOR.yml), C(DISTRIBUTION.yml) and

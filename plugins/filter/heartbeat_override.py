@@ -10,7 +10,7 @@ from typing import Optional, Union
 DOCUMENTATION = r"""
 name: heartbeat_override
 short_description: Replace or add directives in the text of ha.cf
-version_added: 0.2.0
+version_added: 1.0.0
 description:
   - The lines of a directive that O(directives) names are replaced where the first of them stands.
     The other directives are added at the end.

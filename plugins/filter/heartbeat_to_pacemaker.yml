@@ -5,7 +5,7 @@
 DOCUMENTATION:
   name: heartbeat_to_pacemaker
   short_description: Convert the files of heartbeat to variables of the role pacemaker
-  version_added: 0.2.0
+  version_added: 1.0.0
   author: the steadfast.ha authors (@steadfast-ha)
   description:
     - The playbook C(steadfast.ha.heartbeat_to_pacemaker) uses it. It fails if the files have errors.

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 DOCUMENTATION = r"""
 name: keepalived_failover_bounds
 short_description: Compute how long a failover of keepalived takes at most
-version_added: 0.2.0
+version_added: 1.0.0
 description:
   - Applies the timers of VRRP to C(keepalived_instances) and C(keepalived_scripts), and adds 100 ms for the machines.
 author: the steadfast.ha authors (@steadfast-ha)

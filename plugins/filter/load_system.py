@@ -11,7 +11,7 @@ from collections.abc import Callable
 DOCUMENTATION = r"""
 name: load_system
 short_description: Import the code of a system, and return its name
-version_added: 0.2.0
+version_added: 1.0.0
 author: the steadfast.ha authors (@steadfast-ha)
 description:
   - Internal. Ansible renders the name of a task in its main process, and then forks for each task and host.

@@ -5,7 +5,7 @@
 DOCUMENTATION:
   name: mod_jk_directives
   short_description: Spell worker options as mod_jk does
-  version_added: 0.2.0
+  version_added: 1.0.0
   author: the steadfast.ha authors (@steadfast-ha)
   description:
     - For templates of C(workers.properties). Directives that the role computes are left out.

@@ -5,7 +5,7 @@
 DOCUMENTATION:
   name: mod_jk_endpoint
   short_description: Join an address and a port for Apache
-  version_added: 0.2.0
+  version_added: 1.0.0
   author: the steadfast.ha authors (@steadfast-ha)
   description:
     - For C(Listen) and C(VirtualHost) in templates. An IPv6 address gets brackets.

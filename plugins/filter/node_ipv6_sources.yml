@@ -5,7 +5,7 @@
 DOCUMENTATION:
   name: node_ipv6_sources
   short_description: List the addresses that the IPv6 packets of a node come from
-  version_added: 0.2.0
+  version_added: 1.0.0
   author: the steadfast.ha authors (@steadfast-ha)
   description:
     - Returns the first global and the link-local address of each interface that has both.

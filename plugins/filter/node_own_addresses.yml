@@ -5,7 +5,7 @@
 DOCUMENTATION:
   name: node_own_addresses
   short_description: List the IPv4 addresses that stay on a node
-  version_added: 0.2.0
+  version_added: 1.0.0
   author: the steadfast.ha authors (@steadfast-ha)
   description:
     - Returns the first IPv4 address of each interface but loopback. That of the default route comes first.

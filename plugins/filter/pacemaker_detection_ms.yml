@@ -5,7 +5,7 @@
 DOCUMENTATION:
   name: pacemaker_detection_ms
   short_description: Compute how long corosync needs to notice a lost node
-  version_added: 0.2.0
+  version_added: 1.0.0
   author: the steadfast.ha authors (@steadfast-ha)
   description:
     - Adds the timeouts C(token) and C(consensus), as corosync computes them for this number of nodes.

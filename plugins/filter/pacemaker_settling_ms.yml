@@ -5,7 +5,7 @@
 DOCUMENTATION:
   name: pacemaker_settling_ms
   short_description: Compute how long Pacemaker waits for its updates about a lost node
-  version_added: 0.2.0
+  version_added: 1.0.0
   author: the steadfast.ha authors (@steadfast-ha)
   description:
     - The role C(pacemaker) uses it for the default of the property C(transition-delay).

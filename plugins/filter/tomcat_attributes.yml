@@ -5,7 +5,7 @@
 DOCUMENTATION:
   name: tomcat_attributes
   short_description: Write a dictionary as XML attributes
-  version_added: 0.2.0
+  version_added: 1.0.0
   author: the steadfast.ha authors (@steadfast-ha)
   description:
     - For templates of C(server.xml). Keyword arguments are defaults. The input replaces them, but a null keeps the default.

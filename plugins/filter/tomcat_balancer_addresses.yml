@@ -5,7 +5,7 @@
 DOCUMENTATION:
   name: tomcat_balancer_addresses
   short_description: List the addresses from which the balancers reach a Tomcat
-  version_added: 0.2.0
+  version_added: 1.0.0
   author: the steadfast.ha authors (@steadfast-ha)
   description:
     - For firewall openings. A balancer without C(mod_jk_addresses) is listed by its name.

@@ -5,7 +5,7 @@
 DOCUMENTATION:
   name: tomcat_class
   short_description: Expand the short name of a valve or an interceptor
-  version_added: 0.2.0
+  version_added: 1.0.0
   author: the steadfast.ha authors (@steadfast-ha)
   description:
     - For templates of C(server.xml). A full class name stays as it is.

@@ -5,7 +5,7 @@
 DOCUMENTATION:
   name: tomcat_discovery
   short_description: Decide whether verify judges a cluster by what its nodes have
-  version_added: 0.2.0
+  version_added: 1.0.0
   author: the steadfast.ha authors (@steadfast-ha)
   description:
     - For the role tomcat. A cluster that the roles have not built is not judged by the variables.

@@ -5,7 +5,7 @@
 DOCUMENTATION:
   name: tomcat_ports
   short_description: List the ports of one kind of all Tomcat instances on a host
-  version_added: 0.2.0
+  version_added: 1.0.0
   author: the steadfast.ha authors (@steadfast-ha)
   description:
     - For firewall openings. A port that an instance declares is used as it is.

@@ -5,7 +5,7 @@
 DOCUMENTATION:
   name: tomcat_send_flags
   short_description: Convert the names of send options to Tomcat's number
-  version_added: 0.2.0
+  version_added: 1.0.0
   author: the steadfast.ha authors (@steadfast-ha)
   description:
     - For C(channelSendOptions) and C(mapSendOptions) in templates of C(server.xml).

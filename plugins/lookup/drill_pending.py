@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: drill_pending
 short_description: List what a drill has to do next (internal)
-version_added: 0.2.0
+version_added: 1.0.0
 description:
   - Internal to the role C(drill).
 author: the steadfast.ha authors (@steadfast-ha)

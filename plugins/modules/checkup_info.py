@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: checkup_info
 short_description: Find the members of clusters on a host
-version_added: 0.2.0
+version_added: 1.0.0
 description:
   - Internal. M(steadfast.ha.checkup_step) runs it.
 author: the steadfast.ha authors (@steadfast-ha)

@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: checkup_step
 short_description: Run a step of a check-up or an adoption
-version_added: 0.2.0
+version_added: 1.0.0
 description:
   - Internal. The role C(checkup) uses it.
 author: the steadfast.ha authors (@steadfast-ha)

@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: cluster_client
 short_description: Connect to the services as a client
-version_added: 0.2.0
+version_added: 1.0.0
 description:
   - Internal. Connects to each port, sends nothing, and waits until the program answers or closes the connection.
   - With a C(url), it then asks for that page. An HTTP status of 500 or more is an error.

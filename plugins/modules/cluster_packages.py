@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: cluster_packages
 short_description: Check that packages are available
-version_added: 0.2.0
+version_added: 1.0.0
 description:
   - Internal. M(steadfast.ha.cluster_validate) runs it for the packages that a run is going to install.
   - Updates the package lists, and lets apt or dnf simulate the installation. Does neither if none is missing.

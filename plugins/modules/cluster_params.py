@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: cluster_params
 short_description: Check the variables of one host
-version_added: 0.2.0
+version_added: 1.0.0
 description:
   - Internal. The roles of this collection use it.
   - Converts the role's variables to the types of its argument spec, and checks them. The result is not printed.

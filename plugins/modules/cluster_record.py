@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: cluster_record
 short_description: Record what a node has before a system changes it
-version_added: 0.2.0
+version_added: 1.0.0
 description:
   - Internal. The record is in C(/var/lib/steadfast-uninstall), for M(steadfast.ha.cluster_uninstall).
 author: the steadfast.ha authors (@steadfast-ha)

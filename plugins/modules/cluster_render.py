@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: cluster_render
 short_description: Render the templates of one host
-version_added: 0.2.0
+version_added: 1.0.0
 description:
   - Internal. The roles of this collection use it.
   - Renders the role's templates, or those that the user has named. Writes no file. The result is not printed.

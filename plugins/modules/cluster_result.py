@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: cluster_result
 short_description: Report how a verb has ended
-version_added: 0.2.0
+version_added: 1.0.0
 description:
   - Internal. The roles of this collection use it.
   - In check mode it reports a change if the plan has steps.

@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: cluster_stop
 short_description: Fail on every host, and print the reason once
-version_added: 0.2.0
+version_added: 1.0.0
 description:
   - Internal. The first host of the play fails last, and only its result has O(msg).
 author: the steadfast.ha authors (@steadfast-ha)

@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: cluster_uninstall
 short_description: Return a node to what it had before a system
-version_added: 0.2.0
+version_added: 1.0.0
 description:
   - Internal. The roles of this collection use it.
   - The record is in C(/var/lib/steadfast-uninstall).

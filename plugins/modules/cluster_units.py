@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: cluster_units
 short_description: Test new systemd units
-version_added: 0.2.0
+version_added: 1.0.0
 description:
   - Internal. M(steadfast.ha.cluster_validate) runs it for units and drop-ins from a user's template.
   - Gives each one to C(systemd-analyze verify), unless the node has that text already.

@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: cluster_validate
 short_description: Validate the rendered files on the node
-version_added: 0.2.0
+version_added: 1.0.0
 description:
   - Internal. The roles of this collection use it.
   - Runs the module C(SYSTEM_step). If the node would change, systemd tests the units from a user's template.

@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: cluster_values
 short_description: Compute the values that depend on several hosts
-version_added: 0.2.0
+version_added: 1.0.0
 description:
   - Internal. The roles of this collection use it.
   - Needs all members in the play. Refuses C(serial) and C(strategy=free). The result is not printed.

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: drill_node
 short_description: Read a node for a drill (internal)
-version_added: 0.2.0
+version_added: 1.0.0
 description:
   - Internal to the role C(drill). It does these things in the order of its options.
 author: the steadfast.ha authors (@steadfast-ha)

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: drill_step
 short_description: Run one phase of a drill (internal)
-version_added: 0.2.0
+version_added: 1.0.0
 description:
   - Internal to the role C(drill). It does on one host what the state machine of the drill asks for.
 author: the steadfast.ha authors (@steadfast-ha)

@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: elasticsearch_step
 short_description: Validate or change an Elasticsearch node
-version_added: 0.2.0
+version_added: 1.0.0
 description:
   - Internal. The role C(elasticsearch) runs these steps. Only V(validate) and V(objects) run in check mode.
 author: the steadfast.ha authors (@steadfast-ha)

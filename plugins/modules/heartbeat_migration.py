@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: heartbeat_migration
 short_description: Do one step of the migration of a heartbeat node
-version_added: 0.2.0
+version_added: 1.0.0
 description:
   - Hands over, stops or waits on a node that runs either Linux-HA heartbeat or the daemon of this collection.
   - Used by the playbook C(steadfast.ha.heartbeat_migrate).

@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: heartbeat_step
 short_description: Run a step of the role heartbeat on a node
-version_added: 0.2.0
+version_added: 1.0.0
 description:
   - Internal. The role C(heartbeat) uses it.
 author: the steadfast.ha authors (@steadfast-ha)

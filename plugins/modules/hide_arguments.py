@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: hide_arguments
 short_description: Run a module without logging its arguments
-version_added: 0.2.0
+version_added: 1.0.0
 description:
   - Internal. The roles of this collection use it.
   - C(meta/runtime.yml) routes modules with secret arguments here. Unlike with C(no_log), their errors stay readable.

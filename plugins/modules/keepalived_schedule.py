@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: keepalived_schedule
 short_description: Decide about a reload of all nodes at the same moment
-version_added: 0.2.0
+version_added: 1.0.0
 description:
   - Internal. The role C(keepalived) uses it for a change after which nodes drop the adverts of unchanged nodes.
 author: the steadfast.ha authors (@steadfast-ha)

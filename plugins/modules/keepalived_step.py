@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: keepalived_step
 short_description: Compare a node with its new keepalived configuration
-version_added: 0.2.0
+version_added: 1.0.0
 description:
   - Internal. M(steadfast.ha.cluster_validate) runs it for the role C(keepalived).
   - Gives the new file to C(keepalived --config-test), and parses it together with the files that it includes.

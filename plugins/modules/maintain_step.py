@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: maintain_step
 short_description: Plan a patch night
-version_added: 0.2.0
+version_added: 1.0.0
 description:
   - Internal. The role C(maintain) uses it.
 author: the steadfast.ha authors (@steadfast-ha)

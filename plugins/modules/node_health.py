@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: node_health
 short_description: Judge the prerequisites of all nodes
-version_added: 0.2.0
+version_added: 1.0.0
 description:
   - Internal. The roles of this collection use it.
   - Reads the states that the hosts have registered as C(__node_state). It does not fail, because it runs once.

@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: node_needs
 short_description: Collect what the systems of a play need of the role node
-version_added: 0.2.0
+version_added: 1.0.0
 description:
   - Internal. The roles of this collection use it.
   - Reads C(__SYSTEM_needs) and C(SYSTEM_firewall_openings) of each system under C(roles). The result is not printed.

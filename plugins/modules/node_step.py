@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: node_step
 short_description: Test whether the firewalls of the other members let this node in
-version_added: 0.2.0
+version_added: 1.0.0
 description:
   - Internal. M(steadfast.ha.cluster_validate) runs it for the role C(node),
     if another member has a firewall that may block the cluster.

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: pacemaker_migration
 short_description: Carry out one step from heartbeat to Pacemaker, or back (internal)
-version_added: 0.2.0
+version_added: 1.0.0
 description:
   - Internal. The playbook C(heartbeat_to_pacemaker) uses it.
 author: the steadfast.ha authors (@steadfast-ha)
