@@ -20,7 +20,7 @@ from ..protocol.events import Event, ForeignDaemon, LinkAlive, MessageReceived, 
 from ..protocol.message import Message
 from .codec import Framing, encode
 from .envelope import Envelope, Identity, build_ping_message, parse_envelope, read_decimal_field, read_hex_field
-from .errors import OTHER_KEY, Reason, WireError, describe_duplicate_name
+from .errors import OTHER_KEY, Reason, WireError, describe_duplicate_name, describe_unanswered
 from .inbox import Delivery, Inbox
 from .keys import FIELD as NEW_KEY
 from .keys import Keys
@@ -275,7 +275,8 @@ class Endpoint:
         incarnation = self._replay_guard.track_incarnation(envelope, self._outbox.highest, now_ns)
         if envelope.seq is None:
             if envelope.kind == "NS_ackmsg" and envelope.is_for_node(self.identity):
-                incarnation.acknowledge(read_hex_field(message, "ackseq"), self._outbox.highest)
+                age_s = self._wall_s - envelope.ts
+                incarnation.acknowledge(read_hex_field(message, "ackseq"), self._outbox.highest, age_s)
             refused = inbox.check_generation(envelope)
             if refused is not None:  # not an error: the peer's next status starts its incarnation
                 self._counters[refused.value] += 1
@@ -354,14 +355,11 @@ class Endpoint:
                 raise WireError(Reason.REPLAY, text)
             return
         age_s = self._wall_s - envelope.ts if self._wall_s else 0
-        if now_ns >= self._duplicate_name_until and not incarnation.is_credible(
-            age_s, now_ns, self._get_answer_timeout_ns()
+        if now_ns >= self._duplicate_name_until and (
+            not incarnation.is_credible(age_s, now_ns, self._get_answer_timeout_ns())
+            or self._replay_guard.is_withheld(incarnation, age_s, is_dead=self._statuses[peer] == "dead")
         ):
-            text = (
-                f"{peer} does not answer this node, and its message is {age_s} s old: a recording, or its clock is "
-                f"wrong and it cannot hear this node. Compare the clocks, and allow the heartbeat port on {peer}"
-            )
-            raise WireError(Reason.UNANSWERED, text)
+            raise WireError(Reason.UNANSWERED, describe_unanswered(peer, age_s))
 
     def _get_answer_timeout_ns(self) -> int:
         """Return how long a peer may take to show that it hears this node."""

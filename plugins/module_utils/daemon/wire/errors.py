@@ -63,3 +63,11 @@ def describe_duplicate_name(name: str) -> str:
         f"another machine is called {name}, too. If it is a clone: stop heartbeat there. If it belongs to another "
         "cluster: give that cluster its own key"
     )
+
+
+def describe_unanswered(peer: str, age_s: int) -> str:
+    """Return the message for an old datagram of a peer that does not show that it hears this node."""
+    return (
+        f"{peer} does not answer this node, and its message is {age_s} s old: a recording, or its clock is "
+        f"wrong and it cannot hear this node. Compare the clocks, and allow the heartbeat port on {peer}"
+    )

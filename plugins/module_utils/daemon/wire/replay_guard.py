@@ -8,6 +8,7 @@ A recording has valid signatures, but it cannot answer new messages:
 * All peers acknowledge our numbered messages. Each run starts at another number, so recorded ACKs do not match.
 
 An incarnation is one run of a peer's daemon: uuid and generation. Time stamps count only if nothing was answered.
+That also holds for messages that were recorded during a partition: their numbers are new to us, but they are late.
 
 Two incarnations that send at the same time are two machines with one name, such as a node and its clone. The first
 one counts until it is silent. Otherwise the peer would seem to restart all the time, and its groups would be taken
@@ -42,23 +43,26 @@ class Incarnation:
     native: bool = False
     #: the run of our daemon that it says it hears
     heard_run: str | None = None
+    #: the same with the version of our state, as in the field ``sv``
+    heard_stamp: str | None = None
     heard_us_ns: int | None = None
-    acknowledged: bool = False
+    #: how far its clock was behind ours at its last acknowledgement; None before the first
+    behind_s: int | None = None
     #: when its newest message arrived
     last_message_ns: int = 0
 
-    def acknowledge(self, seq: int, highest: int) -> None:
+    def acknowledge(self, seq: int, highest: int, age_s: int) -> None:
         """Record an acknowledgement, if it is for a recent message that we sent after the first contact."""
         if self.own_seq_at_start < seq <= highest <= seq + _MAX_ACK_LAG:
-            self.acknowledged = True
+            self.behind_s = age_s
 
     def has_answered(self) -> bool:
         """Return whether it has acknowledged a new message, which a recording cannot do."""
-        return self.acknowledged
+        return self.behind_s is not None
 
     def is_credible(self, age_s: int, now_ns: int, timeout_ns: int) -> bool:
         """Return whether its messages can be accepted as live. ``age_s``: the age of the time stamp."""
-        if self.heard_us_ns is not None or self.acknowledged:
+        if self.heard_us_ns is not None or self.has_answered():
             return True
         if now_ns - self.since_ns < timeout_ns:
             return True
@@ -85,18 +89,29 @@ class ReplayGuard:
 
     def __init__(self, name: str) -> None:
         self._name = name
-        self._run = ""
+        self._run = self._stamp = ""
         self._incarnations: dict[str, dict[tuple[bytes | None, int], Incarnation]] = {}
         self._current: dict[str, Incarnation] = {}
 
     def record_own_status(self, status: Message) -> bool:
         """Record the id of this run of our daemon from a status that we send. Return whether it is new."""
-        before, self._run = self._run, status.get(_RUN).partition(".")[0]
+        self._stamp = status.get(_RUN)
+        before, self._run = self._run, self._stamp.partition(".")[0]
         return before != self._run
 
     def hears_us(self, incarnation: Incarnation) -> bool:
         """Return whether the last status of an incarnation names this run of our daemon."""
         return bool(self._run) and incarnation.heard_run == self._run
+
+    def is_withheld(self, incarnation: Incarnation, age_s: int, *, is_dead: bool) -> bool:
+        """Return whether a message of a native peer is late, and does not show that the peer hears us.
+
+        A peer that was declared dead has to know our present state. Of two nodes only one can find the other's clock
+        behind, so they never refuse each other. A C daemon would need ten messages to answer, and hold meanwhile.
+        """
+        if not incarnation.native or incarnation.behind_s is None or age_s <= max(incarnation.behind_s, 0) + MAX_AGE_S:
+            return False
+        return incarnation.heard_stamp != self._stamp if is_dead else not self.hears_us(incarnation)
 
     def track_incarnation(self, envelope: Envelope, highest: int, now_ns: int) -> Incarnation:
         """Return the incarnation that sent this message. It is added if it is new."""
@@ -138,10 +153,10 @@ class ReplayGuard:
     def read_peer_status(self, incarnation: Incarnation, status: Message, now_ns: int) -> None:
         """Read from a peer's status whether it hears this run of our daemon."""
         incarnation.native = status.has(NATIVE)
-        incarnation.heard_run = None
+        incarnation.heard_run = incarnation.heard_stamp = None
         for item in status.get(_HEARD).split(","):
             node, _colon, stamp = item.rpartition(":")
             if node == self._name:
-                incarnation.heard_run = stamp.partition(".")[0]
+                incarnation.heard_run, incarnation.heard_stamp = stamp.partition(".")[0], stamp
         if self.hears_us(incarnation):
             incarnation.heard_us_ns = now_ns

@@ -31,6 +31,7 @@ class Incarnation:
         self.endpoint = Endpoint(Identity(name, rng.randbytes(16), generation), CONFIGURATION, rng.randint)
         self.endpoint.set_peer_status(self.other, "active")
         self.run = f"{rng.getrandbits(60):x}"
+        self.version = 1
         self.peer_version = ""
         self.answers: list[bytes] = []
         self.recording: list[bytes] = []
@@ -39,9 +40,9 @@ class Incarnation:
         """Return the pending replies and a new status."""
         fields = [("t", "status"), ("st", "active"), ("dt", "7d0"), ("protocol", "1")]
         if self.native:
-            fields += [("sf", "1"), ("sv", f"{self.run}.1")] + [("se", f"{self.other}:{self.peer_version}")] * bool(
-                self.peer_version
-            )
+            fields += [("sf", "1"), ("sv", f"{self.run}.{self.version}")] + [
+                ("se", f"{self.other}:{self.peer_version}")
+            ] * bool(self.peer_version)
         datagrams = [
             *self.answers,
             *self.endpoint.send(Message.of(*fields), now, NOW_S + now // SECOND - self.late_s, ""),
@@ -205,3 +206,42 @@ def test_a_clone_of_this_node_with_its_saved_state_is_reported() -> None:
     rejected = n1.receive(datagram, 0).rejected
     assert rejected is not None
     assert "another machine is called n1, too" in rejected.text
+
+
+def partition_pair(late_s: int) -> tuple[Incarnation, Incarnation, int]:
+    """Return two nodes that have declared each other dead, and the time. Only what was lost is in their recordings."""
+    rng = random.Random(1)
+    n1, n2 = Incarnation("n1", rng, 100), Incarnation("n2", rng, 100, late_s=late_s)
+    now, _ = exchange_statuses(n1, n2, 0, 120)
+    for node in (n1, n2):
+        node.recording.clear()
+        for beat in range(1, 31):
+            if beat == 10:
+                node.version, node.peer_version = 2, ""
+                node.endpoint.set_peer_status(node.other, "dead")
+            node.send(now + beat * KEEPALIVE)
+    return n1, n2, now + 30 * KEEPALIVE
+
+
+@pytest.mark.parametrize("late_s", [0, 3600])
+def test_what_was_recorded_during_a_partition_does_not_revive_a_peer(late_s: int) -> None:
+    n1, n2, now = partition_pair(late_s)
+    now += 15 * SECOND
+    n1.send(now)
+    assert not any(is_accepted(n1.receive(datagram, now)) for datagram in n2.recording)
+
+
+@pytest.mark.parametrize("step_of_n1_s", [-3600, 0, 60])
+@pytest.mark.parametrize("step_of_n2_s", [-60, 0, 3600])
+@pytest.mark.parametrize("late_s", [-600, 0, 600])
+def test_a_partition_ends_whatever_the_clocks_did(late_s: int, step_of_n1_s: int, step_of_n2_s: int) -> None:
+    n1, n2, now = partition_pair(late_s)
+    n1.late_s += step_of_n1_s
+    n2.late_s += step_of_n2_s
+    assert exchange_statuses(n1, n2, now, 3)[1]
+    assert n2.peer_version
+
+
+def test_a_peer_whose_clock_was_always_behind_may_become_deaf() -> None:
+    n1, n2, now = partition_pair(3600)
+    assert exchange_statuses(n1, n2, now, 3 * TIMEOUT_KEEPALIVES, cannot_hear_us=True)[1]
