@@ -135,6 +135,9 @@ class Host:
 
 
 class AnyMachine:
+    def is_masked(self, _unit: str) -> bool:
+        return False
+
     def is_executable(self, _path: str) -> bool:
         return True
 

@@ -105,6 +105,10 @@ class Machine(abc.ABC):
     def find_unit_file(self, unit: str) -> str:
         """Return the file of a unit such as ``nginx.service``; empty if there is none, or if the unit is masked."""
 
+    @abc.abstractmethod
+    def is_masked(self, unit: str) -> bool:
+        """Return whether this unit is masked."""
+
     def has_unit(self, unit: str) -> bool:
         """Return whether systemd has this unit."""
         return bool(self.find_unit_file(unit))

@@ -26,6 +26,9 @@ OCF_ROOT = "/usr/lib/ocf/resource.d"
 _AS_CHILD = ("setsid", "--fork", "--wait")
 #: A unit that only groups others, such as Debian's postgresql.service. Its stop ends before theirs.
 _EMPTY_UNIT = re.compile(rb"^ExecStart=(/usr)?/bin/true\s*$", re.MULTILINE)
+#: While the unit of its name is masked, such a script does nothing and exits with 0, also for ``status``.
+#: See Debian's /lib/lsb/init-functions.d/40-systemd.
+_OBEYS_MASK = re.compile(rb"/lsb/init-functions|/init/init-d-script")
 
 #: Services that distributions name differently; each row is one service, with the names of Red Hat and Debian first.
 ALIASES = (
@@ -137,7 +140,7 @@ def find_boot_unit(service: Service, machine: Machine, config_directory: str) ->
 def _resolve_init_script(name: str, arguments: tuple[str, ...], machine: Machine) -> Resolution | None:
     """Choose between an init script and the unit of the same name. None if there is no such script."""
     path = f"{INIT_D}/{name}"
-    if not machine.is_executable(path):
+    if not _can_run(path, machine):
         return None
     unit_file = machine.find_unit_file(to_unit_name(name)) if machine.runs_systemd() else ""
     # A unit takes no arguments. And it can neither see nor stop what an earlier daemon started through the script.
@@ -155,7 +158,14 @@ def _resolve_init_script(name: str, arguments: tuple[str, ...], machine: Machine
 
 
 def _resolve_script(kind: Kind, path: str, machine: Machine) -> Resolution | None:
-    return Resolution(kind, path) if machine.is_executable(path) else None
+    return Resolution(kind, path) if _can_run(path, machine) else None
+
+
+def _can_run(script: str, machine: Machine) -> bool:
+    if not machine.is_executable(script):
+        return False
+    is_masked = machine.is_masked(to_unit_name(os.path.basename(script).removesuffix(".sh")))
+    return not (is_masked and _OBEYS_MASK.search(machine.read_file_start(script)))
 
 
 def _resolve_unit(name: str, machine: Machine) -> Resolution | None:

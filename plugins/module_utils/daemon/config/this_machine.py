@@ -142,11 +142,13 @@ class ThisMachine(Machine):
         return os.path.exists(path)
 
     def find_unit_file(self, unit: str) -> str:
-        """The first file in systemd's directories counts; an instance (``a@b.service``) may use its template."""
-        names = [unit, unit.partition("@")[0] + "@.service"] if "@" in unit else [unit]
-        paths = (os.path.join(directory, name) for name in names for directory in _UNIT_DIRECTORIES)
-        path = next(filter(os.path.exists, paths), "")
-        return "" if not path or _is_masked(path) else path
+        """Return the file of a unit, unless it is masked."""
+        path = _find_unit_path(unit)
+        return "" if _is_masked(path) else path
+
+    def is_masked(self, unit: str) -> bool:
+        """Return whether the file of a unit is a link to /dev/null."""
+        return self.runs_systemd() and _is_masked(_find_unit_path(unit))
 
     def runs_systemd(self) -> bool:
         """See sd_booted(3)."""
@@ -214,8 +216,15 @@ def _read_connected_networks() -> tuple[LocalNetwork, ...]:
     return tuple(networks)
 
 
+def _find_unit_path(unit: str) -> str:
+    """The first file in systemd's directories counts; an instance (``a@b.service``) may use its template."""
+    names = [unit, unit.partition("@")[0] + "@.service"] if "@" in unit else [unit]
+    paths = (os.path.join(directory, name) for name in names for directory in _UNIT_DIRECTORIES)
+    return next(filter(os.path.exists, paths), "")
+
+
 def _is_masked(path: str) -> bool:
-    return os.path.realpath(path) == "/dev/null"
+    return bool(path) and os.path.realpath(path) == "/dev/null"
 
 
 def _list_directory(directory: str) -> list[str]:

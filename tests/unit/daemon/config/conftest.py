@@ -73,6 +73,9 @@ class RecordedMachine(Machine):
         self.lookups.append(unit)
         return f"{self.unit_directory}/{unit}" if unit in self.units else ""
 
+    def is_masked(self, unit: str) -> bool:
+        return False
+
     def runs_systemd(self) -> bool:
         return self.systemd
 

@@ -366,3 +366,15 @@ def test_a_link_local_vip_belongs_to_its_link(directory: Write, machine: Machine
             "one VIP, one group"
             in check_on_machine(directory(haresources=f"{first} {second}\n"), machine).errors()[0].message
         )
+
+
+@pytest.mark.parametrize("arguments", [(), ("instance",)])
+@pytest.mark.parametrize(
+    ("name", "path"), [("web", "/etc/init.d/web"), ("lsb:web", "/etc/init.d/web"), ("web", "/cfg/resource.d/web")]
+)
+@pytest.mark.parametrize("text", [b". /lib/lsb/init-functions", b"#!/lib/init/init-d-script", b""])
+def test_a_script_that_obeys_the_mask_of_its_unit_is_absent(
+    machine: Machine, name: str, path: str, arguments: tuple[str, ...], text: bytes
+) -> None:
+    vars(machine).update(executables=(path,), read_file_start=lambda _path: text, is_masked="web.service".__eq__)
+    assert (resolve_service(name, machine, "/cfg", arguments) is None) == bool(text)

@@ -191,6 +191,11 @@ def read_triggers(outcome: Outcome) -> tuple[str, ...]:
     return tuple(unit for unit in units if unit.endswith((".socket", ".path", ".timer")))
 
 
+def has_tasks(outcome: Outcome) -> bool:
+    """Return whether the answer to a unit's status call counts processes."""
+    return bool(re.search(r"(?m)^TasksCurrent=[1-9]", outcome.output))
+
+
 def _read_unit_status(unit: Mapping[str, str]) -> Status:
     """Return the status of a systemd unit from its properties.
 

@@ -19,7 +19,7 @@ from ...protocol.effects import Level
 from ...protocol.events import ServiceReport, ServiceState
 from ...protocol.labels import strip_arguments
 from ..process.worker import Outcome, Runner, Task
-from .agents import Agent, AgentNotFoundError, AgentPaths, Status, read_status, read_triggers, was_called
+from .agents import Agent, AgentNotFoundError, AgentPaths, Status, has_tasks, read_status, read_triggers, was_called
 
 if TYPE_CHECKING:
     from ...config.model import Service, Settings
@@ -68,6 +68,7 @@ class _Record:
     changing_ns: int = 0  # the time in which systemd was starting or stopping it, less the time in which it ran
     checking_since: int | None = None  # a status call of the monitor is under way
     triggers: tuple[str, ...] = ()  # as the last status call has named them
+    last_unit: Agent | None = None  # the unit in which it was last seen with processes
     timer: Timer | None = None
     on_allowed: Callable[[], None] | None = None
 
@@ -194,7 +195,7 @@ class Services:
     def _start_service(self, key: str, record: _Record) -> Operation:
         facts = {"group": key, "service": strip_arguments(record.service.label())}
         try:
-            agent = self._get_agent_paths().find_agent(record.service)
+            agent = self._resolve_agent(record)
         except AgentNotFoundError as error:
             self._set_state(record, ServiceState.DEAD if record.owned else ServiceState.ABSENT)
             return str(error)
@@ -225,7 +226,7 @@ class Services:
         label = strip_arguments(record.service.label())
         facts = {"group": key, "service": label}
         try:
-            agent = self._get_agent_paths().find_agent(record.service)
+            agent = self._resolve_agent(record)
         except AgentNotFoundError as error:
             if record.owned and record.state not in (ServiceState.MISSING, ServiceState.DEAD):
                 self._mark_stuck(record)
@@ -326,9 +327,19 @@ class Services:
     def _ensure_record(self, service: Service) -> _Record:
         return self._records.setdefault(service.label(), _Record(service))
 
+    def _resolve_agent(self, record: _Record) -> Agent:
+        """Raises AgentNotFoundError.
+
+        A unit that was masked after its start has lost its ExecStop, but systemd still watches and ends its processes.
+        """
+        paths = self._get_agent_paths()
+        if record.owned and record.last_unit and paths.machine.is_masked(record.last_unit.path):
+            return record.last_unit
+        return paths.find_agent(record.service)
+
     def _find_agent(self, record: _Record) -> Agent | None:
         try:
-            return self._get_agent_paths().find_agent(record.service)
+            return self._resolve_agent(record)
         except AgentNotFoundError:
             return None
 
@@ -362,7 +373,10 @@ class Services:
 def _read_status(record: _Record, agent: Agent, outcome: Outcome) -> Status:
     if agent.is_unit() and outcome.ok:
         record.triggers = read_triggers(outcome)
-    return read_status(agent, outcome)
+    status = read_status(agent, outcome)
+    if status is Status.RUNNING:
+        record.last_unit = agent if agent.is_unit() and has_tasks(outcome) else None
+    return status
 
 
 def _has_stopped(stop: Outcome, status: Status, *, owned: bool) -> bool:

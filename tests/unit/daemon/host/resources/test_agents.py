@@ -24,6 +24,9 @@ WEB = Service("web", ("8080",), "web::8080")
 
 
 class NoMachine:
+    def is_masked(self, _unit: str) -> bool:
+        return False
+
     def is_executable(self, path: str) -> bool:
         return path == "/etc/ha.d/resource.d/web"
 

@@ -59,6 +59,9 @@ class Kernel:
 
 
 class AnyMachine:
+    def is_masked(self, _unit: str) -> bool:
+        return False
+
     def is_executable(self, path: str) -> bool:
         return "missing" not in path
 

@@ -9,6 +9,7 @@ import subprocess
 from dataclasses import replace
 from pathlib import Path
 from typing import Any, cast
+from unittest.mock import Mock
 
 import pytest
 
@@ -23,6 +24,9 @@ SETTINGS = replace(Settings(("n1",), ()), monitor_interval_ms=2000, service_rest
 
 
 class MachineWithUnits:
+    def is_masked(self, _unit: str) -> bool:
+        return False
+
     def is_executable(self, path: str) -> bool:
         return path.endswith("/script")
 
@@ -98,3 +102,25 @@ def test_a_script_that_hangs_gives_up_its_lock_without_a_daemon(tmp_path: Path) 
     )
     assert subprocess.run(stop, check=False, start_new_session=True).returncode == -signal.SIGKILL
     assert subprocess.run(start, check=False, start_new_session=True).returncode == 0
+
+
+@pytest.mark.parametrize(("tasks", "is_dead"), [("3", True), ("[not set]", False)])
+def test_a_masked_unit_is_dead_when_its_processes_have_ended(
+    virtual: Mock, runner: Mock, tasks: str, is_dead: bool
+) -> None:
+    """Of a unit without processes, only the lost ExecStop could undo the work. So its group must not move."""
+    unit, machine = Service("web"), Mock(wraps=MACHINE)
+    services = Services(virtual, runner, report=lambda _: None, save=lambda _: None, log=lambda *_: None)
+    services.configure([unit], AgentPaths(machine), SETTINGS)
+    services.adopt([unit])
+    services.start_monitoring()
+    virtual.run_until(0)
+    runner.end(Outcome(0, f"ActiveState=active\nTasksCurrent={tasks}"))
+    machine.is_masked.return_value, machine.has_unit.return_value = True, False
+    for call in range(1, 4):
+        virtual.run_until(call * 2 * SECOND)
+        if runner.tasks:
+            runner.end(Outcome(0, "ActiveState=inactive"))
+    state = services.list_states().states["web"]
+    assert state is not ServiceState.RUNNING
+    assert (state is ServiceState.DEAD) is is_dead
