@@ -73,3 +73,5 @@ security_fixes:
   - heartbeat daemon - a flood of unsigned datagrams no longer ends the daemon.
   - heartbeat daemon - replayed datagrams of a dead node no longer keep a starting node from taking the VIP.
   - Diffs and plans also hide a secret that a change replaces or removes.
+  - heartbeat daemon - heartbeats that were recorded during a partition no longer revive a dead node when they are more than 10 s late.
+  - role keepalived - the user of the checks can no longer have the service of a removed check restarted.

@@ -233,3 +233,9 @@ def parse_revision(unit_text: str) -> str:
 def read_revision(pid: int) -> str:
     """Return the revision that a process was started with, or ''."""
     return read_environment(pid).get(REVISION, "")
+
+
+def is_edited(unit_text: str, wanted_text: str) -> bool:
+    """Return whether a unit has the wanted revision, but other settings. Then its revision proves nothing."""
+    settings, wanted = (re.findall(r"(?m)^[ \t]*(\w.*?)[ \t]*$", text) for text in (unit_text, wanted_text))
+    return parse_revision(unit_text) == parse_revision(wanted_text) != "" and settings != wanted

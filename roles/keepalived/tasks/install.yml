@@ -49,3 +49,10 @@
         # To enable a unit, systemctl reloads systemd itself.
         daemon_reload: "{{ item == __keepalived_config.restart_units[0] and not __keepalived_node.has_disabled_units }}"
       loop: "{{ __keepalived_config.restart_units }}"
+
+    - name: Disable the units that restart the services of removed checks
+      ansible.builtin.systemd_service:
+        name: "{{ item }}"
+        state: stopped
+        enabled: false
+      loop: "{{ __keepalived_node.obsolete_units }}"

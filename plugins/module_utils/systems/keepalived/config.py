@@ -13,6 +13,7 @@ from ...host.systemd import add_revision
 from ...pipeline.templates import NoValues, Render, RenderedFile, Template
 from .header import OWN_TEMPLATE, add_header, hash_text
 from .parser import Statement, find_all, parse_config
+from .restart_units import name_restart_units
 from .types import Config, ConfValues, KeepalivedHost, Params, UnitValues
 
 CONF = Template("keepalived", "keepalived.conf.j2", ConfValues, "keepalived_config_template")
@@ -40,7 +41,6 @@ def render_config(host: KeepalivedHost, render: Render) -> Config:
         "has_selinux": host.state["has_selinux"],
     }
     drop_in = render(DROP_IN, unit_values, f"{_get_drop_in_dir(params)}/steadfast.conf")
-    services = {name.removesuffix(".service") for name in params["services"]}
     return {
         "conf": conf,
         "drop_in": {"path": [drop_in["path"]], "content": add_revision(drop_in["content"])},
@@ -49,7 +49,7 @@ def render_config(host: KeepalivedHost, render: Render) -> Config:
         "binary": params["binary"],
         "runtime_dir": params["runtime_dir"],
         "sysctl": params["sysctl"],
-        "restart_units": [f"steadfast-keepalived-restart@{name}.path" for name in sorted(services)],
+        "restart_units": name_restart_units(params["services"]),
         "services": params["services"],
         "user": params["script_user"].split()[0],
         "enabled": params["enabled"],

@@ -260,6 +260,8 @@ class Validation(CommonValidation, Change, FileSummary):
     is_unit_current: bool
     #: whether a unit that restarts a service is not installed or not enabled
     has_disabled_units: bool
+    #: such units of the checks that the change removes
+    obsolete_units: list[str]
     #: whether the present file has text that the role did not write
     needs_backup: bool
 

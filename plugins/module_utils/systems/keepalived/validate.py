@@ -13,7 +13,7 @@ import os
 import re
 import shutil
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from typing import Optional
 
 from ...host import packages, systemd
@@ -30,6 +30,7 @@ from .header import parse_header
 from .options import Options, find_daemon, read_options
 from .parser import Document, find_all, find_last, get_value, merge_blocks, parse_config
 from .preprocessor import read_matching_files
+from .restart_units import RestartUnits, read_restart_units
 from .routers import list_passwords, read_routers
 from .survey import survey_network
 from .types import Config, FileSummary, Validation
@@ -47,7 +48,7 @@ _SECRET_KEYWORDS = ("auth_pass", "password", "checksum of the lines below")
 def validate_node(run: Run, config: Config, is_check_mode: bool, earlier: Optional[Validation] = None) -> Validation:
     """Return the validation of this node. Changes nothing. ``earlier`` is that for an earlier plan of this play."""
     conf = config["conf"]
-    unit = systemd.read_unit(run, f"{config['service_name']}.service", *_PROPERTIES)
+    unit = systemd.read_unit(run, f"{config['service_name']}.service", *_PROPERTIES, "ActiveEnterTimestamp")
     options = read_options(systemd.get_main_pid(unit) if systemd.is_running(unit) else 0, conf["path"])
     new_document = parse_config(conf["text"], conf["path"], options.config_id, read_matching_files, conf["template"])
     summary = describe_file(new_document, config["salt"])
@@ -67,7 +68,9 @@ def validate_node(run: Run, config: Config, is_check_mode: bool, earlier: Option
     if not is_installed and (other_binary := shutil.which("keepalived")):
         errors.append(f"keepalived_binary: {config['binary']} does not exist. Set it to {other_binary}")
     errors += [] if systemd.is_running(unit) else _check_other_daemon(config)
-    survey = survey_network(run, config, routers, old_routers, earlier)
+    # An interrupted first run has written a file whose ids and addresses the node has never used.
+    is_first_start = change["action"] == "start" and not unit.get("ActiveEnterTimestamp")
+    survey = survey_network(run, config, routers, [] if is_first_start else old_routers, earlier)
     errors += survey.conflicts
     warnings = [
         f"{probe['address']} is in no network of the node. Check it: clients need a route to it"
@@ -82,8 +85,13 @@ def validate_node(run: Run, config: Config, is_check_mode: bool, earlier: Option
         else:
             unmet.append({"prerequisites": ["packages", "services"], "message": message})
 
-    restart_units = _read_restart_units(run, config["restart_units"])
-    content, missing = read_text(conf["path"]), _list_missing(config, unit, restart_units)
+    content = read_text(conf["path"])
+    restart_units = read_restart_units(run, config["restart_units"], content, conf["text"])
+    errors += [
+        f"{name} is masked, so the check cannot restart its service. Unmask it, or give the check a command instead"
+        for name in restart_units.masked
+    ]
+    missing = _list_missing(config, unit, restart_units)
     header, passwords = parse_header(content), [*list_passwords(old_document), *list_passwords(new_document)]
     diffs = [
         *diff_entries([*config["support_files"], config["drop_in"]]),
@@ -108,11 +116,8 @@ def validate_node(run: Run, config: Config, is_check_mode: bool, earlier: Option
         "free_ids": survey.free_ids,
         "unit_file_state": unit.get("UnitFileState", ""),
         "is_unit_current": unit.get("NeedDaemonReload") == "no" and not find_differing([config["drop_in"]]),
-        "has_disabled_units": any(
-            own.get("UnitFileState") in ("", "disabled")
-            for name, own in restart_units.items()
-            if name.endswith(".path")
-        ),
+        "has_disabled_units": bool(restart_units.disabled),
+        "obsolete_units": restart_units.obsolete,
         "needs_backup": content not in ("", conf["content"]) and (header.is_edited or not header.shared_hash),
     }
 
@@ -208,6 +213,8 @@ def list_restart_reasons(run: Run, config: Config, pid: int, config_file: str) -
         reasons.append(f"it reads {config_file}, not {config['conf']['path']}")
     if systemd.read_revision(pid) != systemd.parse_revision(config["drop_in"]["content"]):
         reasons.append("the settings of its unit have changed")
+    elif systemd.is_edited(read_text(config["drop_in"]["path"][0]), config["drop_in"]["content"]):
+        reasons.append("the settings of its unit were edited by hand")
     if config["version"] and config["version"] not in (versions := packages.read_versions(run, config["package"])):
         reasons.append(f"version {config['version']} is wanted, {versions[0] if versions else 'another'} is installed")
     return reasons
@@ -247,11 +254,7 @@ def _describe_test_errors(config: Config, lines: Sequence[str]) -> tuple[list[st
     return errors, unmet
 
 
-def _read_restart_units(run: Run, names: Sequence[str]) -> Mapping[str, systemd.Unit]:
-    return systemd.read_units(run, [*names, *(name.replace(".path", ".service") for name in names)], *_PROPERTIES)
-
-
-def _list_missing(config: Config, unit: systemd.Unit, units: Mapping[str, systemd.Unit]) -> list[str]:
+def _list_missing(config: Config, unit: systemd.Unit, restart_units: RestartUnits) -> list[str]:
     """Return the user, support files, kernel settings and units that the role has yet to install."""
     missing = [] if has_user(config["user"]) else [f"user {config['user']}"]
     missing += [f"file {path}" for path in find_differing(config["support_files"])]
@@ -261,13 +264,12 @@ def _list_missing(config: Config, unit: systemd.Unit, units: Mapping[str, system
         path = "/proc/sys/" + (name if "/" in name else name.replace(".", "/"))
         if os.path.exists(path) and read_text(path).split() != value.split():
             missing.append(f"kernel setting {name}={value}")
-    for name in config["restart_units"]:
-        if (units.get(name, {}).get("ActiveState"), units.get(name, {}).get("UnitFileState")) != ("active", "enabled"):
-            missing.append(f"unit {name}")
+    missing += [f"unit {name}" for name in restart_units.missing]
+    missing += [f"{name} has to be disabled" for name in restart_units.obsolete]
     # systemd refuses every request for such a unit. The tag config replaces the drop-in, and enables the unit.
     if unit.get("LoadState") == "bad-setting":
         return missing
-    if any(entry.get("NeedDaemonReload") == "yes" for entry in (unit, *units.values())):
+    if unit.get("NeedDaemonReload") == "yes" or restart_units.needs_reload:
         missing.append("systemd has not read changed unit files")
     if (unit.get("UnitFileState") == "enabled") != config["enabled"] and not config["is_stopped_by_hand"]:
         missing.append(f"{config['service_name']}.service has to be {'enabled' if config['enabled'] else 'disabled'}")

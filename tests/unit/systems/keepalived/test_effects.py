@@ -12,6 +12,7 @@ import re
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 import yaml
@@ -301,3 +302,19 @@ def test_direct_routing_gets_a_warning_about_arp(group: ServingGroup) -> None:
         group.change(virtual_servers=[{**SERVER, "method": method}])
         group.plan()
         assert sum("arp_ignore=1" in warning for warning in group.warnings) == count
+
+
+@pytest.mark.parametrize(("line", "action"), [("Nice=7", "restart"), ("# a remark", "reload")])
+def test_an_edited_unit_is_repaired_in_the_process_too(group: ServingGroup, line: str, action: str) -> None:
+    group.files[group.installed["n2"]["drop_in"]["path"][0]] += f"{line}\n"
+    assert group.describe_plan() == f"n2 {action}: nothing"
+
+
+def test_a_daemon_that_has_never_run_looks_at_its_network_although_its_file_is_there(
+    group: ServingGroup, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    survey = Mock(wraps=validate.survey_network)
+    monkeypatch.setattr(validate, "survey_network", survey)
+    group.stop("n2")
+    group.plan()
+    assert [len(call.args[3]) for call in survey.call_args_list] == [1, 0]

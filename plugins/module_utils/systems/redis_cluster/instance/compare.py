@@ -13,7 +13,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Optional
 
-from ....host.systemd import REVISION, parse_revision
+from ....host.systemd import REVISION, is_edited, parse_revision
 from ..acl import find_user_changes, index_users, parse_acl
 from ..parser import Config
 from ..rules import SHARED_COMMANDS
@@ -106,7 +106,8 @@ def compare_instance(desired: InstanceFiles, tested: Optional[ServerSettings], r
     if not is_same_build or get_program_and_user(desired) != get_program_and_user(started):
         difference.replaces_server = True
         difference.restart_reasons.append("another server program")
-    if parse_revision(desired.unit_text) != parse_revision(started.unit_text):
+    has_other_revision = parse_revision(desired.unit_text) != parse_revision(started.unit_text)
+    if has_other_revision or is_edited(started.unit_text, desired.unit_text):
         difference.restart_reasons += _describe_unit_change(desired, started)
     if running.has_new_include:
         difference.restart_reasons.append("an included file changes")
