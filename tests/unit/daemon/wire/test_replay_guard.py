@@ -242,6 +242,6 @@ def test_a_partition_ends_whatever_the_clocks_did(late_s: int, step_of_n1_s: int
     assert n2.peer_version
 
 
-def test_a_peer_whose_clock_was_always_behind_may_become_deaf() -> None:
+def test_a_peer_whose_clock_was_always_behind_may_stop_hearing_us() -> None:
     n1, n2, now = partition_pair(3600)
     assert exchange_statuses(n1, n2, now, 3 * TIMEOUT_KEEPALIVES, cannot_hear_us=True)[1]
