@@ -49,7 +49,7 @@ class Status(enum.Enum):
 
 #: Exit codes of ``monitor``: success, not installed, not running, promoted, degraded, degraded and promoted.
 _OCF_STATUS = {5: Status.STOPPED, 7: Status.STOPPED, **dict.fromkeys((0, 8, 190, 191), Status.RUNNING)}
-_UNIT_PROPERTIES = "ActiveState,Result,ControlGroup,TasksCurrent,KillMode,SendSIGKILL,TriggeredBy"
+_UNIT_PROPERTIES = "ActiveState,Result,ControlGroup,MainPID,TasksCurrent,KillMode,SendSIGKILL,TriggeredBy"
 _UNIT_STATUS = {
     **dict.fromkeys(("active", "reloading", "refreshing"), Status.RUNNING),
     **dict.fromkeys(("activating", "deactivating", "maintenance"), Status.CHANGING),
@@ -192,8 +192,8 @@ def read_triggers(outcome: Outcome) -> tuple[str, ...]:
 
 
 def has_tasks(outcome: Outcome) -> bool:
-    """Return whether the answer to a unit's status call counts processes."""
-    return bool(re.search(r"(?m)^TasksCurrent=[1-9]", outcome.output))
+    """Return whether the answer to a unit's status call shows a process. Not every machine counts tasks."""
+    return bool(re.search(r"(?m)^(MainPID|TasksCurrent)=[1-9]", outcome.output))
 
 
 def _read_unit_status(unit: Mapping[str, str]) -> Status:

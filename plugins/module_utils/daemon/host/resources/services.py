@@ -72,6 +72,10 @@ class _Record:
     timer: Timer | None = None
     on_allowed: Callable[[], None] | None = None
 
+    def may_run(self) -> bool:
+        """Return whether the service was started here, and has not been seen to end."""
+        return self.owned and self.state not in (ServiceState.MISSING, ServiceState.DEAD)
+
 
 class Services:
     """All configured services, and owned ones that are no longer configured."""
@@ -197,6 +201,9 @@ class Services:
         try:
             agent = self._resolve_agent(record)
         except AgentNotFoundError as error:
+            if record.may_run():  # not DEAD, or the next stop would count as done
+                self._set_state(record, ServiceState.KEPT if record.stop_failed else ServiceState.UNKNOWN)
+                return None
             self._set_state(record, ServiceState.DEAD if record.owned else ServiceState.ABSENT)
             return str(error)
         status = _read_status(record, agent, (yield from self._call_agent(record, agent, "status")))
@@ -228,9 +235,11 @@ class Services:
         try:
             agent = self._resolve_agent(record)
         except AgentNotFoundError as error:
-            if record.owned and record.state not in (ServiceState.MISSING, ServiceState.DEAD):
+            if record.may_run():
                 self._mark_stuck(record)
-                return f"{label} stop: {error}. Put it back; or stop the service by hand, then: hbctl cleanup"
+                return (
+                    f"{label} stop: {error}. Put it back or unmask it; or stop the service by hand, then: hbctl cleanup"
+                )
             self._log(Level.WARNING, "service-missing", {**facts, "detail": str(error)})
             self._mark_stopped(record)
             return None

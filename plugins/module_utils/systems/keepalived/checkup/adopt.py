@@ -90,12 +90,12 @@ def adopt_cluster(cluster: FoundCluster[Details], exports: Mapping[str, Export])
                 else _declare_file(adoption, cluster, member, documents[host])
             ),
         }
-        fate = (
+        remark = (
             "stays in use, and is not managed"
             if obstacle
             else "is in the variables now. It stays, and is no longer read"
         )
-        adoption.notes += [f"{path} {fate}" for path in member.files[1:]]
+        adoption.notes += [f"{path} {remark}" for path in member.files[1:]]
         if options := [word for word in exports[host]["options"] if word not in ("-n", "--dont-fork")]:
             adoption.notes.append(
                 f"The options {' '.join(options)} stay only if the unit reads them from its file of options"

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import itertools
 import signal
 import subprocess
 from dataclasses import replace
@@ -67,8 +68,8 @@ def test_the_socket_of_a_unit_is_started_and_stopped_with_it(virtual: Any, runne
 
 def run_operation(operation: Operation, outcome: Outcome) -> str | None:
     """Answer each step with the same outcome, and return the error."""
-    next(operation)
     try:
+        next(operation)
         while True:
             operation.send(outcome)
     except StopIteration as end:
@@ -104,7 +105,7 @@ def test_a_script_that_hangs_gives_up_its_lock_without_a_daemon(tmp_path: Path) 
     assert subprocess.run(start, check=False, start_new_session=True).returncode == 0
 
 
-@pytest.mark.parametrize(("tasks", "is_dead"), [("3", True), ("[not set]", False)])
+@pytest.mark.parametrize(("tasks", "is_dead"), [("3", True), ("[not set]\nMainPID=7", True), ("[not set]", False)])
 def test_a_masked_unit_is_dead_when_its_processes_have_ended(
     virtual: Mock, runner: Mock, tasks: str, is_dead: bool
 ) -> None:
@@ -124,3 +125,19 @@ def test_a_masked_unit_is_dead_when_its_processes_have_ended(
     state = services.list_states().states["web"]
     assert state is not ServiceState.RUNNING
     assert (state is ServiceState.DEAD) is is_dead
+
+
+@pytest.mark.parametrize("verbs", list(itertools.product(("start", "stop"), repeat=3)))
+def test_a_service_whose_unit_has_gone_never_counts_as_stopped(
+    virtual: Mock, runner: Mock, verbs: tuple[str, ...]
+) -> None:
+    unit, machine, running = Service("web"), Mock(wraps=MACHINE), Outcome(0, "ActiveState=active")
+    services = Services(virtual, runner, report=lambda _: None, save=lambda _: None, log=lambda *_: None)
+    services.configure([unit], AgentPaths(machine), SETTINGS)
+    run_operation(services.start("vip", unit), running)
+    machine.has_unit.return_value = False
+    for verb in verbs:
+        if verb == "start":
+            run_operation(services.start("vip", unit), running)
+        else:
+            assert "Put it back" in str(run_operation(services.stop("vip", unit, lambda: False), running))
