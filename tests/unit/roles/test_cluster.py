@@ -52,7 +52,7 @@ def validate_node(run, *args, **kwargs):
     return {**_validate_node(lambda command: (0, "", ""), *args, **kwargs), "errors": [], "unmet": []}
 """
 CHANGING_MODULES = (
-    r"(?:ansible\.builtin\.(?:apt|command|dnf|group|package|systemd_service|user)"
+    r"(?:ansible\.builtin\.(?:apt|command|dnf|group|package|shell|systemd_service|user)"
     r"|steadfast\.ha\.heartbeat_\w+):"
 )
 #: Prints its arguments, as a module does with -vvv.
