@@ -3,23 +3,25 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # The scenarios that have passed. `make test-all` and `make molecule RECORD=1` write this file; do not edit it.
-- {system: elasticsearch, distribution: Debian 12, version: 7.17.29, ansible_core: 2.16.20, scenario: elasticsearch, steps: core, date: '2026-12-28'}
-- {system: elasticsearch, distribution: Debian 12, version: 8.19.21, ansible_core: 2.19.14, scenario: elasticsearch, steps: core, date: '2026-12-28'}
-- {system: elasticsearch, distribution: Debian 13, version: 9.5.3, ansible_core: 2.22.0, scenario: elasticsearch, steps: core, date: '2026-12-28'}
-- {system: heartbeat, distribution: Debian 12, version: 0.2.0, ansible_core: 2.16.20, scenario: heartbeat, steps: core, date: '2026-12-28'}
-- {system: heartbeat, distribution: Debian 13, version: 0.2.0, ansible_core: 2.19.14, scenario: heartbeat, steps: core, date: '2026-12-28'}
-- {system: heartbeat, distribution: Debian 13, version: 0.2.0, ansible_core: 2.22.0, scenario: heartbeat, steps: core, date: '2026-12-28'}
-- {system: keepalived, distribution: Debian 12, version: 2.2.7, ansible_core: 2.16.20, scenario: keepalived, steps: core, date: '2026-12-28'}
-- {system: keepalived, distribution: Debian 12, version: 2.2.7, ansible_core: 2.19.14, scenario: keepalived, steps: core, date: '2026-12-28'}
-- {system: keepalived, distribution: Debian 13, version: 2.3.3, ansible_core: 2.22.0, scenario: keepalived, steps: core, date: '2026-12-28'}
-- {system: pacemaker, distribution: Debian 12, version: 2.1.5, ansible_core: 2.16.20, scenario: pacemaker, steps: core, date: '2026-12-28'}
-- {system: pacemaker, distribution: Debian 13, version: 3.0.0, ansible_core: 2.19.14, scenario: pacemaker, steps: core, date: '2026-12-28'}
-- {system: pacemaker, distribution: Debian 13, version: 3.0.0, ansible_core: 2.22.0, scenario: pacemaker, steps: core, date: '2026-12-28'}
-- {system: redis_cluster, distribution: Debian 12, version: 7.0.15, ansible_core: 2.16.20, scenario: redis_cluster, steps: core, date: '2026-12-28'}
-- {system: redis_cluster, distribution: Debian 12, version: 7.0.15, ansible_core: 2.19.14, scenario: redis_single_host, steps: core, date: '2026-12-28'}
-- {system: redis_cluster, distribution: Debian 13, version: Valkey 8.1.1, ansible_core: 2.19.14, scenario: redis_cluster, steps: core, date: '2026-12-28'}
-- {system: redis_cluster, distribution: Debian 13, version: Valkey 8.1.1, ansible_core: 2.22.0, scenario: redis_cluster, steps: core, date: '2026-12-28'}
-- {system: tomcat, distribution: Debian 12, version: 10.1.60, ansible_core: 2.16.20, scenario: tomcat_mod_jk, steps: core, date: '2026-12-28'}
-- {system: tomcat, distribution: Debian 12, version: 10.1.60, ansible_core: 2.19.14, scenario: tomcat_single_host, steps: core, date: '2026-12-28'}
-- {system: tomcat, distribution: Debian 13, version: 11.0.22, ansible_core: 2.19.14, scenario: tomcat_mod_jk, steps: core, date: '2026-12-28'}
-- {system: tomcat, distribution: Debian 13, version: 11.0.22, ansible_core: 2.22.0, scenario: tomcat_mod_jk, steps: core, date: '2026-12-28'}
+- {system: elasticsearch, distribution: Debian 12, version: 7.17.29, ansible_core: 2.16.20, scenario: elasticsearch, steps: core, date: '2026-12-28', checksum: ''}
+- {system: elasticsearch, distribution: Debian 12, version: 8.19.21, ansible_core: 2.19.14, scenario: elasticsearch, steps: core, date: '2026-12-28', checksum: ''}
+- {system: elasticsearch, distribution: Debian 13, version: 9.5.3, ansible_core: 2.22.0, scenario: elasticsearch, steps: core, date: '2026-12-28', checksum: ''}
+- {system: heartbeat, distribution: Debian 12, version: 0.2.0, ansible_core: 2.16.20, scenario: heartbeat, steps: core, date: '2026-12-28', checksum: ''}
+- {system: heartbeat, distribution: Debian 13, version: 0.2.0, ansible_core: 2.19.14, scenario: heartbeat, steps: core, date: '2026-12-28', checksum: ''}
+- {system: heartbeat, distribution: Debian 13, version: 0.2.0, ansible_core: 2.22.0, scenario: heartbeat, steps: core, date: '2026-12-28', checksum: ''}
+- {system: heartbeat, distribution: Debian 13, version: 1.0.0, ansible_core: 2.19.14, scenario: heartbeat, steps: full, date: '2026-12-29', checksum: 3851ffa81acfe9c9}
+- {system: keepalived, distribution: Debian 12, version: 2.2.7, ansible_core: 2.16.20, scenario: keepalived, steps: core, date: '2026-12-28', checksum: ''}
+- {system: keepalived, distribution: Debian 12, version: 2.2.7, ansible_core: 2.19.14, scenario: keepalived, steps: core, date: '2026-12-28', checksum: ''}
+- {system: keepalived, distribution: Debian 12, version: 2.2.7, ansible_core: 2.19.14, scenario: keepalived, steps: full, date: '2026-12-29', checksum: 0e8f19e667e973b8}
+- {system: keepalived, distribution: Debian 13, version: 2.3.3, ansible_core: 2.22.0, scenario: keepalived, steps: core, date: '2026-12-28', checksum: ''}
+- {system: pacemaker, distribution: Debian 12, version: 2.1.5, ansible_core: 2.16.20, scenario: pacemaker, steps: core, date: '2026-12-28', checksum: ''}
+- {system: pacemaker, distribution: Debian 13, version: 3.0.0, ansible_core: 2.19.14, scenario: pacemaker, steps: core, date: '2026-12-28', checksum: ''}
+- {system: pacemaker, distribution: Debian 13, version: 3.0.0, ansible_core: 2.22.0, scenario: pacemaker, steps: core, date: '2026-12-28', checksum: ''}
+- {system: redis_cluster, distribution: Debian 12, version: 7.0.15, ansible_core: 2.16.20, scenario: redis_cluster, steps: core, date: '2026-12-28', checksum: ''}
+- {system: redis_cluster, distribution: Debian 12, version: 7.0.15, ansible_core: 2.19.14, scenario: redis_single_host, steps: core, date: '2026-12-28', checksum: ''}
+- {system: redis_cluster, distribution: Debian 13, version: Valkey 8.1.1, ansible_core: 2.19.14, scenario: redis_cluster, steps: core, date: '2026-12-28', checksum: ''}
+- {system: redis_cluster, distribution: Debian 13, version: Valkey 8.1.1, ansible_core: 2.22.0, scenario: redis_cluster, steps: core, date: '2026-12-28', checksum: ''}
+- {system: tomcat, distribution: Debian 12, version: 10.1.60, ansible_core: 2.16.20, scenario: tomcat_mod_jk, steps: core, date: '2026-12-28', checksum: ''}
+- {system: tomcat, distribution: Debian 12, version: 10.1.60, ansible_core: 2.19.14, scenario: tomcat_single_host, steps: core, date: '2026-12-28', checksum: ''}
+- {system: tomcat, distribution: Debian 13, version: 11.0.22, ansible_core: 2.19.14, scenario: tomcat_mod_jk, steps: core, date: '2026-12-28', checksum: ''}
+- {system: tomcat, distribution: Debian 13, version: 11.0.22, ansible_core: 2.22.0, scenario: tomcat_mod_jk, steps: core, date: '2026-12-28', checksum: ''}
