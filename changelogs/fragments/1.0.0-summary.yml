@@ -34,6 +34,8 @@ minor_changes:
   - The callback ``steadfast.ha.brief`` prints plan, changes, warnings and result, and not each task.
   - Runs on ansible-core 2.16 to 2.22. ``docs/tested.md`` says which system has run on which version and distribution.
 bugfixes:
+  - heartbeat daemon - a masked service no longer counts as running, and a running service whose unit or script is gone does not start on a second node.
+  - roles keepalived, redis_cluster - a daemon whose unit was edited by hand is restarted with the repaired unit.
   - With ansible-core 2.16 and ``log_path``, a run no longer hangs when it prints its plan.
   - role node - the verify of each system shows the time source, the offset and the disks of the nodes again.
   - With ``serial``, each batch that stops prints its own reason.

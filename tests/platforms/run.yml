@@ -3,6 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # The scenarios that have passed. `make test-all` and `make molecule RECORD=1` write this file; do not edit it.
+# Each run is one line, however long.
+# yamllint disable rule:line-length
 - {system: elasticsearch, distribution: Debian 12, version: 7.17.29, ansible_core: 2.16.20, scenario: elasticsearch, steps: core, date: '2026-12-28', checksum: ''}
 - {system: elasticsearch, distribution: Debian 12, version: 8.19.21, ansible_core: 2.19.14, scenario: elasticsearch, steps: core, date: '2026-12-28', checksum: ''}
 - {system: elasticsearch, distribution: Debian 13, version: 9.5.3, ansible_core: 2.22.0, scenario: elasticsearch, steps: core, date: '2026-12-28', checksum: ''}
