@@ -31,6 +31,7 @@ from .instance.formats import get_server_format
 from .passwords import ADVISE_REVOKE, NO_PASSWORD
 from .risks import find_unneeded_consent
 from .starts import StartPlan
+from .topology.checks import SPREAD_ADVICE
 from .topology.losses import COMMAND_LINE_REPAIRS
 from .types import Preparation, Preview, RedisCluster, TlsSwitch, Values
 
@@ -348,6 +349,8 @@ def _plan_spread(cluster: RedisCluster, instances: Sequence[PlannedInstance], ne
 def _list_warnings(cluster: RedisCluster, preview: Preview, *, is_healthy: bool) -> list[str]:
     shared = cluster.shared_params
     warnings = [*shared["warnings"], *preview["unfinished"], *preview["warnings"]]
+    if shared["state"] == "spread":
+        warnings = [warning.removesuffix(SPREAD_ADVICE) for warning in warnings]
     warnings += [] if shared["password_enabled"] else [NO_PASSWORD]
     # Absent members and instances that were stopped by hand have their own warnings.
     warnings = [warning for warning in warnings if not warning.endswith("is declared as down")]

@@ -295,3 +295,9 @@ def test_the_source_of_lose_data_is_checked_before_any_change() -> None:
     assert make_plan(RESTART, allowed_repairs=["lose_data"]).tasks[0] == "check_consent"
     assert make_plan(RESTART, allowed_repairs=["takeover"]).tasks[0] == "check_consent"
     assert make_plan(allowed_repairs=["lose_data"]).tasks == []
+
+
+def test_a_run_that_spreads_the_masters_does_not_advise_to_spread_them() -> None:
+    preview = {"steps": ["fail over"], "warnings": ["n1 holds 2 of 3 masters (run steadfast.ha.redis_cluster_spread)"]}
+    assert make_plan(preview=preview).warnings == preview["warnings"]
+    assert make_plan(preview=preview, state="spread").warnings == ["n1 holds 2 of 3 masters"]
