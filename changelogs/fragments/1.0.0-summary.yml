@@ -39,6 +39,7 @@ bugfixes:
   - With ansible-core 2.16 and ``log_path``, a run no longer hangs when it prints its plan.
   - role node - the verify of each system shows the time source, the offset and the disks of the nodes again.
   - With ``serial``, each batch that stops prints its own reason.
+  - playbook redis_cluster_spread - right after a boot it waits for the replicas that it needs. It ended green without a failover.
   - role keepalived - a run with ``keepalived_version`` no longer fails at an undefined variable.
   - A stopped run prints its reason once, and no error of Python, also if there are more hosts than forks.
   - role keepalived - ``preempt_delay`` had no effect on the preferred node, which started in the state MASTER.

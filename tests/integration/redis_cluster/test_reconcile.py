@@ -11,6 +11,7 @@ from typing import Any
 import pytest
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.redis_cluster.resp import CommandError, Credentials
+from module_utils.systems.redis_cluster.topology.execute import ExecutionError
 from module_utils.systems.redis_cluster.topology.migrate import Pace
 from module_utils.systems.redis_cluster.topology.planner import plan_failover, plan_present, plan_spread
 from module_utils.systems.redis_cluster.topology.reconcile import read_settled_topology, reconcile
@@ -57,6 +58,22 @@ def test_after_a_failover_nothing_is_moved_back_but_by_spread(six: Six) -> None:
     spread = servers.operate(desired, plan_spread)
     assert spread.masters_by_machine == {"a": 1, "b": 1, "c": 1}
     assert servers.problems(desired, 10) == []
+
+
+@pytest.mark.slow
+def test_spread_waits_for_a_replica_that_is_not_in_sync_yet(six: Six) -> None:
+    servers, desired = six
+    servers.operate(desired)
+    servers.operate(desired, lambda wanted, now: plan_failover(wanted, now, ["a0", "a1"], to_master=False))
+    replicas = [instance.address for instance in desired.instances if instance.machine == "a"]
+    for address in replicas:
+        servers.ask(address, "CONFIG", "SET", "masteruser", "unknown")
+        servers.ask(address, "CLIENT", "KILL", "TYPE", "master")
+    with pytest.raises(ExecutionError, match=r"a. is not in sync"):
+        servers.operate(desired, plan_spread, timeout=1)
+    for address in replicas:
+        servers.ask(address, "CONFIG", "SET", "masteruser", "")
+    assert servers.operate(desired, plan_spread).masters_by_machine == {"a": 1, "b": 1, "c": 1}
 
 
 def test_a_machine_hands_over_and_takes_back(six: Six) -> None:

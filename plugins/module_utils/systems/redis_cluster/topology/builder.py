@@ -26,6 +26,8 @@ class Plan:
     """Number of steps after which the cluster is read and planned again. None means all steps."""
     risks: tuple[str, ...] = ()
     """What failovers leave behind. Not for those of a restart, which are undone."""
+    awaited_replicas: tuple[str, ...] = ()
+    """Ids of replicas that have more steps once they are in sync."""
 
     @property
     def descriptions(self) -> list[str]:

@@ -58,31 +58,23 @@ def plan_present(desired: DesiredTopology, topology: Topology, *, is_exact: bool
 def plan_spread(desired: DesiredTopology, topology: Topology, targets: Sequence[str] = ()) -> Plan:
     """Return the failovers after which no machine has more masters than its share. Raises ValidationError.
 
-    With ``targets``, only these replicas are promoted.
+    With ``targets``, only these replicas are promoted. One that is needed but not in sync, as after a boot, is awaited.
     """
-
-    def is_candidate(member: Member) -> bool:
-        return not member.master or (_can_take_over(member) and (not targets or member.name in targets))
-
     builder = PlanBuilder(desired, topology)
     masters = builder.topology.list_serving_masters()
     reasons = [f"{master.name} does not answer. {RUN_FIX}" for master in masters if not master.is_alive]
     if reasons or not masters:
         raise ValidationError(*(reasons or ["there is no cluster yet. Run the playbook redis_cluster"]))
-    shards = [
-        [
-            Place(member.id, member.machine, member.may_be_master and is_candidate(member))
-            for member in builder.topology.list_shard_members(master)
-        ]
-        for master in masters
+    running = [
+        member
+        for member in topology.list_running()
+        if not member.refuses_failover and (not targets or member.name in targets)
     ]
-    master_ids = choose_masters(
-        shards, [master.id for master in masters], compute_fair_limit(len(masters), len(desired.machines))
-    )
-    for master, master_id in zip(masters, master_ids):
-        if master_id != master.id:
-            _add_failover(builder, builder.get_member(master_id))
-    return builder.build_plan()
+    promoted = _choose_promotions(builder, {member.id for member in running if member.link_up})
+    awaited = [] if promoted else _choose_promotions(builder, {member.id for member in running})
+    for replica_id in promoted:
+        _add_failover(builder, builder.get_member(replica_id))
+    return replace(builder.build_plan(), awaited_replicas=tuple(awaited))
 
 
 def plan_failover(desired: DesiredTopology, topology: Topology, targets: Sequence[str], *, to_master: bool) -> Plan:
@@ -105,6 +97,21 @@ def plan_failover(desired: DesiredTopology, topology: Topology, targets: Sequenc
     return builder.build_plan()
 
 
+def _choose_promotions(builder: PlanBuilder, candidate_ids: set[str]) -> list[str]:
+    """Return the ids of those candidates whose promotion spreads the masters best."""
+    masters = builder.topology.list_serving_masters()
+    shards = [
+        [
+            Place(member.id, member.machine, member.may_be_master and (not member.master or member.id in candidate_ids))
+            for member in builder.topology.list_shard_members(master)
+        ]
+        for master in masters
+    ]
+    master_ids = [master.id for master in masters]
+    chosen = choose_masters(shards, master_ids, compute_fair_limit(len(masters), len(builder.desired.machines)))
+    return [member_id for member_id in chosen if member_id not in master_ids]
+
+
 def _require_consent(builder: PlanBuilder) -> None:
     """Raise ValidationError if slots would move without consent. To complete an interrupted move needs none."""
     moves = [step for step in builder.steps if isinstance(step, Move) and not step.is_resumed]
@@ -117,10 +124,6 @@ def _require_consent(builder: PlanBuilder) -> None:
     raise ValidationError(
         f"the inventory asks to {move_descriptions}. To move the slots with their keys, set {CONSENT}"
     )
-
-
-def _can_take_over(replica: Member) -> bool:
-    return replica.link_up and not replica.refuses_failover
 
 
 def _add_failover(builder: PlanBuilder, replica: Member) -> None:
@@ -147,7 +150,8 @@ def _find_member(builder: PlanBuilder, name: str) -> Member:
 def _choose_successor(builder: PlanBuilder, master: Member, leaving: set[str]) -> Member:
     """Return a replica that is in sync and not a target itself, on the machine with the fewest masters."""
     master_counts = builder.topology.count_masters_by_machine()
-    candidates = [member for member in builder.topology.list_replicas(master.id) if _can_take_over(member)]
+    replicas = builder.topology.list_replicas(master.id)
+    candidates = [member for member in replicas if member.link_up and not member.refuses_failover]
     candidates = [member for member in candidates if member.id not in leaving and member.may_be_master]
     if not candidates:
         if blocked_names := [

@@ -146,7 +146,7 @@ def reconcile(
 
     def check_health(topology: Topology) -> list[str]:
         if not is_whole:
-            return checks.find_down_members(topology)
+            return checks.find_down_members(topology) + checks.find_unsynced_replicas(topology, plan.awaited_replicas)
         problems = checks.find_problems(desired, topology, executor.views)
         # If the cluster has changed meanwhile, there is more to do instead of waiting.
         return [] if problems and _has_steps(planner, topology) else problems
@@ -170,9 +170,10 @@ def reconcile(
         outcome.plan += plan.descriptions[: None if is_check else plan.replan_after]
         if rounds == 1:
             outcome.unfinished = list(plan.unfinished)
-        problems = (
-            checks.find_problems(desired, topology, views) if is_whole else outcome.done and check_health(topology)
-        )
+        if is_whole:
+            problems = checks.find_problems(desired, topology, views)
+        else:
+            problems = check_health(topology) if outcome.done or plan.awaited_replicas else []
         if is_check or not (plan.steps or problems):
             break
         if rounds > ROUNDS:
