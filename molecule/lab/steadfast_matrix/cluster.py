@@ -42,6 +42,9 @@ def build_cluster(example: Example, cell: Cell) -> None:
     example.boot()
     example.check_playbook(str(HERE / "examples" / "small_disk.yml"), by_lab=True)
     for node in example.nodes:
+        # The role keeps the archive of Elasticsearch in /var/lib until it is installed.
+        if example.system == "elasticsearch" and example.lab.execute(node, "resize2fs", "/small-disk.img", "800M")[0]:
+            raise RuntimeError(f"{node} cannot enlarge its small disk.")
         example.lab.power_off(node)
         example.lab.power_on(node)
         if example.lab.execute(node, "mountpoint", "-q", "/var/lib")[0]:
