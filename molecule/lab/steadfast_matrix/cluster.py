@@ -40,11 +40,8 @@ def mark_healthy(example: Example, is_healthy: bool) -> None:
 def build_cluster(example: Example, cell: Cell) -> None:
     """Build the example on new machines with small disks. Raises RuntimeError."""
     example.boot()
-    example.check_playbook(str(HERE / "examples" / "small_disk.yml"), by_lab=True)
+    example.check_playbook(str(HERE / "steadfast_matrix" / "disks.yml"), by_lab=True)
     for node in example.nodes:
-        # The role keeps the archive of Elasticsearch in /var/lib until it is installed.
-        if example.system == "elasticsearch" and example.lab.execute(node, "resize2fs", "/small-disk.img", "800M")[0]:
-            raise RuntimeError(f"{node} cannot enlarge its small disk.")
         example.lab.power_off(node)
         example.lab.power_on(node)
         if example.lab.execute(node, "mountpoint", "-q", "/var/lib")[0]:
