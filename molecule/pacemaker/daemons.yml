@@ -8,9 +8,11 @@
   hosts: localhost
   gather_facts: false
   tasks:
+    # The order matters. From pacemaker-based on, pacemakerd may have been restarted. It then only polls the daemons that it took over, and restarts
+    # pacemaker-controld too late. Killing corosync comes last: it ends in fencing, so the node starts afresh.
     - name: Kill the daemons one at a time
       ansible.builtin.include_tasks: tasks/daemon_killed.yml
-      loop: [pacemaker-attrd, pacemaker-schedulerd, pacemaker-fenced, pacemaker-execd, pacemaker-based, pacemaker-controld, pacemakerd, corosync]
+      loop: [pacemaker-attrd, pacemaker-schedulerd, pacemaker-fenced, pacemaker-execd, pacemaker-controld, pacemaker-based, pacemakerd, corosync]
       loop_control:
         loop_var: daemon
 
