@@ -5,6 +5,8 @@
 from __future__ import annotations
 
 import os
+import random
+import secrets
 import subprocess
 import sys
 from pathlib import Path
@@ -15,6 +17,12 @@ import pytest
 sys.path.insert(0, str(Path(__file__).resolve().parent))
 
 from c_recording import Recording, read_recording
+
+
+@pytest.fixture(autouse=True)
+def repeatable_secrets(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Generated keys and passwords are the same in each run: a random one can contain a word that a test looks for."""
+    monkeypatch.setattr(secrets, "token_bytes", random.Random(0).randbytes)
 
 
 @pytest.fixture(scope="session")
