@@ -22,6 +22,7 @@
 - {system: keepalived, distribution: Debian 13, version: 2.3.3, ansible_core: 2.22.0, scenario: keepalived, steps: core, date: '2026-12-28', checksum: ''}
 - {system: pacemaker, distribution: Debian 12, version: 2.1.5, ansible_core: 2.16.20, scenario: pacemaker, steps: core, date: '2026-12-28', checksum: ''}
 - {system: pacemaker, distribution: Debian 12, version: 2.1.5, ansible_core: 2.19.14, scenario: pacemaker, steps: full, date: '2026-12-30', checksum: 1111d962dd75d949}
+- {system: pacemaker, distribution: Debian 13, version: 3.0.0, ansible_core: 2.16.20, scenario: pacemaker, steps: core, date: '2026-12-30', checksum: 1111d962dd75d949}
 - {system: pacemaker, distribution: Debian 13, version: 3.0.0, ansible_core: 2.19.14, scenario: pacemaker, steps: core, date: '2026-12-28', checksum: ''}
 - {system: pacemaker, distribution: Debian 13, version: 3.0.0, ansible_core: 2.19.14, scenario: pacemaker, steps: full, date: '2026-12-30', checksum: 1111d962dd75d949}
 - {system: pacemaker, distribution: Debian 13, version: 3.0.0, ansible_core: 2.22.0, scenario: pacemaker, steps: core, date: '2026-12-28', checksum: ''}
