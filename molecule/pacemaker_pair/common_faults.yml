@@ -34,16 +34,21 @@
         - {name: Declare the pair, with: *pair}
 
         - {name: Let node2 serve, playbook: pacemaker_move, with: {ha_resource: web, ha_node: node2}}
+        # The scheduler of node1 is paused until node2 has asked for fencing. So node1 can only win because of the delay.
         - name: Split the pair, and check that node1 alone survives
           shell: |
             {{ tools }}
+            is_delayed() { on node2 journalctl --unit=pacemaker --since="@$1" | grep -E "Delaying .* targeting node1 .* for 10s"; }
+            start=$(date +%s)
+            on node1 sh -c 'kill -STOP $(pidof pacemaker-schedulerd)'
             {{ lab }} partition node1 node2
+            eventually is_delayed "$start"
+            on node1 sh -c 'kill -CONT $(pidof pacemaker-schedulerd)'
             eventually serves node1
             if on node2 true; then exit 1; fi
             {{ lab }} heal
             {{ lab }} power on node2
             eventually has_joined node2
-            on node2 journalctl --unit=pacemaker | grep -E "Delaying .* targeting node1 .* for 10s"
 
         - name: Pull the service cable of the node that serves
           shell: "{{ tools }} {{ lab }} unplug node1 service; eventually serves node2"
