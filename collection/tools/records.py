@@ -75,7 +75,9 @@ def _is_named(path: str, *, directories: str, systems: str) -> bool:
     """Return whether the texts name the directory of tests and the system of a file. No ``systems`` means all."""
     directory = _TEST_DIRECTORY.match(path) or re.match(r"molecule/(?!lab/)(\w+)/", path)
     system = _SYSTEM_FILE.match(path) if systems else None
-    return (not directory or directory[1] in directories) and (not system or system[1] in systems)
+    # "redis" alone is also a part of other words, such as HAProxy's "redispatch".
+    role = system[1].replace("redis", "redis_cluster") if system else ""
+    return (not directory or directory[1] in directories) and role in systems
 
 
 def compute_checksum(stage: str) -> str:

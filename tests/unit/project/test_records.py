@@ -23,7 +23,7 @@ def checkout(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     subprocess.run(["git", "init", "--quiet"], check=True)
     write(".gitignore", "build\n.cache\n")
     write("galaxy.yml", "version: 0.2.0\n")
-    write("molecule/web/converge.yml", "steadfast.ha.tomcat")
+    write("molecule/web/converge.yml", "steadfast.ha.tomcat: option redispatch")
 
 
 @pytest.mark.parametrize(
