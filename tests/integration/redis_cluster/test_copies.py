@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import functools
 import getpass
+import os
 import shutil
 from typing import Any
 from unittest import mock
@@ -13,7 +14,9 @@ from unittest import mock
 import pytest
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.redis_cluster.instance.change import save_snapshot
+from module_utils.systems.redis_cluster.instance.data import read_stopped_data
 from module_utils.systems.redis_cluster.instance.snapshot import serve_files
+from module_utils.systems.redis_cluster.parser import parse_config
 from module_utils.systems.redis_cluster.topology.slots import compute_slot
 
 from .filled_cluster import KEYS, Cluster
@@ -53,6 +56,16 @@ def test_an_instance_without_persistence_restarts_from_its_snapshot(servers: Any
     servers.start(address, more=standalone)
     assert servers.ask(address, "GET", "key") == "value"
     assert servers.read_saved_keys(servers.keep_dir / "7000" / "dump.rdb") == {"key"}
+
+    snapshot, config = servers.keep_dir / "7000" / "dump.rdb", parse_config(f"dir {servers.keep_dir}/7000")
+    read_data = functools.partial(read_stopped_data, str(servers.binary), getpass.getuser(), config)
+    assert read_data()["is_rollback_snapshot"]
+    taken = snapshot.stat().st_mtime
+    snapshot.touch()
+    assert not read_data()["is_rollback_snapshot"], "it was written again"
+    snapshot.write_text("damaged")
+    os.utime(snapshot, (taken, taken))
+    assert not read_data()["is_rollback_snapshot"]
 
 
 @pytest.mark.parametrize(

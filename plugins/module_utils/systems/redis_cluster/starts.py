@@ -186,6 +186,15 @@ def _has_later_history(holder: DataHolder, source: DataHolder) -> bool:
     return is_older and has_data and source.data["id"] in holder.data["shard_ids"]
 
 
+def _is_rollback(replica: DataHolder, source: DataHolder) -> bool:
+    """Return whether a replica and its master both start from their snapshots for a rollback.
+
+    These differ by what clients wrote between them. A rollback goes back to the snapshot of the master.
+    """
+    is_master = source.data["id"] == replica.data["master_id"]
+    return is_master and source.data["is_rollback_snapshot"] and replica.data["is_rollback_snapshot"]
+
+
 def _plan_takeover(
     starts: StartPlan, holders: list[DataHolder], replica: DataHolder, allowed: Collection[str]
 ) -> list[DataHolder]:
@@ -194,7 +203,7 @@ def _plan_takeover(
     if source is None or (replica.is_stopped and not source.is_stopped) or _has_later_history(replica, source):
         return holders
     is_master = source.data["id"] == replica.data["master_id"]
-    if not is_master and source is not _find_wrong_master(holders, replica):
+    if _is_rollback(replica, source) or (not is_master and source is not _find_wrong_master(holders, replica)):
         return holders
     slots, key_count = parse_ranges(replica.data["ranges"]), _format_key_count(unique_keys, replica, source)
     missing = _count_unique_in_slots(source, [replica], slots)
@@ -257,6 +266,9 @@ def _plan_instance_start(
         problem = f"{holder.name} would copy {source.name}, and its own keys cannot be read ({holder.data['error']})"
         starts.errors += check_consent(allowed, problem, {"lose_data": "starts it all the same, and keeps a copy"})
         starts.add_key_loss(holder, "an unknown number of", f"{source.name} may lack them")
+    elif unique_keys and _is_rollback(holder, source):
+        reason = f"the rollback goes back to the snapshot of {source.name}"
+        starts.add_key_loss(holder, _format_key_count(unique_keys, holder, source), reason)
     elif unique_keys:
         _plan_merge_or_discard(starts, holder, source, _format_key_count(unique_keys, holder, source), allowed)
     elif holder.keys and holder.name not in starts.backed_up:

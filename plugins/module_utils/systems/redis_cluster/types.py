@@ -15,7 +15,6 @@ from ...pipeline.types import Action, Cluster, CommonParams, CommonState, Common
 #: What a run does. The empty string is the main playbook or a verb; the others are fix, spread and rebalance.
 Operation = Literal["", "present", "spread", "balanced"]
 
-
 #: What is done with the files of a stopped instance before its start.
 Preparation = Literal[
     "remove_data", "remove_nodes_conf", "remove_master_address", "repair_aof", "repair_aof_without_base"
@@ -394,6 +393,8 @@ class InstanceData(TypedDict):
     has_readable_base: bool
     #: Its AOF is gone or shorter than the start guard has seen it.
     has_lost_writes: bool
+    #: Its data is a snapshot that a run has taken for a rollback. It can be loaded, and nothing was written since.
+    is_rollback_snapshot: bool
 
 
 class InstanceValidation(TypedDict):

@@ -95,3 +95,19 @@ def test_a_takeover_needs_consent_if_the_readable_keys_could_not_be_counted(tmp_
     replica.update({"id": "r", "ranges": "0-16383", "master_id": "m", "keys": format_keys(["key"])})
     (refusal,) = plan_starts([DataHolder("m", "a:1", master), DataHolder("r", "b:1", replica)], ["takeover"]).errors
     assert str(error) in refusal
+
+
+@pytest.mark.parametrize("replica_keys", [[1], [1, 2, 3, 4], [1, 4], range(MAX_LISTED_KEYS + 2)])
+def test_a_rollback_starts_from_snapshots_between_which_clients_wrote(replica_keys: Iterable[int]) -> None:
+    master = make_holder("m", [1, 2, 3], is_rollback_snapshot=True)
+    starts = plan_starts([master, make_holder("r", replica_keys, is_rollback_snapshot=True)], [])
+    assert (starts.errors, starts.backed_up, starts.promoted) == ([], {"r"}, [])
+
+
+@pytest.mark.parametrize(("master", "replica"), [(True, False), (False, True)])
+def test_one_snapshot_alone_is_no_rollback(master: bool, replica: bool) -> None:
+    holders = [
+        make_holder("m", [1], is_rollback_snapshot=master),
+        make_holder("r", [1, 2], is_rollback_snapshot=replica),
+    ]
+    assert "the replica r would copy it" in plan_starts(holders, []).errors[0]

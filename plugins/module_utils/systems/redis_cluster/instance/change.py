@@ -29,7 +29,7 @@ from ..types import InstanceConfig, NodeConfig, Preparation
 from ..unit import BOOT_MARKS
 from .aof import has_damaged_aof
 from .compare import ServerSettings, compare_instance, get_program_and_user
-from .data import back_up_data_files, prepare_files
+from .data import ROLLBACK_MARK, back_up_data_files, prepare_files
 from .guard import remove_record
 from .local import LocalInstance, load_rendered_files
 
@@ -256,3 +256,4 @@ def _copy_for_rollback(local: LocalInstance, snapshot: str, rollback_dir: str) -
     shutil.copyfile(snapshot, f"{directory}/{name}", follow_symlinks=False)
     with contextlib.suppress(FileNotFoundError):
         shutil.copyfile(f"{os.path.dirname(snapshot)}/nodes.conf", f"{directory}/nodes.conf", follow_symlinks=False)
+    write_atomically(f"{directory}/{ROLLBACK_MARK}", b"")

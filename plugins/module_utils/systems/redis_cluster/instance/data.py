@@ -28,6 +28,8 @@ from .guard import has_lost_writes, remove_record
 from .local import read_saved_nodes
 from .snapshot import LoadError, serve_files
 
+#: An empty file beside a snapshot for a rollback. Data files that are newer than it are no longer that snapshot.
+ROLLBACK_MARK = "rollback-snapshot"
 #: The directives that decide what a server loads.
 _LOAD_DIRECTIVES = "appendonly dbfilename appendfilename appenddirname aof-load-truncated loadmodule".split()
 #: From the log of a server that ends at damaged files. Source: src/aof.c and src/rdb.c.
@@ -69,9 +71,11 @@ def read_stopped_data(binary: str, user: str, config: Config) -> InstanceData:
     lines += [line for line in config.find_all("rename-command") if line.arguments[0].upper() not in ("SCAN", "DBSIZE")]
     text = "".join(f"{line.name} {' '.join(map(quote_word, line.arguments))}\n" for line in lines)
     try:
-        data["age"] = max(0, int(time.time() - max(map(os.path.getmtime, paths))))
+        last_write, mark = max(map(os.path.getmtime, paths)), f"{data_dir}/{ROLLBACK_MARK}"
+        data["age"] = max(0, int(time.time() - last_write))
         with serve_files(binary, user, lambda directory: _copy_files(data_dir, paths, directory), text) as client:
             data["keys"] = _read_key_checksums(client)
+        data["is_rollback_snapshot"] = os.path.exists(mark) and last_write <= os.path.getmtime(mark)
     except (TransferError, CommandError, OSError) as error:
         damage = _find_damage(error)
         data["is_damaged"], data["error"] = bool(damage), damage or str(error)
@@ -176,6 +180,7 @@ def describe_member(lines: Sequence[NodeLine]) -> InstanceData:
         readable_keys="",
         has_readable_base=False,
         has_lost_writes=False,
+        is_rollback_snapshot=False,
     )
 
 
