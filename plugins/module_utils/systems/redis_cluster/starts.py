@@ -284,6 +284,8 @@ def _plan_backup_of_values(starts: StartPlan, holder: DataHolder, source: DataHo
     starts.overwritten.add(holder.name)
     action = f"replace the values of {holder.keys} keys, keep a copy"
     reason = f"it copies {source.name}, and it is unknown whose values are newer"
+    if _is_rollback(holder, source):
+        reason = f"the rollback goes back to the snapshot of {source.name}"
     starts.steps.append(Step(holder.name, action, reason, f"older values, if {source.name} lacks the last writes"))
 
 

@@ -111,3 +111,18 @@ def test_one_snapshot_alone_is_no_rollback(master: bool, replica: bool) -> None:
         make_holder("r", [1, 2], is_rollback_snapshot=replica),
     ]
     assert "the replica r would copy it" in plan_starts(holders, []).errors[0]
+
+
+@pytest.mark.parametrize("empty_files", [[], ["appendonly.aof"]])
+def test_a_rollback_without_a_snapshot_needs_consent(tmp_path: Path, empty_files: list[str]) -> None:
+    for name in [*empty_files, data.ROLLBACK_MARK]:
+        (tmp_path / name).touch()
+    config = mock.Mock(get={"dir": str(tmp_path)}.get, find_all=lambda _name: [])
+    found = data.read_stopped_data("redis-server", "root", config)
+    master, replica = (make_holder(name, [], error=found["error"], is_damaged=found["is_damaged"]) for name in "mr")
+    assert "its snapshot for the rollback is missing or empty" in plan_starts([master, replica], []).errors[0]
+    assert plan_starts([master, replica], ["lose_data"]).errors == []
+    assert plan_starts([make_holder("m", [1]), replica], []).errors == []
+
+    data.prepare_files(config, ["remove_data"])
+    assert not data.read_stopped_data("redis-server", "root", config)["error"], "a start ends the rollback"

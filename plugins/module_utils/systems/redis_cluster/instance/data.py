@@ -28,7 +28,7 @@ from .guard import has_lost_writes, remove_record
 from .local import read_saved_nodes
 from .snapshot import LoadError, serve_files
 
-#: An empty file beside a snapshot for a rollback. Data files that are newer than it are no longer that snapshot.
+#: An empty file beside a snapshot for a rollback, until a run starts from it. Newer data is not that snapshot.
 ROLLBACK_MARK = "rollback-snapshot"
 #: The directives that decide what a server loads.
 _LOAD_DIRECTIVES = "appendonly dbfilename appendfilename appenddirname aof-load-truncated loadmodule".split()
@@ -63,7 +63,9 @@ def read_stopped_data(binary: str, user: str, config: Config) -> InstanceData:
     if is_nodes_conf_damaged(read_text(f"{data_dir}/nodes.conf")):
         data = {**describe_member(()), "has_damaged_nodes_conf": True}
     data["has_lost_writes"] = has_lost_writes(data_dir)
-    paths = _list_data_files(config)
+    paths, mark = _list_data_files(config), f"{data_dir}/{ROLLBACK_MARK}"
+    if os.path.exists(mark) and not any(map(os.path.getsize, paths)):
+        return {**data, "is_damaged": True, "error": "its snapshot for the rollback is missing or empty"}
     if not paths:
         return data
     lines = [line for name in _LOAD_DIRECTIVES for line in config.find_all(name)]
@@ -71,7 +73,7 @@ def read_stopped_data(binary: str, user: str, config: Config) -> InstanceData:
     lines += [line for line in config.find_all("rename-command") if line.arguments[0].upper() not in ("SCAN", "DBSIZE")]
     text = "".join(f"{line.name} {' '.join(map(quote_word, line.arguments))}\n" for line in lines)
     try:
-        last_write, mark = max(map(os.path.getmtime, paths)), f"{data_dir}/{ROLLBACK_MARK}"
+        last_write = max(map(os.path.getmtime, paths))
         data["age"] = max(0, int(time.time() - last_write))
         with serve_files(binary, user, lambda directory: _copy_files(data_dir, paths, directory), text) as client:
             data["keys"] = _read_key_checksums(client)
@@ -135,6 +137,8 @@ def prepare_files(config: Config, preparations: Collection[Preparation]) -> None
     """Remove or repair the data and nodes.conf of a stopped instance. Back them up first. Raises OSError."""
     # The run has compared its keys.
     remove_record(config.get("dir"))
+    with contextlib.suppress(FileNotFoundError):
+        os.unlink(f"{config.get('dir')}/{ROLLBACK_MARK}")
     nodes_conf = f"{config.get('dir')}/nodes.conf"
     if "remove_data" in preparations:
         for path in _list_data_files(config):

@@ -176,9 +176,15 @@ def _inspect_stopped_instance(local: LocalInstance, desired: Config, validation:
     has_aof_file = bool(glob.glob(f"{data_dir}/{aof_dir}/*.manifest")) or os.path.exists(f"{data_dir}/{aof_file}")
     validation["has_aof"] = has_aof_file and desired.get("appendonly") == "yes"
     validation["data_format"] = read_data_format(data_dir)
+    advice = "Move them, or start it with the former value"
+    if "/before-" in data_dir and not os.path.isdir(data_dir):
+        advice = (
+            f"Check the name: {data_dir} does not exist. If the snapshot of a master is lost, add takeover to "
+            "redis_cluster_allowed_repairs, so that the rollback uses that of its replica"
+        )
     if os.path.isdir(before.get("dir")):
         validation["unsafe"] = [
-            f"{label} changes, so it would start without its files. Move them, or start it with the former value"
+            f"{label} changes, so it would start without its files. {advice}"
             for label in compare.find_storage_changes(desired, before, can_enable_aof=False)
             if label != "redis_cluster_data_dir" or not os.path.isdir(data_dir)
         ]
