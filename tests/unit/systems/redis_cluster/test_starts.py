@@ -126,3 +126,9 @@ def test_a_rollback_without_a_snapshot_needs_consent(tmp_path: Path, empty_files
 
     data.prepare_files(config, ["remove_data"])
     assert not data.read_stopped_data("redis-server", "root", config)["error"], "a start ends the rollback"
+
+
+def test_advice_keeps_the_repairs_that_are_allowed_already() -> None:
+    holders = [make_holder("m", []), make_holder("r", [1])]
+    assert plan_starts(holders, ["start_stopped"]).errors[0].endswith("with -e, and keep start_stopped in the list")
+    assert plan_starts(holders, []).errors[0].endswith("with -e")

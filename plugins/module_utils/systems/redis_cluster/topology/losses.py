@@ -23,7 +23,9 @@ def check_consent(allowed: Collection[str], problem: str, repairs: Mapping[str, 
     if set(allowed) & set(repairs):
         return []
     offers = [f"redis_cluster_allowed_repairs: [{word}] {effect}" for word, effect in repairs.items()]
-    offers += ["Give your choice with -e"] if set(COMMAND_LINE_REPAIRS) & set(repairs) else []
+    # -e replaces the whole list.
+    reminder = f", and keep {', '.join(sorted(allowed))} in the list" if allowed else ""
+    offers += [f"Give your choice with -e{reminder}"] if set(COMMAND_LINE_REPAIRS) & set(repairs) else []
     return [". ".join([problem, *offers])]
 
 
