@@ -28,6 +28,8 @@ nft list ruleset 2>/dev/null | sed 's/^/nft /'
 BOOKKEEPING = re.compile(
     r"/var/(cache/(apt|debconf|ldconfig)|lib/(apt|dpkg|systemd|ucf)|log/(apt|dpkg|journal|alternatives)|tmp)\b"
     r"|/root/.ansible|/etc/(ld.so.cache|(passwd|group|g?shadow|sub[ug]id)-?) |unit (systemd-|dbus)"
+    # The lab's copy of Ansible. In a new checkout, its bytecode is written at the first use.
+    r"|/usr/local/lib/steadfast-ansible/"
 )
 #: What stays on purpose; see docs/systems/uninstall.md.
 STAYS = {
