@@ -45,7 +45,7 @@ def build_redis(hosts: Hosts) -> StandIns:
     report = {
         "problems": [], "warnings": [], "nodes": nodes, "reachable_count": len(nodes), "restart_order": list(nodes),
         "shards": [{"master": f"{host}:7000", "replicas": [f"{host}:7001"], "slots": 1} for host in hosts],
-        "masters_by_machine": dict.fromkeys(hosts, 1),
+        "masters_by_machine": dict.fromkeys(hosts, 1), "created": True,
     }  # fmt: skip
     change = {
         "action": "restart", "reasons": ["a change"], "unsafe": [], "is_volatile": False, "known_address": "",

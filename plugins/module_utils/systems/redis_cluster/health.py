@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 
 from ...pipeline.types import Health
@@ -22,9 +23,8 @@ def check_health(states: Mapping[str, State]) -> Health:
     node_problems = [
         f"{node}: {problem}" for node, state in states.items() for problem in state["problems"] if problem not in shared
     ]
-    warnings = [warning for state in states.values() if state["cluster"] for warning in state["cluster"]["warnings"]]
     # The pipeline warns of absent members itself.
-    warnings = [warning for warning in warnings if not warning.endswith("is declared as down")]
+    warnings = [warning for warning in _list_cluster_warnings(states) if not warning.endswith("is declared as down")]
     warnings += [f"{node}: {warning}" for node, state in states.items() for warning in state["instance_warnings"]]
     warnings += [
         f"{node} is drained: no replica takes over at port {', '.join(ports)}. {advise_undrain(node)}"
@@ -43,11 +43,30 @@ def check_health(states: Mapping[str, State]) -> Health:
     return Health(problems, _summarize_cluster(states), list(dict.fromkeys(warnings)))
 
 
+def _list_cluster_warnings(states: Mapping[str, State]) -> list[str]:
+    """Return the warnings about the cluster with inventory names, also from nodes that know only addresses."""
+    reports = [state["cluster"] for state in states.values() if state["cluster"]]
+    members = {node.get("id"): (name, node["host"]) for report in reports for name, node in report["nodes"].items()}
+    names: dict[str, str] = {}
+    for host, state in states.items():
+        for port, instance in state["instances"].items():
+            name, address = members.get(instance["id"], ("", ""))
+            if name.rpartition(":")[0] == address:
+                names.update({name: f"{host}:{port}", address: host})
+    warnings = dict.fromkeys(warning for report in reports for warning in report["warnings"])
+    return [re.sub(r"\S*\w", lambda word: names.get(word.group(), word.group()), warning) for warning in warnings]
+
+
 def list_cluster_problems(states: Mapping[str, State]) -> list[str]:
     """Return what the nodes find wrong with the cluster, apart from the members that were stopped by hand."""
     stopped, problems = set(find_stopped_members(states).values()), []
+    has_cluster = any(state["cluster"] and state["cluster"]["created"] for state in states.values())
     for state in states.values():
-        if report := state["cluster"]:
+        report = state["cluster"]
+        if report and has_cluster and not report["created"] and len(report["nodes"]) == report["reachable_count"] == 1:
+            # An instance that knows no other one finds all slots without a master.
+            problems += [f"{name} is not in the cluster" for name in report["nodes"]]
+        elif report:
             silent = {node.get("id") for node in report["nodes"].values() if not node["reachable"]}
             problems += state["problems_of_reachable"] if silent and silent <= stopped else report["problems"]
     return list(dict.fromkeys(problems))

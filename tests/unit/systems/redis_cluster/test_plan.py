@@ -63,7 +63,7 @@ def make_plan(
         }
         for port, instance in instances.items():
             instance["data"] = dict(data).get(f"{host}:{port}")
-        report = {"problems": list(problems), "warnings": [], "nodes": {}, "reachable_count": 0}
+        report = {"created": True, "problems": list(problems), "warnings": [], "nodes": {}, "reachable_count": 0}
         states[host] = make_state(running=True, instances=instances, cluster=report, problems=list(problems))
         validations[host] = {
             "instances": instances, "server": target, "is_installed": True, "support_files": [],
@@ -225,8 +225,30 @@ def test_consent_that_is_not_needed_gets_a_warning() -> None:
     assert make_plan(allow_data_move=True, preview={"steps": ["move slot 1"]}).warnings == []
 
 
+def make_report(address: str = "192.0.2.1", node_id: str = "a", *, reachable: bool = True, **changes: object) -> object:
+    """Return the report of a node that knows one instance, by its address."""
+    nodes = {f"{address}:7000": {"id": node_id, "host": address, "reachable": reachable}}
+    return {"created": True, "problems": [], "warnings": [], "nodes": nodes, "reachable_count": 1, **changes}
+
+
+@pytest.mark.parametrize("address", ["192.0.2.1", "2001:db8::1"])
+def test_warnings_have_the_names_of_the_inventory(address: str) -> None:
+    states = make_run().states
+    states["n1"]["instances"]["7000"].update(id="a")
+    states["n2"].update(cluster=make_report(address, warnings=[f"{address}:7000: on {address}, not {address}0"]))
+    assert check_health(states).warnings == [f"n1:7000: on n1, not {address}0"]
+
+
+def test_an_instance_outside_the_cluster_does_not_count_its_slots() -> None:
+    states = make_run().states
+    states["n1"].update(cluster=make_report(created=False, problems=["no master serves 16384 slots"]))
+    assert check_health(states).problems == ["no master serves 16384 slots"]
+    states["n2"].update(cluster=make_report("192.0.2.2", "b"))
+    assert check_health(states).problems == ["192.0.2.1:7000 is not in the cluster"]
+
+
 def test_a_problem_of_the_cluster_is_listed_once() -> None:
-    report = {"problems": ["shared"], "warnings": ["no replicas"], "nodes": {}}
+    report = make_report(problems=["shared"], warnings=["no replicas"])
     states: Any = {host: make_state(problems=["own", "shared"], cluster=report) for host in HOSTS}
     assert check_health(states).warnings == ["no replicas"]
     assert check_health(states).problems == ["n1: own", "n2: own", "n3: own", "shared"]
@@ -264,7 +286,7 @@ def test_a_stop_by_hand_is_a_warning_while_clients_are_served(
     silent_id: str, remaining_problems: Any, problems: Any
 ) -> None:
     states = stop_by_hand().states
-    report = {"problems": ["refused"], "warnings": [], "nodes": {"x": {"id": silent_id, "reachable": False}}}
+    report = make_report(node_id=silent_id, reachable=False, problems=["refused"])
     states["n1"].update(cluster=report, problems=["refused"], problems_of_reachable=remaining_problems)
     health = check_health(states)
     first, *others = health.problems if problems else health.warnings
