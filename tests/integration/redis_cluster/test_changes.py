@@ -295,7 +295,7 @@ def test_an_instance_starts_from_the_snapshot_for_a_rollback(machine: Machine) -
     save_snapshot(machine.local, directory)
     machine.call("FLUSHALL")
     machine.run(["systemctl", "stop"])
-    assert "without its files" in machine.change(data_dir=f"{directory}-misspelt")
+    assert "without its files. Check the name" in machine.change(data_dir=f"{directory}-misspelt")
     assert machine.change(data_dir=directory) == "start"
     assert (machine.call("DBSIZE"), machine.call("CLUSTER", "MYID")) == (1, identity)
 

@@ -15,6 +15,7 @@ from dataclasses import dataclass, field, replace
 from typing import Optional
 
 from ...pipeline.plan import Step
+from .instance.data import MISSING_SNAPSHOT
 from .keys import SlotKeys, count_unique_keys, parse_keys
 from .topology.losses import advise_merge, check_consent
 from .topology.slots import parse_ranges
@@ -256,6 +257,8 @@ def _plan_instance_start(
     if holder.is_stopped and (wrong_master := _find_wrong_master(holders, holder)):
         reason = f"{wrong_master.name} has it now, and must not be copied"
         starts.add_preparation(holder, "remove_master_address", "forget the address of its master", reason)
+        if holder.data["is_rollback_snapshot"] and source is None and not wrong_master.data["id"]:
+            _plan_rollback_without_master(starts, wrong_master, allowed)
     if holder.data["is_damaged"]:
         _plan_start_with_damaged_data(starts, holders, holder, allowed)
     elif source is None:
@@ -273,6 +276,15 @@ def _plan_instance_start(
         _plan_merge_or_discard(starts, holder, source, _format_key_count(unique_keys, holder, source), allowed)
     elif holder.keys and holder.name not in starts.backed_up:
         _plan_backup_of_values(starts, holder, source)
+
+
+def _plan_rollback_without_master(starts: StartPlan, master: DataHolder, allowed: Collection[str]) -> None:
+    """Require consent to roll back to the snapshot of a replica. The repair of the topology chooses and promotes it."""
+    problem = f"the master {master.name} has no snapshot with a nodes.conf for the rollback"
+    step = Step("cluster", "promote a replica without a vote", problem, "the data of the replica's snapshot")
+    if step not in starts.steps:
+        starts.steps.append(step)
+        starts.errors += check_consent(allowed, problem, {"takeover": "goes back to the snapshot of its replica"})
 
 
 def _plan_backup_of_values(starts: StartPlan, holder: DataHolder, source: DataHolder) -> None:
@@ -335,9 +347,11 @@ def _plan_start_with_damaged_data(
     source, unique_keys = _find_sync_source(holders, readable)
     if source is None or source.data["error"]:
         problem = f"{holder.name} cannot load its data ({holder.data['error']}), and no instance in this run has a copy"
-        problem += (
-            ". If a member of its shard is absent, bring it back first. If not, copy the data directory, and then "
-            "repair it with redis-check-aof, which deletes all writes behind the damage"
+        problem += ". If a member of its shard is absent, bring it back first. If not, " + (
+            "cancel the rollback: set flavour, version and redis_cluster_data_dir back. That directory keeps its keys"
+            if holder.data["error"] == MISSING_SNAPSHOT
+            else "copy the data directory, and then repair it with redis-check-aof, which deletes all writes behind "
+            "the damage"
         )
         starts.errors += check_consent(allowed, problem, {"lose_data": "sets its files aside, and starts it empty"})
         if readable.keys:

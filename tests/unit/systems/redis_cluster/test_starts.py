@@ -120,12 +120,26 @@ def test_a_rollback_without_a_snapshot_needs_consent(tmp_path: Path, empty_files
     config = mock.Mock(get={"dir": str(tmp_path)}.get, find_all=lambda _name: [])
     found = data.read_stopped_data("redis-server", "root", config)
     master, replica = (make_holder(name, [], error=found["error"], is_damaged=found["is_damaged"]) for name in "mr")
-    assert "its snapshot for the rollback is missing or empty" in plan_starts([master, replica], []).errors[0]
+    refusal = plan_starts([master, replica], []).errors[0]
+    assert "its snapshot for the rollback is missing or empty" in refusal
+    assert "If not, cancel the rollback" in refusal
     assert plan_starts([master, replica], ["lose_data"]).errors == []
     assert plan_starts([make_holder("m", [1]), replica], []).errors == []
 
     data.prepare_files(config, ["remove_data"])
     assert not data.read_stopped_data("redis-server", "root", config)["error"], "a start ends the rollback"
+
+
+@pytest.mark.parametrize("replicas", ["r", "rs"])
+def test_a_rollback_without_the_directory_of_a_master_needs_consent_before_any_start(replicas: str) -> None:
+    holders = [DataHolder("m", "m:7000", describe_member(()))]
+    holders += [
+        make_holder(name, [1], master_id="m", master_address="m:7000", is_rollback_snapshot=True) for name in replicas
+    ]
+    (refusal,) = plan_starts(holders, []).errors
+    assert "[takeover] goes back to the snapshot of its replica" in refusal
+    starts = plan_starts(holders, ["takeover"])
+    assert (starts.errors, [step.action for step in starts.steps].count("promote a replica without a vote")) == ([], 1)
 
 
 def test_advice_keeps_the_repairs_that_are_allowed_already() -> None:

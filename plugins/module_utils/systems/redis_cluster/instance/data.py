@@ -30,6 +30,7 @@ from .snapshot import LoadError, serve_files
 
 #: An empty file beside a snapshot for a rollback, until a run starts from it. Newer data is not that snapshot.
 ROLLBACK_MARK = "rollback-snapshot"
+MISSING_SNAPSHOT = "its snapshot for the rollback is missing or empty"
 #: The directives that decide what a server loads.
 _LOAD_DIRECTIVES = "appendonly dbfilename appendfilename appenddirname aof-load-truncated loadmodule".split()
 #: From the log of a server that ends at damaged files. Source: src/aof.c and src/rdb.c.
@@ -65,7 +66,7 @@ def read_stopped_data(binary: str, user: str, config: Config) -> InstanceData:
     data["has_lost_writes"] = has_lost_writes(data_dir)
     paths, mark = _list_data_files(config), f"{data_dir}/{ROLLBACK_MARK}"
     if os.path.exists(mark) and not any(map(os.path.getsize, paths)):
-        return {**data, "is_damaged": True, "error": "its snapshot for the rollback is missing or empty"}
+        return {**data, "is_damaged": True, "error": MISSING_SNAPSHOT}
     if not paths:
         return data
     lines = [line for name in _LOAD_DIRECTIVES for line in config.find_all(name)]

@@ -178,10 +178,7 @@ def _inspect_stopped_instance(local: LocalInstance, desired: Config, validation:
     validation["data_format"] = read_data_format(data_dir)
     advice = "Move them, or start it with the former value"
     if "/before-" in data_dir and not os.path.isdir(data_dir):
-        advice = (
-            f"Check the name: {data_dir} does not exist. If the snapshot of a master is lost, add takeover to "
-            "redis_cluster_allowed_repairs, so that the rollback uses that of its replica"
-        )
+        advice = f"Check the name: {data_dir} does not exist"
     if os.path.isdir(before.get("dir")):
         validation["unsafe"] = [
             f"{label} changes, so it would start without its files. {advice}"
