@@ -44,6 +44,7 @@
 - {system: tomcat, distribution: Debian 12, version: 10.1.60, ansible_core: 2.19.14, scenario: tomcat_mod_jk, steps: full, date: '2026-12-30', checksum: 65025a8fe4d071ba}
 - {system: tomcat, distribution: Debian 12, version: 10.1.60, ansible_core: 2.19.14, scenario: tomcat_single_host, steps: core, date: '2026-12-28', checksum: ''}
 - {system: tomcat, distribution: Debian 12, version: 10.1.60, ansible_core: 2.19.14, scenario: tomcat_single_host, steps: full, date: '2026-12-30', checksum: 5215945c2ac72e6d}
+- {system: tomcat, distribution: Debian 13, version: 10.1.60, ansible_core: 2.19.14, scenario: tomcat_single_host, steps: full, date: '2026-12-30', checksum: 5215945c2ac72e6d}
 - {system: tomcat, distribution: Debian 13, version: 11.0.22, ansible_core: 2.16.20, scenario: tomcat_mod_jk, steps: core, date: '2026-12-30', checksum: 65025a8fe4d071ba}
 - {system: tomcat, distribution: Debian 13, version: 11.0.22, ansible_core: 2.19.14, scenario: tomcat_mod_jk, steps: core, date: '2026-12-28', checksum: ''}
 - {system: tomcat, distribution: Debian 13, version: 11.0.22, ansible_core: 2.19.14, scenario: tomcat_mod_jk, steps: full, date: '2026-12-30', checksum: 65025a8fe4d071ba}
