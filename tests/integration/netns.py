@@ -207,6 +207,11 @@ class Node(Namespace):
         """Return the log lines of an event."""
         return [line for line in self.log().splitlines() if f"event={code} " in line or line.endswith(f"event={code}")]
 
+    def wait_for_events(self, code: str) -> list[str]:
+        """Return the log lines of an event once there is one. The worker writes them after the daemon has acted."""
+        wait_for(lambda: self.events(code), f"{code} in the log of {self.name}", logs=self.log)
+        return self.events(code)
+
     def close(self) -> None:
         """End the daemon, however it is, and remove the namespace."""
         if self.process is not None and self.process.poll() is None:

@@ -175,7 +175,7 @@ def test_a_lone_node_has_its_vip_back_with_its_interface(cluster: Cluster) -> No
         wait_for(lambda: cluster.n1.status()["groups"][0]["state"] == "failed", "failed", logs=cluster.logs)
         make()
         wait_for(lambda: cluster.n1.has("10.78.0.100"), "back", seconds=8, logs=cluster.logs)
-    assert all("the interface is gone" in line for line in cluster.n1.events("group-address-lost"))
+    assert all("the interface is gone" in line for line in cluster.n1.wait_for_events("group-address-lost"))
 
 
 def test_reasons_for_a_move_are_true(cluster: Cluster) -> None:
@@ -193,4 +193,4 @@ def test_reasons_for_a_move_are_true(cluster: Cluster) -> None:
         time.sleep(0.05)
     wait_for(lambda: cluster.n1.events("addresses-removed"), "moved for its true reason", logs=cluster.logs)
     assert cluster.n1.events("carrier-lost") == []
-    assert "another program removed it" in cluster.n1.events("group-address-lost")[0]
+    assert "another program removed it" in cluster.n1.wait_for_events("group-address-lost")[0]

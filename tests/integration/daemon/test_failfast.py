@@ -36,7 +36,7 @@ def test_the_machine_reboots_when_a_vital_client_dies(cluster: Cluster, tmp_path
         ha_cf.write("failfast root /bin/sleep 31\n")
     cluster.n1.start(within=("unshare", "--mount", "sh", "-c", SAFELY, str(reboot)))
     wait_for(cluster.n1.active, "n1 active", logs=cluster.logs)
-    assert cluster.n1.events("client-started"), cluster.logs()
+    cluster.n1.wait_for_events("client-started")
     wait_for(arguments_file.exists, "asked to reboot", seconds=90, logs=cluster.logs)
     wait_for(lambda: arguments_file.read_text() == "-f\n", "how")
     wait_for(lambda: cluster.n1.events("client-vital"), "the reason is logged", logs=cluster.logs)

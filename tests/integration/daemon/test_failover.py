@@ -149,7 +149,7 @@ def test_power_loss_costs_the_deadtime_and_the_clients_follow(cluster: Cluster) 
         time.sleep(0.4)
     assert 0.3 < probe.outage_s() < 3 * 0.5, cluster.logs()
     assert cluster.neighbour() == cluster.mac(cluster.n2)
-    took = cluster.n2.events("addresses-up")[-1]
+    took = cluster.n2.wait_for_events("addresses-up")[-1]
     assert "add_us=" in took
     assert "garp_us=" in took
 
@@ -210,7 +210,7 @@ def test_a_frozen_holder_yields_when_it_wakes(cluster: Cluster) -> None:
         time.sleep(0.3)
     assert cluster.neighbour() == mac
     assert probe.answered
-    assert cluster.n1.events("woke")
+    cluster.n1.wait_for_events("woke")
 
 
 def test_ipv6_vip_moves_without_waiting_for_duplicate_detection(cluster: Cluster) -> None:

@@ -184,7 +184,7 @@ def test_a_service_that_does_not_start_is_given_up_and_the_peer_takes(cluster: C
         node.start()
     wait_for(lambda: runs(cluster.n2, "web"), "n2 runs it", logs=cluster.logs)
     assert cluster.holders() == ["n2"]
-    assert cluster.n1.events("group-start-failed")
+    cluster.n1.wait_for_events("group-start-failed")
 
 
 @pytest.mark.fault("The start script of a service hangs", "Heartbeats go on, and the VIP is up")

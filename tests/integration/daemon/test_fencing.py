@@ -79,7 +79,7 @@ def test_a_holder_that_is_not_heard_is_reset_before_its_vip_is_taken(cluster: Cl
     wait_for(lambda: cluster.n2.has(VIP), "n2 takes", logs=cluster.logs)
     assert not cluster.n1.has(VIP), cluster.logs()  # asked after n2, and n1 does not get it back
     assert list_requests(switch) == [f"reboot {cluster.n1.name} s3cret"]
-    assert cluster.n2.events("fenced"), cluster.logs()
+    cluster.n2.wait_for_events("fenced")
 
 
 @pytest.mark.fault(

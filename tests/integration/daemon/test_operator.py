@@ -57,7 +57,7 @@ def test_files_as_windows_writes_them_with_the_other_name_of_an_interface(cluste
     wait_for(lambda: cluster.n1.hbctl("status").returncode == 0, "all is well", logs=cluster.logs)
     cluster.n1.ip("link", "set", "eth0", "down")
     wait_for(lambda: cluster.n2.has(VIP), "moved", logs=cluster.logs)
-    assert cluster.n1.events("carrier-down")
+    cluster.n1.wait_for_events("carrier-down")
 
 
 @pytest.mark.fault(
@@ -165,6 +165,7 @@ def test_a_broken_file_is_refused_with_one_message_and_changes_nothing(cluster: 
     assert refused.returncode == 6
     assert "did you mean 'keepalive'?" in refused.stderr
     assert "eth9" in refused.stderr
+    wait_for(lambda: len(cluster.n1.events("reload-refused")) >= 2, "both refusals", logs=cluster.logs)
     lines = cluster.n1.events("reload-refused")
     assert len(lines) == 2  # one for each attempt
     assert "ha.cf:1:1" in lines[0]

@@ -70,7 +70,7 @@ def test_hooks_are_called_in_order_and_a_slow_or_failing_one_holds_up_nothing(cl
     (cluster.n2.config / "notify.d" / "30-world-writable").write_text("#!/bin/sh\n")
     (cluster.n2.config / "notify.d" / "30-world-writable").chmod(0o777)
     cluster.start()
-    assert len(cluster.n2.events("hook-skipped")) == 1
+    assert len(cluster.n2.wait_for_events("hook-skipped")) == 1
     assert any("30-world-writable may be changed by others" in text for text in cluster.n2.status()["warnings"])
     with cluster.probe() as probe:
         cluster.n1.kill()
@@ -88,7 +88,7 @@ def test_hooks_are_called_in_order_and_a_slow_or_failing_one_holds_up_nothing(cl
     taken = next(event for event in read_hook_input(first) if event["event"] == "peer-silent")
     assert (taken["kind"], taken["group"], taken["peer"], taken["node"]) == ("taken", GROUP, "n1", "n2")
     assert taken["why"] == f"{GROUP}: taken because n1, which held it, fell silent"
-    assert cluster.n2.events("hook-failed")
+    cluster.n2.wait_for_events("hook-failed")
     assert not any(event["event"] == "hook-failed" for event in read_hook_input(first))
 
 

@@ -65,7 +65,7 @@ def test_a_stop_that_leaves_a_service_running_lets_the_watchdog_reset_the_machin
     cluster.n1.wait(300)  # it tries to stop the service again and again
     device.was_fed()
     assert b"V" not in device.received
-    assert cluster.n1.events("watchdog-left"), cluster.logs()
+    cluster.n1.wait_for_events("watchdog-left")
     device.close()
 
 

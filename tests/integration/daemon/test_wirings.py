@@ -53,7 +53,7 @@ def test_a_holder_that_receives_nothing_gives_way(cluster: Cluster) -> None:
     assert not cluster.n1.events("input-dropped")
     cluster.n1.nft("chain i { type filter hook input priority 0; policy drop; }")
     wait_for(lambda: cluster.n2.has(VIP) and not cluster.n1.has(VIP), "n2 takes over", logs=cluster.logs)
-    assert cluster.n1.events("input-dropped")
+    cluster.n1.wait_for_events("input-dropped")
 
 
 @pytest.mark.fault(
