@@ -115,6 +115,9 @@ def _list_arguments(example: Example, cell: Cell, reports: Path) -> list[str]:
         "max_seconds": 300,
         "from": ["others"] if fault.kind == "cut" and "peers" not in fault.options else [],
     }
+    if fault.kind == "reboot" and is_serving and cell.system.failback_command:
+        # A container is back within seconds. Without this, the probes can stop in the middle of the failback.
+        step["settled_command"] = cell.system.failback_command
     end = [{"title": "Its end", "fault": _ENDS[fault.kind], "target": "last"}] if fault.kind in _ENDS else []
     variables = {
         "ha_system": system,
