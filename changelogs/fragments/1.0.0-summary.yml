@@ -78,3 +78,6 @@ security_fixes:
   - Diffs and plans also hide a secret that a change replaces or removes.
   - heartbeat daemon - heartbeats that were recorded during a partition no longer revive a dead node when they are more than 10 s late.
   - role keepalived - the user of the checks can no longer have the service of a removed check restarted.
+known_issues:
+  - role drill - a ``reboot`` does not wait for a failback. If the node is back within seconds, the drill can fail although the cluster works.
+    ``docs/drills/run.md`` shows how to measure both moves.
