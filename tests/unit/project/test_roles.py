@@ -18,7 +18,7 @@ import yaml
 ANSIBLE_VARIABLE = re.compile(r"ansible_\w+$")
 
 
-class Loader(yaml.SafeLoader):
+class Loader(yaml.CSafeLoader):
     """YAML with Ansible's tags, which are text to us."""
 
 
