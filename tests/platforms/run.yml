@@ -24,7 +24,7 @@
 - {system: keepalived, distribution: Debian 12, version: 2.2.7, ansible_core: 2.19.14, scenario: keepalived, steps: core, date: '2026-12-28', checksum: ''}
 - {system: keepalived, distribution: Debian 12, version: 2.2.7, ansible_core: 2.19.14, scenario: keepalived, steps: full, date: '2026-12-30', checksum: ed19fc4bb9e738af}
 - {system: keepalived, distribution: Debian 12, version: 2.2.7, ansible_core: 2.22.0, scenario: keepalived, steps: core, date: '2026-12-31', checksum: 410d003355bf0869}
-- {system: keepalived, distribution: Debian 13, version: 2.3.3, ansible_core: 2.19.14, scenario: keepalived, steps: full, date: '2026-12-30', checksum: ed19fc4bb9e738af}
+- {system: keepalived, distribution: Debian 13, version: 2.3.3, ansible_core: 2.19.14, scenario: keepalived, steps: full, date: '2026-12-31', checksum: 410d003355bf0869}
 - {system: keepalived, distribution: Debian 13, version: 2.3.3, ansible_core: 2.22.0, scenario: keepalived, steps: core, date: '2026-12-28', checksum: ''}
 - {system: pacemaker, distribution: Debian 12, version: 2.1.5, ansible_core: 2.16.20, scenario: pacemaker, steps: core, date: '2026-12-28', checksum: ''}
 - {system: pacemaker, distribution: Debian 12, version: 2.1.5, ansible_core: 2.19.14, scenario: pacemaker, steps: full, date: '2026-12-30', checksum: 1111d962dd75d949}
