@@ -22,7 +22,7 @@
 - {system: heartbeat, distribution: Debian 13, version: 1.0.0, ansible_core: 2.22.0, scenario: heartbeat, steps: core, date: '2026-12-30', checksum: 1111d962dd75d949}
 - {system: keepalived, distribution: Debian 12, version: 2.2.7, ansible_core: 2.16.20, scenario: keepalived, steps: core, date: '2026-12-31', checksum: 410d003355bf0869}
 - {system: keepalived, distribution: Debian 12, version: 2.2.7, ansible_core: 2.19.14, scenario: keepalived, steps: core, date: '2026-12-28', checksum: ''}
-- {system: keepalived, distribution: Debian 12, version: 2.2.7, ansible_core: 2.19.14, scenario: keepalived, steps: full, date: '2026-12-30', checksum: ed19fc4bb9e738af}
+- {system: keepalived, distribution: Debian 12, version: 2.2.7, ansible_core: 2.19.14, scenario: keepalived, steps: full, date: '2026-12-31', checksum: 410d003355bf0869}
 - {system: keepalived, distribution: Debian 12, version: 2.2.7, ansible_core: 2.22.0, scenario: keepalived, steps: core, date: '2026-12-31', checksum: 410d003355bf0869}
 - {system: keepalived, distribution: Debian 13, version: 2.3.3, ansible_core: 2.19.14, scenario: keepalived, steps: full, date: '2026-12-31', checksum: 410d003355bf0869}
 - {system: keepalived, distribution: Debian 13, version: 2.3.3, ansible_core: 2.22.0, scenario: keepalived, steps: core, date: '2026-12-28', checksum: ''}
