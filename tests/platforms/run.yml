@@ -39,7 +39,7 @@
 - {system: redis_cluster, distribution: Debian 13, version: 8.0.2, ansible_core: 2.19.14, scenario: redis_single_host, steps: full, date: '2026-12-31', checksum: e94f5d5c8c4fb43d}
 - {system: redis_cluster, distribution: Debian 13, version: Valkey 8.1.1, ansible_core: 2.16.20, scenario: redis_cluster, steps: core, date: '2026-12-31', checksum: c139344c036b8a48}
 - {system: redis_cluster, distribution: Debian 13, version: Valkey 8.1.1, ansible_core: 2.19.14, scenario: redis_cluster, steps: core, date: '2026-12-28', checksum: ''}
-- {system: redis_cluster, distribution: Debian 13, version: Valkey 8.1.1, ansible_core: 2.19.14, scenario: redis_cluster, steps: full, date: '2026-12-29', checksum: b638dd5c4298333e}
+- {system: redis_cluster, distribution: Debian 13, version: Valkey 8.1.1, ansible_core: 2.19.14, scenario: redis_cluster, steps: full, date: '2026-12-31', checksum: c139344c036b8a48}
 - {system: redis_cluster, distribution: Debian 13, version: Valkey 8.1.1, ansible_core: 2.22.0, scenario: redis_cluster, steps: core, date: '2026-12-31', checksum: c139344c036b8a48}
 - {system: tomcat, distribution: Debian 12, version: 10.1.60, ansible_core: 2.16.20, scenario: tomcat_mod_jk, steps: core, date: '2026-12-28', checksum: ''}
 - {system: tomcat, distribution: Debian 12, version: 10.1.60, ansible_core: 2.19.14, scenario: tomcat_mod_jk, steps: full, date: '2026-12-30', checksum: 65025a8fe4d071ba}
