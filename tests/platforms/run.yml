@@ -33,7 +33,7 @@
 - {system: pacemaker, distribution: Debian 13, version: 3.0.0, ansible_core: 2.19.14, scenario: pacemaker, steps: full, date: '2026-12-30', checksum: 1111d962dd75d949}
 - {system: pacemaker, distribution: Debian 13, version: 3.0.0, ansible_core: 2.22.0, scenario: pacemaker, steps: core, date: '2026-12-30', checksum: 1111d962dd75d949}
 - {system: redis_cluster, distribution: Debian 12, version: 7.0.15, ansible_core: 2.16.20, scenario: redis_cluster, steps: core, date: '2026-12-28', checksum: ''}
-- {system: redis_cluster, distribution: Debian 12, version: 7.0.15, ansible_core: 2.19.14, scenario: redis_cluster, steps: full, date: '2026-12-30', checksum: d809eb3e5d781ea7}
+- {system: redis_cluster, distribution: Debian 12, version: 7.0.15, ansible_core: 2.19.14, scenario: redis_cluster, steps: full, date: '2026-12-31', checksum: c139344c036b8a48}
 - {system: redis_cluster, distribution: Debian 12, version: 7.0.15, ansible_core: 2.19.14, scenario: redis_single_host, steps: core, date: '2026-12-28', checksum: ''}
 - {system: redis_cluster, distribution: Debian 12, version: 8.0.2, ansible_core: 2.19.14, scenario: redis_single_host, steps: full, date: '2026-12-30', checksum: e94f5d5c8c4fb43d}
 - {system: redis_cluster, distribution: Debian 13, version: 8.0.2, ansible_core: 2.19.14, scenario: redis_single_host, steps: full, date: '2026-12-31', checksum: e94f5d5c8c4fb43d}
