@@ -9,7 +9,7 @@
 - {system: elasticsearch, distribution: Debian 12, version: 8.19.21, ansible_core: 2.19.14, scenario: elasticsearch, steps: core, date: '2026-12-28', checksum: ''}
 - {system: elasticsearch, distribution: Debian 12, version: 8.19.21, ansible_core: 2.22.0, scenario: elasticsearch, steps: full, date: '2026-12-30', checksum: 6d550da2f2c6a899}
 - {system: elasticsearch, distribution: Debian 13, version: 7.17.29, ansible_core: 2.19.14, scenario: elasticsearch, steps: core, date: '2026-12-31', checksum: 6d550da2f2c6a899}
-- {system: elasticsearch, distribution: Debian 13, version: 8.19.21, ansible_core: 2.19.14, scenario: elasticsearch, steps: core, date: '2026-12-29', checksum: 061200bd1f7d2172}
+- {system: elasticsearch, distribution: Debian 13, version: 8.19.21, ansible_core: 2.19.14, scenario: elasticsearch, steps: core, date: '2026-12-31', checksum: 6d550da2f2c6a899}
 - {system: elasticsearch, distribution: Debian 13, version: 9.5.3, ansible_core: 2.16.20, scenario: elasticsearch, steps: core, date: '2026-12-31', checksum: 6d550da2f2c6a899}
 - {system: elasticsearch, distribution: Debian 13, version: 9.5.3, ansible_core: 2.22.0, scenario: elasticsearch, steps: core, date: '2026-12-31', checksum: 6d550da2f2c6a899}
 - {system: elasticsearch, distribution: Debian 13, version: 9.5.3, ansible_core: 2.22.0, scenario: elasticsearch, steps: full, date: '2026-12-31', checksum: 6d550da2f2c6a899}
