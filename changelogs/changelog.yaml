@@ -79,6 +79,8 @@ releases:
       - role drill - a ``reboot`` does not wait for a failback. If the node is back
         within seconds, the drill can fail although the cluster works. ``docs/drills/run.md``
         shows how to measure both moves.
+      - role heartbeat - verify does not notice a damaged ``heartbeat.pyz`` while
+        the daemon runs. Its next start fails. The main playbook repairs the file.
       major_changes:
       - A step that can lose data or give two holders is refused without consent.
         What was stopped or drained by hand stays so.

@@ -81,3 +81,4 @@ security_fixes:
 known_issues:
   - role drill - a ``reboot`` does not wait for a failback. If the node is back within seconds, the drill can fail although the cluster works.
     ``docs/drills/run.md`` shows how to measure both moves.
+  - role heartbeat - verify does not notice a damaged ``heartbeat.pyz`` while the daemon runs. Its next start fails. The main playbook repairs the file.
