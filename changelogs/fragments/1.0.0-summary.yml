@@ -82,3 +82,5 @@ known_issues:
   - role drill - a ``reboot`` does not wait for a failback. If the node is back within seconds, the drill can fail although the cluster works.
     ``docs/drills/run.md`` shows how to measure both moves.
   - role heartbeat - verify does not notice a damaged ``heartbeat.pyz`` while the daemon runs. Its next start fails. The main playbook repairs the file.
+  - role drill - it does not check that its own Elasticsearch index has replicas. On disks above the low watermark it injects the fault, and then fails
+    with "the primary is unassigned".

@@ -21,6 +21,7 @@ import contextlib
 import json
 import os
 import re
+import shutil
 import signal
 import subprocess
 import sys
@@ -43,6 +44,8 @@ BUDGET_FACTOR = 2
 SILENCE_LIMIT_S = 90 * 60
 #: How many stages with ``=`` run at a time.
 PARALLEL_STAGES = 2
+#: Elasticsearch's low watermark is 15 % free. The lab itself needs some more.
+MIN_FREE_PERCENT = 18
 #: What is worth knowing before a stage ends: a failed test, a failed check.
 FAILURE = re.compile(r"^(?:FAILED|ERROR|failed:) \S")
 
@@ -77,6 +80,18 @@ def estimate_added_seconds(stage: str) -> float:
     """Return by how many seconds a stage usually makes the run longer; 0 if that is not known."""
     longest = max(estimate_seconds([stage_name]) or 0.0 for stage_name in stage.lstrip("=").split("+"))
     return longest / PARALLEL_STAGES if stage[0] == "=" else longest
+
+
+def check_free_disk(stages: Sequence[str]) -> list[str]:
+    """Return a warning if a stage runs Elasticsearch, and the disk that its nodes share with us is nearly full."""
+    disk = shutil.disk_usage(".")
+    percent = 100 * disk.free // disk.total
+    if percent >= MIN_FREE_PERCENT or not any("elasticsearch" in stage for stage in stages):
+        return []
+    return [
+        f"Only {percent} % of this disk is free. Below 15 %, Elasticsearch places no replicas, and its drills fail. "
+        "Free some space."
+    ]
 
 
 def terminate_tree(pid: int) -> None:
@@ -146,7 +161,8 @@ class RunningStage:
             return Outcome(self.stage, "failed", seconds, cpu, [cause])
         if self.process.returncode:
             self.output.flush()
-            return Outcome(self.stage, "failed", seconds, cpu, self.output.describe_failure())
+            causes = [*self.output.describe_failure(), *check_free_disk([self.stage])]
+            return Outcome(self.stage, "failed", seconds, cpu, causes)
         save_duration(self.stage, seconds)
         return Outcome(self.stage, "passed", seconds, cpu)
 
@@ -304,6 +320,8 @@ def main(stages: list[str]) -> int:
         budgets, stages = budgets if selected == stages[1:] else {}, selected
     names = records.list_stage_names(stages)
     budgets = {name: budgets[strip_settings(name)] for name in names if strip_settings(name) in budgets}
+    for warning in check_free_disk(names):
+        print(warning, flush=True)
     started = time.monotonic()
     runner = Runner(stages, Screen(sys.stdout), is_recorded=is_recorded)
     for number in (signal.SIGINT, signal.SIGTERM):

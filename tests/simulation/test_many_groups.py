@@ -105,13 +105,14 @@ def decide_everything(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.mark.parametrize("failback", [Failback.ON, Failback.OFF], ids=lambda choice: choice.value)
 @pytest.mark.parametrize("schedule", [plan_random_faults, plan_random_moves])
+@pytest.mark.parametrize("seeds", [range(2), pytest.param(range(2, 8), marks=pytest.mark.slow)], ids=str)
 def test_groups_that_an_event_does_not_concern_would_be_decided_as_before(
-    monkeypatch: pytest.MonkeyPatch, schedule: Any, failback: Failback
+    seeds: range, monkeypatch: pytest.MonkeyPatch, schedule: Any, failback: Failback
 ) -> None:
     """The same run twice: with only the groups that are pending, and with all groups after each event."""
     plans = [
         schedule(build_sample(nodes, failback=failback, pings=("gateway",) * (seed % 2)), seed)
-        for seed in range(8)
+        for seed in seeds
         for nodes in (2, 3)
     ]
     few = [run_plan(plan) for plan in plans]
@@ -159,11 +160,12 @@ def run_with_faults(seed: int) -> tuple[TimelineEntry, ...]:
     return tuple(world.lines)
 
 
-def test_pending_groups_suffice_when_files_differ(monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.parametrize("seeds", [range(6), pytest.param(range(6, 24), marks=pytest.mark.slow)], ids=str)
+def test_pending_groups_suffice_when_files_differ(seeds: range, monkeypatch: pytest.MonkeyPatch) -> None:
     """The same again with files that differ, and with all that tells a node whom it can hear."""
-    few = [run_with_faults(seed) for seed in range(24)]
+    few = [run_with_faults(seed) for seed in seeds]
     decide_everything(monkeypatch)
-    for seed, lines in enumerate(few):
+    for seed, lines in zip(seeds, few):
         assert run_with_faults(seed) == lines, f"seed {seed}"
 
 

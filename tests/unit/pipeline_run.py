@@ -5,11 +5,14 @@
 from __future__ import annotations
 
 import dataclasses
+import hashlib
 import inspect
+import pickle
+import re
 import warnings
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from functools import cache
+from functools import cache, partial
 from pathlib import Path
 from typing import Any, Optional
 
@@ -44,6 +47,7 @@ _TRUSTED = dict.fromkeys({"trusted_as_template"} & inspect.signature(DataLoader.
 _LOADER = DataLoader()
 _compile_uncached = jinja2.Environment.compile
 _compiled: dict[tuple[object, ...], Any] = {}
+_results: dict[bytes, bytes] = {}
 
 
 def _compile(environment: Any, source: Any, *arguments: Any, **keywords: Any) -> Any:
@@ -59,6 +63,39 @@ def _compile(environment: Any, source: Any, *arguments: Any, **keywords: Any) ->
 jinja2.Environment.compile = _compile
 # For each template and filter, Ansible searches its directories again.
 filter_loader.get, test_loader.get = cache(filter_loader.get), cache(test_loader.get)
+
+
+def _compute_once(inputs: object, compute: Callable[[], Any]) -> Any:
+    """Return a copy of the first result for these inputs. Most tests plan the same inventory many times."""
+    key = hashlib.blake2b(repr(inputs).encode()).digest()
+    if key not in _results:
+        _results[key] = pickle.dumps(compute())
+    return pickle.loads(_results[key])
+
+
+def _find_inputs(name: str, task_vars: Mapping[str, Any]) -> dict[str, str]:
+    """Return a variable and those that it names, directly or through others, each as text."""
+    inputs, pending = {}, [name]
+    for word in pending:
+        if word in task_vars and word not in inputs:
+            inputs[word] = text = f"{type(task_vars[word]).__name__} {task_vars[word]!r}"
+            if "{{" in text or "{%" in text:
+                pending += re.findall(r"\w+", text.replace("\\n", " "))
+    return inputs
+
+
+def _resolve_each_once(options: Mapping[str, Any], task_vars: dict[str, Any]) -> Mapping[str, Any]:
+    """Return the same as ``resolve_variables``. From one test to the next, only a few variables change."""
+    resolve = partial(resolve_variables, task_vars=task_vars, template=Templar(_LOADER, task_vars).template)
+    variables = {}
+    try:
+        for name, option in options.items():
+            inputs = (task_vars["role_path"], _find_inputs(name, task_vars))
+            variables.update(_compute_once(inputs, partial(resolve, {name: option})))
+    except collection_errors.ValidationError:
+        # It raises the errors of all variables.
+        return resolve(options)
+    return variables
 
 
 @contextmanager
@@ -126,7 +163,7 @@ class PipelineRun:
         for role in (self.system.name, *self.system.other_roles):
             options.update(_load_role(role)[1])
         with _convert_errors():
-            self._variables[host] = resolve_variables(options, task_vars, Templar(_LOADER, task_vars).template)
+            self._variables[host] = _resolve_each_once(options, task_vars)
         own = {name.removeprefix(f"{self.system.name}_"): value for name, value in self._variables[host].items()}
         host_input = HostInput(
             variables={**own, "host": host},
@@ -161,11 +198,25 @@ class PipelineRun:
 
         def render_host(host: str) -> Any:
             task_vars = self._make_task_vars(host)
-            renderer = Renderer(_LOADER, Templar(_LOADER, task_vars), task_vars, self._variables[host], [])
+            variables = self._variables[host]
+            renderer = Renderer(_LOADER, Templar(_LOADER, task_vars), task_vars, variables, [])
 
-            def render(*arguments: Any, **keywords: Any) -> Any:
+            def render(template: Any, computed: Any, path: str) -> Any:
                 with _convert_errors():
-                    return renderer(*arguments, **keywords)
+                    # A test may edit the user's templates between two runs.
+                    if self.playbook_dir.exists() or variables.get(template.variable) not in (None, template.name):
+                        return renderer(template, computed, path)
+                    inputs = (
+                        self.system.name,
+                        host,
+                        self.hosts,
+                        self.groups,
+                        renderer.secrets,
+                        template,
+                        computed,
+                        path,
+                    )
+                    return _compute_once(inputs, lambda: renderer(template, computed, path))
 
             config = self.system.render_config(
                 Host(cluster.params[host], self.states[host], cluster.values[host]), render

@@ -6,9 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from typing import Any, Optional
-from unittest import mock
 
-import jinja2
 from module_utils.systems.tomcat.mod_jk.parser import ParsedBalancer, parse_rendered
 from module_utils.systems.tomcat.system import TOMCAT
 from pipeline_run import AnyCluster, PipelineRun
@@ -35,25 +33,6 @@ NEW_NODE = {
 }
 
 
-_COMPILED: dict[tuple[Any, ...], Any] = {}
-_compile = jinja2.Environment.compile
-
-
-def _compile_once(environment: jinja2.Environment, source: Any, *arguments: Any, **keywords: Any) -> Any:
-    key = (type(environment), environment.lstrip_blocks, environment.trim_blocks, str(source), arguments)
-    if key not in _COMPILED:
-        _COMPILED[key] = _compile(environment, source, *arguments, **keywords)
-    return _COMPILED[key]
-
-
-class QuickRun(PipelineRun):
-    """Ansible compiles a template each time it renders it. That would be most of the time of these tests."""
-
-    def render(self) -> AnyCluster:
-        with mock.patch.object(jinja2.Environment, "compile", _compile_once):
-            return super().render()
-
-
 def make_application(name: str, **options: Any) -> dict[str, Any]:
     return {"name": name, "url": "http://192.0.2.9/a.war", "checksum": "sha256:" + "0" * 64, **options}
 
@@ -73,7 +52,7 @@ def make_run(
             name if name.startswith(("mod_jk_", "node_")) else f"tomcat_{name}": value for name, value in own.items()
         }
 
-    return QuickRun(
+    return PipelineRun(
         TOMCAT,
         hosts={host: add_prefix({**shared, **hosts.get(host, {})}) for host in present},
         states={host: {**NEW_NODE, **(states or {}).get(host, {})} for host in present},

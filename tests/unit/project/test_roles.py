@@ -7,6 +7,7 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -26,6 +27,7 @@ for tag in ("!vault", "!unsafe"):
     Loader.add_constructor(tag, lambda loader, node: loader.construct_scalar(node))  # type: ignore[arg-type]
 
 
+@cache
 def load_yaml(path: Path) -> Any:
     return yaml.load(path.read_text(encoding="utf-8"), Loader=Loader) if path.is_file() else None
 
@@ -279,7 +281,7 @@ def find_foreign_defaults(project: Path, play: dict[str, Any]) -> set[str]:
         if path.parts[-3] not in roles
         for name in load_yaml(path) or {}
     }
-    return {name for name in names if re.search(rf"\b{name}\b(?!\s*\|\s*default\b)(?!')", text)}
+    return {name for name in names if name in text and re.search(rf"\b{name}\b(?!\s*\|\s*default\b)(?!')", text)}
 
 
 def test_playbooks_use_the_defaults_of_roles_that_they_run(project: Path) -> None:

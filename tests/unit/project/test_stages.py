@@ -10,6 +10,7 @@ import subprocess
 import sys
 import time
 from pathlib import Path
+from unittest import mock
 
 import pytest
 import stages
@@ -184,3 +185,17 @@ def test_a_stage_that_hangs_is_ended_and_fails(tmp_path: Path, monkeypatch: pyte
     assert outcome.verdict == "failed"
     assert "without output" in outcome.cause[0]
     assert not Path("slept").exists()
+
+
+@pytest.mark.parametrize(("free", "is_named"), [(14, True), (25, False)])
+def test_a_disk_that_is_too_full_for_elasticsearch_is_named(
+    free: int, is_named: bool, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(signal, "signal", mock.Mock())
+    # Reserved blocks are neither used nor free.
+    monkeypatch.setattr("shutil.disk_usage", lambda _path: mock.Mock(total=100, used=20, free=free))
+    Path("Makefile").write_text("verbs:\n\t@false\n")
+    assert stages.main(["verbs@system=elasticsearch"]) == 1
+    lines = capsys.readouterr().out.splitlines()
+    assert ["places no replicas" in line for line in (lines[0], lines[-3])] == [is_named, is_named]

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import os
+import select
 import socket
 import stat
 import threading
@@ -263,11 +264,8 @@ def test_however_much_is_asked_at_once_heartbeats_get_their_turn(tmp_path: Path,
         before = service.clock.now
         service.loop.run_once(lambda: service.clock.now, lambda late: None, lambda: None)  # a heartbeat is always due
         longest = max(longest, service.clock.now - before)
-        for client in asking:
-            try:
-                answers += client.recv(1 << 20).count(b"\n")
-            except BlockingIOError:
-                pass
+        for client in select.select(asking, [], [], 0)[0]:
+            answers += client.recv(1 << 20).count(b"\n")
         service.clock.now += 50_000  # what others do in a turn
         if answers >= lines * clients:
             break

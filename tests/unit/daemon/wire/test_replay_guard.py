@@ -21,6 +21,8 @@ KEEPALIVE = CONFIGURATION.settings.keepalive_ms * 1_000_000
 TIMEOUT_KEEPALIVES = CONFIGURATION.settings.deadtime_ms // CONFIGURATION.settings.keepalive_ms + 21  # keepalives
 NOW_S = 1_800_000_000
 
+SEEDS = [*range(4), *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(4, 20))]
+
 
 class Incarnation:
     """One run of a daemon. It sends statuses, which list the peers that it hears."""
@@ -82,7 +84,7 @@ def exchange_statuses(
 
 
 @pytest.mark.parametrize("native", [True, False], ids=["ours", "C daemon"])
-@pytest.mark.parametrize("seed", range(20))
+@pytest.mark.parametrize("seed", SEEDS)
 def test_each_new_installation_is_taken_in_and_none_of_the_former_ones_comes_back(seed: int, native: bool) -> None:
     """Runs of one peer with clocks that are right, behind or ahead, and everything ever sent is replayed."""
     rng = random.Random(seed)
@@ -100,7 +102,7 @@ def test_each_new_installation_is_taken_in_and_none_of_the_former_ones_comes_bac
 
 
 @pytest.mark.parametrize("native", [True, False], ids=["ours", "C daemon"])
-@pytest.mark.parametrize("seed", range(20))
+@pytest.mark.parametrize("seed", SEEDS)
 def test_a_node_that_has_just_started_does_not_believe_a_recording_for_long(seed: int, native: bool) -> None:
     rng = random.Random(seed)
     before, n2, now = Incarnation("n1", rng, 100), Incarnation("n2", rng, 100, native=native), 0

@@ -26,7 +26,8 @@ from module_utils.systems.tomcat.discovery.tomcats import FoundTomcat
 from module_utils.systems.tomcat.health import check_health
 from module_utils.systems.tomcat.rollout import Rollout
 from module_utils.systems.tomcat.system import TOMCAT
-from tomcat_cluster import NEW_NODE, QuickRun, get_instance, get_workers
+from pipeline_run import PipelineRun
+from tomcat_cluster import NEW_NODE, get_instance, get_workers
 from tomcat_model import ClusterModel, make_inventory
 
 from plugins.filter.tomcat import tomcat_discovery
@@ -158,7 +159,7 @@ def render_adopted(tmp_path: Path, cluster: Any, exports: Any) -> Any:
         (tmp_path / name).write_text(text)
     shared = {**adoption.variables, **adoption.secrets, "adopted_tomcat_dir": str(tmp_path)}
     hosts = {host: {**shared, **adoption.host_variables.get(host, {})} for host in cluster.hosts}
-    return QuickRun(
+    return PipelineRun(
         TOMCAT, json.loads(jinja2.Template(json.dumps(hosts)).render(shared)), dict.fromkeys(hosts, NEW_NODE)
     ).check()
 

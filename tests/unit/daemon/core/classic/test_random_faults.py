@@ -19,7 +19,7 @@ from daemon.protocol.events import Command, Verb
 from daemon.simulator.oracle import Oracle
 from daemon.simulator.world import shut_down
 
-SEEDS = range(16)
+SEEDS = [*range(6), *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(6, 16))]
 NODES = ("n5", "n6")
 FAULTS = ("stop", "boot", "boot", "kill", "off", "standby", "takeover", "cut", "loss", "heal", "heal", "freeze", "thaw")
 #: every possible pair of what the two nodes say they hold
