@@ -4,36 +4,26 @@
 
 from __future__ import annotations
 
+import contextlib
 import hmac
-import os
 import socket
+import time
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from functools import cached_property
+from typing import Optional, TypeVar
 
-from ..host.files import read_text
-from ..host.listeners import Listener, read_listeners, read_unit_name
+from ..host.accounts import ROOT, run_as
+from ..host.limits import limit_memory, limit_time
+from ..host.listeners import Listener, read_listeners
 from ..host.network import Interfaces, read_interfaces
-from ..host.process import Run, read_arguments
+from ..host.process import HostError, Run
+from ..host.process_table import Process, read_processes
 
-
-@dataclass(frozen=True)
-class Process:
-    """A process. Its arguments may have secrets."""
-
-    pid: int
-    parent: int
-    #: as ``ps -o comm`` prints it
-    name: str
-    arguments: list[str]
-    #: the service that it belongs to, with its suffix; or ''
-    unit: str
-    #: whether it runs in a container of this host, and so has other files
-    is_in_container: bool
-
-    @property
-    def is_root(self) -> bool:
-        """Whether root has started it. Any user can give a process any name, so run no program of another one."""
-        return "\nUid:\t0\t" in read_text(f"/proc/{self.pid}/status")
+#: for all processes of one account, so that a user cannot use up the time of the host
+ACCOUNT_LIMIT_S = 45
+_MEMORY_LIMIT_BYTES = 512 << 20
+_ResultT = TypeVar("_ResultT")
 
 
 @dataclass
@@ -46,32 +36,86 @@ class Node:
     secrets: set[str] = field(default_factory=set)
     #: the programs that were asked for, and run in a container
     skipped: set[str] = field(default_factory=set)
+    #: the id of each process that looks like a server and was left out -> a message with the reason
+    not_checked: dict[int, str] = field(default_factory=dict)
+    _seconds_by_account: dict[str, float] = field(default_factory=dict)
 
     @cached_property
     def listeners(self) -> list[Listener]:
         """The sockets that wait for clients."""
-        return read_listeners(self.run)
+        return read_listeners(run_as(self.run, ROOT))
 
     @cached_property
     def interfaces(self) -> Interfaces:
         """The addresses of each interface."""
-        return read_interfaces(self.run)
+        return read_interfaces(run_as(self.run, ROOT))
 
     @cached_property
     def _processes(self) -> list[Process]:
         return read_processes()
 
     def find_processes(self, *names: str, argument: str = "") -> list[Process]:
-        """Return the processes with one of these names and this text in an argument, without their forks."""
+        """Return the processes with one of these names and this text in an argument, without their forks.
+
+        Any user can start such a process: read each by ``examine``. Those of root and of system units come first.
+        """
         matches = {
             process.pid: process
             for process in self._processes
             if process.name in names and argument in " ".join(process.arguments)
         }
-        self.skipped.update(process.name for process in matches.values() if process.is_in_container)
-        return [
-            process for process in matches.values() if process.parent not in matches and not process.is_in_container
-        ]
+        processes = []
+        for process in matches.values():
+            parent = matches.get(process.parent)
+            if process.is_in_container:
+                self.skipped.add(process.name)
+            elif process.is_setuid:
+                self.leave_out(process, "it is a setuid program under the name of a server")
+            elif not (parent and (parent.is_root or parent.account.uid == process.account.uid)):
+                processes.append(process)
+        return sorted(processes, key=lambda process: (not process.is_root, not process.unit))
+
+    def find_root_processes(self, *names: str) -> list[Process]:
+        """Return ``find_processes`` for a daemon that only works as root."""
+        processes = self.find_processes(*names)
+        for process in processes:
+            if not process.is_root:
+                self.leave_out(process, f"the real {process.name} runs as root")
+        return [process for process in processes if process.is_root]
+
+    def leave_out(self, process: Process, reason: str) -> None:
+        """Report a process as not checked."""
+        subject = f"process {process.pid} ({process.name}) of the user {process.account.name}"
+        self.not_checked[process.pid] = f"{subject}: {reason}"
+
+    def examine(self, process: Process, read: Callable[[], _ResultT]) -> Optional[_ResultT]:
+        """Return ``read()``, with bounded time and memory. If it fails, leave the process out, and return None.
+
+        So one process cannot hide another. ``read`` itself takes the rights of ``process.account``.
+        """
+        name = process.account.name
+        # A user has thousands of numbers without a name: see subuid(5).
+        payer = "" if name.isdecimal() else name
+        used_s = self._seconds_by_account.get(payer, 0.0)
+        started_at = time.monotonic()
+        try:
+            with contextlib.ExitStack() as limits:
+                if not process.is_root:
+                    message = f"the processes of this user took more than {ACCOUNT_LIMIT_S} s to read"
+                    limits.enter_context(limit_time(ACCOUNT_LIMIT_S - used_s, message))
+                    limits.enter_context(limit_memory(_MEMORY_LIMIT_BYTES))
+                return read()
+        except Exception as error:  # Other people's files can have anything.
+            self.leave_out(process, self.describe_error(error))
+            return None
+        finally:
+            self._seconds_by_account[payer] = used_s + time.monotonic() - started_at
+
+    def describe_error(self, error: Exception) -> str:
+        """Return why something could not be read. The message of an unexpected error might quote a secret."""
+        if isinstance(error, (HostError, OSError)):
+            return self.mask(str(error))
+        return f"its files or answers have a form that is not understood ({type(error).__name__})"
 
     def digest(self, text: str) -> str:
         """Return what shows that two hosts have the same text, and nothing else. It is '' for ''."""
@@ -87,23 +131,6 @@ class Node:
         for secret in sorted(filter(None, self.secrets), key=len, reverse=True):
             message = message.replace(secret, "***")
         return message
-
-
-def read_processes() -> list[Process]:
-    """Return all processes but those of the kernel. Needs root."""
-    processes = []
-    for pid in sorted(int(name) for name in os.listdir("/proc") if name.isdecimal()):
-        try:
-            name, _bracket, rest = read_text(f"/proc/{pid}/stat").partition("(")[2].rpartition(")")
-            is_in_container = os.readlink(f"/proc/{pid}/ns/pid") != os.readlink("/proc/self/ns/pid")
-            unit = read_unit_name(str(pid))
-        except OSError:
-            continue  # It has ended.
-        if rest and (arguments := read_arguments(pid)):
-            processes.append(
-                Process(pid, int(rest.split()[1]), name, arguments, unit and f"{unit}.service", is_in_container)
-            )
-    return processes
 
 
 def resolve_name(name: str) -> list[str]:

@@ -5,17 +5,23 @@
 from __future__ import annotations
 
 import base64
+import contextlib
 import difflib
 import hashlib
 import os
 import re
-import shutil
 import stat
-import tempfile
-from collections.abc import Iterable, Sequence
-from typing import Literal, Optional, TypedDict
+from collections.abc import Iterable, Iterator, Sequence
+from typing import BinaryIO, Literal, TypedDict
 
+from .ownership import Id, look_up_ids
+from .paths import UnsafePathError, open_parent, open_regular_file
 from .secret_lines import mask_marked_line
+
+#: of a file that is read into memory, and of one that is only read through
+MAX_TEXT_BYTES = 32 << 20
+MAX_ARCHIVE_BYTES = 4 << 30
+_BLOCK_BYTES = 1 << 16
 
 
 class _Paths(TypedDict):
@@ -33,46 +39,74 @@ class FileEntry(_Paths, total=False):
     group: str
 
 
+def read_blocks(path: str, max_bytes: int) -> Iterator[bytes]:
+    """Yield the content of a file. Raises as ``open_regular_file``, also if it has more than ``max_bytes``."""
+    with open_regular_file(path) as file:
+        size = os.fstat(file.fileno()).st_size
+        count = 0
+        # A file can grow, and those in /proc do not tell their size.
+        while max(size, count) <= max_bytes:
+            if not (block := file.read(_BLOCK_BYTES)):
+                return
+            count += len(block)
+            yield block
+    raise UnsafePathError(f"{path} has more than {max_bytes} bytes, so it is not read. Check that it is the right file")
+
+
+def read_bytes(path: str, max_bytes: int = MAX_TEXT_BYTES) -> bytes:
+    """Return the content of a file. Raises as ``read_blocks``."""
+    return b"".join(read_blocks(path, max_bytes))
+
+
 def read_text(path: str) -> str:
-    """Return the text of a file, or '' if it does not exist."""
+    """Return the text of a file with \\n for each line break, or '' if it does not exist. Raises as ``read_blocks``."""
     try:
-        with open(path, encoding="utf-8", errors="replace") as file:
-            return file.read()
+        return read_bytes(path).decode(errors="replace").replace("\r\n", "\n").replace("\r", "\n")
     except (FileNotFoundError, NotADirectoryError, IsADirectoryError):
         return ""
 
 
 def hash_file(path: str) -> str:
-    """Return the SHA-256 of a file in lower-case hex, or '' if it does not exist."""
+    """Return the SHA-256 of a file in lower-case hex, or '' if it does not exist. Raises as ``read_blocks``."""
     digest = hashlib.sha256()
     try:
-        with open(path, "rb") as file:
-            while block := file.read(1 << 20):
-                digest.update(block)
+        for block in read_blocks(path, MAX_ARCHIVE_BYTES):
+            digest.update(block)
     except FileNotFoundError:
         return ""
     return digest.hexdigest()
 
 
-def write_atomically(
-    path: str, content: bytes, mode: int = 0o644, owner: Optional[str] = None, group: Optional[str] = None
-) -> None:
-    """Replace a file, so that a reader or a power loss finds either the old or the new content. Raises OSError."""
-    descriptor, temporary = tempfile.mkstemp(dir=os.path.dirname(path), prefix=f".{os.path.basename(path)}.")
-    try:
-        with open(descriptor, "wb") as file:
-            file.write(content)
-            file.flush()
-            os.fsync(descriptor)
-        if owner:
-            shutil.chown(temporary, user=owner)
-        if group:
-            shutil.chown(temporary, group=group)
-        os.chmod(temporary, mode)
-        os.replace(temporary, path)
-    except BaseException:
-        os.unlink(temporary)
-        raise
+@contextlib.contextmanager
+def replacing_file(path: str, mode: int = 0o644, owner: Id = None, group: Id = None) -> Iterator[BinaryIO]:
+    """Yield a new file, which replaces ``path`` at the end of the block. Raises LookupError, and as ``open_directory``.
+
+    A reader or a power loss finds either the old or the new content. A link at ``path`` is replaced, not followed.
+    """
+    ids = look_up_ids(owner, group)
+    with open_parent(path) as (directory, name):
+        temporary = f".{name}.{os.urandom(4).hex()}"
+        try:
+            descriptor = os.open(temporary, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600, dir_fd=directory)
+        except OSError as error:
+            raise OSError(error.errno, error.strerror, path) from None
+        try:
+            with open(descriptor, "wb") as file:
+                yield file
+                file.flush()
+                os.fchown(descriptor, *ids)
+                os.fchmod(descriptor, mode)
+                os.fsync(descriptor)
+            os.replace(temporary, name, src_dir_fd=directory, dst_dir_fd=directory)
+        except BaseException:
+            os.unlink(temporary, dir_fd=directory)
+            raise
+
+
+def write_atomically(path: str, content: bytes, mode: int = 0o644, owner: Id = None, group: Id = None) -> None:
+    """Replace a file. See ``replacing_file``."""
+    with replacing_file(path, mode, owner, group) as file:
+        file.write(content)
 
 
 def decode_content(entry: FileEntry) -> bytes:

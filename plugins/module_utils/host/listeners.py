@@ -9,8 +9,8 @@ import re
 from collections.abc import Collection, Iterable, Sequence
 from typing import TypedDict
 
-from .files import read_text
 from .process import Run
+from .process_table import read_unit_name
 
 _PROCESS = re.compile(r'\("([^"]*)",pid=(\d+),')
 #: ss leaves it out for root.
@@ -19,9 +19,6 @@ _UID = re.compile(r" uid:(\d+) ")
 _PROCESS_NAME_LENGTH = 15
 #: SSH, rpcbind, pcsd, LLMNR and node_exporter: they belong to the node, not to a service of the cluster
 _NODE_PORTS = (22, 111, 2224, 5355, 9100)
-
-#: of the units that ``process_unit`` writes. They count as no unit.
-BY_HAND_PREFIX = "steadfast-by-hand-"
 
 
 class Listener(TypedDict):
@@ -141,9 +138,3 @@ def is_listening_at(listener: Listener, address: str) -> bool:
 def _normalize_address(host: str) -> str:
     """Convert an IPv4-mapped address to IPv4. Java listens on IPv4 addresses as ``::ffff:192.0.2.10``."""
     return str(ipaddress.IPv6Address(host).ipv4_mapped or host) if ":" in host else host
-
-
-def read_unit_name(pid: str) -> str:
-    """Return the service that a process belongs to, without its suffix; or ''."""
-    units = re.findall(r"/([^/\n]+)\.service(?=/|$)", read_text(f"/proc/{pid}/cgroup"), re.MULTILINE)
-    return units[-1] if units and not units[-1].startswith(BY_HAND_PREFIX) else ""

@@ -16,8 +16,8 @@ from typing import TypedDict
 
 from . import systemd
 from .files import read_text, write_atomically
-from .listeners import BY_HAND_PREFIX, read_unit_name
 from .process import HostError, Run, read_arguments, read_environment
+from .process_table import BY_HAND_PREFIX, read_unit_name
 
 RUNTIME_DIR = "/run/systemd/system"
 _SUPERVISORS = ("supervisord", "runsv", "s6-supervise", "supervise")

@@ -5,14 +5,14 @@
 from __future__ import annotations
 
 import shutil
-import stat
-from pathlib import Path
+
+from .paths import open_regular_file
 
 
 def find_missing_interpreter(path: str) -> str:
     """Return the program of the first line if the node lacks it, or ''. See execve(2)."""
     try:
-        with open(path, "rb") as file:
+        with open_regular_file(path) as file:
             line = file.readline(256).decode(errors="replace")
     except OSError:
         return ""
@@ -20,14 +20,3 @@ def find_missing_interpreter(path: str) -> str:
     words = [word for word in line[2:].rstrip("\n").replace("\t", " ").split(" ") if word] if line[:2] == "#!" else []
     is_env = len(words) == 2 and words[0].endswith("/env") and not words[1].startswith("-")
     return next((repr(word) for word in words[: 1 + is_env] if not shutil.which(word)), "")
-
-
-def find_unsafe_part(path: str) -> str:
-    """Return the file or directory of a path that another user than root can change, or ''."""
-    real_path = Path(path).resolve()
-    for part in (real_path, *real_path.parents):
-        status = part.stat()
-        is_writable = status.st_mode & stat.S_IWOTH or (status.st_gid and status.st_mode & stat.S_IWGRP)
-        if status.st_uid or (is_writable and not status.st_mode & stat.S_ISVTX):
-            return str(part)
-    return ""

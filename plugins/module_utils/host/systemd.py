@@ -14,8 +14,8 @@ from pathlib import Path
 from typing import TypedDict
 
 from .files import read_text
-from .listeners import BY_HAND_PREFIX
 from .process import Run, read_environment, run_checked
+from .process_table import BY_HAND_PREFIX
 
 #: property -> value, as ``systemctl show`` prints them
 Unit = Mapping[str, str]

@@ -4,6 +4,8 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
 import pytest
 from module_utils.host import mounts
 
@@ -26,6 +28,9 @@ tmpfs /srv/hidden tmpfs rw 0 0
         ("/srv/hidden", False),
     ],
 )
-def test_the_nearest_mount_decides(directory: str, expected: bool, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(mounts, "read_text", lambda _path: MOUNTS)
+def test_the_nearest_mount_decides(
+    directory: str, expected: bool, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    (tmp_path / "mounts").write_text(MOUNTS)
+    monkeypatch.setattr(mounts, "_TABLE", tmp_path / "mounts")
     assert mounts.is_in_memory(directory) == expected

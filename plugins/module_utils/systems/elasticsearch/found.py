@@ -12,9 +12,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 from ...checkup.node import Node as Host
-from ...checkup.node import Process
 from ...host import systemd
 from ...host.process import read_arguments, read_environment, read_user_id
+from ...host.process_table import Process
 
 _PROGRAM = re.compile(r"(/\S+)/bin/(?:elasticsearch|systemd-entrypoint)")
 _LAUNCHER = re.compile(r"org\.elasticsearch\.\S*Launcher|\S*/server-launcher")

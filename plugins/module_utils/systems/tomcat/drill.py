@@ -11,7 +11,7 @@ from collections.abc import Mapping
 
 from ...drill.probe.spec import ProbeOptions
 from ...drill.profile import Bound, Effect, Profile
-from ...host.listeners import BY_HAND_PREFIX
+from ...host.process_table import BY_HAND_PREFIX
 from ...pipeline.drill import ANY_ANSWER, DrillQuery, format_timer
 from ...pipeline.errors import ValidationError
 from .catalina.state import format_unit

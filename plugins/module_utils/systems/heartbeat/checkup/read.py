@@ -22,8 +22,8 @@ from ....daemon.control.client import find_daemon_pid, send_request
 from ....daemon.directories import CONFIG_DIRECTORY, RUNTIME_DIRECTORY
 from ....host import systemd
 from ....host.files import read_text
-from ....host.listeners import read_unit_name
 from ....host.process import HostError, read_arguments
+from ....host.process_table import read_unit_name
 from ....host.service_config import TEST_COMMANDS, run_config_tests
 from ..boot_units import find_boot_units
 from ..migration.linux_ha import run_cl_status

@@ -11,12 +11,15 @@ import shutil
 from collections.abc import Iterator
 from typing import Optional
 
-from ....checkup.node import Node, Process
+from ....checkup.node import Node
 from ....checkup.rule import FoundCluster
 from ....checkup.types import Member
 from ....host import systemd
+from ....host.accounts import ROOT
 from ....host.files import read_text
-from ....host.scripts import find_missing_interpreter, find_unsafe_part
+from ....host.process_table import Process
+from ....host.scripts import find_missing_interpreter
+from ....host.trust import find_unsafe_part
 from ....pipeline.clients import list_web_sockets
 from ..config_test import has_user, parse_test_output
 from ..dump import remove_new_dumps
@@ -51,7 +54,7 @@ def read_members(node: Node) -> list[Member[Details]]:
     """Return each running keepalived; or the one that is installed and has a configuration."""
     processes = [process for process in node.find_processes("keepalived") if process.is_root]
     if not processes and shutil.which("keepalived"):
-        processes = [Process(0, 0, "keepalived", [], "keepalived.service", is_in_container=False)]
+        processes = [Process(0, 0, "keepalived", [], "keepalived.service", is_in_container=False, account=ROOT)]
     members = [_read_member(node, process) for process in processes]
     for member in members if len(members) > 1 else ():
         member.instance = member.files[0]

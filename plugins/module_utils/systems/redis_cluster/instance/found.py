@@ -13,10 +13,11 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Optional
 
-from ....checkup.node import Node, Process
+from ....checkup.node import Node
 from ....host import systemd
 from ....host.files import read_text
 from ....host.process import Run
+from ....host.process_table import Process
 from ....host.process_unit import describe_process
 from ....pipeline.templates import format_mark
 from ..parser import Config, parse_config

@@ -16,7 +16,7 @@ from urllib.parse import quote
 
 from ....checkup.adoption import Adoption, Value
 from ....checkup.rule import FoundCluster
-from ....host.listeners import BY_HAND_PREFIX
+from ....host.process_table import BY_HAND_PREFIX
 from ....host.secret_lines import is_plain_value, mask_after_keywords
 from ....pipeline.errors import ValidationError
 from ..catalina.edit import add_children, edit_tags, set_attribute

@@ -1,0 +1,53 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Deletes through descriptors, and never beyond a mount point. No other code deletes recursively."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import stat
+
+from .mounts import list_mount_points, read_mount_id
+from .paths import UnsafePathError, open_parent
+
+
+def remove_file(path: str) -> None:
+    """Delete a file or a link, if it exists. Raises as ``open_directory``."""
+    with contextlib.suppress(FileNotFoundError, NotADirectoryError), open_parent(path) as (parent, name):
+        os.unlink(name, dir_fd=parent)
+
+
+def remove_tree(path: str) -> None:
+    """Delete a file, a link, or a directory with its content, if it exists. Raises as ``open_directory``.
+
+    Raises UnsafePathError, and deletes nothing, if a file system is mounted there or below.
+    """
+    path = os.fspath(path)
+    if not os.path.lexists(path):
+        return
+    if mount_points := list_mount_points(path):
+        raise UnsafePathError(describe_mount_point(path, mount_points[0]))
+    with open_parent(path) as (parent, name):
+        _remove_entry(parent, name, path)
+
+
+def describe_mount_point(path: str, mount_point: str) -> str:
+    """Return why a path is not deleted, and what to do."""
+    return f"{path} cannot be deleted, because a file system is mounted at {mount_point}. Unmount that first"
+
+
+def _remove_entry(parent: int, name: str, path: str) -> None:
+    with contextlib.suppress(FileNotFoundError):  # Its program may delete it, too.
+        if not stat.S_ISDIR(os.lstat(name, dir_fd=parent).st_mode):
+            os.unlink(name, dir_fd=parent)
+            return
+        directory = os.open(name, os.O_RDONLY | os.O_DIRECTORY | os.O_NOFOLLOW, dir_fd=parent)
+        try:
+            if read_mount_id(directory) != read_mount_id(parent):
+                raise UnsafePathError(describe_mount_point(path, path))
+            for child in os.listdir(directory):
+                _remove_entry(directory, child, f"{path}/{child}")
+        finally:
+            os.close(directory)
+        os.rmdir(name, dir_fd=parent)
