@@ -56,7 +56,7 @@ setup: prerequisites ## Make .venv with the pinned tools, link the checkout as s
 	@$(TOOLS)/venv
 
 ##@ Check
-.PHONY: test test-all records examples verbs estates machines selinux matrix matrix-sample lint ansible-lint unit plays rendered simulation integration soak fuzz bench compare-runs role-times many-hosts workflows sanity molecule format
+.PHONY: test test-all records examples verbs estates security machines selinux matrix matrix-sample lint ansible-lint unit plays rendered simulation integration soak fuzz bench compare-runs role-times many-hosts workflows sanity molecule format
 include collection/stages.mk
 # With one of these, a stage would do less than its record says.
 NARROWING := ANSIBLE STEADFAST_ANSIBLE STEADFAST_IMAGE STEADFAST_RELEASE STEADFAST_SYSTEM EXAMPLE SYSTEM CELL WITHOUT PLAY PYTEST_ADDOPTS
@@ -137,6 +137,9 @@ verbs: $(BUILD) ## Each verb and a patch night on the same examples, while a cli
 
 estates: $(BUILD) ## Check up and adopt clusters that shell scripts have built (root): make estates [EXAMPLE=keepalived]
 	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider tests/estates $(EXAMPLE:%=-k %)
+
+security: $(BUILD) ## The playbooks on machines with hostile users, and with other people's data (root): make security [EXAMPLE=local_user]
+	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider tests/security $(EXAMPLE:%=-k %)
 
 machines: $(BUILD) ## The same examples with the firewalls and network managers of EL and Ubuntu (root): make machines [EXAMPLE=keepalived]
 	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider tests/machines/test_delivered.py $(EXAMPLE:%=-k %)

@@ -19,7 +19,7 @@ VERSIONS := plays plays@ansible=oldest rendered \
 by_system = $(addprefix =$(1)@system=,tomcat pacemaker keepalived heartbeat) $(addprefix $(1)@system=,redis_cluster elasticsearch)
 SELDOM := scenario:redis_single_host workflows sanity site =scenario:tomcat_single_host \
 	=scenario:pacemaker_pair =scenario:heartbeat_devices =scenario:node =scenario:tutorials $(VERSIONS) \
-	$(foreach target,examples verbs estates machines matrix,$(call by_system,$(target))) examples@system=readme selinux
+	$(foreach target,examples verbs estates machines matrix,$(call by_system,$(target))) examples@system=readme security selinux
 # Each full list has a record for each release: one can take more than an hour.
 LISTS := $(filter-out $(VERSIONS),$(filter scenario:% =scenario:%,$(EVERYTHING) $(SELDOM)))
 RECORDED := $(filter-out $(LISTS),$(EVERYTHING)) $(foreach release,bookworm trixie,$(LISTS:%=%@release=$(release))) \

@@ -23,6 +23,7 @@ from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
+from ..module_utils.checkup.node import to_printable
 from ..module_utils.checkup.report import Acceptance, Estate, Report, build_report, check_acceptances, list_rules
 from ..module_utils.checkup.systems import CHECKUPS
 from ..module_utils.checkup.text import format_report, format_summary
@@ -78,7 +79,7 @@ class ActionModule(ActionBase):
         try:
             return {"error": "", **steps[self.validate_argument_spec(argument_spec=spec)[1]["step"]]()}
         except ValidationError as error:
-            return {"error": format_list("No host was changed.", error.messages)}
+            return {"error": to_printable(format_list("No host was changed.", error.messages))}
         except OSError as error:
             return {"error": f"{error}. Name another directory with checkup_report_dir or adopt_dir"}
 
@@ -159,7 +160,10 @@ class ActionModule(ActionBase):
             except ValidationError as error:
                 errors += [f"{cluster.name} was not written: {message}" for message in error.messages]
                 continue
-            instructions = adopt_directory.format_instructions(adoption, directory, estate.command)
+            except (ValueError, LookupError, TypeError) as error:  # Any user can start what looks like a cluster.
+                errors.append(f"{cluster.name} was not written: its files are not understood ({type(error).__name__})")
+                continue
+            instructions = to_printable(adopt_directory.format_instructions(adoption, directory, estate.command))
             if not self._task.check_mode:
                 adopt_directory.write_directory(
                     directory, {**files, "README.md": f"# {cluster.name}\n\n{instructions}"}

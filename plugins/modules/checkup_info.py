@@ -46,6 +46,8 @@ survey:
 """
 
 import os
+import sys
+import threading
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.checkup.node import Node
@@ -54,6 +56,16 @@ from ansible_collections.steadfast.ha.plugins.module_utils.checkup.systems impor
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
 
 _PREFIX = ("env", "LC_ALL=C", "timeout", "--kill-after=5", "30")
+_HOST_LIMIT_S = 300
+
+
+def give_up(module: AnsibleModule) -> None:
+    """End the module from another thread. No signal would end a read of a file server that does not answer."""
+    try:
+        module.fail_json(msg=f"reading it took more than {_HOST_LIMIT_S} s. Look for a file system that hangs")
+    finally:
+        sys.stdout.flush()
+        os._exit(1)
 
 
 def main() -> None:
@@ -68,6 +80,9 @@ def main() -> None:
     )
     if os.geteuid():
         module.fail_json(msg=NEEDS_ROOT)
+    timer = threading.Timer(_HOST_LIMIT_S, give_up, [module])
+    timer.daemon = True
+    timer.start()
     node = Node(
         lambda command: module.run_command([*_PREFIX, *command], expand_user_and_vars=False), module.params["salt"]
     )

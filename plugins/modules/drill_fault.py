@@ -347,6 +347,8 @@ reasons:
   sample: ["With node1 and node2 broken, 1 of 3 members would be left, and 2 are needed."]
 """
 
+import os
+
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.drill.fault.actions import ACTIONS, HealError
 from ansible_collections.steadfast.ha.plugins.module_utils.drill.fault.kinds import KINDS
@@ -357,6 +359,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.drill.fault.state_dir
     get_default_directory,
 )
 from ansible_collections.steadfast.ha.plugins.module_utils.drill.fault.types import Arguments
+from ansible_collections.steadfast.ha.plugins.module_utils.host.paths import open_directory
 
 OPTIONS = {
     "delay_ms": {"type": "int"},
@@ -412,6 +415,10 @@ def main() -> None:
     options = {name: value for name, value in module.params["options"].items() if value is not None}
     arguments: Arguments = {**module.params, **options}  # type: ignore[typeddict-item]
     try:
+        if module.params["state"] == "started" and os.path.isdir(options.get("path", "")):
+            # A link of the service's account could lead to another disk.
+            with open_directory(options["path"]) as directory:
+                arguments["path"] = os.readlink(f"/proc/self/fd/{directory}")
         result = ACTIONS[module.params["state"]](arguments, state_dir, module.check_mode)
     except ValidationError as error:
         module.fail_json(msg=str(error), reasons=error.reasons)

@@ -93,10 +93,10 @@ files:
 
 import os
 import time
-from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host import network, systemd
+from ansible_collections.steadfast.ha.plugins.module_utils.host.files import read_bytes
 from ansible_collections.steadfast.ha.plugins.module_utils.host.listeners import read_listeners
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process_unit import attach_process, notice_exit
@@ -160,7 +160,7 @@ def main() -> None:
         has_waited, problem = repeat_command(module, params["wait_command"], params["timeout"])
         outputs = {name: run_shell(module, command) for name, command in params["commands"].items()}
         interfaces, listeners = network.read_interfaces(module.run_command), read_listeners(module.run_command)
-        files = {name: Path(path).read_text("utf-8", "replace") for name, path in params["files"].items()}
+        files = {name: read_bytes(path).decode(errors="replace") for name, path in params["files"].items()}
     except (HostError, OSError) as error:
         module.fail_json(msg=str(error))
     everywhere = [entry for entry in listeners if entry["address"] in ("*", "0.0.0.0", "::")]

@@ -260,10 +260,10 @@ samples:
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.drill.probe.actions import ACTIONS
+from ansible_collections.steadfast.ha.plugins.module_utils.drill.probe.base_directory import get_default_base
 from ansible_collections.steadfast.ha.plugins.module_utils.drill.probe.run_directory import (
     RunDirectory,
     RunError,
-    get_default_base,
 )
 from ansible_collections.steadfast.ha.plugins.module_utils.drill.probe.spec import KINDS
 

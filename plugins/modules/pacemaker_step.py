@@ -88,7 +88,7 @@ def _validate_config(module: AnsibleModule) -> None:
 def _write_corosync_files(module: AnsibleModule) -> None:
     params = module.params
     try:
-        changed, copies = apply.write_files(make_cli(module), params["layout"], params["content"], params["authkey"])
+        changed, copies = apply.write_files(params["layout"], params["content"], params["authkey"])
     except ParseError as error:
         module.fail_json(msg=f"The new corosync.conf is invalid in line {error.line}: {error}")
     else:
@@ -104,7 +104,7 @@ def _reset_node(module: AnsibleModule) -> None:
     """Stop and disable the cluster services, and replace the cluster's files by dated copies."""
     cli, layout = make_cli(module), module.params["layout"]
     apply.stop_services(cli, layout, disable=True)
-    module.exit_json(changed=True, copies=apply.set_files_aside(cli, layout))
+    module.exit_json(changed=True, copies=apply.set_files_aside(layout))
 
 
 def _set_password(module: AnsibleModule) -> None:

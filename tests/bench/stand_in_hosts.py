@@ -144,5 +144,11 @@ def build_estate(hosts: Hosts) -> StandIns:
             members = [dataclasses.replace(member, pid=1, version="7.0.15") for member in list_members(host, group)]
             machine = build_machine(host, int(host[1:]))
             machine["addresses"] = {peer: [peer] for peer in members[0].peers}
-            survey = {"machine": machine, "members": {system: list(map(vars, members))}, "errors": {}, "skipped": []}
+            survey = {
+                "machine": machine,
+                "members": {system: list(map(vars, members))},
+                "errors": {},
+                "skipped": [],
+                "not_checked": [],
+            }
             yield {}, {"checkup_info": {"survey": survey}}

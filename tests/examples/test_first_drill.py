@@ -17,7 +17,7 @@ import pytest
 from steadfast_examples import EXAMPLES, ROOT, Example
 
 COMMAND = ("steadfast.ha.drill", "-e", "drill_confirm=yes")
-LEFTOVERS = "ls -d /run/steadfast-fault /var/tmp/steadfast-drill-* 2>/dev/null; nft list tables | grep steadfast_fault"
+LEFTOVERS = "ls -d /run/steadfast-fault /var/lib/steadfast-drill 2>/dev/null; nft list tables | grep steadfast_fault"
 
 
 @pytest.fixture(scope="module", params=EXAMPLES)
@@ -33,12 +33,12 @@ def example(request: pytest.FixtureRequest) -> Iterator[Example]:
 def list_leftovers(example: Example) -> list[str]:
     lab = example.lab
     on_nodes = [line for node in lab.state.nodes for line in lab.execute(node, "sh", "-c", LEFTOVERS)[1].splitlines()]
-    on_controller = Path("/var/tmp").glob("steadfast-drill-*/*")
+    on_controller = Path("/var/lib/steadfast-drill").glob("*")
     return [*on_nodes, *(str(path) for path in on_controller if not is_of_another_lab(path, example))]
 
 
 def is_of_another_lab(run: Path, example: Example) -> bool:
-    """All controllers on this machine share /var/tmp."""
+    """All controllers on this machine share that directory."""
     try:
         targets = re.findall(r'"target": "([\d.]+)\.\d+"', "".join(path.read_text() for path in run.glob("*.json")))
     except FileNotFoundError:

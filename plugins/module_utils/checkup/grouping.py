@@ -13,6 +13,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from .rule import FoundCluster
 from .types import DetailsT, Machine, Member
 
+#: The name becomes that of a directory.
+_MAX_NAME_LENGTH = 100
+
 
 def find_clusters(
     system: str, members: Sequence[Member[DetailsT]], machines: Mapping[str, Machine], *, has_silent_hosts: bool = False
@@ -21,7 +24,7 @@ def find_clusters(
     hosts_by_name, clusters, names = _index_hosts(machines), [], Counter[str]()
     for group in _group_by_keys(members):
         title = next((member.cluster_name for member in group if member.cluster_name), group[0].host)
-        name = re.sub(r"[^A-Za-z0-9_]+", "-", f"{system}-{title}")
+        name = re.sub(r"[^A-Za-z0-9_]+", "-", f"{system}-{title}")[:_MAX_NAME_LENGTH]
         names[name] += 1
         peer_hosts: dict[str, str] = {}
         aliases = {alias: member.host for member in group for alias in member.aliases}

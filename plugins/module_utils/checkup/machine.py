@@ -37,15 +37,14 @@ _BOOT_RULES = {
 }
 #: A daemon reads its files some time after its process has started. In seconds.
 _READING_S = 1.0
+#: for the names of all peers, and again for all certificates
+_LIST_LIMIT_S = 45
 
 
 def read_machine(node: Node, members: Sequence[Member[DetailsT]], started_at: float) -> Machine:
     """Return this host. ``started_at``: when the reading began, in seconds since 1970."""
-    run, peers = node.run, sorted({peer for member in members for peer in member.peers})
-    with ThreadPoolExecutor(16) as pool:
-        addresses = dict(zip(peers, pool.map(resolve_name, peers)))
+    run = node.run
     closed_ports, unknown_ports = _read_firewall(run, sorted({port for member in members for port in member.ports}))
-    certificates = {path for member in members for path in member.certificates}
     hypervisor = run(["systemd-detect-virt", "--vm"])[1].strip()
     return {
         "hostname": os.uname().nodename,
@@ -54,7 +53,7 @@ def read_machine(node: Node, members: Sequence[Member[DetailsT]], started_at: fl
         "hypervisor": "" if hypervisor == "none" else hypervisor,
         "interfaces": node.interfaces,
         "mtus": {link["ifname"]: link["mtu"] for link in read_links(run) if "mtu" in link},
-        "addresses": addresses,
+        "addresses": _resolve_peers(members),
         "sysctl": {
             path.removeprefix("/proc/sys/").replace("/", "."): read_text(path).strip()
             for pattern in _SYSCTL
@@ -63,11 +62,31 @@ def read_machine(node: Node, members: Sequence[Member[DetailsT]], started_at: fl
         "update_time": _read_update_time(run),
         "starts_at_boot": {unit: systemd.starts_at_boot(run, unit) for member in members for unit in member.units},
         "changed_files": {str(member.pid): _list_changed_files(run, member) for member in members if member.pid},
-        "certificates": {path: message for path in certificates for message in check_expiry(run, [path], "/")},
+        "certificates": _check_certificates(run, members),
         "closed_ports": closed_ports,
         "unknown_ports": unknown_ports,
         "clock": [started_at, time.time()],
     }
+
+
+def _resolve_peers(members: Sequence[Member[DetailsT]]) -> dict[str, list[str]]:
+    """Members with few names come first, so that a user's process with thousands uses up only its own time."""
+    deadline = time.monotonic() + _LIST_LIMIT_S
+    peers = dict.fromkeys(peer for peers in sorted((member.peers for member in members), key=len) for peer in peers)
+    with ThreadPoolExecutor(16) as pool:
+        return dict(zip(peers, pool.map(lambda peer: resolve_name(peer) if time.monotonic() < deadline else [], peers)))
+
+
+def _check_certificates(run: Run, members: Sequence[Member[DetailsT]]) -> dict[str, str]:
+    deadline = time.monotonic() + _LIST_LIMIT_S
+    messages = {}
+    for paths in sorted((member.certificates for member in members), key=len):
+        for path in paths:
+            if time.monotonic() > deadline:
+                messages[path] = f"not checked when {path} expires: there are too many certificates"
+            elif warnings := check_expiry(run, [path], "/"):
+                messages[path] = warnings[0]
+    return messages
 
 
 def _read_firewall(run: Run, ports: Collection[str]) -> tuple[dict[str, str], list[str]]:

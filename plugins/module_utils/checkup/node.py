@@ -17,12 +17,15 @@ from ..host.accounts import ROOT, run_as
 from ..host.limits import limit_memory, limit_time
 from ..host.listeners import Listener, read_listeners
 from ..host.network import Interfaces, read_interfaces
+from ..host.peers import is_unit_process
 from ..host.process import HostError, Run
 from ..host.process_table import Process, read_processes
 
 #: for all processes of one account, so that a user cannot use up the time of the host
 ACCOUNT_LIMIT_S = 45
+_ROOT_LIMIT_S = 120
 _MEMORY_LIMIT_BYTES = 512 << 20
+_MAX_REASON_LENGTH = 500
 _ResultT = TypeVar("_ResultT")
 
 
@@ -38,6 +41,8 @@ class Node:
     skipped: set[str] = field(default_factory=set)
     #: the id of each process that looks like a server and was left out -> a message with the reason
     not_checked: dict[int, str] = field(default_factory=dict)
+    #: those of them that root or a system unit has started: a real server was not read
+    unread_servers: set[int] = field(default_factory=set)
     _seconds_by_account: dict[str, float] = field(default_factory=dict)
 
     @cached_property
@@ -83,10 +88,17 @@ class Node:
                 self.leave_out(process, f"the real {process.name} runs as root")
         return [process for process in processes if process.is_root]
 
+    def is_started_by_root(self, process: Process) -> bool:
+        """Return whether root has decided that a process runs: it is root's, or a system unit's own."""
+        if process.is_root or not process.pid:
+            return True
+        return is_unit_process(run_as(self.run, ROOT), process)
+
     def leave_out(self, process: Process, reason: str) -> None:
-        """Report a process as not checked."""
+        """Report a process as not checked. Process 0 stands for a unit that is stopped."""
         subject = f"process {process.pid} ({process.name}) of the user {process.account.name}"
-        self.not_checked[process.pid] = f"{subject}: {reason}"
+        message = f"{subject if process.pid else process.unit}: {reason[:_MAX_REASON_LENGTH]}"
+        self.not_checked[process.pid] = to_printable(message)
 
     def examine(self, process: Process, read: Callable[[], _ResultT]) -> Optional[_ResultT]:
         """Return ``read()``, with bounded time and memory. If it fails, leave the process out, and return None.
@@ -100,13 +112,16 @@ class Node:
         started_at = time.monotonic()
         try:
             with contextlib.ExitStack() as limits:
+                limit_s = _ROOT_LIMIT_S if process.is_root else ACCOUNT_LIMIT_S
+                message = f"the processes of this user took more than {limit_s} s to read"
+                limits.enter_context(limit_time(limit_s - used_s, message))
                 if not process.is_root:
-                    message = f"the processes of this user took more than {ACCOUNT_LIMIT_S} s to read"
-                    limits.enter_context(limit_time(ACCOUNT_LIMIT_S - used_s, message))
                     limits.enter_context(limit_memory(_MEMORY_LIMIT_BYTES))
                 return read()
         except Exception as error:  # Other people's files can have anything.
             self.leave_out(process, self.describe_error(error))
+            if self.is_started_by_root(process):
+                self.unread_servers.add(process.pid)
             return None
         finally:
             self._seconds_by_account[payer] = used_s + time.monotonic() - started_at
@@ -133,9 +148,14 @@ class Node:
         return message
 
 
+def to_printable(text: str) -> str:
+    """Replace what would steer a terminal, or is no UTF-8. Any user can put that into the name of a file."""
+    return "".join(character if character.isprintable() or character == "\n" else "?" for character in text)
+
+
 def resolve_name(name: str) -> list[str]:
     """Return the addresses of a name, sorted; empty if it is unknown. An address resolves to itself."""
     try:
         return sorted({str(entry[4][0]) for entry in socket.getaddrinfo(name, None)})
-    except (OSError, UnicodeError):
+    except (OSError, ValueError):
         return []

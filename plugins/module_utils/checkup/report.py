@@ -181,6 +181,11 @@ def build_report(estate: Estate, accepted: Sequence[Acceptance] = ()) -> Report:
         for host, survey in estate.surveys.items()
         for name in survey["skipped"]
     ]
+    report.not_checked += [
+        Gap("", "", f"{host} has {reason}")
+        for host, survey in estate.surveys.items()
+        for reason in survey["not_checked"]
+    ]
     report.findings.sort(key=lambda finding: (bool(finding.accepted), SEVERITIES.index(finding.severity)))
     return report
 

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
+from .node import to_printable
 from .report import Report
 
 _MOST_NAMES = 4
@@ -53,7 +54,7 @@ def format_report(report: Report, page_path: str) -> str:
     if report.clusters:
         advice = "Only a drill proves a failover. This shows its plan; with -e drill_confirm=yes it breaks the cluster:"
         paragraphs.append("\n  ".join([advice, *(cluster.drill_command for cluster in report.clusters)]))
-    return "\n\n".join(filter(None, paragraphs))
+    return to_printable("\n\n".join(filter(None, paragraphs)))
 
 
 def _shorten(hosts: Iterable[str]) -> str:

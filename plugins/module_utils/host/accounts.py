@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import codecs
 import contextlib
 import os
 import pwd
@@ -16,6 +17,8 @@ from .process import PATH, Run
 
 #: the kernel's overflow id, which owns no files
 _NO_GROUP = 65534
+#: Neither useradd nor systemd gives these out: see systemd.io/UIDS-GIDS.
+_UNUSED_IDS = range(60706, 61184)
 #: All threads of a process share its ids.
 _SWITCHING = threading.RLock()
 
@@ -51,6 +54,12 @@ def find_account(user: Union[str, int]) -> Account:
     return Account(entry.pw_uid, entry.pw_gid, tuple(os.getgrouplist(entry.pw_name, entry.pw_gid)))
 
 
+def find_unused_account() -> Account:
+    """Return ids that no user has, for a program that needs no rights. The user "nobody" is shared by many."""
+    uid = next(uid for uid in _UNUSED_IDS if Account(uid, uid).name == str(uid))
+    return Account(uid, _NO_GROUP)
+
+
 @contextlib.contextmanager
 def acting_as(account: Account) -> Iterator[None]:
     """Open files with the rights of an account. Blocks can be nested. Without root, nothing changes.
@@ -61,6 +70,8 @@ def acting_as(account: Account) -> Iterator[None]:
     if os.getuid() != 0 or account.uid == os.geteuid() == 0:
         yield
         return
+    for encoding in ("ascii", "cp437", "idna"):
+        codecs.lookup(encoding)  # Python loads these late, perhaps from a directory that only root can read.
     with _SWITCHING:
         before = Account(os.geteuid(), os.getegid(), tuple(os.getgroups()))
         try:

@@ -12,9 +12,10 @@ from typing import TypedDict
 from .process import Run
 from .process_table import read_unit_name
 
-_PROCESS = re.compile(r'\("([^"]*)",pid=(\d+),')
+#: A name can have quotes and line breaks. Only its length keeps it from posing as another process.
+_PROCESS = re.compile(r'\("(.{0,15})",pid=(\d+),fd=\d+\)', re.DOTALL)
 #: ss leaves it out for root.
-_UID = re.compile(r" uid:(\d+) ")
+_UID = re.compile(r" uid:(\d+)$")
 #: The kernel keeps only so many characters of the name of a process.
 _PROCESS_NAME_LENGTH = 15
 #: SSH, rpcbind, pcsd, LLMNR and node_exporter: they belong to the node, not to a service of the cluster
@@ -63,14 +64,16 @@ def read_listeners(run: Run) -> list[Listener]:
 def parse_listeners(output: str, units: dict[str, str]) -> list[Listener]:
     """Return the sockets in the output of ``ss -Hlntupe``. ``units``: process id -> the name of its unit."""
     listeners: list[Listener] = []
-    for line in output.splitlines():
+    for full_line in _PROCESS.sub(_clean_name, output).split("\n"):
+        # The control group follows, whose name a user can choose, too.
+        line = full_line.partition(" ino:")[0]
         fields = line.split()
         host, _colon, port = "".join(fields[4:5]).rpartition(":")
         if port.isdecimal():
             owners = {owner for name, pid in _PROCESS.findall(line) for owner in (name, units.get(pid, "")) if owner}
             address = _normalize_address(host.partition("%")[0].strip("[]"))
             pids = sorted({int(pid) for _name, pid in _PROCESS.findall(line)})
-            uid = _UID.search(_PROCESS.sub("", line))
+            uid = _UID.search(line)
             listeners.append(
                 Listener(
                     protocol=fields[0],
@@ -82,6 +85,11 @@ def parse_listeners(output: str, units: dict[str, str]) -> list[Listener]:
                 )
             )
     return listeners
+
+
+def _clean_name(process: re.Match[str]) -> str:
+    name = re.sub(r"[^\w.:@+/-]", "_", process[1])
+    return f'("{name}",pid={process[2]},fd=0)'
 
 
 def read_tcp_listeners(run: Run) -> list[Listener]:

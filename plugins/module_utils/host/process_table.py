@@ -75,6 +75,20 @@ def read_process(pid: int) -> Optional[Process]:
     return Process(pid, parent, name, arguments, unit and f"{unit}.service", is_in_container, account, is_setuid)
 
 
+def read_program(pid: int) -> str:
+    """Return the path that a process was started from, or ''. See ``trust`` before root runs it."""
+    try:
+        return os.readlink(f"/proc/{pid}/exe").removesuffix(" (deleted)")
+    except OSError:
+        return ""
+
+
+def is_root_process(pid: int) -> bool:
+    """Return ``Process.is_root`` for the number in a pid file, which may be stale and belong to any user by now."""
+    process = read_process(pid)
+    return process is not None and process.is_root
+
+
 def parse_account(status: str, vector: bytes) -> tuple[Account, bool]:
     """Return ``Process.account`` and ``Process.is_setuid`` from /proc/PID/status and /proc/PID/auxv."""
 

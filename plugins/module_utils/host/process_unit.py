@@ -17,7 +17,8 @@ from typing import TypedDict
 from . import systemd
 from .files import read_text, write_atomically
 from .process import HostError, Run, read_arguments, read_environment
-from .process_table import BY_HAND_PREFIX, read_unit_name
+from .process_table import BY_HAND_PREFIX, read_process, read_unit_name
+from .trust import describe_unsafe_files, format_refusal
 
 RUNTIME_DIR = "/run/systemd/system"
 _SUPERVISORS = ("supervisord", "runsv", "s6-supervise", "supervise")
@@ -103,6 +104,10 @@ def format_unit(process: ProcessUnit, environment_file: str) -> str:
         raise HostError(f"process {pid} could not be started again: {command[0]!r} is no program. {advice}")
     if not (os.path.isdir(directory) and directory.isprintable()) or directory.endswith(("\\", " ")):
         raise HostError(f"process {pid} could not be started again in {directory!r}. {advice}")
+    if users == {"0"}:
+        paths = [os.path.join(directory, part) for word in command for part in re.split("[=:]", word)]
+        if reason := describe_unsafe_files(filter(os.path.isfile, paths)):
+            raise HostError(format_refusal(f"process {pid} would be started again", reason))
     limits = read_text(f"/proc/{pid}/limits").replace("unlimited", "infinity")
     lines = [
         "# steadfast.ha has written this unit for a process that was started by hand.",
@@ -127,7 +132,8 @@ def format_unit(process: ProcessUnit, environment_file: str) -> str:
         ),
     ]
     # Last, so that all of the above is known to be of the process that the reader has seen.
-    if _read_identity(pid) != process["identity"]:
+    current = read_process(pid)
+    if current is None or current.is_setuid or _read_identity(pid) != process["identity"]:
         raise HostError(f"process {pid} has changed since it was read. Run again")
     return "\n".join(lines) + "\n"
 

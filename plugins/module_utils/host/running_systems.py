@@ -9,6 +9,8 @@ import re
 
 from .process import read_arguments
 
+#: A user can give a process megabytes of arguments.
+_MAX_LENGTH = 20_000
 _COMMANDS = {
     "elasticsearch": r"\S*java .*org\.elasticsearch\.bootstrap",
     "heartbeat": r"heartbeat: |\S+ \S*heartbeat\.pyz run ",
@@ -21,5 +23,5 @@ _COMMANDS = {
 
 def list_running_systems() -> list[str]:
     """Return their names, sorted. It goes by command lines alone, so it is only good for a warning."""
-    commands = [" ".join(read_arguments(int(name))) for name in os.listdir("/proc") if name.isdecimal()]
+    commands = [" ".join(read_arguments(int(name)))[:_MAX_LENGTH] for name in os.listdir("/proc") if name.isdecimal()]
     return [name for name, pattern in _COMMANDS.items() if any(re.match(pattern, command) for command in commands)]

@@ -4,10 +4,13 @@
 
 from __future__ import annotations
 
+import os
 import shutil
 from collections.abc import Iterable, Mapping, Sequence
 
+from .includes import describe_unsafe_config
 from .process import Run
+from .trust import describe_unsafe_files
 
 #: the unit of a distribution's package -> the command that tests the files of that unit
 TEST_COMMANDS: Mapping[str, Sequence[str]] = {
@@ -16,6 +19,12 @@ TEST_COMMANDS: Mapping[str, Sequence[str]] = {
     "apache2": ("apache2ctl", "-t"),
     "httpd": ("httpd", "-t"),
 }
+_MAIN_FILES = {
+    "nginx": "/etc/nginx/nginx.conf",
+    "haproxy": "/etc/haproxy/haproxy.cfg",
+    "apache2": "/etc/apache2/apache2.conf",
+    "httpd": "/etc/httpd/conf/httpd.conf",
+}
 _TIMEOUT_S = 10
 NO_RESULT = "the test gave no result"
 
@@ -23,10 +32,16 @@ NO_RESULT = "the test gave no result"
 def run_config_tests(run: Run, units: Iterable[str]) -> dict[str, str]:
     """Return unit -> the error of its test, or ''. A unit that runs has ''; one that is not installed is left out."""
     errors = {}
-    for unit in (unit for unit in units if shutil.which(TEST_COMMANDS[unit][0])):
-        errors[unit] = ""
-        if run(["systemctl", "is-active", "--quiet", unit])[0]:
-            code, output, error_output = run(["timeout", str(_TIMEOUT_S), *TEST_COMMANDS[unit]])
-            if code:
-                errors[unit] = " ".join((error_output or output).split())[-400:] or NO_RESULT
+    for unit in units:
+        if program := shutil.which(TEST_COMMANDS[unit][0]):
+            is_active = run(["systemctl", "is-active", "--quiet", unit])[0] == 0
+            errors[unit] = "" if is_active else _run_config_test(run, unit, program)
     return errors
+
+
+def _run_config_test(run: Run, unit: str, program: str) -> str:
+    root = os.path.dirname(_MAIN_FILES[unit]).removesuffix("/conf")
+    if reason := describe_unsafe_files([program]) or describe_unsafe_config(_MAIN_FILES[unit], root, {}):
+        return f"{NO_RESULT}: it runs as root, and {reason}"
+    code, output, error_output = run(["timeout", str(_TIMEOUT_S), *TEST_COMMANDS[unit]])
+    return (" ".join((error_output or output).split())[-400:] or NO_RESULT) if code else ""

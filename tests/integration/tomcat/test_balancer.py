@@ -13,6 +13,7 @@ from typing import Any
 
 import pytest
 import yaml
+from module_utils.host.accounts import Account
 from module_utils.host.process import poll
 from module_utils.systems.tomcat.catalina.sandbox import try_instance
 from module_utils.systems.tomcat.health import check_health
@@ -149,6 +150,6 @@ def test_the_private_tomcat_tells_a_missing_directory_from_a_wrong_setting(
 ) -> None:
     site.plan(valves=[{"class": "AccessLogValve", "options": options}])
     config = site.cluster.configs["app1"]["tomcat"]
-    failure = try_instance(config["instances"]["main"], config["installation"]["home"], "root")
+    failure = try_instance(config["instances"]["main"], config["installation"]["home"], Account(0, 0))
     assert failure
     assert failure.is_about_files == is_about_files

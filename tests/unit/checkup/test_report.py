@@ -31,7 +31,13 @@ def build_estate(keys: dict[str, str], silent: Any = (), checkup: Any = CHECKUP,
     surveys: Any = {}
     for number, host in enumerate(keys, 1):
         member = types.Member({}, list(keys[host]), **{"pid": 7, "version": "1", "units": ["x.service"], **fields})
-        surveys[host] = {"machine": build_machine(host, number), "errors": {}, "skipped": [], "exports": {"x": [None]}}
+        surveys[host] = {
+            "machine": build_machine(host, number),
+            "errors": {},
+            "skipped": [],
+            "not_checked": [],
+            "exports": {"x": [None]},
+        }
         surveys[host]["members"] = {"x": [dataclasses.asdict(member)]}
     return report.Estate({"x": checkup}, surveys, dict(silent), "ansible-playbook -i hosts")
 

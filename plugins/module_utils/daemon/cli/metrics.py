@@ -8,14 +8,15 @@ This is always a separate process. The daemon only returns numbers on request.
 from __future__ import annotations
 
 import argparse
+import contextlib
 import os
-import tempfile
 import time
 from typing import TYPE_CHECKING, Any
 
 from ..control.client import NotRunning, send_request
 from ..control.metrics import render_down_page, render_metrics
 from ..directories import RUNTIME_DIRECTORY
+from ..host.paths import open_path
 from .main import DEGRADED, NOT_RUNNING, OK
 from .output import print_line
 
@@ -71,15 +72,18 @@ def fetch_page(runtime_directory: str) -> tuple[bool, str]:
 
 def write_textfile(directory: str, text: str) -> None:
     """Replace the file in one step, so that the collector never reads half of it. Raises OSError."""
-    descriptor, path = tempfile.mkstemp(prefix=f".{FILE_NAME}.", dir=directory)
+    parent = open_path(directory, os.O_PATH | os.O_DIRECTORY)
+    temporary = f".{FILE_NAME}.{os.urandom(4).hex()}"
     try:
+        descriptor = os.open(temporary, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600, dir_fd=parent)
         with os.fdopen(descriptor, "w", encoding="utf-8") as stream:
             stream.write(text)
-        os.chmod(path, 0o644)  # the collector runs as another user
-        os.replace(path, os.path.join(directory, FILE_NAME))
-    except BaseException:
-        os.unlink(path)
-        raise
+            os.fchmod(descriptor, 0o644)  # the collector runs as another user
+        os.replace(temporary, FILE_NAME, src_dir_fd=parent, dst_dir_fd=parent)
+    finally:
+        with contextlib.suppress(OSError):
+            os.unlink(temporary, dir_fd=parent)
+        os.close(parent)
 
 
 def _export_textfile(directory: str, every_s: float | None, get_page: Callable[[], tuple[bool, str]]) -> int:

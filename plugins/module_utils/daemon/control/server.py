@@ -16,6 +16,7 @@ from collections import deque
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Callable
 
+from ..host.paths import share_with_group
 from .protocol import LINE_LIMIT, Request, RequestError, build_reply, encode_json_line, parse_request
 
 if TYPE_CHECKING:
@@ -87,8 +88,7 @@ class ControlServer:
             listener.bind(path)
         finally:
             os.umask(mask)
-        os.chown(path, 0 if os.geteuid() == 0 else -1, _look_up_group_id())
-        os.chmod(path, 0o660)
+        share_with_group(path, _look_up_group_id())
         listener.listen(16)
         self._listener, self._path = listener, path
         self._loop.add_reader(listener, lambda: self._accept(listener))

@@ -149,7 +149,14 @@ def _remove_file(step: Step) -> None:
 
 def _fill_disk(step: Step) -> None:
     """Create a file of at most ``size`` bytes, and leave ``reserve`` bytes free."""
-    descriptor = os.open(step["path"], os.O_WRONLY | os.O_CREAT | os.O_EXCL | os.O_CLOEXEC | os.O_NOFOLLOW, 0o600)
+    directory, name = os.path.split(step["path"])
+    parent = os.open(directory, os.O_PATH | os.O_DIRECTORY)
+    try:
+        if os.readlink(f"/proc/self/fd/{parent}") != directory:
+            raise FaultError(f"{directory} has become a link, so it is not filled. Look who has changed it")
+        descriptor = os.open(name, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600, dir_fd=parent)
+    finally:
+        os.close(parent)
     try:
         allocated = 0
         while allocated < step["size"]:

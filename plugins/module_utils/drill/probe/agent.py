@@ -11,7 +11,6 @@ from __future__ import annotations
 import contextlib
 import json
 import os
-import shutil
 import signal
 import sys
 from collections.abc import Sequence
@@ -44,7 +43,9 @@ class RunState(TypedDict, total=False):
 
 def remove_directory(directory: str) -> None:
     """Remove a run, and the directory of all runs if it was the last."""
-    shutil.rmtree(directory)
+    for name in os.listdir(directory):
+        os.unlink(os.path.join(directory, name))
+    os.rmdir(directory)
     with contextlib.suppress(OSError):
         os.rmdir(os.path.dirname(directory))
 

@@ -8,6 +8,7 @@ ends. Unlike a pid file, that lock cannot be stale.
 
 from __future__ import annotations
 
+import contextlib
 import fcntl
 import json
 import os
@@ -34,18 +35,15 @@ class RunError(RuntimeError):
     """A run cannot be started, stopped or read; the message says why and what helps."""
 
 
-def get_default_base() -> str:
-    """Return the directory for the runs of this user. It survives a reboot."""
-    return f"/var/tmp/steadfast-drill-{os.geteuid()}"
-
-
 class RunDirectory:
     """One run, named by its id, below a base directory."""
 
     def __init__(self, base: str, run_id: str) -> None:
+        """Raises RunError if another user has made ``base``: its files name a process to kill, and commands."""
         self.base = base
         self.path = os.path.join(base, run_id)
         self.run_id = run_id
+        self._create_base_directory()
 
     def read_state(self) -> RunState:
         """Return the state of the run."""
@@ -142,6 +140,8 @@ class RunDirectory:
         """Stop the run, and delete its directory. Return False if there was none."""
         self.stop()
         if not os.path.isdir(self.path):
+            with contextlib.suppress(OSError):
+                os.rmdir(self.base)
             return False
         remove_directory(self.path)
         return True

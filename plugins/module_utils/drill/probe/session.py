@@ -18,6 +18,7 @@ import os
 from collections.abc import Mapping
 
 from ..model import Detail, Outcome
+from .base_directory import get_default_base
 from .http import HttpCheck, HttpProber, create_tls_context
 from .http_wire import Response
 from .prober import ReadError, ReadRequest, WriteProber
@@ -28,7 +29,7 @@ READ_SECONDS = 30
 
 def get_cookie_path(run_id: str, name: str) -> str:
     """Return the file in the run directory that keeps the cookies of a probe for the read-back."""
-    return f"/var/tmp/steadfast-drill-{os.geteuid()}/{run_id}/session-{name}.json"
+    return f"{get_default_base()}/{run_id}/session-{name}.json"
 
 
 class SessionCheck(HttpCheck):

@@ -16,6 +16,7 @@ from ...host import network, systemd
 from ...host.files import read_text
 from ...host.listeners import build_offer, read_listeners
 from ...host.process import Run, poll
+from ...host.process_table import is_root_process, read_program
 from ...pipeline.types import StateQuery
 from .boot_units import find_boot_units
 from .config import MARK
@@ -199,7 +200,6 @@ def find_linux_ha_pid() -> int:
     """Return the process id of the C daemon, even if systemd has not started it; 0 if it does not run."""
     try:
         pid = int(read_text("/run/heartbeat.pid"))
-        program = os.readlink(f"/proc/{pid}/exe")
     except (OSError, ValueError):
         return 0
-    return pid if os.path.basename(program) in ("heartbeat", "heartbeat (deleted)") else 0
+    return pid if os.path.basename(read_program(pid)) == "heartbeat" and is_root_process(pid) else 0

@@ -13,6 +13,7 @@ import glob
 import os
 
 from ...host.files import read_text, write_atomically
+from ...host.ownership import set_owner
 from ...host.process import Run, run_checked
 from . import tool_files
 from .config import MARK
@@ -86,8 +87,7 @@ class Tools:
             if path == CL_STATUS and os.path.exists(full_path) and os.stat(full_path).st_mode & 0o2000:
                 # an upgrade of the package has given the original's group and mode to our script
                 script_stat = os.stat(full_path)
-                os.chown(original_path, -1, script_stat.st_gid)
-                os.chmod(original_path, script_stat.st_mode)
+                set_owner(original_path, group=script_stat.st_gid, mode=script_stat.st_mode)
             os.replace(original_path, full_path)
             with contextlib.suppress(FileNotFoundError):  # still there if both were one file
                 os.unlink(original_path)

@@ -9,8 +9,9 @@ between writing and loading is finished by the next one.
 from __future__ import annotations
 
 import os
+import shutil
 import tempfile
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Optional
 
@@ -19,11 +20,13 @@ from ...daemon.config.diagnostics import Diagnostic
 from ...daemon.config.fingerprint import hash_configuration
 from ...daemon.config.load import LoadResult, load_directory, read_node_name
 from ...daemon.config.model import Configuration
+from ...daemon.config.resolve import resolve_service
 from ...daemon.config.this_machine import ThisMachine
 from ...host import systemd
 from ...host.files import diff_entries, find_differing, hash_file, read_text, write_atomically
 from ...host.network import probe_addresses
 from ...host.process import Run, read_arguments
+from ...host.trust import describe_unsafe_files, format_refusal
 from ...pipeline.types import Action, Prerequisite, Unmet
 from . import support
 from .boot_units import find_boot_units
@@ -125,7 +128,9 @@ def validate_node(run: Run, ask: Ask, config: Config, is_installed: bool) -> Val
         # Writing the unit would remove a mask.
         reasons = [] if unit.get("LoadState") == "masked" else [f"{path} differs" for path in daemon.differing]
         action = "write" if reasons else "none"
-    if action in ("start", "restart") and run(["env", config["python"], "-c", _PYTHON_VERSION_TEST])[0]:
+    if action != "none" and (reason := describe_unsafe_files(_list_files_of_root(config, new))):
+        errors.append(format_refusal("heartbeat and the scripts of its services run", reason))
+    elif action in ("start", "restart") and run(["env", config["python"], "-c", _PYTHON_VERSION_TEST])[0]:
         message = (
             f"{config['python']} is missing or older than Python 3.9, which the daemon needs. Set heartbeat_python"
         )
@@ -166,6 +171,19 @@ def validate_node(run: Run, ask: Ask, config: Config, is_installed: bool) -> Val
         "migration": None,
     }
     return add_migration(validation, run, ask, config, unit) if config["migration"] else validation
+
+
+def _list_files_of_root(config: Config, new: Optional[Configuration]) -> Iterator[str]:
+    """Yield what the daemon runs. The role replaces its own files, so only their directories count."""
+    directory = config["config_dir"]
+    yield from (shutil.which(config["python"]) or "", os.path.dirname(config["zipapp_path"]), directory)
+    if new is None:
+        return
+    for group in new.groups:
+        for service in group.services():
+            resolution = resolve_service(service.name, ThisMachine(directory), directory, service.arguments)
+            if resolution and resolution.target.startswith("/"):
+                yield resolution.target
 
 
 def _check_files(

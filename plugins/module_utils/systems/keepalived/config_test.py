@@ -12,6 +12,9 @@ import tempfile
 from pathlib import Path
 
 from ...host.process import Run
+from ...host.trust import describe_unsafe_files, expand_pattern
+from .parser import parse_config
+from .preprocessor import read_matching_files
 from .types import Config
 
 #: A line with one of these words is no error.
@@ -27,6 +30,20 @@ def has_user(name: str) -> bool:
     except KeyError:
         return False
     return True
+
+
+def describe_unsafe_includes(text: str, path: str, config_id: str) -> str:
+    """Return why root must not let keepalived read what a configuration includes, or ''. Raises OSError."""
+    reasons = []
+
+    def read_files(pattern: str) -> list[tuple[str, str]]:
+        if reason := describe_unsafe_files(expand_pattern(pattern)):
+            reasons.append(reason)
+            return []
+        return read_matching_files(pattern)
+
+    parse_config(text, path, config_id, read_files)
+    return next(iter(reasons), "")
 
 
 def run_config_test(run: Run, config: Config, config_id: str) -> list[str]:

@@ -16,6 +16,8 @@ from typing import Any, Optional, TypeVar
 
 from ...host.files import read_text
 from ...host.process import HostError, Run
+from ...host.process_table import read_program
+from ...host.trust import describe_unsafe_files, format_refusal
 from .types import InstanceState
 
 #: from keepalived's vrrp.h
@@ -27,7 +29,10 @@ _T = TypeVar("_T")
 
 def request_dump(run: Run, pid: int, timeout_s: float) -> Optional[dict[str, InstanceState]]:
     """Return the instances by name, or None if the daemon writes no dump in time. Raises HostError and OSError."""
-    code, output, error_output = run([shutil.which("keepalived") or f"/proc/{pid}/exe", "--signum=JSON"])
+    program = shutil.which("keepalived") or read_program(pid)
+    if reason := describe_unsafe_files([program]):
+        raise HostError(format_refusal("keepalived has to be asked", reason))
+    code, output, error_output = run([program, "--signum=JSON"])
     if code or not output.strip().isdigit():
         raise HostError(f"this keepalived has no JSON dump: {error_output.strip() or output.strip()}")
     return _request_file(pid, int(output), "keepalived.json", timeout_s, parse_dump)
@@ -51,7 +56,8 @@ def remove_new_dumps(pid: int) -> Iterator[None]:
     finally:
         for path in paths:
             with contextlib.suppress(OSError):
-                os.unlink(path)
+                if _read_inode_and_mtime(path):
+                    os.unlink(path)
 
 
 def _request_file(
@@ -93,10 +99,12 @@ def parse_dump(text: str) -> dict[str, InstanceState]:
 
 
 def _read_inode_and_mtime(path: str) -> Optional[tuple[int, int]]:
-    """Return None if the file does not exist. One of the two changes when keepalived writes the file again."""
+    """Return None unless keepalived has written the file. One of the two changes when it writes it again."""
     try:
-        status = os.stat(path)
+        status = os.lstat(path)
     except OSError:
+        return None
+    if status.st_uid != os.geteuid():  # Any user can put a file of this name into /tmp.
         return None
     return status.st_ino, status.st_mtime_ns
 

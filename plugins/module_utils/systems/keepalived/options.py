@@ -11,6 +11,7 @@ from dataclasses import dataclass
 
 from ...host.files import read_text
 from ...host.process import read_arguments
+from ...host.process_table import is_root_process
 
 #: keepalived's built-in defaults
 DEFAULT_CONFIG_DIR, _DEFAULT_PID_FILE = "/etc/keepalived", "/run/keepalived.pid"
@@ -32,7 +33,7 @@ def read_options(pid: int, default_file: str) -> Options:
 def find_daemon(config_file: str) -> int:
     """Return the process in keepalived's default pid file if it runs with this file, whatever its unit is; or 0."""
     pid = read_text(_DEFAULT_PID_FILE).strip()
-    arguments = read_arguments(int(pid)) if pid.isdecimal() else []
+    arguments = read_arguments(int(pid)) if pid.isdecimal() and is_root_process(int(pid)) else []
     is_keepalived = bool(arguments) and os.path.basename(arguments[0]) == "keepalived"
     options = parse_options(arguments, f"{DEFAULT_CONFIG_DIR}/keepalived.conf")
     return int(pid) if is_keepalived and options.config_file == config_file else 0

@@ -20,11 +20,12 @@ from ...host import packages, systemd
 from ...host.files import diff_entries, diff_texts, find_differing, read_text
 from ...host.process import Run
 from ...host.scripts import find_missing_interpreter
+from ...host.trust import describe_unsafe_files, format_refusal
 from ...pipeline.templates import format_location, mask_secrets
 from ...pipeline.types import Unmet
 from .changes import RunningConfig, decide_change
 from .checks import find_direct_routing, find_maintenance_file, find_unchecked_instances
-from .config_test import has_user, run_config_test
+from .config_test import describe_unsafe_includes, has_user, run_config_test
 from .file_rules import check_file
 from .header import parse_header
 from .options import Options, find_daemon, read_options
@@ -63,8 +64,10 @@ def validate_node(run: Run, config: Config, is_check_mode: bool, earlier: Option
         change["action"] = "write" if change["reasons"] else "none"
 
     is_installed, is_changing = os.path.exists(config["binary"]), change["action"] != "none"
-    test_errors = run_config_test(run, config, options.config_id) if is_installed and is_changing else []
-    errors, unmet = _describe_test_errors(config, test_errors)
+    unsafe = _check_files_of_root(config, options.config_id) if is_changing else []
+    can_test = is_installed and is_changing and not unsafe
+    errors, unmet = _describe_test_errors(config, run_config_test(run, config, options.config_id) if can_test else [])
+    errors += unsafe
     if not is_installed and (other_binary := shutil.which("keepalived")):
         errors.append(f"keepalived_binary: {config['binary']} does not exist. Set it to {other_binary}")
     errors += [] if systemd.is_running(unit) else _check_other_daemon(config)
@@ -120,6 +123,15 @@ def validate_node(run: Run, config: Config, is_check_mode: bool, earlier: Option
         "obsolete_units": restart_units.obsolete,
         "needs_backup": content not in ("", conf["content"]) and (header.is_edited or not header.shared_hash),
     }
+
+
+def _check_files_of_root(config: Config, config_id: str) -> list[str]:
+    """The role replaces its own files, so only their directories count."""
+    conf = config["conf"]
+    paths = [conf["path"], *(entry["path"][0] for entry in config["support_files"] if "content" in entry)]
+    reason = describe_unsafe_files([config["binary"], *map(os.path.dirname, paths)])
+    reason = reason or describe_unsafe_includes(conf["text"], conf["path"], config_id)
+    return [format_refusal("keepalived runs", reason)] if reason else []
 
 
 def _list_differing_files(config: Config) -> list[str]:

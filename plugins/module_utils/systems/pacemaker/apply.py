@@ -7,10 +7,14 @@ from __future__ import annotations
 import base64
 import glob
 import os
+import stat
 import time
-from pathlib import Path
 
-from ...host.files import read_text, write_atomically
+from ...host.deletion import remove_file
+from ...host.files import read_bytes, read_text, write_atomically
+from ...host.ownership import set_owner
+from ...host.paths import make_directories, open_directory
+from ...host.process_table import read_processes
 from ...host.systemd import mark_stop, systemctl
 from . import daemons
 from .cib.elements import to_text
@@ -21,32 +25,34 @@ from .layout import Layout, get_cib_path, get_config_path, get_key_path, get_pcs
 from .state import is_managed
 
 
-def write_files(cli: Cli, layout: Layout, content: str, authkey: str) -> tuple[bool, list[str]]:
+def write_files(layout: Layout, content: str, authkey: str) -> tuple[bool, list[str]]:
     """Write corosync.conf and the key (base64). Return whether anything has changed, and the dated copies."""
     config_path, key_path = get_config_path(layout), get_key_path(layout)
-    copies = [] if is_managed(read_text(config_path)) else _make_dated_copies(cli, config_path, key_path)
-    copies += _rename_nodes_on_disk(cli, layout, content)
+    copies = [] if is_managed(read_text(config_path)) else _make_dated_copies(config_path, key_path)
+    copies += _rename_nodes_on_disk(layout, content)
     if not os.path.isdir(layout["cib_dir"]):
-        owner = f"--owner={layout['user']}", f"--group={layout['user_group']}"
-        cli.check_output("install", "--directory", *owner, "--mode=0750", layout["cib_dir"])
+        make_directories(layout["cib_dir"], 0o750)
+        set_owner(layout["cib_dir"], layout["user"], layout["user_group"], 0o750)
     changed = bool(copies)
     for path, data, mode in ((key_path, base64.b64decode(authkey), 0o400), (config_path, content.encode(), 0o644)):
-        if not os.path.exists(path) or Path(path).read_bytes() != data:
+        if not os.path.exists(path) or read_bytes(path) != data:
             write_atomically(path, data, mode)
             changed = True
     return changed, copies
 
 
-def _rename_nodes_on_disk(cli: Cli, layout: Layout, content: str) -> list[str]:
+def _rename_nodes_on_disk(layout: Layout, content: str) -> list[str]:
     """Give the CIB on disk the node names of the new corosync.conf, if Pacemaker is stopped. Return the backups."""
     cib, path = read_cib_from_disk(layout), get_cib_path(layout)
     names = {str(node_id): node.name for node_id, node in index_nodes(parse_config(content).keys).items()}
-    is_stopped = "pacemaker-based" in daemons.find_missing_daemons(daemons.list_programs())
+    is_stopped = "pacemaker-based" in daemons.find_missing_daemons(
+        daemons.list_programs(read_processes(), layout["user"])
+    )
     if cib is None or not is_stopped or not rename_nodes(cib, names):
         return []
-    copies = _make_dated_copies(cli, layout["cib_dir"])
+    copies = _make_dated_copies(layout["cib_dir"])
     # with the old signature, Pacemaker would take the file for damaged
-    Path(f"{path}.sig").unlink(missing_ok=True)
+    remove_file(f"{path}.sig")
     write_atomically(path, to_text(cib).encode(), 0o600, layout["user"], layout["user_group"])
     return copies
 
@@ -60,19 +66,34 @@ def stop_services(cli: Cli, layout: Layout, *, disable: bool) -> None:
             systemctl(cli.run, "disable", unit)
 
 
-def set_files_aside(cli: Cli, layout: Layout) -> list[str]:
+def set_files_aside(layout: Layout) -> list[str]:
     """Remove corosync.conf, the key, the CIB and the tokens of pcs. Return the dated copies."""
     files = get_config_path(layout), get_key_path(layout), get_pcs_tokens_path(layout)
-    copies = _make_dated_copies(cli, layout["cib_dir"], *files)
+    copies = _make_dated_copies(layout["cib_dir"], *files)
     # Pacemaker would fall back on the backups beside cib.xml
     for path in (*sorted(glob.glob(f"{layout['cib_dir']}/cib*")), *files):
-        Path(path).unlink(missing_ok=True)
+        remove_file(path)
     return copies
 
 
-def _make_dated_copies(cli: Cli, *paths: str) -> list[str]:
+def _make_dated_copies(*paths: str) -> list[str]:
     """Copy each path that exists to PATH.TIMESTAMP, and return the paths of the copies."""
     copies = {path: f"{path}.{time.strftime('%Y%m%dT%H%M%S')}" for path in paths if os.path.exists(path)}
     for path, copy in copies.items():
-        cli.check_output("cp", "--archive", path, copy)
+        _copy_files(path, copy)
     return list(copies.values())
+
+
+def _copy_files(source: str, target: str) -> None:
+    """Copy a file, or the files of a directory. Pacemaker's user can write beside the CIB, and cp follows links."""
+    if not os.path.isdir(source):
+        status = os.stat(source)
+        write_atomically(target, read_bytes(source), status.st_mode & 0o777, status.st_uid, status.st_gid)
+        return
+    with open_directory(source) as directory:
+        status = os.fstat(directory)
+        names = [entry.name for entry in os.scandir(directory) if entry.is_file(follow_symlinks=False)]
+    make_directories(target, 0o700)
+    for name in names:
+        write_atomically(f"{target}/{name}", read_bytes(f"{source}/{name}"), 0o600, status.st_uid, status.st_gid)
+    set_owner(target, status.st_uid, status.st_gid, stat.S_IMODE(status.st_mode))

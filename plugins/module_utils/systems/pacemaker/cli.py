@@ -166,10 +166,12 @@ def _extract_errors(output: str, marker: str) -> list[str]:
 
 def read_cib_from_disk(layout: Layout) -> Optional[Element]:
     """Return the CIB that Pacemaker would start with: cib.xml, or else its newest backup. None if there is none."""
-    backups = sorted(glob.glob(f"{layout['cib_dir']}/cib-*.raw"), key=os.path.getmtime, reverse=True)
+    backups = sorted(
+        glob.glob(f"{layout['cib_dir']}/cib-*.raw"), key=lambda path: os.lstat(path).st_mtime, reverse=True
+    )
     for path in (get_cib_path(layout), *backups):
-        with contextlib.suppress(OSError, ParseError, UnicodeError), open(path, encoding="utf-8") as file:
-            return fromstring(file.read())
+        with contextlib.suppress(OSError, ParseError):
+            return fromstring(read_text(path))
     return None
 
 

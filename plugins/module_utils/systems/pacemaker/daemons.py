@@ -12,6 +12,7 @@ import os
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
 
+from ...host.process_table import Process
 from .corosync.parser import ParseError
 
 #: what pacemakerd starts, see pacemakerd(8)
@@ -38,17 +39,11 @@ def find_missing_daemons(programs: Iterable[str]) -> list[str]:
     return [name for name in DAEMONS if name not in names]
 
 
-def list_programs(proc_dir: str = "/proc") -> Iterator[str]:
-    """Yield the program of each process, as its command line names it."""
-    for pid in filter(str.isdigit, os.listdir(proc_dir)):
-        try:
-            with open(f"{proc_dir}/{pid}/cmdline", "rb") as file:
-                program = file.read().partition(b"\0")[0]
-        except OSError:
-            # the process has ended
-            continue
-        if program:
-            yield program.decode(errors="replace")
+def list_programs(processes: Iterable[Process], user: str) -> Iterator[str]:
+    """Yield the programs of root and of Pacemaker's user. Any other user could pose as a daemon."""
+    for process in processes:
+        if process.is_root or (process.account.name == user and not process.is_setuid):
+            yield process.arguments[0]
 
 
 def extract_environment_block(file_text: str) -> str:

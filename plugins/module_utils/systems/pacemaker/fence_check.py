@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from typing import NamedTuple, Optional
 from xml.etree.ElementTree import Element
 
+from ...host.trust import describe_unsafe_files
 from ...pipeline.types import Findings
 from .cib.elements import LINK_FENCE_DEVICE, find_resources, get_id, has_rule, read_pairs
 from .cib.existing import find_existing_objects
@@ -77,6 +78,8 @@ def _monitor_fence_device(cli: Cli, device: Element) -> Optional[bool]:
     agent, parameters = device.get("type", ""), read_pairs(device, "instance_attributes")
     has_rules = any(map(has_rule, device.findall("instance_attributes")))
     if not agent.startswith("fence_") or has_rules or _HIDDEN_VALUE in parameters.values():
+        return None
+    if "/" in agent or describe_unsafe_files([f"{FENCE_AGENT_DIR}/{agent}"]):
         return None
     options = {name: value for name, value in parameters.items() if not name.startswith("pcmk_")}
     options["action"] = parameters.get("pcmk_monitor_action", "monitor")

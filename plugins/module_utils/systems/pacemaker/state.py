@@ -14,6 +14,7 @@ from ...host import network, systemd
 from ...host.files import hash_file, read_text
 from ...host.listeners import read_listeners
 from ...host.process import HostError
+from ...host.process_table import read_processes
 from ...pipeline.templates import format_mark
 from . import daemons
 from .cib.existing import (
@@ -35,7 +36,9 @@ def read_state(cli: Cli, layout: Layout) -> State:
     cib: Optional[Element]
     try:
         status, cib = cli.read_status(), cli.query_cib()
-        status["missing_daemons"] = daemons.find_missing_daemons(daemons.list_programs())
+        status["missing_daemons"] = daemons.find_missing_daemons(
+            daemons.list_programs(read_processes(), layout["user"])
+        )
         status["unfenced"] = find_unfenced_members(cib) if status["fencing"]["enabled"] else []
     except HostError:
         status, cib = make_stopped_status(), read_cib_from_disk(layout)

@@ -11,10 +11,13 @@ import functools
 import hashlib
 import socket
 import struct
+import time
 from collections.abc import Callable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, replace
 from typing import Optional
+
+from ...host.peers import check_local_peer
 
 CPING, FORWARD, GET = 10, 2, 2
 CPONG, SEND_HEADERS, BODY_CHUNK, END_RESPONSE = 9, 4, 3, 5
@@ -26,6 +29,9 @@ HOST, COOKIE, SET_COOKIE = b"\xa0\x0b", b"\xa0\x09", b"\xa0\x07"
 DEFAULT_PACKET_SIZE, MAX_PACKET_SIZE = 8192, 65536
 #: The status with which a connector answers a wrong secret.
 FORBIDDEN = 403
+#: Any user can listen on the port of a stopped Tomcat, and answer without an end.
+MAX_BODY_BYTES = 32 << 20
+_TIMEOUTS_FOR_AN_ANSWER = 3
 
 
 class AjpError(RuntimeError):
@@ -68,9 +74,11 @@ def build_request(url_path: str, host: str, secret: Optional[str], cookie: str =
     return build_packet(payload + bytes([END]))
 
 
-def _read_exactly(sock: socket.socket, count: int) -> bytes:
+def _read_exactly(sock: socket.socket, count: int, deadline: float) -> bytes:
     data = b""
     while len(data) < count:
+        if time.monotonic() > deadline:
+            raise AjpError("the answer does not end")
         chunk = sock.recv(count - len(data))
         if not chunk:
             raise AjpError("the AJP connection was closed without an answer")
@@ -78,26 +86,39 @@ def _read_exactly(sock: socket.socket, count: int) -> bytes:
     return data
 
 
-def _read_packet(sock: socket.socket) -> bytes:
-    head = _read_exactly(sock, 4)
+def _read_packet(sock: socket.socket, deadline: float) -> bytes:
+    head = _read_exactly(sock, 4, deadline)
     if head[:2] != b"AB":
         raise AjpError(f"the server does not speak AJP. Its answer starts with {head!r}")
     (length,) = struct.unpack(">H", head[2:])
     if not 0 < length < MAX_PACKET_SIZE:
         raise AjpError(f"the server sent an AJP packet of {length} bytes, which is not a valid size")
-    return _read_exactly(sock, length)
+    return _read_exactly(sock, length, deadline)
 
 
 def _send_request(
-    address: str, port: int, request: bytes, timeout: float, is_last: Callable[[bytes], bool]
+    address: str,
+    port: int,
+    request: bytes,
+    timeout: float,
+    is_last: Callable[[bytes], bool],
+    *,
+    uid: Optional[int] = None,
 ) -> list[bytes]:
     """Send a request, and return the packets of the response up to the one that ``is_last``."""
     try:
         with socket.create_connection((address, port), timeout) as sock:
+            if uid is not None:
+                check_local_peer(sock, [uid])
             sock.sendall(request)
-            packets = [_read_packet(sock)]
+            deadline = time.monotonic() + _TIMEOUTS_FOR_AN_ANSWER * timeout
+            packets = [_read_packet(sock, deadline)]
+            size = 0
             while not is_last(packets[-1]):
-                packets.append(_read_packet(sock))
+                packets.append(_read_packet(sock, deadline))
+                size += len(packets[-1])
+                if size > MAX_BODY_BYTES:
+                    raise AjpError(f"the answer has more than {MAX_BODY_BYTES} bytes")
             return packets
     except OSError as error:
         raise AjpError(str(error)) from None
@@ -151,13 +172,17 @@ def get(
     cookie: str = "",
     timeout: float = 10.0,
     has_body: bool = False,
+    uid: Optional[int] = None,
 ) -> Response:
-    """Request a page. Without ``has_body``, only the headers are read. ``timeout`` is in seconds. Raises AjpError."""
+    """Request a page. Without ``has_body``, only the headers are read. ``timeout`` is in seconds. Raises AjpError.
+
+    With ``uid``, the request is not sent to another user of this node.
+    """
 
     def is_last(packet: bytes) -> bool:
         return not has_body or packet[0] not in (SEND_HEADERS, BODY_CHUNK)
 
-    head, *rest = _send_request(address, port, build_request(path, host, secret, cookie), timeout, is_last)
+    head, *rest = _send_request(address, port, build_request(path, host, secret, cookie), timeout, is_last, uid=uid)
     if head[0] != SEND_HEADERS:
         raise AjpError(f"the AJP server answered a request with a packet of type {head[0]}, not with headers")
     if rest and rest[-1][0] != END_RESPONSE:
@@ -166,9 +191,11 @@ def get(
     return replace(_parse_headers(head), body=body)
 
 
-def get_status(address: str, port: int, path: str, secret: Optional[str], timeout: float = 10.0) -> int:
+def get_status(
+    address: str, port: int, path: str, secret: Optional[str], timeout: float = 10.0, *, uid: Optional[int] = None
+) -> int:
     """Return the HTTP status of a page. Raises AjpError."""
-    return get(address, port, path, secret, timeout=timeout).status
+    return get(address, port, path, secret, timeout=timeout, uid=uid).status
 
 
 def find_unreachable_ports(endpoints: Mapping[str, tuple[str, int]], timeout: float) -> dict[str, str]:

@@ -13,24 +13,31 @@ import subprocess
 from collections.abc import Mapping, Sequence
 from typing import Optional
 
+from ...host.accounts import Account
 from ...host.files import read_text
 from ...host.process import poll
 
 _START_TIMEOUT_S = 120
 
 
-def find_group_id(user: str) -> int:
-    """Return the group that has the user's name, or else the user's primary group. Raises KeyError."""
-    try:
-        return grp.getgrnam(user).gr_gid
-    except KeyError:
-        return pwd.getpwnam(user).pw_gid
+def find_service_account(user: str) -> Account:
+    """Return a user with the group of the same name, as the unit has them. Raises KeyError."""
+    return Account(pwd.getpwnam(user).pw_uid, grp.getgrnam(user).gr_gid)
 
 
 def try_start(
-    command: Sequence[str], log: str, ready_text: str, environment: Optional[Mapping[str, str]] = None, user: str = ""
+    command: Sequence[str],
+    log: str,
+    ready_text: str,
+    environment: Optional[Mapping[str, str]] = None,
+    *,
+    account: Optional[Account] = None,
+    directory: str = "",
 ) -> bool:
-    """Start a daemon, and stop it when ``ready_text`` is in the file ``log``. Return False if it ended by itself."""
+    """Start a daemon, and stop it when ``ready_text`` is in the file ``log``. Return False if it ended by itself.
+
+    Only root may be able to write the directory of ``log``.
+    """
     with open(log, "ab") as output:
         process = subprocess.Popen(
             command,
@@ -38,11 +45,11 @@ def try_start(
             stdout=output,
             stderr=output,
             start_new_session=True,
-            cwd=os.path.dirname(log),
+            cwd=directory or os.path.dirname(log),
             env=environment,
-            user=user or None,
-            group=find_group_id(user) if user else None,
-            extra_groups=[] if user else None,
+            user=account.uid if account else None,
+            group=account.gid if account else None,
+            extra_groups=[] if account else None,
         )
     with process:
         try:

@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import grp
 import json
 import os
@@ -14,7 +13,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Optional
 
-from ...host.files import diff_texts, write_atomically
+from ...host.deletion import remove_file
+from ...host.files import diff_texts, read_bytes, write_atomically
+from ...host.paths import UnsafePathError, make_directories, open_parent
+from ...host.trust import describe_unsafe_files, format_refusal
 from ...pipeline.templates import mask_secrets
 
 #: The content of a symbolic link is this prefix and its target. Rollback files store it that way.
@@ -45,8 +47,7 @@ def read_path(path: str) -> Optional[str]:
     if os.path.islink(path):
         return _LINK + os.readlink(path)
     try:
-        with open(path, encoding="utf-8", errors="surrogateescape", newline="") as file:
-            return file.read()
+        return read_bytes(path).decode(errors="surrogateescape")
     except FileNotFoundError:
         return None
 
@@ -54,15 +55,15 @@ def read_path(path: str) -> Optional[str]:
 def write_path(path: str, text: Optional[str], mode: int = 0o644, group: str = "") -> None:
     """Write a file or a link (``-> TARGET``) atomically. A text of None removes it. Raises OSError."""
     if text is None:
-        with contextlib.suppress(FileNotFoundError):
-            os.unlink(path)
+        remove_file(path)
         return
-    os.makedirs(os.path.dirname(path), exist_ok=True)
+    make_directories(os.path.dirname(path))
     if text.startswith(_LINK):
-        temporary = os.path.join(os.path.dirname(path), ".steadfast-link")
-        write_path(temporary, None)
-        os.symlink(text.removeprefix(_LINK), temporary)
-        os.replace(temporary, path)
+        temporary = ".steadfast-link"
+        remove_file(os.path.join(os.path.dirname(path), temporary))
+        with open_parent(path) as (directory, name):
+            os.symlink(text.removeprefix(_LINK), temporary, dir_fd=directory)
+            os.replace(temporary, name, src_dir_fd=directory, dst_dir_fd=directory)
     else:
         write_atomically(path, text.encode(errors="surrogateescape"), mode, group=group or "root")
 
@@ -100,7 +101,7 @@ class FileSet:
         changed_paths = self.list_differing_paths()
         if changed_paths:
             backups = {path: (read_path(path), *_read_mode_and_group(path)) for path in self.files}
-            backups.update(json.loads(read_path(self.rollback_file) or "{}"))
+            backups.update(self._read_backups())
             write_path(self.rollback_file, json.dumps(backups), mode=0o600)
             for path in changed_paths:
                 file = self.files[path]
@@ -109,14 +110,19 @@ class FileSet:
 
     def roll_back(self) -> list[str]:
         """Restore the files of the last ``commit``, and return the paths that changed."""
-        backups: dict[str, tuple[Optional[str], int, str]] = json.loads(read_path(self.rollback_file) or "{}")
         changed_paths = []
-        for path, (text, mode, group) in backups.items():
+        for path, (text, mode, group) in self._read_backups().items():
             if (read_path(path), *_read_mode_and_group(path)) != (text, mode, group):
                 write_path(path, text, mode, group)
                 changed_paths.append(path)
         self.commit()
         return changed_paths
+
+    def _read_backups(self) -> dict[str, tuple[Optional[str], int, str]]:
+        if reason := describe_unsafe_files([self.rollback_file]):
+            raise UnsafePathError(format_refusal(f"the files that {self.rollback_file} names are restored", reason))
+        backups: dict[str, tuple[Optional[str], int, str]] = json.loads(read_path(self.rollback_file) or "{}")
+        return backups
 
     def commit(self) -> None:
         """Make the present files the ones that a later ``roll_back`` restores."""

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import functools
 import json
 import socket
 from collections.abc import Mapping, Sequence
@@ -61,16 +62,27 @@ def read_state(run: Run, query: Query) -> State:
     has_nothing = query.expected is None and not state["instances"] and not state["balancer"]
     discovers = query.discovers and has_nothing
     tomcats = find_tomcats(node) if discovers or query.former_units else []
-    instances = {own.name: read_found_instance(own) for own in tomcats if discovers or own.name in query.former_units}
+    instances = {}
+    for tomcat in tomcats:
+        is_wanted = (discovers or tomcat.name in query.former_units) and tomcat.name not in instances
+        if is_wanted and (instance := node.examine(tomcat.subject, functools.partial(read_found_instance, tomcat))):
+            instances[tomcat.name] = instance
     # Until the last former Tomcat is replaced, only a session that is carried along shows that all share it.
     apache = find_apache(node) if discovers or (query.former_units and query.expected is None) else None
-    if not instances and not apache:
-        return state
-    problems = [] if has_nothing else state["problems"]
-    problems += [f"instance {name}: {problem}" for name, own in instances.items() for problem in own["problems"]]
+    balancer = None
     if apache:
         paths = [*query.paths, *(path for own in instances.values() for path in own["paths"])]
-        state["balancer"] = balancer = read_found_balancer(node, apache, paths, query.absent)
+        balancer = node.examine(
+            apache.subject, functools.partial(read_found_balancer, node, apache, paths, query.absent)
+        )
+    problems = [] if has_nothing and (instances or balancer) else state["problems"]
+    for pid, message in node.not_checked.items():
+        (problems if pid in node.unread_servers else state["not_checked"]).append(f"not checked: {message}")
+    if not instances and not balancer:
+        return state
+    problems += [f"instance {name}: {problem}" for name, own in instances.items() for problem in own["problems"]]
+    if balancer:
+        state["balancer"] = balancer
         problems += balancer["problems"]
         state["not_checked"] += balancer["warnings"]
     state["instances"].update(instances)

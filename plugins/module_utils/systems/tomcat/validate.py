@@ -9,13 +9,14 @@ import os
 import pwd
 import re
 import stat
-import zipfile
 from typing import Optional
 
 from ...checkup.node import Node
 from ...host import systemd
+from ...host.accounts import find_unused_account
 from ...host.files import FileEntry, hash_file
 from ...host.process import Run
+from ...host.trust import describe_unsafe_files, expand_pattern, format_refusal
 from ...pipeline.types import Unmet
 from . import ports
 from .catalina import files, parser, war
@@ -23,6 +24,7 @@ from .catalina.sandbox import try_instance
 from .catalina.state import find_instances, format_unit, read_server
 from .catalina.types import InstanceConfig, TomcatConfig
 from .changes import list_changes
+from .daemon import find_service_account
 from .discovery.tomcats import find_tomcats
 from .file_set import read_path
 from .mod_jk.certificates import check_certificates
@@ -144,10 +146,24 @@ def _check_instances(run: Run, config: TomcatConfig, validation: Validation) -> 
         ]
         if instance["home"] != config["installation"]["home"] and not os.path.isdir(f"{instance['home']}/lib"):
             errors.append(f"its home {instance['home']} has no Tomcat. Correct it in tomcat_instances")
+        errors += _check_files_of_root(config, instance)
         if not errors and not unmet and "Tomcat" not in validation["missing"]:
             errors = _check_applications(config, instance) or _test_start_if_changed(config, instance, validation)
         validation["errors"] += [f"instance {name}: {error}" for error in errors]
         validation["unmet"] += [{**entry, "message": f"instance {name}: {entry['message']}"} for entry in unmet]
+
+
+def _check_files_of_root(config: TomcatConfig, instance: InstanceConfig) -> list[str]:
+    """Return why a Tomcat that runs as root must not be started."""
+    if config["user"] != "root":
+        return []
+    homes = {config["installation"]["home"], instance["home"]}
+    patterns = [f"{home}/{name}/*" for home in sorted(homes) for name in ("bin", "lib")]
+    environment = parser.parse_environment(instance["environment"]["text"])
+    patterns += [f"{environment[name].value}/bin/java" for name in ("JAVA_HOME", "JRE_HOME") if name in environment]
+    paths = [path for pattern in patterns for path in expand_pattern(pattern)]
+    reason = describe_unsafe_files([*paths, *instance["links"].values()])
+    return [format_refusal("this Tomcat runs", reason)] if reason else []
 
 
 def _check_ports(run: Run, config: TomcatConfig, listeners: list[ports.Listener], own_pids: list[int]) -> list[Unmet]:
@@ -185,7 +201,7 @@ def _check_applications(config: TomcatConfig, instance: InstanceConfig) -> list[
     Applications are read and never started here, because they would write to their databases.
     """
     installation = config["installation"]
-    with zipfile.ZipFile(f"{instance['home']}/lib/servlet-api.jar") as jar:
+    with war.open_archive(f"{instance['home']}/lib/servlet-api.jar") as jar:
         api: war.Api = "jakarta" if "jakarta/servlet/Servlet.class" in jar.namelist() else "javax"
     paths = {name: installation["archives"][name]["deployed"] for name in instance["contexts"]}
     errors = []
@@ -205,7 +221,8 @@ def _test_start_if_changed(config: TomcatConfig, instance: InstanceConfig, valid
     if read_path(server_xml["path"]) == server_xml["content"] and files.has_same_environment(instance):
         return []
     has_user = {"user", "group"}.isdisjoint(validation["missing"])
-    failure = try_instance(instance, config["installation"]["home"], config["user"] if has_user else "nobody")
+    account = find_service_account(config["user"]) if has_user else find_unused_account()
+    failure = try_instance(instance, config["installation"]["home"], account)
     is_complete = has_user and "directories" not in validation["missing"]
     if failure and failure.is_about_files and not is_complete:
         validation["needs_second_test"] = True

@@ -9,6 +9,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from module_utils.host.accounts import Account
+from module_utils.host.process_table import Process
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.pacemaker import daemons
 from module_utils.systems.pacemaker.health import check_node, check_status, list_start_failures
@@ -204,13 +206,10 @@ def test_a_fence_device_has_to_run() -> None:
     assert list_problems(status) == []
 
 
-def test_missing_daemons_are_found_in_the_process_list(tmp_path: Path) -> None:
-    for number, command in enumerate(["/usr/sbin/pacemakerd", "/bin/sh\0/usr/lib/pacemaker/pacemaker-attrd", ""]):
-        (tmp_path / str(number)).mkdir()
-        (tmp_path / str(number) / "cmdline").write_text(command + "\0" if command else "")
-    (tmp_path / "uptime").write_text("")
-    (tmp_path / "9").mkdir()
-    programs = sorted(daemons.list_programs(str(tmp_path)))
+def test_missing_daemons_are_found_in_the_process_list() -> None:
+    commands = [(0, "/usr/sbin/pacemakerd"), (61001, "/bin/sh pacemaker-attrd"), (61002, "pacemaker-attrd")]
+    processes = [Process(9, 1, "", command.split(), "", False, Account(uid, uid)) for uid, command in commands]
+    programs = sorted(daemons.list_programs(processes, "61001"))
     assert programs == ["/bin/sh", "/usr/sbin/pacemakerd"]
     assert daemons.find_missing_daemons(programs) == list(daemons.DAEMONS)
     assert daemons.find_missing_daemons([f"/usr/lib/pacemaker/{name}" for name in daemons.DAEMONS[1:]]) == [

@@ -7,7 +7,6 @@ from __future__ import annotations
 import fcntl
 import os
 import re
-import shutil
 from collections.abc import Sequence
 
 from ...control.client import send_request
@@ -100,6 +99,6 @@ def _write_atomically(path: str, content: bytes) -> None:
         file.write(content)
         file.flush()
         os.fsync(file.fileno())
-    os.chown(temporary, old_stat.st_uid, old_stat.st_gid)
-    shutil.copymode(path, temporary)
+        os.fchown(file.fileno(), old_stat.st_uid, old_stat.st_gid)
+        os.fchmod(file.fileno(), old_stat.st_mode)
     os.replace(temporary, path)

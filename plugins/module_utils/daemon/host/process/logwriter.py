@@ -15,6 +15,7 @@ import threading
 import time
 
 from ...config.model import Logging
+from ..paths import open_path
 
 CONFIGURE = b"C"  # first byte of a record that carries a pickled (Logging, pid) instead of a line
 _DEBUG = 7
@@ -43,7 +44,7 @@ class _File:
             inode = -1
         if self._fd is None or inode != self._inode:
             self.close()
-            self._fd = os.open(self.path, os.O_WRONLY | os.O_APPEND | os.O_CREAT | os.O_CLOEXEC, 0o640)
+            self._fd = open_path(self.path, os.O_WRONLY | os.O_APPEND | os.O_CREAT | os.O_CLOEXEC, 0o640)
             self._inode = os.fstat(self._fd).st_ino
         written = os.write(self._fd, line)
         if written != len(line):

@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import os
 import re
 import shutil
@@ -17,11 +16,11 @@ from ....checkup.types import Member
 from ....host import systemd
 from ....host.accounts import ROOT
 from ....host.files import read_text
-from ....host.process_table import Process
+from ....host.process_table import Process, read_program
 from ....host.scripts import find_missing_interpreter
-from ....host.trust import find_unsafe_part
+from ....host.trust import describe_unsafe_files, find_unsafe_part
 from ....pipeline.clients import list_web_sockets
-from ..config_test import has_user, parse_test_output
+from ..config_test import describe_unsafe_includes, has_user, parse_test_output
 from ..dump import remove_new_dumps
 from ..options import DEFAULT_CONFIG_DIR, parse_options
 from ..parser import Document, Statement, find_all, get_value, merge_blocks, parse_config, walk_statements
@@ -52,7 +51,7 @@ class Details(FileSummary):
 
 def read_members(node: Node) -> list[Member[Details]]:
     """Return each running keepalived; or the one that is installed and has a configuration."""
-    processes = [process for process in node.find_processes("keepalived") if process.is_root]
+    processes = node.find_root_processes("keepalived")
     if not processes and shutil.which("keepalived"):
         processes = [Process(0, 0, "keepalived", [], "keepalived.service", is_in_container=False, account=ROOT)]
     members = [_read_member(node, process) for process in processes]
@@ -109,20 +108,14 @@ def describe_member(node: Node, document: Document, path: str) -> Member[Details
 
 def _read_member(node: Node, process: Process) -> Member[Details]:
     options = parse_options(process.arguments, f"{DEFAULT_CONFIG_DIR}/keepalived.conf")
-    path, binary = options.config_file, shutil.which("keepalived") or "keepalived"
-    with contextlib.suppress(OSError):
-        binary = os.readlink(f"/proc/{process.pid}/exe").removesuffix(" (deleted)")
+    path = options.config_file
+    binary = read_program(process.pid) or shutil.which("keepalived") or "/usr/sbin/keepalived"
     document = parse_config(read_text(path), path, options.config_id, read_matching_files)
     member = describe_member(node, document, path)
     member.pid, member.units, details = process.pid, [process.unit] if process.unit else [], member.details
-    member.version = "".join(re.findall(r"Keepalived v([\d.]+)", "".join(node.run([binary, "--version"])[1:])))
     details["config_id"], details["binary"] = options.config_id, binary
     details["blocked_scripts"] = [*find_blocked_scripts(node.run, document), *check_scripts(document)]
-    if [int(number) for number in re.findall(r"\d+", member.version)] >= [2, 0, 7]:
-        code, *outputs = node.run([binary, "--config-test", f"--config-id={options.config_id}", f"--use-file={path}"])
-        member.config_errors = parse_test_output(code, "".join(outputs))
-    else:
-        member.not_checked.append("keepalived can test its files only since version 2.0.7")
+    _ask_program(node, member, path)
     member.config_errors += details["file_errors"]
     local_addresses = {
         entry["address"] for name, entries in node.interfaces.items() for entry in entries if name != "lo"
@@ -133,6 +126,21 @@ def _read_member(node: Node, process: Process) -> Member[Details]:
         with remove_new_dumps(process.pid):
             _add_state(node, member)
     return member
+
+
+def _ask_program(node: Node, member: Member[Details], path: str) -> None:
+    """Add the version of keepalived, and the result of its own test."""
+    binary = member.details["binary"]
+    config_id = member.details["config_id"]
+    if not describe_unsafe_files([binary]):
+        member.version = "".join(re.findall(r"Keepalived v([\d.]+)", "".join(node.run([binary, "--version"])[1:])))
+    if reason := describe_unsafe_files([binary, path]) or describe_unsafe_includes(read_text(path), path, config_id):
+        member.not_checked.append(f"keepalived tests its files as root, and {reason}")
+    elif [int(number) for number in re.findall(r"\d+", member.version)] >= [2, 0, 7]:
+        code, *outputs = node.run([binary, "--config-test", f"--config-id={config_id}", f"--use-file={path}"])
+        member.config_errors = parse_test_output(code, "".join(outputs))
+    else:
+        member.not_checked.append("keepalived can test its files only since version 2.0.7")
 
 
 def _add_state(node: Node, member: Member[Details]) -> None:

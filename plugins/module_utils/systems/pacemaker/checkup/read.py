@@ -18,6 +18,7 @@ from ....checkup.units import list_program_needs, list_unit_needs
 from ....host.files import hash_file, read_text
 from ....host.process import HostError, Run
 from ....host.service_config import TEST_COMMANDS, run_config_tests
+from ....host.trust import describe_unsafe_files
 from ....pipeline.errors import ValidationError
 from ..cib.elements import get_id, list_primitives, read_pairs
 from ..cib.fencing import read_targets
@@ -60,7 +61,8 @@ def build_cli(node: Node) -> Cli:
 
 def read_members(node: Node) -> list[Member[Details]]:
     """Return this node, if corosync runs or is configured. Raises HostError and OSError."""
-    corosync, pacemaker = node.find_processes("corosync"), node.find_processes("pacemakerd")
+    corosync = node.find_root_processes("corosync")
+    pacemaker = node.find_root_processes("pacemakerd")
     option = re.search(r" -\w*c ?(/\S+)", " ".join(corosync[0].arguments)) if corosync else None
     path = option[1] if option else get_config_path(DEFAULT_LAYOUT)
     # Proxmox has corosync without Pacemaker.
@@ -105,6 +107,8 @@ def _ask_tools(cli: Cli, member: Member[Details], cib: Optional[Element]) -> Non
     # In corosync 2, -t has no -c.
     if "version '3" not in cli.try_output("corosync", "-v"):
         member.not_checked.append("corosync.conf was not tested, because that needs corosync 3")
+    elif reason := describe_unsafe_files([details["config_file"]]):
+        member.not_checked.append(f"corosync tests its file as root, and {reason}")
     elif not member.config_errors:
         code, *outputs = cli.run(["corosync", "-t", "-c", details["config_file"]])
         if code not in (0, NOT_INSTALLED):

@@ -14,16 +14,20 @@ import socket
 from collections.abc import Sequence
 from typing import Optional
 
-from ....host.files import read_text
+from ....host.files import read_bytes
 from ..ports import format_endpoint
 from .types import Membership, Peer
 
-_LINE = re.compile(r"^(member|missed|dropped) ([0-9a-f.:]+) (\d+)$", re.MULTILINE)
+_MAX_BYTES = 1 << 16
+_LINE = re.compile(r"^(member|missed|dropped) ([0-9a-f.:]+) (\d{1,5})$", re.MULTILINE)
 
 
 def read_membership(base: str, pid: int) -> Optional[Membership]:
     """Return the members of the instance in ``base``, or None if the process ``pid`` has not written them."""
-    text = read_text(os.path.join(base, "work", "members"))
+    try:
+        text = read_bytes(os.path.join(base, "work", "members"), _MAX_BYTES).decode(errors="replace")
+    except OSError:  # The account of Tomcat can put anything there.
+        return None
     if not text.startswith(f"pid {pid}\n"):
         return None
     rows = [(kind, _format_receiver(address, int(port))) for kind, address, port in _LINE.findall(text)]

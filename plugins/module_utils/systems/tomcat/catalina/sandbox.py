@@ -7,17 +7,20 @@
 
 from __future__ import annotations
 
+import contextlib
 import os
 import re
-import shutil
 import tempfile
 from dataclasses import dataclass
 from typing import Optional
 from xml.etree import ElementTree
 
-from ....host.files import read_text
+from ....host.accounts import Account
+from ....host.deletion import remove_tree
+from ....host.files import read_text, write_atomically
+from ....host.ownership import give_tree, set_owner
 from ....pipeline.templates import format_location, locate_error
-from ..daemon import find_group_id, try_start
+from ..daemon import try_start
 from ..ports import find_free_port
 from .parser import parse_environment, parse_xml
 from .types import CONTEXTS, InstanceConfig
@@ -66,7 +69,7 @@ def isolate_server(text: str, free_port: int) -> str:
         # Start receiver and sender, but no membership.
         cluster.set("channelStartOptions", "3")
     for receiver in root.iter("Receiver"):
-        receiver.attrib.update(port=str(free_port), autoBind="20")
+        receiver.attrib.update(port=str(free_port), autoBind="20", address="127.0.0.1")
     for parent in list(root.iter()):
         for child in list(parent):
             # A static member would be contacted, and a context would start an application.
@@ -88,9 +91,12 @@ def summarize_log(log: str, has_ended: bool) -> str:
     return " | ".join(lines[-3:]) or "no output"
 
 
-def try_instance(instance: InstanceConfig, home: str, user: str) -> Optional[StartFailure]:
+def try_instance(instance: InstanceConfig, home: str, account: Account) -> Optional[StartFailure]:
     """Start a private Tomcat with the files of an instance. Return None if it starts without an error."""
-    with tempfile.TemporaryDirectory(prefix="steadfast-tomcat-") as base:
+    with tempfile.TemporaryDirectory(prefix="steadfast-tomcat-") as directory, contextlib.ExitStack() as cleanup:
+        base = f"{directory}/base"
+        os.mkdir(base, 0o700)
+        cleanup.callback(remove_tree, base)
         os.makedirs(f"{base}/{CONTEXTS}")
         for path in instance["links"]:
             os.makedirs(os.path.dirname(f"{base}/{path}"), exist_ok=True)
@@ -98,22 +104,24 @@ def try_instance(instance: InstanceConfig, home: str, user: str) -> Optional[Sta
         for name, text in (("server.xml", server_xml), ("logging.properties", _LOGGING)):
             with open(f"{base}/conf/{name}", "w", encoding="utf-8") as file:
                 file.write(text)
-        for directory, _directories, names in os.walk(base):
-            for path in (directory, *(f"{directory}/{name}" for name in names)):
-                shutil.chown(path, user, find_group_id(user))
         # A server.xml may name files that the operator has put beside it, such as a key store.
         live_files = os.listdir(f"{instance['base']}/conf") if os.path.isdir(f"{instance['base']}/conf") else []
         links = {path: f"{instance['base']}/{path}" for path in ("lib", *(f"conf/{name}" for name in live_files))}
         for path, target in {**links, **instance["links"]}.items():
-            if not os.path.exists(f"{base}/{path}"):
+            if not os.path.lexists(f"{base}/{path}"):
                 os.symlink(target, f"{base}/{path}")
         environment = {"PATH": os.environ["PATH"]}
         for name, assignment in parse_environment(instance["environment"]["text"]).items():
             environment[name] = _LIVE_ONLY.sub("", assignment.value)
         options = environment.get("CATALINA_OPTS", "") + " -Duser.language=en -XX:TieredStopAtLevel=1"
         environment.update(CATALINA_BASE=base, CATALINA_TMPDIR=base, CATALINA_OPTS=options)
-        is_up = try_start([f"{home}/bin/catalina.sh", "run"], f"{base}/log", _READY, environment, user)
-        log = read_text(f"{base}/log").partition(_READY)[0].replace(f"{base}/", "")
+        # Last, because root must not work in a directory of that account. The log stays outside.
+        write_atomically(f"{directory}/log", b"", 0o600)
+        give_tree(base, account.uid, account.gid)
+        set_owner(directory, mode=0o711)
+        command = [f"{home}/bin/catalina.sh", "run"]
+        is_up = try_start(command, f"{directory}/log", _READY, environment, account=account, directory=base)
+        log = read_text(f"{directory}/log").partition(_READY)[0].replace(f"{base}/", "")
     summary = summarize_log(log, has_ended=not is_up)
     files = [instance["server_xml"], instance["environment"]]
     location = locate_error(files, summary) or " or ".join(map(format_location, files))

@@ -8,10 +8,12 @@ import glob
 import os
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from typing import Optional
 
 from ....host import systemd
 from ....host.files import read_text
 from ....host.process import Run, read_environment
+from ....host.trust import describe_unsafe_files
 from .. import ajp
 from ..ports import format_endpoint, to_local_address
 from . import parser
@@ -37,6 +39,8 @@ class InstanceUnit:
     #: CATALINA_BASE
     base: str
     invocation_id: str
+    #: of its process. Only that user gets the AJP secret.
+    uid: int = 0
 
 
 def is_found_unit(instance_name: str) -> bool:
@@ -51,7 +55,7 @@ def format_unit(service_name: str, instance_name: str) -> str:
 
 def read_units(run: Run, unit_names: Sequence[str]) -> dict[str, InstanceUnit]:
     """Return the name of each instance -> its unit. ``unit_names`` may have wildcards."""
-    properties = ("ActiveState", "MainPID", "UnitFileState", "EnvironmentFiles", "InvocationID")
+    properties = ("ActiveState", "MainPID", "UnitFileState", "EnvironmentFiles", "InvocationID", "UID")
     units = {}
     for unit_name, unit in sorted(systemd.read_units(run, unit_names, *properties).items()):
         pid = systemd.get_main_pid(unit) if systemd.is_running(unit) else 0
@@ -62,10 +66,19 @@ def read_units(run: Run, unit_names: Sequence[str]) -> dict[str, InstanceUnit]:
             is_masked=unit.get("UnitFileState", "").startswith("masked"),
             is_inactive=unit.get("ActiveState") in ("inactive", "failed"),
             is_stopped=unit.get("ActiveState") == "inactive",
-            base=read_environment(pid).get("CATALINA_BASE", configured_base),
+            base=_choose_base(read_environment(pid).get("CATALINA_BASE", ""), configured_base),
             invocation_id=unit.get("InvocationID", ""),
+            uid=int(unit["UID"]) if unit.get("UID", "").isdecimal() else 0,
         )
     return units
+
+
+def _choose_base(started: str, configured: str) -> str:
+    """The unit may have changed since the start. But a process can rewrite its environment, so root's file decides."""
+    if not started or started == configured:
+        return configured
+    path = f"{started}/conf/environment"
+    return started if os.path.isfile(path) and not describe_unsafe_files([path]) else configured
 
 
 def find_instances(run: Run, service_name: str) -> dict[str, InstanceUnit]:
@@ -123,7 +136,7 @@ def read_instance(unit: InstanceUnit, pages: Pages) -> InstanceState:
         )
     else:
         state = describe_server(server, applications)
-        problem, failing = request_pages(server, pages) if is_running else ("", {})
+        problem, failing = request_pages(server, pages, unit.uid) if is_running else ("", {})
     if not is_running:
         problem = "it does not run"
     state["running"], state["answers"], state["failing"] = is_running, not problem, failing
@@ -175,7 +188,7 @@ def build_unknown_state(applications: Sequence[str]) -> InstanceState:
     )
 
 
-def request_pages(server: parser.Server, pages: Pages) -> tuple[str, dict[str, int]]:
+def request_pages(server: parser.Server, pages: Pages, uid: Optional[int] = None) -> tuple[str, dict[str, int]]:
     """Return what is wrong with the AJP connector, or '', and the pages that fail with their status."""
     address, port = to_local_address(server.address), server.port
     try:
@@ -183,7 +196,7 @@ def request_pages(server: parser.Server, pages: Pages) -> tuple[str, dict[str, i
         if server.secret and ajp.get_status(address, port, "/", None) != ajp.FORBIDDEN:
             return "it answers requests without the AJP secret", {}
         all_pages = [page for context_pages in pages.values() for page in context_pages]
-        statuses = {page: ajp.get_status(address, port, page, server.secret, 30) for page in all_pages}
+        statuses = {page: ajp.get_status(address, port, page, server.secret, 30, uid=uid) for page in all_pages}
     except ajp.AjpError as error:
         return f"AJP at {address}:{port} does not answer: {error}", {}
     return "", {page: status for page, status in statuses.items() if status >= 400}

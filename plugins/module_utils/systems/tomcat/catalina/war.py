@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import io
 import re
 import zipfile
@@ -12,6 +13,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Literal
 from xml.etree import ElementTree
+
+from ....host.paths import open_regular_file
 
 #: The package of the servlet API; empty if either will do, or if it is not known.
 Api = Literal["javax", "jakarta", ""]
@@ -133,10 +136,17 @@ def _read_fragments(archive: zipfile.ZipFile) -> Iterator[tuple[str, ElementTree
                 yield name, fragment
 
 
+@contextlib.contextmanager
+def open_archive(path: str) -> Iterator[zipfile.ZipFile]:
+    """Open a WAR or a JAR, which may be another account's. Raises BadZipFile and OSError."""
+    with open_regular_file(path) as file, zipfile.ZipFile(file) as archive:
+        yield archive
+
+
 def inspect_archive(path: str, is_thorough: bool = True) -> Content:
     """Read an archive; its faults are in ``errors``. ``is_thorough``: test the checksum of each file in it."""
     try:
-        with zipfile.ZipFile(path) as archive:
+        with open_archive(path) as archive:
             if is_thorough and (broken := archive.testzip()):
                 raise ValueError(f"{broken} in the archive is damaged. Build the archive again")
             web_xml = _read_xml(archive, "WEB-INF/web.xml", "web-app")

@@ -5,10 +5,10 @@
 from __future__ import annotations
 
 import contextlib
+import functools
 import glob
 import html
 import os
-import pwd
 import re
 import shlex
 import zipfile
@@ -21,8 +21,10 @@ from xml.etree import ElementTree
 from ....checkup.node import Node
 from ....checkup.types import Member
 from ....host import systemd
-from ....host.files import hash_file, read_text
-from ....host.process import HostError, read_environment, read_user_id
+from ....host.accounts import acting_as
+from ....host.files import MAX_ARCHIVE_BYTES, hash_file, read_blocks, read_text
+from ....host.process import HostError, read_environment
+from ....host.process_table import read_program
 from ....host.process_unit import find_supervisor, format_unit
 from ....host.secret_lines import is_plain_value
 from ....pipeline.templates import format_mark
@@ -30,7 +32,7 @@ from .. import ajp
 from ..catalina import parser
 from ..catalina.edit import edit_tags
 from ..catalina.types import CONTEXTS, OWN_FILES
-from ..catalina.war import to_context_path
+from ..catalina.war import open_archive, to_context_path
 from ..discovery.apache import MAIN_FILES, FoundApache, find_apache
 from ..discovery.tomcats import FoundApplication, FoundTomcat, find_tomcats
 from ..ports import to_local_address
@@ -125,13 +127,15 @@ def read_export(node: Node, member: Member[Details]) -> Export:
                 "the role reloads only the Apache of the distribution, by its unit. Let 'systemctl start apache2' or "
                 f"'httpd' serve the sites of {apache.main_file} first"
             )
-        return {"apache": export_apache(apache)}
+        with acting_as(apache.account):
+            return {"apache": export_apache(apache)}
     for tomcat in find_tomcats(node):
         if tomcat.pid == member.pid:
-            try:
-                return {"tomcat": export_tomcat(node, tomcat)}
-            except (parser.ParseError, zipfile.BadZipFile) as error:
-                raise HostError(f"a file in {tomcat.base} cannot be read: {error}") from None
+            export = node.examine(tomcat.subject, functools.partial(export_tomcat, node, tomcat))
+            if export is None:
+                node.unread_servers.discard(tomcat.pid)  # It was read, and only cannot be adopted.
+                raise HostError(node.not_checked[tomcat.pid])
+            return {"tomcat": export}
     raise HostError(f"{member.program} has ended meanwhile")
 
 
@@ -158,13 +162,26 @@ def export_apache(apache: FoundApache) -> ApacheExport:
 
 
 def export_tomcat(node: Node, tomcat: FoundTomcat) -> TomcatExport:
-    """Return all that an instance needs to take the place of a Tomcat. Raises HostError, ParseError, BadZipFile."""
+    """Return all that an instance needs to take the place of a Tomcat. Raises HostError and OSError."""
+    if read_text(f"/proc/{tomcat.pid}/comm").strip() == "jsvc":
+        raise HostError("jsvc hides the user and the Java of this Tomcat. Start it with startup.sh first")
+    try:
+        with acting_as(tomcat.account):
+            export = _export_files(tomcat)
+    except (parser.ParseError, zipfile.BadZipFile) as error:
+        raise HostError(f"a file in {tomcat.base} cannot be read: {error}") from None
+    environment = {
+        name: value for name, value in read_environment(tomcat.pid).items() if not _OWN_ENVIRONMENT.fullmatch(name)
+    }
+    environment["JAVA_HOME"] = os.path.dirname(os.path.dirname(read_program(tomcat.pid)))
+    return {**export, "environment": environment, "unit_settings": _list_unit_settings(node, tomcat)}
+
+
+def _export_files(tomcat: FoundTomcat) -> TomcatExport:
     server = tomcat.server
     if format_mark("tomcat") in read_text(tomcat.server_file):
         raise HostError("the role manages this Tomcat already")
     root = server.document.root
-    if read_text(f"/proc/{tomcat.pid}/comm").strip() == "jsvc":
-        raise HostError("jsvc hides the user and the Java of this Tomcat. Start it with startup.sh first")
     if os.path.exists(script := f"{tomcat.home}/bin/catalina.sh") and not os.access(script, os.X_OK):
         raise HostError(f"a unit could not start this Tomcat. Run there: chmod +x {script}")
     hosts = [
@@ -180,10 +197,6 @@ def export_tomcat(node: Node, tomcat: FoundTomcat) -> TomcatExport:
     # Without a base of its own, Tomcat finds lib in its home.
     directories = ("conf",) if tomcat.base == tomcat.home else ("conf", "lib")
     names = [os.path.relpath(path, tomcat.base) for own in directories for path in glob.glob(f"{tomcat.base}/{own}/*")]
-    environment = {
-        name: value for name, value in read_environment(tomcat.pid).items() if not _OWN_ENVIRONMENT.fullmatch(name)
-    }
-    environment["JAVA_HOME"] = os.path.dirname(os.path.dirname(os.path.realpath(f"/proc/{tomcat.pid}/exe")))
     links = {
         name: os.path.realpath(f"{tomcat.base}/{name}") for name in sorted(names) if not name.startswith(OWN_FILES)
     }
@@ -196,17 +209,17 @@ def export_tomcat(node: Node, tomcat: FoundTomcat) -> TomcatExport:
         unit=tomcat.name,
         base=tomcat.base,
         home=tomcat.home,
-        user=pwd.getpwuid(read_user_id(tomcat.pid)).pw_name,
+        user=tomcat.account.name,
         server_xml=server_xml,
         written_out=written_out,
         secret=server.secret,
         ports={"http": -1, **{listener.kind: listener.port for listener, _line in reversed(server.listeners)}},
         java_options=select_java_options(tomcat.options),
-        environment=environment,
-        unit_settings=_list_unit_settings(node, tomcat),
+        environment={},
+        unit_settings=[],
         links=links,
         archives={own.name: [own.archive, hash_file(own.archive)] for own in archives},
-        answering=[own.name for own in archives if _has_first_page(server, own)],
+        answering=[own.name for own in archives if _has_first_page(tomcat, own)],
         contexts=contexts,
         hosts=hosts,
         cluster_host=next((index for index, host in enumerate(root.iter("Host")) if host.findall("Cluster")), 0),
@@ -251,9 +264,7 @@ def _list_unit_settings(node: Node, tomcat: FoundTomcat) -> list[str]:
         lines += [
             own for own in format_unit(tomcat.process, "").splitlines() if own.startswith((*_UNIT_SETTINGS, "UMask"))
         ]
-    return (
-        lines if read_user_id(tomcat.pid) else [*lines, "CapabilityBoundingSet=CAP_DAC_OVERRIDE CAP_NET_BIND_SERVICE"]
-    )
+    return lines if tomcat.account.uid else [*lines, "CapabilityBoundingSet=CAP_DAC_OVERRIDE CAP_NET_BIND_SERVICE"]
 
 
 def select_java_options(arguments: Sequence[str]) -> str:
@@ -270,21 +281,32 @@ def _is_plain_archive(application: FoundApplication) -> bool:
     """Return whether an application is just its archive. No file was added or changed where it is unpacked."""
     if not application.archive or application.context_file:
         return False
-    with zipfile.ZipFile(application.archive) as archive:
+    with open_archive(application.archive) as archive:
         checksums = {entry.filename: entry.CRC for entry in archive.infolist()}
     files = [path for path in Path(application.directory).rglob("*") if path.is_file()] if application.directory else []
     return all(
         (name := str(path.relative_to(application.directory))) in checksums
-        and checksums[name] == zlib.crc32(path.read_bytes())
+        and checksums[name] == _compute_crc(str(path))
         for path in files
         if path.name != "war-tracker"
     )
 
 
-def _has_first_page(server: parser.Server, application: FoundApplication) -> bool:
+def _compute_crc(path: str) -> int:
+    checksum = 0
+    for block in read_blocks(path, MAX_ARCHIVE_BYTES):
+        checksum = zlib.crc32(block, checksum)
+    return checksum
+
+
+def _has_first_page(tomcat: FoundTomcat, application: FoundApplication) -> bool:
+    server = tomcat.server
     with contextlib.suppress(ajp.AjpError):
         path = f"{to_context_path(application.name)}/"
-        return ajp.get_status(to_local_address(server.address), server.port, path, server.secret) < 400
+        return (
+            ajp.get_status(to_local_address(server.address), server.port, path, server.secret, uid=tomcat.account.uid)
+            < 400
+        )
     return False
 
 

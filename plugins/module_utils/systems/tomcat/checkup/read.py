@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import contextlib
+import functools
 import ipaddress
 import os
 import re
@@ -15,16 +16,21 @@ from typing import Optional, TypedDict
 
 from ....checkup.node import Node, resolve_name
 from ....checkup.types import Member
+from ....host.accounts import Account, acting_as
 from ....host.files import hash_file
+from ....host.includes import describe_unsafe_config
+from ....host.listeners import is_listening_at
+from ....host.process import read_environment
+from ....host.process_table import read_program
+from ....host.trust import describe_unsafe_files
 from ....pipeline.types import Findings
 from .. import ajp
 from ..catalina import parser, session_rules
-from ..catalina.war import to_context_path
+from ..catalina.war import open_archive, to_context_path
 from ..discovery.apache import (
     PACKAGED_WORKERS,
     FoundApache,
     find_apache,
-    get_trusted_program,
     list_host_addresses,
     resolve_worker_host,
 )
@@ -94,13 +100,48 @@ class Details(TypedDict):
 
 def read_members(node: Node) -> list[Member[Details]]:
     """Return the Tomcats and the Apache of this node. Raises OSError."""
-    tomcats, apache = find_tomcats(node), find_apache(node)
-    members = [describe_tomcat(node, tomcat) for tomcat in tomcats]
-    parent = os.path.commonpath([os.path.dirname(own.base) for own in tomcats if not own.unit] or ["/"])
-    for member, tomcat in zip(members, tomcats):
-        name = tomcat.unit.removesuffix(".service") or os.path.relpath(tomcat.base, parent).replace("/", "-")
-        member.instance = name if apache or len(tomcats) > 1 else ""
-    return [*members, describe_apache(node, apache)] if apache else members
+    tomcats = find_tomcats(node)
+    apache = find_apache(node)
+    members = []
+    parent = os.path.commonpath([os.path.dirname(tomcat.base) for tomcat in tomcats if not tomcat.unit] or ["/"])
+    for tomcat in tomcats:
+        if member := node.examine(tomcat.subject, functools.partial(_describe_as_account, node, tomcat)):
+            name = tomcat.unit.removesuffix(".service") or os.path.relpath(tomcat.base, parent).replace("/", "-")
+            member.instance = name if apache or len(tomcats) > 1 else ""
+            members.append(member)
+    if apache and (member := node.examine(apache.subject, functools.partial(describe_apache, node, apache))):
+        if not node.is_started_by_root(apache.subject):
+            member.keys = _confine_keys(member.keys, apache.account)
+        members.append(member)
+    return members
+
+
+def _describe_as_account(node: Node, tomcat: FoundTomcat) -> Member[Details]:
+    with acting_as(tomcat.account):
+        member = describe_tomcat(node, tomcat)
+    if not tomcat.is_started_by_root:
+        member.keys = [*_list_proven_keys(node, tomcat), *_confine_keys(member.keys, tomcat.account)]
+    return member
+
+
+def _confine_keys(keys: list[str], account: Account) -> list[str]:
+    """What the files of a user say joins only members of that user. Otherwise any user could join a cluster."""
+    return [f"{key} of {account.name}" for key in keys]
+
+
+def _list_proven_keys(node: Node, tomcat: FoundTomcat) -> list[str]:
+    """Return where a balancer arrives at this Tomcat, and at no process of another user."""
+    sockets = [entry for entry in node.listeners if entry["protocol"] == "tcp"]
+    keys = []
+    for entry in sockets:
+        if tomcat.pid not in entry["pids"]:
+            continue
+        rivals = [other for other in sockets if other["port"] == entry["port"] and other["uid"] != entry["uid"]]
+        for address in list_host_addresses(node):
+            is_taken = any(is_listening_at(rival, address) for rival in rivals)
+            if is_listening_at(entry, address) or (entry["address"] in ("127.0.0.1", "::1") and not is_taken):
+                keys.append(f"{address}:{entry['port']}")
+    return keys
 
 
 def _list_messages(*findings: Findings) -> list[str]:
@@ -162,7 +203,7 @@ def describe_tomcat(node: Node, tomcat: FoundTomcat) -> Member[Details]:
 
 
 def _read_version(home: str) -> str:
-    with contextlib.suppress(OSError, KeyError, zipfile.BadZipFile), zipfile.ZipFile(f"{home}/lib/catalina.jar") as jar:
+    with contextlib.suppress(OSError, KeyError, zipfile.BadZipFile), open_archive(f"{home}/lib/catalina.jar") as jar:
         text = jar.read("org/apache/catalina/util/ServerInfo.properties").decode(errors="replace")
         return "".join(re.findall(r"server\.number=(\S+)", text))
     return ""
@@ -245,9 +286,12 @@ def describe_apache(node: Node, apache: FoundApache) -> Member[Details]:
     settings = sorted(
         (name, sorted({**own.directives, "host": "", "distance": ""}.items())) for name, own in file.workers.items()
     )
-    version, errors = _test_apache(node, apache)
+    missing_test = _explain_missing_test(apache) if apache.pid else ""
+    version, errors = _test_apache(node, apache) if apache.pid and not missing_test else ("", [])
     errors += [error for name in file.listed if not file.errors for error in check_worker(file.workers[name], file)]
     unread = [*parsed.errors, *(warning for warning in parsed.warnings if "not checked" in warning)]
+    if missing_test:
+        unread.append(missing_test)
     if apache.pid and not url:
         unread.append("whether a worker was stopped by hand, because no status worker answers")
     return Member(
@@ -292,13 +336,20 @@ def _read_reload_time(apache: FoundApache) -> float:
     return os.path.getmtime(path) if os.path.isabs(path) and os.path.isfile(path) else 0.0
 
 
+def _explain_missing_test(apache: FoundApache) -> str:
+    """Return why the test of a running Apache must not run, or ''. It runs the code that its files name."""
+    if apache.account.uid != 0:
+        return f"Apache's own test was not run for the user {apache.account.name}"
+    reason = describe_unsafe_files([read_program(apache.pid)])
+    reason = reason or describe_unsafe_config(apache.main_file, apache.root, read_environment(apache.pid))
+    return reason and f"Apache tests its files as root, and {reason}"
+
+
 def _test_apache(node: Node, apache: FoundApache) -> tuple[str, list[str]]:
     """Return the version of a running Apache, and where its own test finds an error."""
-    program = get_trusted_program(apache.pid)
-    if not program:
-        return "", []
-    script = '[ ! -e "${1%/*}/envvars" ] || . "${1%/*}/envvars"; "$0" -v; exec "$0" -t -f "$1"'
-    code, output, error_output = node.run(["sh", "-c", script, program, apache.main_file])
+    program = read_program(apache.pid)
+    script = '[ ! -e "${1%/*}/envvars" ] || . "${1%/*}/envvars"; "$0" -v; exec "$0" -t -f "$1" -d "$2"'
+    code, output, error_output = node.run(["sh", "-c", script, program, apache.main_file, apache.root])
     # The rest of the message may quote a secret.
     places = re.findall(r"Syntax error on line \d+ of [^\s:]+", error_output)[-1:] or [f"'{program} -t' fails"]
     return "".join(re.findall(r"Apache/(\S+)", output)), places if code else []

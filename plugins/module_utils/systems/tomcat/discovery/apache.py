@@ -4,17 +4,21 @@
 
 from __future__ import annotations
 
+import functools
 import glob
 import os
 import re
-from collections.abc import Iterator
-from dataclasses import dataclass
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
 from typing import Optional
 
 from ....checkup.node import Node, resolve_name
+from ....host.accounts import ROOT, Account, acting_as
 from ....host.files import read_text
 from ....host.process import read_environment
-from ..lines import Line, read_lines
+from ....host.process_table import Process, read_program
+from ....host.trust import describe_unsafe_files
+from ..lines import Line, read_lines, split_text
 from ..mod_jk import status
 from ..mod_jk.apache_parser import Directive, Scope, parse_apache
 from ..mod_jk.parser import ParsedBalancer, parse_balancer
@@ -38,6 +42,15 @@ class FoundApache:
     workers_file: str
     #: ``sites`` has all of them
     parsed: ParsedBalancer
+    #: where relative paths begin, until a ServerRoot
+    root: str
+    #: with whose rights its files are read
+    account: Account = ROOT
+
+    @property
+    def subject(self) -> Process:
+        """What ``Node.examine`` takes."""
+        return Process(self.pid, 0, "apache", [], self.unit, is_in_container=False, account=self.account)
 
     def list_directives(self) -> list[Directive]:
         """Return the directives of mod_jk in all files."""
@@ -63,28 +76,37 @@ class FoundApache:
 
 
 def find_apache(node: Node) -> Optional[FoundApache]:
-    """Return the first Apache that runs with mod_jk, or else the stopped one of the distribution if it has mod_jk."""
-    candidates = []
-    for process in node.find_processes("apache2", "httpd"):
-        options = dict(zip(process.arguments, process.arguments[1:]))
-        built_in = dict(re.findall(r'-D (\w+)="(.*)"', _read_build_settings(node, process.pid)))
-        usual = MAIN_FILES[f"{process.name}.service"]
-        root = options.get("-d") or built_in.get("HTTPD_ROOT") or os.path.dirname(usual)
-        main_file = os.path.join(root, options.get("-f") or built_in.get("SERVER_CONFIG_FILE") or usual)
-        candidates.append((process.unit, process.pid, main_file, root))
-    candidates += [(unit, 0, path, os.path.dirname(path)) for unit, path in MAIN_FILES.items()]
-    return next(filter(None, (read_apache(*candidate) for candidate in candidates)), None)
+    """Return the first Apache with mod_jk: one that root has started, the stopped one of the distribution, a user's."""
+    processes = node.find_processes("apache2", "httpd")
+    of_users = [process for process in processes if not node.is_started_by_root(process)]
+    apache = _find_running(node, [process for process in processes if process not in of_users])
+    for unit, path in MAIN_FILES.items():
+        apache = apache or read_apache(unit, 0, path, os.path.dirname(path))
+    if apache is None:
+        return _find_running(node, [replace(process, unit="") for process in of_users])
+    for process in of_users:
+        node.leave_out(process, "a user has started it beside the Apache of this host")
+    return apache
 
 
-def get_trusted_program(pid: int) -> str:
-    """Return the program of a process of root, or ''. Any user can give a process the name of Apache."""
-    is_root = re.search(r"(?m)^Uid:\s+0\s", read_text(f"/proc/{pid}/status"))
-    return os.path.realpath(f"/proc/{pid}/exe").removesuffix(" (deleted)") if is_root else ""
+def _find_running(node: Node, processes: Sequence[Process]) -> Optional[FoundApache]:
+    for process in processes:
+        if apache := node.examine(process, functools.partial(_inspect_process, node, process)):
+            return apache
+    return None
 
 
-def _read_build_settings(node: Node, pid: int) -> str:
-    program = get_trusted_program(pid)
-    return program and node.run([program, "-V"])[1]
+def _inspect_process(node: Node, process: Process) -> Optional[FoundApache]:
+    options = dict(zip(process.arguments, process.arguments[1:]))
+    program = read_program(process.pid)
+    may_run = process.is_root and not describe_unsafe_files([program])
+    built_in = dict(re.findall(r'-D (\w+)="(.*)"', node.run([program, "-V"])[1])) if may_run else {}
+    usual = MAIN_FILES[f"{process.name}.service"]
+    root = options.get("-d") or built_in.get("HTTPD_ROOT") or os.path.dirname(usual)
+    main_file = os.path.join(root, options.get("-f") or built_in.get("SERVER_CONFIG_FILE") or usual)
+    with acting_as(process.account):
+        apache = read_apache(process.unit, process.pid, main_file, root)
+    return apache and replace(apache, account=process.account)
 
 
 def read_apache(unit: str, pid: int, main_file: str, root: str) -> Optional[FoundApache]:
@@ -104,7 +126,7 @@ def read_apache(unit: str, pid: int, main_file: str, root: str) -> Optional[Foun
     unused = {*PACKAGED_WORKERS, *(name for name, worker in parsed.workers.workers.items() if worker.type == "status")}
     mounted = {mount.worker for site in parsed.sites for mount in site.mounts}
     mounted.update(directive.arguments[-1] for directive in file.main.find("jkmount"))
-    return FoundApache(unit, pid, main_file, workers_file, parsed) if mounted - unused else None
+    return FoundApache(unit, pid, main_file, workers_file, parsed, root) if mounted - unused else None
 
 
 def _list_ports(main: Scope) -> set[int]:
@@ -114,7 +136,7 @@ def _list_ports(main: Scope) -> set[int]:
 
 
 def _read_with_includes(path: str, defines: dict[str, str], depth: int) -> Iterator[Line]:
-    for where, raw_text in read_lines(os.path.realpath(path)):
+    for where, raw_text in split_text(read_text(path), f"{os.path.realpath(path)}:"):
         text = re.sub(r"\$\{(\w+)\}", lambda match: defines.get(match[1], match[0]), raw_text)
         match = _FOLLOWED.match(text)
         if match is None or depth > _MAX_DEPTH:

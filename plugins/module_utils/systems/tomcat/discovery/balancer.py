@@ -32,7 +32,8 @@ def read_found_balancer(node: Node, apache: FoundApache, paths: Sequence[str], a
     for name, use in used.items():
         use["instance"] = next((absent_hosts[own] for own in addresses[name] if own in absent_hosts), "")
     down = ajp.find_unreachable_ports({name: file.workers[name].endpoint for name in used}, 3)
-    up = [name for name, use in used.items() if name not in down and use["activation"] != "stopped"]
+    # A request has the secret. Only an Apache that runs gives that to whatever listens at a worker's port anyway.
+    up = [name for name, use in used.items() if apache.pid and name not in down and use["activation"] != "stopped"]
     pages = [page for page in _list_mounted_pages(apache, paths) if _is_public(file, page, up)]
     state = check_balancer_state(
         node.run,
@@ -66,7 +67,8 @@ def find_pages(apache: FoundApache, paths: Sequence[str]) -> list[Page]:
     file, pages = apache.parsed.workers, _list_mounted_pages(apache, paths)
     endpoints = {name: file.workers[name].endpoint for page in pages for name in page["members"]}
     down = ajp.find_unreachable_ports(endpoints, 3)
-    return [page for page in pages if _is_public(file, page, [name for name in endpoints if name not in down])]
+    up = [name for name in endpoints if apache.pid and name not in down]
+    return [page for page in pages if _is_public(file, page, up)]
 
 
 def _list_mounted_pages(apache: FoundApache, paths: Sequence[str]) -> list[Page]:

@@ -5,17 +5,22 @@
 from __future__ import annotations
 
 import contextlib
+import functools
 import glob
 import html
 import os
 import re
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 
 from ....checkup.node import Node
 from ....host import systemd
+from ....host.accounts import ROOT, Account, acting_as, find_account
 from ....host.files import read_text
+from ....host.peers import is_unit_process
+from ....host.process import HostError
+from ....host.process_table import Process
 from ....host.process_unit import ProcessUnit, describe_process
 from ..catalina import parser
 from ..catalina.edit import remove_comments, set_receiver_port
@@ -24,10 +29,6 @@ from ..catalina.types import InstanceState
 from ..catalina.war import inspect_archive, to_context_path
 
 _OF_TOMCAT = ("manager", "host-manager", "docs", "examples", ".steadfast")
-#: A Tomcat that was started by hand is in a unit that has other work, too.
-_SHARED_UNIT = re.compile(
-    r"(sshd?|crond?|atd|user|rc-local|[\w-]*getty|cloud-final|supervisord?|runit|monit|jenkins)[.@]"
-)
 #: the default of autoBind: so many ports a receiver tries
 _RECEIVER_PORTS = 100
 
@@ -79,6 +80,15 @@ class FoundTomcat:
     options: Sequence[str]
     #: the TCP ports that it has opened
     ports: Sequence[int] = ()
+    #: Its files are read only inside ``acting_as(account)``.
+    account: Account = ROOT
+    #: see ``Node.is_started_by_root``
+    is_started_by_root: bool = True
+
+    @property
+    def subject(self) -> Process:
+        """What ``Node.examine`` takes."""
+        return Process(self.pid, 0, "java", [], self.unit, is_in_container=False, account=self.account)
 
     @cached_property
     def process(self) -> ProcessUnit:
@@ -105,7 +115,7 @@ class FoundTomcat:
     @cached_property
     def server_xml(self) -> str:
         """The text of server.xml. A receiver whose port was in use has the one that it has taken instead."""
-        text = read_text(self.server_file)
+        text = read_text(f"{self.base}/conf/server.xml")
         server = parser.parse_server(self._expand(text))
         if not server.receiver or server.receiver.port in self.ports:
             return text
@@ -166,26 +176,50 @@ def find_tomcats(node: Node) -> list[FoundTomcat]:
     tomcats: dict[str, FoundTomcat] = {}
     processes = node.find_processes("java", "jsvc", argument="-Dcatalina.base=")
     for process in processes:
-        settings = dict(argument.partition("=")[::2] for argument in process.arguments)
-        base, home = (
-            os.path.realpath(os.path.join(f"/proc/{process.pid}/cwd", settings.get(f"-Dcatalina.{name}", "")))
-            for name in ("base", "home")
-        )
-        ports = [own["port"] for own in node.listeners if process.pid in own["pids"] and own["protocol"] == "tcp"]
-        is_shared = _SHARED_UNIT.match(process.unit) or any(
-            own.unit == process.unit and own is not process and own.arguments[-1] == "start" for own in processes
-        )
+        tomcat = node.examine(process, functools.partial(_inspect_process, node, process, processes))
         # shutdown.sh has the same base, and so has a second start that has found the ports in use.
-        if base not in tomcats or len(ports) > len(tomcats[base].ports):
-            unit = "" if is_shared else process.unit
-            tomcats[base] = FoundTomcat(base, home, unit, process.pid, process.arguments[1:], ports)
-    for tomcat in _find_stopped(node, has_running=bool(tomcats)):
+        if tomcat and _rank(tomcat) > _rank(tomcats.setdefault(tomcat.base, tomcat)):
+            tomcats[tomcat.base] = tomcat
+    has_running = any(tomcat.is_started_by_root for tomcat in tomcats.values())
+    for tomcat in _find_stopped(node, has_running=has_running):
         tomcats.setdefault(tomcat.base, tomcat)
     return [
         tomcat
-        for tomcat in sorted(tomcats.values(), key=lambda tomcat: tomcat.name)
-        if re.search(r"AJP/1\.3|\.ajp\.|<Cluster", remove_comments(read_text(tomcat.server_file)))
+        for tomcat in sorted(tomcats.values(), key=lambda tomcat: (not tomcat.is_started_by_root, tomcat.name))
+        if node.examine(tomcat.subject, functools.partial(_is_member, tomcat))
     ]
+
+
+def _rank(tomcat: FoundTomcat) -> tuple[bool, int]:
+    return tomcat.is_started_by_root and bool(tomcat.ports), len(tomcat.ports)
+
+
+def _is_member(tomcat: FoundTomcat) -> bool:
+    with acting_as(tomcat.account):
+        text = read_text(f"{tomcat.base}/conf/server.xml")
+    return bool(re.search(r"AJP/1\.3|\.ajp\.|<Cluster", remove_comments(text)))
+
+
+def _inspect_process(node: Node, process: Process, processes: Sequence[Process]) -> FoundTomcat:
+    """Raises HostError if the process cannot be the Tomcat that it claims to be."""
+    settings = dict(argument.partition("=")[::2] for argument in process.arguments)
+    base, home = (
+        os.path.realpath(os.path.join(f"/proc/{process.pid}/cwd", settings.get(f"-Dcatalina.{name}", "")))
+        for name in ("base", "home")
+    )
+    if not f"{base}{home}".isprintable():  # An adoption writes them into a unit.
+        raise HostError("the names of its directories have control characters")
+    is_started_by_root = node.is_started_by_root(process)
+    with acting_as(process.account):
+        may_work = any(os.access(path, os.W_OK, effective_ids=True) for path in (base, f"{base}/work", f"{base}/logs"))
+    if not is_started_by_root and not may_work:
+        raise HostError(f"it names {base} as its base, but this user cannot write there")
+    ports = [entry["port"] for entry in node.listeners if process.pid in entry["pids"] and entry["protocol"] == "tcp"]
+    has_unit = is_unit_process(node.run, process) and not any(
+        other.unit == process.unit and other is not process and other.arguments[-1] == "start" for other in processes
+    )
+    unit = process.unit if has_unit else ""
+    return FoundTomcat(base, home, unit, process.pid, process.arguments[1:], ports, process.account, is_started_by_root)
 
 
 def _find_stopped(node: Node, *, has_running: bool) -> list[FoundTomcat]:
@@ -194,18 +228,27 @@ def _find_stopped(node: Node, *, has_running: bool) -> list[FoundTomcat]:
     if not names and not has_running:
         names = re.findall(r"(?m)^\S+(?<!@)\.service", node.run(["systemctl", "list-unit-files", "*tomcat*"])[1])
     tomcats = []
-    for name, unit in systemd.read_units(node.run, names, "Environment", "EnvironmentFiles").items():
+    for name, unit in systemd.read_units(node.run, names, "Environment", "EnvironmentFiles", "User").items():
         variables = dict(re.findall(r'(CATALINA_\w+)=([^\s"]+)', unit.get("Environment", "")))
         in_file = parser.parse_environment(read_text(unit.get("EnvironmentFiles", "").partition(" (")[0]))
         variables.update({key: assignment.value for key, assignment in in_file.items()})
         home = variables.get("CATALINA_HOME", "")
         if base := variables.get("CATALINA_BASE", home):
-            tomcats.append(FoundTomcat(os.path.realpath(base), home, name, 0, parser.get_java_options(in_file).split()))
+            tomcat = FoundTomcat(os.path.realpath(base), home, name, 0, parser.get_java_options(in_file).split())
+            with contextlib.suppress(KeyError):  # A user that does not exist controls no file.
+                user = unit.get("User") or "0"
+                tomcat = replace(tomcat, account=find_account(int(user) if user.isdecimal() else user))
+            tomcats.append(tomcat)
     return tomcats
 
 
 def read_found_instance(tomcat: FoundTomcat) -> InstanceState:
-    """Return what a Tomcat is, and whether AJP answers. The balancers ask for its pages."""
+    """Return what a Tomcat is, and whether AJP answers. The balancers ask for its pages. Raises OSError."""
+    with acting_as(tomcat.account):
+        return _read_instance(tomcat)
+
+
+def _read_instance(tomcat: FoundTomcat) -> InstanceState:
     try:
         applications = [application for application in tomcat.applications if application.has_sessions]
     except parser.ParseError as error:

@@ -14,8 +14,10 @@ import re
 import tempfile
 from collections.abc import Iterator, Mapping
 
-from ....host.files import read_text
+from ....host.files import MAX_TEXT_BYTES, read_text
+from ....host.includes import describe_unsafe_config
 from ....host.process import Run
+from ....host.trust import describe_unsafe_files
 from ..daemon import try_start
 from ..file_set import File, read_path, write_path
 from ..ports import Listener, find_free_port
@@ -47,13 +49,18 @@ class Sandbox:
         self._original, self._copy = layout["config_dir"], f"{directory}/conf"
         self._listen_count = 0
         for parent, directories, names in os.walk(self._original):
-            os.makedirs(self._to_sandbox_paths(parent), exist_ok=True)
+            os.makedirs(self._to_sandbox_paths(parent), 0o700, exist_ok=True)
             for path in (os.path.join(parent, name) for name in directories + names):
-                if os.path.isfile(path):
+                if (
+                    os.path.isfile(path)
+                    and os.path.getsize(path) <= MAX_TEXT_BYTES
+                    and not describe_unsafe_files([path])
+                ):
                     # A link is copied as a file, because its target may have a Listen.
                     target = os.path.realpath(path)
                     self._write_copy(path, files[target] if target in files else File(read_path(target)))
-                elif os.path.islink(path):
+                elif os.path.islink(path) or os.path.isfile(path):
+                    # A copy of another account's file would look like one of root's.
                     os.symlink(os.path.realpath(path), self._to_sandbox_paths(path))
         for path, file in files.items():
             self._write_copy(path, file)
@@ -69,7 +76,7 @@ class Sandbox:
         copy = self._to_sandbox_paths(path)
         write_path(copy, file.text if file.target else None)
         if file.content is not None:
-            os.makedirs(os.path.dirname(copy), exist_ok=True)
+            os.makedirs(os.path.dirname(copy), 0o700, exist_ok=True)
             # Not atomic: nothing reads the copy yet, and there are hundreds of files.
             with open(copy, "w", encoding="utf-8", errors="surrogateescape") as stream:
                 stream.write(_LISTEN.sub(self._replace_listen, _UNSHARED.sub("", self._to_sandbox_paths(file.content))))
@@ -91,6 +98,16 @@ class Sandbox:
 
     def _summarize_log(self, log: str) -> str:
         return " ".join(find_log_errors(log)[:4]).replace(self._copy, self._original)[:900]
+
+    def describe_unsafe_files(self) -> str:
+        """Return why root must not start Apache with these files, or ''."""
+        layout = self._layout
+        return (
+            describe_unsafe_files([layout["binary"], layout["data_dir"]])
+            or describe_unsafe_config(layout["main_file"], self._original, {})
+            # The new files may include more.
+            or describe_unsafe_config(self._to_sandbox_paths(layout["main_file"]), self._copy, {})
+        )
 
     def check_syntax(self) -> tuple[list[Listener], str]:
         """Return each ``Listen`` that is in force, and Apache's error, or ''."""

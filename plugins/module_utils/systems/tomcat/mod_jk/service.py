@@ -16,6 +16,7 @@ from ....host import systemd
 from ....host.files import hash_file, read_text
 from ....host.listeners import read_tcp_listeners
 from ....host.process import HostError, Run, poll
+from ....host.trust import format_refusal
 from ....pipeline.errors import suggest
 from ....pipeline.templates import add_header, format_mark, locate_error, mask_secrets
 from ....pipeline.types import Unmet
@@ -25,7 +26,7 @@ from ..file_set import File, FileSet, write_path
 from ..types import ApacheAction
 from . import drains, status
 from .parser import parse_live_files, parse_rendered
-from .sandbox import find_log_errors, open_sandbox
+from .sandbox import Sandbox, find_log_errors, open_sandbox
 from .types import BalancerConfig
 
 
@@ -46,10 +47,7 @@ class Apache:
         files = self._collect_files()
         if self.is_installed:
             with open_sandbox(run, self._layout, files) as sandbox:
-                self._listeners, error = sandbox.check_syntax()
-            self.errors += (
-                [self._prefix_location(f"Apache does not accept its configuration: {error}")] if error else []
-            )
+                self._check_syntax(sandbox)
         listen_lines = self._add_listeners()
         self._revision = self._compute_revision(listen_lines) + revision_suffix
         files[self._layout["generated_file"]] = File(self._format_generated_file(listen_lines))
@@ -60,6 +58,14 @@ class Apache:
         """The secrets of the rendered workers and of those on the node."""
         workers = [*self.parsed.workers.workers.values(), *self._live.workers.workers.values()]
         return [worker.directives["secret"] for worker in workers if "secret" in worker.directives]
+
+    def _check_syntax(self, sandbox: Sandbox) -> None:
+        if reason := sandbox.describe_unsafe_files():
+            self.errors.append(format_refusal("Apache loads its files", reason))
+            return
+        self._listeners, error = sandbox.check_syntax()
+        if error:
+            self.errors.append(self._prefix_location(f"Apache does not accept its configuration: {error}"))
 
     def _prefix_location(self, message: str) -> str:
         rendered = self._rendered

@@ -11,7 +11,7 @@ from collections.abc import Callable, Sequence
 from typing import NamedTuple, Optional
 from urllib.parse import quote, urljoin, urlsplit
 
-from ..ajp import AjpError, Response
+from ..ajp import MAX_BODY_BYTES, AjpError, Response
 from ..ports import format_endpoint
 
 #: Requests a page from a worker, with a session id or with ''.
@@ -119,7 +119,9 @@ def fetch(url: str, host: str = "", cookie: str = "") -> Response:
             connection.request("GET", path, headers=headers)
             with connection.getresponse() as response:
                 cookies = tuple(response.headers.get_all("Set-Cookie") or ())
-                return Response(response.status, cookies, response.read(), response.headers.get("Location", ""))
+                return Response(
+                    response.status, cookies, response.read(MAX_BODY_BYTES), response.headers.get("Location", "")
+                )
         except http.client.HTTPException as error:
             raise OSError(repr(error)) from None
 

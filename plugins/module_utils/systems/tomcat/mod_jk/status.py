@@ -72,7 +72,7 @@ def send_command(url: str, command: str, **arguments: object) -> str:
     opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
     try:
         with opener.open(f"{url}?{urlencode({'cmd': command, 'mime': 'prop', **arguments})}", timeout=10) as response:
-            return str(response.read().decode("utf-8", "replace"))
+            return str(response.read(ajp.MAX_BODY_BYTES).decode("utf-8", "replace"))
     except urllib.error.HTTPError as error:
         error.close()
         raise
