@@ -56,6 +56,7 @@ build_ignore:
   - molecule
   # everything under tests/ except tests/sanity and tests/config.yml; patterns cannot say "except"
   - tests/[!sc]*
+  - tests/security
   - tests/simulation
   - tests/soak
   - tests/conftest.py
