@@ -186,7 +186,7 @@ def test_a_textfile_that_cannot_be_written_is_reported_and_leaves_the_old_one(
     path = tmp_path / "heartbeat.prom"
     path.write_text("old\n")
 
-    def full(_source: str, _target: str) -> None:
+    def full(_source: str, _target: str, **_directories: int) -> None:
         raise OSError(28, "No space left on device")
 
     monkeypatch.setattr(command.os, "replace", full)

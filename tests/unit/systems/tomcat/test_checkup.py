@@ -93,7 +93,7 @@ def _no_network(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(
         ajp, "find_unreachable_ports", lambda ports, _s: {name: "refused" for name in ports if ports[name][1] == 9}
     )
-    monkeypatch.setattr(ajp, "get_status", lambda *_arguments: 200)
+    monkeypatch.setattr(ajp, "get_status", lambda *_arguments, **_options: 200)
     monkeypatch.setattr(export, "read_environment", lambda _pid: {"DATABASE": "Zq7xdb", "HOME": "/"})
 
 

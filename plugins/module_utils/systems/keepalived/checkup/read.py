@@ -109,7 +109,7 @@ def describe_member(node: Node, document: Document, path: str) -> Member[Details
 def _read_member(node: Node, process: Process) -> Member[Details]:
     options = parse_options(process.arguments, f"{DEFAULT_CONFIG_DIR}/keepalived.conf")
     path = options.config_file
-    binary = read_program(process.pid) or shutil.which("keepalived") or "/usr/sbin/keepalived"
+    binary = read_program(process.pid) or shutil.which("keepalived") or "keepalived"
     document = parse_config(read_text(path), path, options.config_id, read_matching_files)
     member = describe_member(node, document, path)
     member.pid, member.units, details = process.pid, [process.unit] if process.unit else [], member.details
