@@ -39,6 +39,14 @@ def find_clusters(
     return clusters
 
 
+def limit_keys(keys: Sequence[str], user: str, *, is_proven: bool) -> list[str]:
+    """Return ``Member.keys`` for ids that any user can claim. ``is_proven``: root or a system unit runs the member.
+
+    Without that, they connect it only with members of the same user.
+    """
+    return [*(keys if is_proven else ()), *(f"{key} of {user}" for key in keys)]
+
+
 @functools.cache
 def is_loopback(address: str) -> bool:
     """Return whether only the host itself can be reached at an address."""

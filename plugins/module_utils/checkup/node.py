@@ -11,11 +11,11 @@ import time
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from functools import cached_property
-from typing import Optional, TypeVar
+from typing import Optional, TypeVar, Union
 
 from ..host.accounts import ROOT, run_as
 from ..host.limits import limit_memory, limit_time
-from ..host.listeners import Listener, read_listeners
+from ..host.listeners import Listener, is_listening_at, read_listeners
 from ..host.network import Interfaces, read_interfaces
 from ..host.peers import is_unit_process
 from ..host.process import HostError, Run
@@ -93,6 +93,17 @@ class Node:
         if process.is_root or not process.pid:
             return True
         return is_unit_process(run_as(self.run, ROOT), process)
+
+    def list_endpoints(self, pid: int) -> list[str]:
+        """Return each ADDRESS:PORT at which a TCP client reaches a process."""
+        addresses = [entry["address"] for entries in self.interfaces.values() for entry in entries]
+        return [
+            f"{address}:{listener['port']}"
+            for listener in self.listeners
+            if pid in listener["pids"] and listener["protocol"] == "tcp"
+            for address in addresses
+            if is_listening_at(listener, address)
+        ]
 
     def leave_out(self, process: Process, reason: str) -> None:
         """Report a process as not checked. Process 0 stands for a unit that is stopped."""

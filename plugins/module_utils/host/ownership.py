@@ -43,6 +43,16 @@ def set_owner(path: str, owner: Id = None, group: Id = None, mode: Optional[int]
             os.close(entry)
 
 
+def set_link_owner(directory: int, name: str, uid: int, gid: int) -> None:
+    """Change a symbolic link itself, and nothing that has taken its name. Raises OSError."""
+    entry = os.open(name, os.O_PATH | os.O_NOFOLLOW, dir_fd=directory)
+    try:
+        if stat.S_ISLNK(os.fstat(entry).st_mode):
+            _change(entry, (uid, gid), None)
+    finally:
+        os.close(entry)
+
+
 def give_tree(path: str, owner: Id, group: Id = None) -> None:
     """Give a directory and its content to an account. Links and mounts stay as they are. Raises as ``set_owner``."""
     with open_directory(path) as directory:
@@ -51,7 +61,10 @@ def give_tree(path: str, owner: Id, group: Id = None) -> None:
 
 def _give_directory(directory: int, ids: tuple[int, int]) -> None:
     for name in os.listdir(f"/proc/self/fd/{directory}"):
-        entry = os.open(name, os.O_PATH | os.O_NOFOLLOW, dir_fd=directory)
+        try:
+            entry = os.open(name, os.O_PATH | os.O_NOFOLLOW, dir_fd=directory)
+        except FileNotFoundError:
+            continue  # A server that runs has just renamed it.
         try:
             if read_mount_id(entry) != read_mount_id(directory):
                 continue

@@ -71,12 +71,12 @@ def check_local_peer(connection: socket.socket, uids: Collection[int]) -> None:
 
 def list_listening_uids(address: str, port: int) -> set[int]:
     """Return the users whose sockets can get a TCP connection to an address of this node. Source: proc_net(5)."""
-    uids = set()
-    for table in ("/proc/net/tcp", "/proc/net/tcp6"):
-        for host, number, uid in _read_listening(table):
-            if number == port and (host in (address, "::") or (host == "0.0.0.0" and ":" not in address)):
-                uids.add(uid)
-    return uids
+    sockets = [*_read_listening("/proc/net/tcp"), *_read_listening("/proc/net/tcp6")]
+    # In the order in which the kernel chooses. So a user's socket for IPv6 does not lock a server on IPv4 out.
+    for bound in (address, "::") if ":" in address else (address, "0.0.0.0", "::"):
+        if uids := {uid for host, number, uid in sockets if (host, number) == (bound, port)}:
+            return uids
+    return set()
 
 
 def _read_listening(table: str) -> list[tuple[str, int, int]]:
