@@ -22,6 +22,10 @@ options:
     description: Name of the systemd unit of the node, without C(.service).
     type: str
     default: elasticsearch
+  service_user:
+    description: The account of the node. One that was started by hand gets the password only if it runs as this user.
+    type: str
+    default: elasticsearch
 notes:
   - Runs as root on a node of the cluster. It finds address, port and TLS settings in the files of that node.
 """

@@ -9,6 +9,7 @@
     user: "{{ elasticsearch_user }}"
     password: "{{ elasticsearch_password }}"
     service_name: "{{ elasticsearch_service_name }}"
+    service_user: "{{ elasticsearch_service_user }}"
     expect: outside
     fail_on_problems: true
 

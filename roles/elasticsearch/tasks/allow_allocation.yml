@@ -7,5 +7,6 @@
     user: "{{ elasticsearch_user }}"
     password: "{{ elasticsearch_password }}"
     service_name: "{{ elasticsearch_service_name }}"
+    service_user: "{{ elasticsearch_service_user }}"
     state: open
   when: inventory_hostname == __elasticsearch_plan.details.first

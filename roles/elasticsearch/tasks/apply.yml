@@ -36,6 +36,7 @@
         user: "{{ elasticsearch_user }}"
         password: "{{ elasticsearch_password }}"
         service_name: "{{ elasticsearch_service_name }}"
+        service_user: "{{ elasticsearch_service_user }}"
         expect: joined
         wait: "{{ elasticsearch_settle_timeout }}"
         fail_on_problems: true
@@ -53,6 +54,7 @@
         user: "{{ elasticsearch_user }}"
         password: "{{ elasticsearch_password }}"
         service_name: "{{ hostvars[__elasticsearch_plan.details.via[inventory_hostname]].__elasticsearch_state.service_name }}"
+        service_user: "{{ hostvars[__elasticsearch_plan.details.via[inventory_hostname]].__elasticsearch_params.params.service_user }}"
         state: open
       delegate_to: "{{ __elasticsearch_plan.details.via[inventory_hostname] }}"
       register: __elasticsearch_allocation

@@ -8,6 +8,7 @@
     user: "{{ elasticsearch_user }}"
     password: "{{ elasticsearch_password }}"
     service_name: "{{ hostvars[__elasticsearch_plan.details.via[inventory_hostname]].__elasticsearch_state.service_name }}"
+    service_user: "{{ hostvars[__elasticsearch_plan.details.via[inventory_hostname]].__elasticsearch_params.params.service_user }}"
     expect: stoppable
     gate: "{{ cluster_turn.gate }}"
     wait: "{{ elasticsearch_settle_timeout }}"
@@ -20,5 +21,6 @@
     user: "{{ elasticsearch_user }}"
     password: "{{ elasticsearch_password }}"
     service_name: "{{ hostvars[__elasticsearch_plan.details.via[inventory_hostname]].__elasticsearch_state.service_name }}"
+    service_user: "{{ hostvars[__elasticsearch_plan.details.via[inventory_hostname]].__elasticsearch_params.params.service_user }}"
     state: limited
   delegate_to: "{{ __elasticsearch_plan.details.via[inventory_hostname] }}"

@@ -7,6 +7,7 @@
     user: "{{ elasticsearch_user }}"
     password: "{{ elasticsearch_password }}"
     service_name: "{{ elasticsearch_service_name }}"
+    service_user: "{{ elasticsearch_service_user }}"
     state: drained
     names: "{{ __elasticsearch_plan.details.leaving }}"
     voters: "{{ __elasticsearch_plan.details.leaving_voters }}"
@@ -31,6 +32,7 @@
     user: "{{ elasticsearch_user }}"
     password: "{{ elasticsearch_password }}"
     service_name: "{{ elasticsearch_service_name }}"
+    service_user: "{{ elasticsearch_service_user }}"
     state: gone
     names: "{{ __elasticsearch_plan.details.leaving }}"
     voters: "{{ __elasticsearch_plan.details.leaving_voters }}"

@@ -7,6 +7,7 @@
     user: "{{ elasticsearch_user }}"
     password: "{{ elasticsearch_password }}"
     service_name: "{{ elasticsearch_service_name }}"
+    service_user: "{{ elasticsearch_service_user }}"
     state: "{{ __elasticsearch_plan.details.state }}"
     names: "{{ __elasticsearch_plan.details.names }}"
     voters: "{{ __elasticsearch_plan.details.voters }}"

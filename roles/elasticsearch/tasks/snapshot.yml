@@ -7,6 +7,7 @@
     user: "{{ elasticsearch_user }}"
     password: "{{ elasticsearch_password }}"
     service_name: "{{ elasticsearch_service_name }}"
+    service_user: "{{ elasticsearch_service_user }}"
     state: "{{ __elasticsearch_plan.details.state }}"
     repository: "{{ __elasticsearch_plan.details.repository }}"
     name: "{{ __elasticsearch_plan.details.name }}"

@@ -7,6 +7,7 @@
     user: "{{ elasticsearch_user }}"
     password: "{{ elasticsearch_password }}"
     service_name: "{{ elasticsearch_service_name }}"
+    service_user: "{{ elasticsearch_service_user }}"
     state: open
 
 - name: Wait until the shards have their copies again
@@ -14,6 +15,7 @@
     user: "{{ elasticsearch_user }}"
     password: "{{ elasticsearch_password }}"
     service_name: "{{ elasticsearch_service_name }}"
+    service_user: "{{ elasticsearch_service_user }}"
     expect: no_worse
     gate:
       known: "{{ __elasticsearch_before.unassigned | map(attribute='shard') | list }}"

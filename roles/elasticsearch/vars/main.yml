@@ -18,4 +18,5 @@ __elasticsearch_login:
   user: "{{ elasticsearch_user }}"
   password: "{{ elasticsearch_password }}"
   service_name: "{{ elasticsearch_service_name }}"
+  service_user: "{{ elasticsearch_service_user }}"
 __elasticsearch_config: "{{ __elasticsearch_render.config }}"

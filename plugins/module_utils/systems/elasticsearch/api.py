@@ -15,8 +15,17 @@ from dataclasses import dataclass
 from typing import Any, Optional
 from urllib.parse import urlencode
 
+from ...host.accounts import ROOT, Account
+from ...host.copies import pin_file
+from ...host.limits import limit_time
+from ...host.peers import check_local_peer
+from ...host.process import HostError
+
 #: ssl.VERIFY_X509_PARTIAL_CHAIN of Python 3.10. The CA file may have only an intermediate CA, as for the server.
 _PARTIAL_CHAIN = 0x80000
+#: for one answer, so that a server cannot answer for ever
+MAX_ANSWER_BYTES = 256 << 20
+MAX_ANSWER_SECONDS = 60
 
 
 class Unreachable(OSError):
@@ -46,6 +55,8 @@ class Credentials:
     ca_file: str = ""
     user: str = ""
     password: str = ""
+    #: Who runs the node. It has named the CA file, and no other user's port gets a request with a login.
+    account: Account = ROOT
 
 
 class Client:
@@ -71,7 +82,8 @@ class Client:
         elif not ca_file:
             context.load_default_certs()
         elif os.path.isfile(ca_file):
-            context.load_verify_locations(ca_file)
+            with pin_file(ca_file, self.credentials.account) as pinned:
+                context.load_verify_locations(pinned)
         else:
             raise Untrusted(f"the CA file {ca_file} does not exist")
         return http.client.HTTPSConnection(self.host, self.port, timeout=timeout_s, context=context)
@@ -100,21 +112,37 @@ class Client:
             login = base64.b64encode(f"{credentials.user}:{credentials.password}".encode())
             headers["Authorization"] = f"Basic {login.decode()}"
         try:
-            with contextlib.closing(self._connect(10 + extra_timeout_s)) as connection:
+            limit = limit_time(MAX_ANSWER_SECONDS + extra_timeout_s, "its answer does not end")
+            with limit, contextlib.closing(self._connect(10 + extra_timeout_s)) as connection:
+                connection.connect()
+                if credentials.password:
+                    # For each call: the node may have stopped since the last one.
+                    check_local_peer(connection.sock, [os.getuid(), credentials.account.uid])
                 target = path + (f"?{urlencode(query)}" if query else "")
                 connection.request(method, target, None if body is None else json.dumps(body), headers)
                 response = connection.getresponse()
-                status, text = response.status, response.read().decode("utf-8", "replace")
+                status, text = response.status, _read_answer(response)
         except Untrusted:
             raise
         except ssl.SSLCertVerificationError as error:
             raise Untrusted(error.verify_message) from None
-        except (OSError, http.client.HTTPException) as error:
+        except (OSError, HostError, http.client.HTTPException) as error:
             raise Unreachable(f"{where}: {str(error) or type(error).__name__}") from None
         try:
             data = json.loads(text) if text else None
-        except ValueError:
+        except (ValueError, RecursionError):
             data = text
         if status >= 400:
             raise ApiError(where, status, data)
         return data
+
+
+def _read_answer(response: http.client.HTTPResponse) -> str:
+    content = bytearray()
+    while block := response.read(1 << 16):
+        content += block
+        if len(content) > MAX_ANSWER_BYTES:
+            raise OSError("its answer is too long")
+    if response.length:
+        raise OSError("its answer is not complete")
+    return content.decode("utf-8", "replace")

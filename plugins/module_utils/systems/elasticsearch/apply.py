@@ -6,7 +6,6 @@ from __future__ import annotations
 
 import json
 import os
-import shutil
 import time
 from collections.abc import Mapping
 from dataclasses import replace
@@ -14,7 +13,11 @@ from pathlib import Path
 from typing import TypedDict
 
 from ...host import systemd
-from ...host.files import read_text, write_atomically
+from ...host.copies import copy_file, copy_tree
+from ...host.deletion import remove_file, remove_tree
+from ...host.files import read_bytes, read_text, write_atomically
+from ...host.ownership import set_owner
+from ...host.paths import make_directories, open_directory
 from ...host.process import poll
 from ...host.process_unit import attach_process
 from ...pipeline.errors import ValidationError
@@ -63,9 +66,8 @@ def _set_permissions(service: Service, config_dir: str) -> None:
     They are sticky: the node can put its keystore there, and cannot replace what root has written.
     """
     for directory in (config_dir, f"{config_dir}/jvm.options.d"):
-        os.makedirs(directory, exist_ok=True)
-        shutil.chown(directory, "root", service.service_group)
-        os.chmod(directory, 0o3770)
+        make_directories(directory)
+        set_owner(directory, "root", service.service_group, 0o3770)
     store = Path(config_dir, keystore.FILE)
     if store.is_symlink():
         # the node's user could make root copy any file for it
@@ -73,7 +75,7 @@ def _set_permissions(service: Service, config_dir: str) -> None:
             f"{keystore.FILE} is a symbolic link. Put the file itself into the directory of the configuration"
         )
     if store.exists():
-        _write_file(service, str(store), store.read_bytes())
+        _write_file(service, str(store), read_bytes(str(store)))
 
 
 def _describe_problems(node: Node, wait_s: float = 0) -> str:
@@ -86,7 +88,7 @@ def stage_files(node: Node, config: Config) -> None:
     staging = node.service.staging_dir
     if not _describe_problems(node):
         # Its present files work, so a rollback has to restore these.
-        shutil.rmtree(node.service.backup_dir, ignore_errors=True)
+        remove_tree(node.service.backup_dir)
     for path, source in config["sources"].items():
         if os.path.exists(path) and (
             errors := install.check_checksum(path, source["checksum"], source.get("file", path))
@@ -95,8 +97,10 @@ def stage_files(node: Node, config: Config) -> None:
             raise ValidationError(*errors)
     staged_dir = disk.make_empty_dir(f"{disk.make_empty_dir(staging)}/config")
     home = install.unpack_program(node, config, f"{staging}/package")
-    for directory in dict.fromkeys(filter(os.path.isdir, (node.config_dir, config["config_dir"]))):
-        node.run_checked("cp", "-a", f"{directory}/.", staged_dir)
+    set_owner(staged_dir, mode=0o700)
+    # Of two files with one name, the first stays.
+    for directory in dict.fromkeys(filter(os.path.isdir, (config["config_dir"], node.config_dir))):
+        copy_tree(directory, staged_dir)
     _set_permissions(node.service, staged_dir)
     for name in _VENDOR_FILES:
         if text := read_text(f"{staging}/package/etc/elasticsearch/{name}"):
@@ -108,9 +112,7 @@ def stage_files(node: Node, config: Config) -> None:
     changed_secrets = {
         name: config["keystore"][name] for name in keystore.find_changed_secrets(node, config["keystore"])
     }
-    keystore.write_secrets(
-        node, keystore.build_command(staging, staged_dir, config["java_home"], "keystore"), changed_secrets
-    )
+    keystore.write_secrets(node, staging, staged_dir, config["java_home"], changed_secrets)
 
 
 def run_test_node(node: Node, config: Config) -> None:
@@ -120,8 +122,9 @@ def run_test_node(node: Node, config: Config) -> None:
     """
     staging = node.service.staging_dir
     work, home, started = disk.make_empty_dir(f"{staging}/test"), config["home"], time.time()
-    node.run_checked("cp", "-a", f"{staging}/config", work)
-    shutil.chown(disk.make_empty_dir(f"{work}/logs"), node.service.service_user, node.service.service_group)
+    _set_permissions(node.service, f"{work}/config")
+    copy_tree(f"{staging}/config", f"{work}/config")
+    set_owner(disk.make_empty_dir(f"{work}/logs"), node.service.service_user, node.service.service_group)
     isolated = settings.isolate_settings(config["settings"])
     _write_file(node.service, f"{work}/config/elasticsearch.yml", settings.format_settings(isolated).encode())
     binds = [
@@ -181,15 +184,17 @@ def back_up_and_stop(node: Node) -> None:
             former_unit = process["unit"]
             record_predecessors(node.run, "elasticsearch", [former_unit])
     if node.settings and read_version(node.home) and not os.path.exists(f"{backup}/node.json"):
-        os.chmod(disk.make_empty_dir(backup), 0o700)
+        set_owner(disk.make_empty_dir(backup), mode=0o700)
         existing_paths = list(filter(os.path.exists, _list_managed_paths(node.service, node.config_dir)))
-        node.run_checked("cp", "-aH", *existing_paths, f"{node.home}/plugins", backup)
+        for path in existing_paths:
+            copy_file(path, f"{backup}/{os.path.basename(path)}")
+        copy_tree(f"{node.home}/plugins", f"{backup}/plugins")
         locations = {"home": node.home, "config_dir": node.config_dir, "data_dir": node.data_dirs, "unit": former_unit}
         _write_file(
             node.service, f"{backup}/node.json", json.dumps({**locations, "version": read_version(node.home)}).encode()
         )
         for path in existing_paths if ROLE_MARK not in node.unit_text else ():
-            node.run_checked("cp", "-aH", path, path + time.strftime(".%Y-%m-%d@%H:%M:%S~"))
+            copy_file(path, path + time.strftime(".%Y-%m-%d@%H:%M:%S~"))
     if process:
         node.run_checked("systemctl", "stop", process["unit"])
     if replace(node, server=None).unit["ActiveState"] != "inactive":
@@ -211,14 +216,13 @@ def install_files(node: Node, config: Config, arguments: str, is_wiped: bool) ->
         if is_wiped
         else ()
     ):
-        disk.wipe_data(directory)
+        disk.wipe_data(directory, node.service.account)
     files = {path: text.encode() for path, text in list_desired_files(config).items()}
     if config["keystore"] and os.path.exists(f"{staging}/config/{keystore.FILE}"):
-        files[f"{config_dir}/{keystore.FILE}"] = Path(staging, "config", keystore.FILE).read_bytes()
+        files[f"{config_dir}/{keystore.FILE}"] = read_bytes(f"{staging}/config/{keystore.FILE}")
     # what plugins have brought, and what a previous directory of the configuration had
-    copy = 'tar -C "$0" -c . | tar -C "$1" -x --skip-old-files'
-    os.makedirs(config_dir, exist_ok=True)
-    node.run_checked("sh", "-c", copy, f"{staging}/config", config_dir)
+    _set_permissions(node.service, config_dir)
+    copy_tree(f"{staging}/config", config_dir)
     os.makedirs(node.service.runtime_dir, exist_ok=True)
     Path(node.service.arguments_file).write_text(f"ELASTICSEARCH_FORMING={arguments}\n", encoding="utf-8")
     _replace_files(node, config, files, staging, data_dirs)
@@ -231,16 +235,20 @@ def _replace_files(
     """Give a stopped node these files and the plugins of ``source_dir``, and move its data to ``target``."""
     _set_permissions(node.service, target["config_dir"])
     os.makedirs(node.service.unit_dir, exist_ok=True)
-    node.run_checked("find", f"{target['home']}/plugins/", "-mindepth", "1", "-delete")
-    node.run_checked("cp", "-a", f"{source_dir}/plugins/.", f"{target['home']}/plugins")
+    plugins = f"{target['home']}/plugins"
+    with open_directory(plugins) as directory:
+        names = os.listdir(directory)
+    for name in names:
+        remove_tree(f"{plugins}/{name}")
+    copy_tree(f"{source_dir}/plugins", plugins)
     moves = disk.plan_moves(data_dirs, target["data_dir"])[0]
     if errors := disk.check_moves(moves, node.run):
         raise ValidationError(*errors)
-    with disk.move_data(moves, node.run_checked):
+    with disk.move_data(moves, node.run_checked, node.service.account):
         for path, data in files.items():
             _write_file(node.service, path, data)
         node.run_checked("systemctl", "daemon-reload")
-    install.restore_selinux_labels(node, target["config_dir"], f"{target['home']}/plugins")
+    install.restore_selinux_labels(node, target["config_dir"], plugins)
 
 
 def restore_files(node: Node, wait_s: float) -> str:
@@ -266,7 +274,7 @@ def restore_files(node: Node, wait_s: float) -> str:
         path: Path(backup, os.path.basename(path)) for path in _list_managed_paths(node.service, previous["config_dir"])
     }
     for path in (path for path, copy in backup_by_path.items() if not copy.exists()):
-        Path(path).unlink(missing_ok=True)
+        remove_file(path)
     files = {path: copy.read_bytes() for path, copy in backup_by_path.items() if copy.exists()}
     _replace_files(node, previous, files, backup, node.data_dirs)
     node = locate_node(replace(node), previous["config_dir"])
@@ -285,13 +293,13 @@ def write_http_ca(node: Node, config: Config) -> None:
     if text := pkcs12.read_http_ca(node, config):
         _write_file(node.service, path, text.encode())
     else:
-        Path(path).unlink(missing_ok=True)
+        remove_file(path)
 
 
 def finish_change(node: Node) -> None:
     """Remove the staged files, backup and downloads. Record that the node has joined a cluster, if it has."""
     for directory in (node.service.staging_dir, node.service.backup_dir, node.service.download_dir):
-        shutil.rmtree(directory, ignore_errors=True)
+        remove_tree(directory)
     Path(node.service.arguments_file).unlink(missing_ok=True)
     if not _describe_problems(node):
         os.makedirs(node.service.work_dir, exist_ok=True)

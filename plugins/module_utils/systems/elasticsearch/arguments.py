@@ -21,6 +21,7 @@ LOGIN = {
     "user": {"type": "str", "default": "elastic"},
     "password": {"type": "str", "no_log": True},
     "service_name": {"type": "str", "default": Service.service_name},
+    "service_user": {"type": "str", "default": Service.service_user},
 }
 
 

@@ -14,6 +14,7 @@ import tempfile
 from collections.abc import Iterable
 from pathlib import Path
 
+from ...host.deletion import remove_tree
 from ...host.files import read_text
 from ...pipeline.errors import ValidationError
 
@@ -124,7 +125,7 @@ def rotate_certificate(directory: str, cluster: str, name: str, names: Iterable[
     elif stage == "drop_ca" and (next_dir / "ca.crt").exists():
         shutil.copy(next_dir / "ca.key", directory)
         (next_dir / "ca.crt").replace(bundle)
-        shutil.rmtree(next_dir)
+        remove_tree(str(next_dir))
     with tempfile.TemporaryDirectory(dir=directory, prefix=".") as work:
         for file in ("ca.crt", "ca.key"):
             shutil.copy(Path(next_dir if stage == "switch_ca" else directory, file), work)

@@ -17,6 +17,11 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 
+from ...host.accounts import ROOT, Account, acting_as
+from ...host.deletion import describe_mount_point, remove_tree
+from ...host.files import read_bytes
+from ...host.mounts import list_mount_points
+from ...host.paths import make_directories
 from ...pipeline.errors import ValidationError
 from .types import Identity
 
@@ -25,6 +30,7 @@ _DATA_ENTRIES = ("nodes", "_state", "indices", "snapshot_cache", "node.lock")
 #: a copy that is not complete yet, or an original that is no longer needed
 _PART = ".steadfast-part"
 UNKNOWN = "unknown"
+_MAX_COMMIT_BYTES = 1 << 20
 
 
 def read_commit(data: bytes) -> Identity:
@@ -64,8 +70,8 @@ def read_identities(directories: Iterable[str]) -> dict[str, Identity]:
         commits = [read_commit(b"")]
         for path in _glob_data_dir(directory, "_state/segments_*"):
             # a running node may just have replaced it
-            with contextlib.suppress(FileNotFoundError):
-                commits.append(read_commit(Path(path).read_bytes()))
+            with contextlib.suppress(OSError):
+                commits.append(read_commit(read_bytes(path, _MAX_COMMIT_BYTES)))
         by_directory[directory] = max(commits, key=lambda commit: int(commit["accepted"]))
     return by_directory
 
@@ -109,6 +115,7 @@ def check_moves(moves: Mapping[str, str], run: Callable[..., tuple[int, str, str
         for entry in _list_data_entries(source)
         if Path(target).is_relative_to(entry)
     ]
+    errors += [error for source in moves for error in check_mount_points(source)]
     for target in sorted(set(moves.values())):
         sources = [directory for directory in moves if moves[directory] == target]
         parent = next(path for path in (Path(target), *Path(target).parents) if path.exists())
@@ -137,25 +144,31 @@ def check_moves(moves: Mapping[str, str], run: Callable[..., tuple[int, str, str
 
 
 @contextlib.contextmanager
-def move_data(moves: Mapping[str, str], run_checked: Callable[..., str]) -> Iterator[None]:
-    """Move the data of a stopped node. The body writes the configuration; until then the old data is untouched."""
+def move_data(moves: Mapping[str, str], run_checked: Callable[..., str], account: Account) -> Iterator[None]:
+    """Move the data of a stopped node. The body writes the configuration; until then the old data is untouched.
+
+    The account owns these directories, and may have named them. So only its rights are used.
+    """
     parts = {source: f"{target}/{_PART}/{index}" for index, (source, target) in enumerate(moves.items())}
     try:
         for source, part in parts.items():
             try:
-                run_checked("cp", "-a", "--link", *_list_data_entries(source), make_empty_dir(part))
+                run_checked(
+                    "cp", "-a", "--link", *_list_data_entries(source), make_empty_dir(part, account), account=account
+                )
             except ValidationError:
                 # another file system
-                run_checked("cp", "-a", *_list_data_entries(source), make_empty_dir(part))
-            run_checked("sync", "--file-system", part)
-        for source, part in parts.items():
-            _merge_directories(part, moves[source])
+                run_checked("cp", "-a", *_list_data_entries(source), make_empty_dir(part, account), account=account)
+            run_checked("sync", "--file-system", part, account=account)
+        with acting_as(account):
+            for source, part in parts.items():
+                _merge_directories(part, moves[source])
     finally:
         for target in moves.values():
-            shutil.rmtree(f"{target}/{_PART}", ignore_errors=True)
+            remove_tree(f"{target}/{_PART}")
     yield
     for source in moves:
-        wipe_data(source)
+        wipe_data(source, account)
 
 
 def _merge_directories(source: str, target: str) -> None:
@@ -170,16 +183,29 @@ def _merge_directories(source: str, target: str) -> None:
             _merge_directories(f"{source}/{name}", f"{target}/{name}")
 
 
-def wipe_data(directory: str) -> None:
+def check_mount_points(directory: str) -> list[str]:
+    """Return why the data in a directory cannot be removed."""
+    return [
+        describe_mount_point(entry, mount_point)
+        for entry in _list_data_entries(directory)
+        for mount_point in list_mount_points(entry)
+    ]
+
+
+def wipe_data(directory: str, account: Account) -> None:
     """Remove the data. It is renamed first, so that an interruption does not leave half of it in place."""
-    part = make_empty_dir(f"{directory}/{_PART}")
-    for entry in _list_data_entries(directory):
-        shutil.move(entry, part)
-    shutil.rmtree(part)
+    if errors := check_mount_points(directory):
+        raise ValidationError(*errors)
+    part = make_empty_dir(f"{directory}/{_PART}", account)
+    with acting_as(account):
+        for entry in _list_data_entries(directory):
+            os.rename(entry, f"{part}/{os.path.basename(entry)}")
+    remove_tree(part)
 
 
-def make_empty_dir(directory: str) -> str:
-    """Make an empty directory, and return it."""
-    shutil.rmtree(directory, ignore_errors=True)
-    os.makedirs(directory)
+def make_empty_dir(directory: str, account: Account = ROOT) -> str:
+    """Make an empty directory with the rights of an account, and return it. Raises OSError."""
+    remove_tree(directory)
+    with acting_as(account):
+        make_directories(directory)
     return directory

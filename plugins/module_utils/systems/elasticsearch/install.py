@@ -7,14 +7,19 @@ from __future__ import annotations
 import glob
 import hashlib
 import os
+import re
 import shutil
-from pathlib import Path
 
-from ...host.files import read_text
+from ...host.accounts import Account
+from ...host.copies import copy_tree, rename_path
+from ...host.deletion import remove_tree
+from ...host.files import read_text, write_atomically
+from ...host.ownership import set_owner
+from ...host.paths import open_directory
 from ...pipeline.errors import ValidationError
 from .disk import make_empty_dir
 from .keystore import build_command
-from .local import PACKAGE_HOME, Node, read_version
+from .local import PACKAGE_HOME, Node, find_cause, read_version
 from .types import Config
 
 #: in the directory of a plugin that the role has installed: the version of the server, and the plugin's checksum
@@ -49,7 +54,12 @@ def unpack_program(node: Node, config: Config, scratch: str) -> str:
         return home
     if home != PACKAGE_HOME:
         unpacked = make_empty_dir(f"{home}.part")
-        node.run_checked("tar", "-xf", download, "--no-same-owner", "--strip-components=1", "-C", unpacked)
+        # The prefix may be the home of the node's account.
+        with open_directory(unpacked) as directory:
+            if os.fstat(directory).st_uid != os.getuid() or os.listdir(directory):
+                raise ValidationError(f"another user has replaced {unpacked}. Choose another elasticsearch_prefix")
+            options = ["--no-same-owner", "--strip-components=1", "-C", f"/proc/{os.getpid()}/fd/{directory}"]
+            node.run_checked("tar", "-xf", download, *options)
     else:
         unpacked, is_deb = make_empty_dir(scratch) + home, download.endswith(".deb")
         if download not in config["sources"]:
@@ -70,7 +80,7 @@ def unpack_program(node: Node, config: Config, scratch: str) -> str:
         )
     if home == PACKAGE_HOME:
         return unpacked
-    os.replace(unpacked, home)
+    rename_path(unpacked, home)
     restore_selinux_labels(node, home)
     return home
 
@@ -101,27 +111,54 @@ def list_plugin_changes(home: str, config: Config) -> tuple[list[str], list[str]
 
 
 def stage_plugins(node: Node, config: Config, program: str, stage: str) -> None:
-    """Fill ``stage``/plugins with the desired plugins. elasticsearch-plugin takes ``stage`` for its home."""
+    """Fill ``stage``/plugins with the desired plugins. The vendor's tools can take ``stage`` for their home."""
     missing, unwanted = list_plugin_changes(node.home, config)
     make_empty_dir(f"{stage}/plugins")
-    for path in glob.glob(f"{node.home}/plugins/*"):
-        if os.path.basename(path) not in missing + unwanted:
-            node.run_checked("cp", "-a", path, f"{stage}/plugins")
-    shutil.copytree(f"{program}/bin", f"{stage}/bin")
+    if os.path.isdir(f"{node.home}/plugins"):
+        copy_tree(f"{node.home}/plugins", f"{stage}/plugins")
+    for name in missing + unwanted:
+        remove_tree(f"{stage}/plugins/{name}")
+    _add_tools(program, stage)
+    if missing:
+        _install_plugins(node, config, program, stage, missing)
+
+
+def _add_tools(program: str, home: str) -> None:
+    copy_tree(f"{program}/bin", f"{home}/bin")
     for name in {"lib", "modules", "jdk"}.intersection(os.listdir(program)):
-        os.symlink(f"{program}/{name}", f"{stage}/{name}")
+        os.symlink(f"{program}/{name}", f"{home}/{name}")
     # In packages the tools read a file that may not be there yet, or that names the configuration in use.
-    node.run_checked(
-        "sed", "-Ei", r"s,^\s*source /etc/(default|sysconfig)/elasticsearch,:,", f"{stage}/bin/elasticsearch-env"
-    )
-    for name in missing:
+    script = read_text(f"{program}/bin/elasticsearch-env")
+    script = re.sub(r"(?m)^[ \t]*source /etc/(default|sysconfig)/elasticsearch", ":", script)
+    write_atomically(f"{home}/bin/elasticsearch-env", script.encode(), 0o755)
+
+
+def _install_plugins(node: Node, config: Config, program: str, stage: str, names: list[str]) -> None:
+    """The node's account may own the tool. So it runs it, in a home of its own, and root copies the result."""
+    account = node.service.account
+    home = make_empty_dir(f"{stage}/installer")
+    _add_tools(program, home)
+    for directory in ("plugins", "config"):
+        copy_tree(f"{stage}/{directory}", f"{home}/{directory}")
+    for directory in (f"{home}/bin", f"{home}/plugins", f"{home}/config", home):
+        set_owner(directory, account.uid, account.gid, 0o700)
+    # These have the proxy for the download.
+    variables = [f"{name}={os.environ[name]}" for name in ("ES_JAVA_OPTS", "CLI_JAVA_OPTS") if name in os.environ]
+    command = ["env", *variables, *build_command(account, home, f"{home}/config", config["java_home"], "plugin")]
+    for name in names:
         source = f"file://{node.service.download_dir}/{name}.zip" if config["plugins"][name] else name
-        node.run_checked(
-            *build_command(stage, f"{stage}/config", config["java_home"], "plugin"), "install", "--batch", source
-        )
-        if not os.path.isdir(f"{stage}/plugins/{name}"):
-            plugin_names = ", ".join(os.listdir(f"{stage}/plugins")) or "none"
+        code, output, error = node.run_as(account, [*command, "install", "--batch", source])
+        if code:
+            raise ValidationError(f"'elasticsearch-plugin install {source}' failed: {find_cause(error or output)}")
+        if not os.path.isdir(f"{home}/plugins/{name}"):
+            with open_directory(f"{home}/plugins") as plugins:
+                plugin_names = ", ".join(os.listdir(plugins)) or "none"
             raise ValidationError(
                 f"elasticsearch_plugins: {name} has another name, or is part of the server. Found: {plugin_names}"
             )
-        Path(stage, "plugins", name, _RECEIPT).write_text(f"{config['version']} {config['plugins'][name]}", "utf-8")
+        copy_tree(f"{home}/plugins/{name}", f"{stage}/plugins/{name}", Account(os.getuid(), os.getgid()))
+        write_atomically(
+            f"{stage}/plugins/{name}/{_RECEIPT}", f"{config['version']} {config['plugins'][name]}".encode()
+        )
+    # what the plugins have brought
+    copy_tree(f"{home}/config", f"{stage}/config")

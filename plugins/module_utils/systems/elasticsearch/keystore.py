@@ -7,16 +7,33 @@ from __future__ import annotations
 import os
 from collections.abc import Mapping
 
+from ...host.accounts import Account
+from ...host.paths import UnsafePathError
 from .local import Node
 
 FILE = "elasticsearch.keystore"
+#: A plugin may have to be downloaded.
+_TIMEOUT_S = {"keystore": 120, "plugin": 3600}
 
 
-def build_command(home: str, config_dir: str, java_home: str, name: str) -> list[str]:
-    """Return the command that runs the tool bin/elasticsearch-NAME with this configuration and Java."""
+def build_command(account: Account, home: str, config_dir: str, java_home: str, name: str) -> list[str]:
+    """Return the command with which an account runs bin/elasticsearch-NAME, with this configuration and Java.
+
+    Raises UnsafePathError for root. The tool loads scripts, libraries and settings that a node's account may own.
+    """
+    if account.uid == 0:
+        raise UnsafePathError(f"{home}/bin/elasticsearch-{name} is not run as root. Check elasticsearch_service_user")
     # before version 7.12 only JAVA_HOME counts
     java = [f"ES_JAVA_HOME={java_home}", f"JAVA_HOME={java_home}"]
-    return ["env", f"ES_PATH_CONF={config_dir}", *java, f"{home}/bin/elasticsearch-{name}"]
+    return [
+        "timeout",
+        "--signal=KILL",
+        str(_TIMEOUT_S[name]),
+        "env",
+        f"ES_PATH_CONF={config_dir}",
+        *java,
+        f"{home}/bin/elasticsearch-{name}",
+    ]
 
 
 def find_changed_secrets(node: Node, secrets: Mapping[str, str]) -> list[str]:
@@ -24,12 +41,15 @@ def find_changed_secrets(node: Node, secrets: Mapping[str, str]) -> list[str]:
 
     Before version 7.16 the tool shows no secret: then only names count.
     """
-    command = build_command(node.home, node.config_dir, node.get_variable("ES_JAVA_HOME"), "keystore")
-    has_keystore = secrets and os.path.exists(f"{node.config_dir}/{FILE}")
-    stored_names = node.run([*command, "list"])[1].splitlines() if has_keystore else []
+    account = node.account
+    # Before the first run, the account may not exist.
+    if not (secrets and account.uid and os.path.exists(f"{node.config_dir}/{FILE}")):
+        return [name for name, secret in secrets.items() if secret]
+    command = build_command(account, node.home, node.config_dir, node.get_variable("ES_JAVA_HOME"), "keystore")
+    stored_names = node.run_as(account, [*command, "list"])[1].splitlines()
 
     def has_other_value(name: str) -> bool:
-        code, output, _error = node.run([*command, "show", name])
+        code, output, _error = node.run_as(account, [*command, "show", name])
         return not code and not f"\n{output}".rstrip("\n").endswith(f"\n{secrets[name]}".rstrip("\n"))
 
     return [
@@ -39,9 +59,10 @@ def find_changed_secrets(node: Node, secrets: Mapping[str, str]) -> list[str]:
     ]
 
 
-def write_secrets(node: Node, command: list[str], secrets: Mapping[str, str]) -> None:
+def write_secrets(node: Node, home: str, config_dir: str, java_home: str, secrets: Mapping[str, str]) -> None:
     """Write these settings; an empty one is removed. The tool creates a missing keystore. Raises ValidationError."""
-    user, group = node.service.service_user, node.service.service_group
+    account = node.service.account
     for name, secret in secrets.items():
         words = ["add", "--stdin", "--force", name] if secret else ["remove", name]
-        node.run_checked("runuser", "-u", user, "-g", group, "--", *command, *words, data=secret or None, cwd="/")
+        command = build_command(account, home, config_dir, java_home, "keystore")
+        node.run_checked(*command, *words, account=account, data=secret or None)

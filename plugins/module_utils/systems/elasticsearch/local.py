@@ -6,9 +6,9 @@ from __future__ import annotations
 
 import contextlib
 import glob
+import grp
 import json
 import os
-import pwd
 import re
 import shlex
 import socket
@@ -18,10 +18,14 @@ from functools import cached_property
 
 from ...checkup.node import Node as Host
 from ...host import systemd
+from ...host.accounts import ROOT, Account, acting_as, build_command_as, find_account, find_unit_account
 from ...host.files import read_text
 from ...host.listeners import Listener, is_listening_at, read_tcp_listeners
+from ...host.paths import open_regular_file
+from ...host.trust import find_unsafe_part
 from ...pipeline.errors import ValidationError
 from .api import ApiError, Client, Credentials, Unreachable, Untrusted
+from .disk import read_identities
 from .found import Server, find_servers
 from .members import ANY_ADDRESS
 from .parser import parse_settings
@@ -40,7 +44,7 @@ _AUTO_CONFIGURED_CA = "certs/http_ca.crt"
 #: the API that describes the local node; it also answers without a master
 LOCAL_NODE = "/_nodes/_local/os"
 _PROPERTIES = (
-    "LoadState ActiveState MainPID UID User Group NRestarts UnitFileState FragmentPath Environment "
+    "LoadState ActiveState MainPID UID GID User Group NRestarts UnitFileState FragmentPath Environment "
     "ExecMainStartTimestamp"
 )
 _CAUSE = re.compile(r"Exception|Error|ERROR|check failure|Unrecognized|Failed (at|to)|not discovered")
@@ -66,6 +70,23 @@ class Service:
     def from_options(cls, options: ServiceOptions) -> Service:
         """Return the service that module arguments or checked variables describe. Other keys are ignored."""
         return cls(**{field.name: str(options.get(field.name)) for field in fields(cls) if field.name in options})
+
+    @property
+    def account(self) -> Account:
+        """The user and the group of the variables; root while they do not exist."""
+        account = find_unit_account(self.service_user)
+        with contextlib.suppress(KeyError):
+            return replace(account, gid=grp.getgrnam(self.service_group).gr_gid)
+        return account
+
+    def check_directories(self) -> list[str]:
+        """Return an error for each of the role's own directories that another user can change."""
+        paths = {"work_dir": self.work_dir, "runtime_dir": self.runtime_dir, "unit_dir": self.unit_dir}
+        return [
+            f"elasticsearch_{name}: another user than root can change {part}. Choose a directory of root"
+            for name, path in paths.items()
+            if os.getuid() == 0 and (part := find_unsafe_part(path))
+        ]
 
     @property
     def unit_name(self) -> str:
@@ -116,10 +137,17 @@ class Node:
     service: Service = Service()
     #: what its process says, if the role has not written its unit
     server: Server | None = None
+    #: the processes that look like a server and were left out, with the reason
+    not_checked: Sequence[str] = ()
 
-    def run_checked(self, *command: str, **options: str | None) -> str:
+    def run_as(self, account: Account, command: Sequence[str], **options: str | None) -> tuple[int, str, str]:
+        """Run a command with the rights of an account. Paths in it may be that account's, so $NAME stays as it is."""
+        with acting_as(ROOT):
+            return self.run(build_command_as(account, command), expand_user_and_vars=False, **options)
+
+    def run_checked(self, *command: str, account: Account = ROOT, **options: str | None) -> str:
         """Run a command and return its output. Raises ValidationError with its error."""
-        code, out, error = self.run(list(command), **options)
+        code, out, error = self.run_as(account, command, **options)
         if code:
             raise ValidationError(f"'{' '.join(command)}' failed: {find_cause(error or out)}")
         return out
@@ -130,8 +158,29 @@ class Node:
         unit = systemd.read_unit(self.run, self.service.unit_name, *_PROPERTIES.split())
         if self.server and not (self.server.unit and unit.get("User")) and os.path.exists(f"/proc/{self.server.pid}"):
             # It was started by hand, or by an init script.
-            return {**unit, "ActiveState": "active", "MainPID": str(self.server.pid), "UID": str(self.server.uid)}
+            return {
+                **unit,
+                "ActiveState": "active",
+                "MainPID": str(self.server.pid),
+                "UID": str(self.server.account.uid),
+            }
         return unit
+
+    @property
+    def account(self) -> Account:
+        """Who runs the node now, or will run it."""
+        if self.server and self.server.pid:
+            return self.server.account
+        uid = self.unit.get("UID", "")
+        if not uid.isdecimal():
+            return self.service.account
+        account = find_account(int(uid))
+        return replace(account, gid=int(self.unit["GID"])) if self.unit.get("GID", "").isdecimal() else account
+
+    def read_file(self, path: str) -> str:
+        """Return the text of a file in its directories. A process has named these itself. Raises OSError."""
+        with acting_as(self.server.account if self.server and self.server.pid else ROOT):
+            return read_text(path)
 
     @property
     def unit_text(self) -> str:
@@ -170,7 +219,7 @@ class Node:
     @cached_property
     def settings(self) -> Settings:
         """The settings in the node's elasticsearch.yml."""
-        return {**parse_settings(read_text(self.config_file)), **(self.server.options if self.server else {})}
+        return {**parse_settings(self.read_file(self.config_file)), **(self.server.options if self.server else {})}
 
     @property
     def config_file(self) -> str:
@@ -195,6 +244,12 @@ class Node:
         names = (EXTRACTED_CA, _AUTO_CONFIGURED_CA) if HTTP_STORES[0] in self.settings else ()
         return next(filter(os.path.exists, (f"{self.config_dir}/{name}" for name in names)), "")
 
+    def can_read(self, path: str) -> bool:
+        """Return whether a path leads to a regular file that its account may read."""
+        with contextlib.suppress(OSError), acting_as(self.account), open_regular_file(path):
+            return True
+        return False
+
     @cached_property
     def sockets(self) -> list[Listener]:
         """The TCP sockets of all programs on this machine that wait for clients."""
@@ -214,9 +269,11 @@ class Node:
         """The client of this node. Raises Unreachable, ApiError."""
         if not self.http_sockets:
             raise Unreachable(f"Elasticsearch does not listen on port {self.port}")
+        if self.password and self.server and not _is_trusted(self.server, self.service):
+            raise Unreachable(f"{_describe_stranger(self.server)}. Until then, it gets no password")
         host = choose_host(to_list(get_first_setting(self.settings, HTTP_HOSTS)), self.http_sockets)
         is_tls = self.settings.get(HTTP_TLS) == "true"
-        client = Client(host, self.port, Credentials(is_tls, self.ca_file, self.user, self.password))
+        client = Client(host, self.port, Credentials(is_tls, self.ca_file, self.user, self.password, self.account))
         try:
             client.call("GET", LOCAL_NODE)
         except Untrusted as error:
@@ -250,16 +307,24 @@ def locate_node(node: Node, config_dir: str = "") -> Node:
     if ROLE_MARK in node.unit_text or node.is_masked:
         return node
     service = node.service
-    servers = [server for server in find_servers(Host(node.run)) if systemd.REVISION not in server.environment]
+    host = Host(node.run)
+    # The operator has named this unit.
+    servers = [
+        replace(server, is_proven=True) if server.unit == service.unit_name else server for server in find_servers(host)
+    ]
+    strangers = _list_strangers(node, servers)
+    node = replace(node, not_checked=[*host.not_checked.values(), *map(_describe_stranger, strangers)])
+    servers = [server for server in servers if server not in strangers and systemd.REVISION not in server.environment]
     own = [server for server in servers if server.unit == service.unit_name]
     # The stopped unit of a package may be left beside the node that runs.
     if not any(server.pid for server in own) and service.service_name == Service.service_name:
         others = [server for server in servers if server.product == "elasticsearch"]
         if config_dir:
-            wanted = ("", config_dir, _find_user_id(service.service_user))
-            others = [server for server in others if (server.unit, server.config_dir, server.uid) == wanted]
+            wanted = ("", config_dir, service.service_user)
+            others = [server for server in others if (server.unit, server.config_dir, server.account.name) == wanted]
         own = [server for server in others if server.pid and not server.unit] or own or others
-    if not any(server.pid for server in own) and (text := read_text(f"{service.backup_dir}/node.json")):
+    is_stopped = not any(server.pid for server in own)
+    if is_stopped and not service.check_directories() and (text := read_text(f"{service.backup_dir}/node.json")):
         # The role has stopped it, and no unit says where it is.
         previous = json.loads(text)
         own = [Server(service.unit_name, previous["home"], previous["config_dir"])]
@@ -269,11 +334,28 @@ def locate_node(node: Node, config_dir: str = "") -> Node:
     return attach_server(node, own[0]) if len(own) == 1 else node
 
 
-def _find_user_id(name: str) -> int | None:
-    try:
-        return pwd.getpwnam(name).pw_uid
-    except KeyError:
-        return None
+def _is_trusted(server: Server, service: Service) -> bool:
+    """Return whether a server may get the operator's password."""
+    return server.is_proven or server.account.name == service.service_user
+
+
+def _list_strangers(node: Node, servers: Sequence[Server]) -> list[Server]:
+    """Return the processes that must not be taken for the node: all of other users, if there is any doubt."""
+    trusted = [server for server in servers if _is_trusted(server, node.service)]
+    others = [server for server in servers if server not in trusted]
+    has_node = others and any(
+        server.pid or read_identities(attach_server(node, server).data_dirs) for server in trusted
+    )
+    if not has_node and len({server.account.uid for server in others}) == 1:
+        return []
+    return [server for server in others if server.account.uid not in {entry.account.uid for entry in trusted}]
+
+
+def _describe_stranger(server: Server) -> str:
+    return (
+        f"process {server.pid} of the user {server.account.name} has no system unit for Elasticsearch. "
+        "If it is your node, set elasticsearch_service_user to that user"
+    )
 
 
 def choose_login(node: Node, former_password: str | None) -> Node:

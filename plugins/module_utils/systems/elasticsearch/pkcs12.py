@@ -8,7 +8,9 @@ import os
 import re
 import shutil
 
+from ...host.accounts import ROOT
 from ...host.certificates import WARNING_DAYS
+from ...host.trust import describe_unsafe_files
 from ...pipeline.errors import ValidationError
 from ...pipeline.types import Findings
 from .local import Node
@@ -33,11 +35,15 @@ def _read_certificates(node: Node, config: Config, setting: str) -> list[re.Matc
         raise OSError(f"{path} does not exist. Put it there before the node starts")
     if not shutil.which("openssl"):
         raise OSError(f"{path} is not checked. Install openssl on the node")
-    command = ["openssl", "pkcs12", "-in", path, "-nokeys", "-passin", "stdin"]
-    code, output, error = node.run(command, data=f"{password or ''}\n")
+    reason = describe_unsafe_files([path]) if os.getuid() == 0 else ""
+    account = node.service.account if reason else ROOT
+    if reason and account.uid == 0:
+        raise OSError(f"{path} is not checked until the user {node.service.service_user} exists: {reason}")
+    command = ["timeout", "30", "openssl", "pkcs12", "-in", path, "-nokeys", "-passin", "stdin"]
+    code, output, error = node.run_as(account, command, data=f"{password or ''}\n")
     if code:
         # Files from older versions of Java use RC2, which openssl 3 reads only with this option.
-        code, output, _error = node.run([*command, "-legacy"], data=f"{password or ''}\n")
+        code, output, _error = node.run_as(account, [*command, "-legacy"], data=f"{password or ''}\n")
     if not code:
         return list(_CERTIFICATE.finditer(output))
     if password is not None and "invalid password" in error:
@@ -62,7 +68,7 @@ def check_stores(node: Node, config: Config) -> Findings:
                 f"the certificate {certificate['subject'].strip()} in {config['settings'][setting]} has expired, "
                 f"or expires within {WARNING_DAYS} days. Renew it"
                 for certificate in certificates
-                if node.run(check_end, data=certificate["pem"])[0]
+                if node.run_as(node.service.account, check_end, data=certificate["pem"])[0]
             ]
     return Findings(list(dict.fromkeys(errors)), list(dict.fromkeys(warnings)))
 

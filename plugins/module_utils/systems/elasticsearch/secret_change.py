@@ -11,6 +11,8 @@ import time
 from collections.abc import Sequence
 from urllib.parse import quote
 
+from ...host.accounts import ROOT
+from ...host.copies import pin_file
 from ...host.files import write_atomically
 from ...pipeline.errors import ValidationError
 from . import keystore
@@ -46,7 +48,8 @@ def load_certificates(node: Node, config: Config, texts: Sequence[str]) -> None:
 def _read_served_certificate(host: str, port: int, paths: Sequence[str]) -> bytes | None:
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
-    context.load_cert_chain(certfile=paths[-1], keyfile=paths[-2])
+    with pin_file(paths[-1], ROOT) as certificate, pin_file(paths[-2], ROOT) as key:
+        context.load_cert_chain(certificate, key, password="")
     with contextlib.suppress(OSError), context.wrap_socket(socket.create_connection((host, port), 10)) as secured:
         return secured.getpeercert(binary_form=True)
     return None
@@ -64,6 +67,5 @@ def change_password(node: Node, config: Config, former_password: str) -> bool:
     secrets = {name: value for name, value in config["keystore"].items() if name == BOOTSTRAP_PASSWORD}
     is_stale = bool(keystore.find_changed_secrets(node, secrets))
     if is_stale:
-        command = keystore.build_command(node.home, node.config_dir, config["java_home"], "keystore")
-        keystore.write_secrets(node, command, secrets)
+        keystore.write_secrets(node, node.home, node.config_dir, config["java_home"], secrets)
     return login is not node or is_stale

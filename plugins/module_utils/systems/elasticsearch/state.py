@@ -36,7 +36,7 @@ _READ_ONLY_BLOCKS = {"6": "cluster.blocks.read_only", "13": "cluster.blocks.read
 _FLOOD_BLOCK, _CLOSED_BLOCK, _READ_BLOCK = "12", "4", "7"
 _NOT_RECOVERED_BLOCK = "1"
 #: the variables that the module takes
-_OPTIONS = ("user", "password", "service_name", "work_dir")
+_OPTIONS = ("user", "password", "service_name", "service_user", "work_dir")
 #: the view of a node that does not answer
 NO_VIEW: View = {
     "error": "",
@@ -92,6 +92,8 @@ def read_state(node: Node, check: Callable[[NodeView], list[str]], wait_s: float
                 view = {**read_view(node.client), "running": True}
         except (Unreachable, ApiError) as error:
             view["error"] = str(error)
+        except (LookupError, TypeError, AttributeError):
+            view["error"] = f"the answers on port {node.port} are not those of Elasticsearch"
         problems = check(view)
         has_failed = check is health.check_joined and (not view["running"] or node.unit["NRestarts"] != "0")
         if not problems or has_failed or time.monotonic() >= deadline:
@@ -104,6 +106,9 @@ def read_state(node: Node, check: Callable[[NodeView], list[str]], wait_s: float
         arguments = service.arguments_file
         since = os.path.getmtime(arguments) if os.path.exists(arguments) else time.time() - wait_s - 60
         problems.append(f"the log of the node says: {node.read_log(since)}")
+    not_checked = [f"not checked: {message}" for message in node.not_checked]
+    if problems and not view["running"]:
+        problems += not_checked
     data, memory = disk.read_identities([*node.data_dirs, PACKAGE_DATA]), read_memory_limit(read_text)
     # Earlier versions of the role left only their unit.
     joined_unit = node.unit.get("FragmentPath", "") if "/revision" in node.unit_text else ""
@@ -119,12 +124,12 @@ def read_state(node: Node, check: Callable[[NodeView], list[str]], wait_s: float
         "settings": {name: node.settings[name] for name in (*SHARED, *FOR_CLIENTS) if name in node.settings},
         "longest_election_ms": compute_longest_election_ms(node.settings),
         "fault_detection_ms": compute_fault_detection_ms(node.settings),
-        "ca_file": node.ca_file,
+        "ca_file": node.ca_file if node.can_read(node.ca_file) else "",
         "trusted_cas": read_certificates(f"{node.config_dir}/certs/ca.crt"),
         "has_former_password": False,
         "snapshots": {},
         "is_foreign": bool(data and node.settings) and ROLE_MARK not in node.unit_text and not node.is_masked,
-        "boot_warnings": _check_boot(node) if view["running"] else [],
+        "boot_warnings": [*_check_boot(node), *not_checked] if view["running"] else [],
         "unreachable_members": find_unreachable_members(view),
         "data": data,
         "joined": service.joined_file if os.path.exists(service.joined_file) else joined_unit,
@@ -161,7 +166,7 @@ def _check_boot(node: Node) -> list[str]:
     if node.unit.get("UnitFileState") == "disabled":
         warnings.append(f"{node.service.unit_name} does not start at boot. See elasticsearch_enabled")
     try:
-        read_entries(read_text(path))
+        read_entries(node.read_file(path))
     except YamlError as error:
         warnings.append(f"{path}:{error.line} is damaged, so the node may not start again. Run the playbook")
     return warnings

@@ -30,6 +30,7 @@ _SECRET_SETTINGS = [r"[\w.-]*(?:password|secret|passphrase)[\w.-]*"]
 def validate_config(node: Node, config: Config) -> Validation:
     """Compare the node with its rendered files. Return errors, diffs, and whether it needs a start or a restart."""
     errors = _check_port_and_heap_conflicts(node, config) + _check_other_units(node, config) + _check_user(node)
+    errors += node.service.check_directories()
     try:
         moves, abandoned_dirs = disk.plan_moves(node.data_dirs, config["data_dir"])
         missing_plugins, removed_plugins = install.list_plugin_changes(node.home, config)

@@ -10,12 +10,13 @@ from pathlib import Path
 
 import pytest
 from elasticsearch_world import make_state
+from module_utils.host.accounts import Account
 from module_utils.systems.elasticsearch import local
 from module_utils.systems.elasticsearch.by_hand import list_unwritten_settings
 from module_utils.systems.elasticsearch.found import Server
 from module_utils.systems.elasticsearch.health import check_health
 
-SERVER = Server("", "/opt/es", "/opt/es/config", pid=1, uid=0)
+SERVER = Server("", "/opt/es", "/opt/es/config", pid=1)
 
 
 def locate(monkeypatch: pytest.MonkeyPatch, directory: Path, *servers: Server) -> local.Node:
@@ -25,7 +26,11 @@ def locate(monkeypatch: pytest.MonkeyPatch, directory: Path, *servers: Server) -
 
 
 def test_the_role_takes_only_the_server_of_its_variables(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
-    others = [replace(SERVER, uid=7), replace(SERVER, config_dir="/x"), replace(SERVER, unit="other.service")]
+    others = [
+        replace(SERVER, account=Account(7, 7)),
+        replace(SERVER, config_dir="/x"),
+        replace(SERVER, unit="other.service"),
+    ]
     assert locate(monkeypatch, tmp_path, *others).server is None
     assert locate(monkeypatch, tmp_path, *others, SERVER).server == SERVER
 

@@ -9,6 +9,7 @@ import subprocess
 from pathlib import Path
 
 import pytest
+from module_utils.host.accounts import ROOT
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.elasticsearch import disk
 
@@ -16,7 +17,7 @@ RECORDED = Path(__file__).parent / "recorded"
 MEMBER, WAITING = ((RECORDED / f"{name}.segments").read_bytes() for name in ("member", "waiting"))
 
 
-def run_checked(*command: str) -> str:
+def run_checked(*command: str, **_options: object) -> str:
     return "" if command[0] == "sync" else subprocess.check_output(command, text=True)
 
 
@@ -41,7 +42,7 @@ def test_every_move_and_its_reversal_keep_each_shard_once(tmp_path: Path) -> Non
         old = [write_data_dir(root / name, shard) for shard, name in enumerate(before)]
         new = [str(root / name) for name in after]
         for sources, targets in ((old, new), (new, old)):
-            with disk.move_data(disk.plan_moves(sources, targets)[0], run_checked):
+            with disk.move_data(disk.plan_moves(sources, targets)[0], run_checked, ROOT):
                 pass
             paths = list(root.rglob("docs"))
             assert sorted(int(path.read_text()) for path in paths) == list(range(len(old))), (before, after)
@@ -50,12 +51,12 @@ def test_every_move_and_its_reversal_keep_each_shard_once(tmp_path: Path) -> Non
 
 
 def test_a_failed_copy_leaves_the_data_in_the_old_directory(tmp_path: Path) -> None:
-    def run_with_full_disk(*command: str) -> str:
+    def run_with_full_disk(*command: str, **_options: object) -> str:
         run_checked(*command)
         raise ValidationError("No space left on device")
 
     old = write_data_dir(tmp_path / "a")
-    with pytest.raises(ValidationError), disk.move_data({old: str(tmp_path / "b")}, run_with_full_disk):
+    with pytest.raises(ValidationError), disk.move_data({old: str(tmp_path / "b")}, run_with_full_disk, ROOT):
         pass
     assert [path.parents[5].name for path in tmp_path.rglob("docs")] == ["a"]
 

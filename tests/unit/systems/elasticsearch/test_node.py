@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-import shutil
+import contextlib
 import socket
 import subprocess
 import tarfile
@@ -14,9 +14,10 @@ from typing import Any
 
 import pytest
 from elasticsearch_world import FakeCluster
-from module_utils.host import systemd
+from module_utils.host import files, ownership, systemd
+from module_utils.host.accounts import Account
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.elasticsearch import apply, certificate, install, validate
+from module_utils.systems.elasticsearch import apply, certificate, disk, install, local, validate
 from module_utils.systems.elasticsearch.local import Node, Service
 from module_utils.systems.elasticsearch.parser import parse_settings
 
@@ -43,12 +44,13 @@ class FakeMachine:
     def read_node(self) -> Node:
         return Node(self.run, service=self.service)
 
-    def run(self, command: list[str], data: str | None = None, cwd: str | None = None) -> tuple[int, str, str]:
+    def run(
+        self, command: list[str], data: str | None = None, cwd: str | None = None, **_options: object
+    ) -> tuple[int, str, str]:
         assert "horse" not in " ".join(command)
         if command[0] in ("systemctl", "sync", "restorecon"):
             output = f"Id={self.service.unit_name}\n{self.properties}\nEnvironment={(self.root / UNIT).read_text()}"
             return 0, output, ""
-        command = command[6:] if command[0] == "runuser" else command
         process = subprocess.run(command, input=data or "", cwd=cwd, capture_output=True, text=True, check=False)
         return process.returncode, process.stdout, process.stderr
 
@@ -96,7 +98,12 @@ BASE_VARIABLES = {"plugins": ["icu"], "keystore": {"a": "horse"}}
 def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> FakeMachine:
     monkeypatch.setattr(apply, "_describe_problems", lambda *_arguments: "")
     monkeypatch.setattr(systemd, "STOP_MARK", f"{tmp_path}/stopped-")
-    monkeypatch.setattr(shutil, "chown", lambda *_arguments, **_keywords: None)
+    # All files stay those of the user of the test. test_hostile_accounts.py has real accounts.
+    monkeypatch.setattr(Service, "account", Account(1, 1))
+    monkeypatch.setattr(local, "build_command_as", lambda _account, command: list(command))
+    monkeypatch.setattr(disk, "acting_as", lambda _account: contextlib.nullcontext())
+    for module in (files, ownership):
+        monkeypatch.setattr(module, "look_up_ids", lambda *_names: (-1, -1))
     (tmp_path / UNIT).write_text(f"ES_HOME={tmp_path}/none ES_PATH_CONF={tmp_path}/none")
     new_machine = FakeMachine(tmp_path)
     new_machine.apply_change(**BASE_VARIABLES)

@@ -66,7 +66,7 @@ def test_contradictions_are_refused(tls: dict[str, str], message: str) -> None:
         render_config(transport_tls=tls)
 
 
-def run(command: list[str], data: str = "") -> tuple[int, str, str]:
+def run(command: list[str], data: str = "", **_options: object) -> tuple[int, str, str]:
     assert "horse" not in " ".join(command)
     process = subprocess.run(command, input=data, capture_output=True, text=True, check=False)
     return process.returncode, process.stdout, process.stderr

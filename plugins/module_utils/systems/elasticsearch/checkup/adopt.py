@@ -189,6 +189,7 @@ def _list_notes(node: Node, export: Export, written: Settings) -> Iterator[str]:
     former = "".join(node.units[:1]) or "the start by hand"
     yield f"the role's unit replaces {former}. User, Java, heap and limits stay. See --check --diff"
     if not node.units:
+        yield f"it runs as {export['user']}. Any user can start an Elasticsearch: make sure that this one is yours"
         yield "it will start at boot. If rc.local or cron starts it now, remove that line"
         yield "after a start with -d, only the heap is known of ES_JAVA_OPTS. Add the rest to elasticsearch_jvm_options"
     yield from (f"{path} stays in force" for path in export["unit"]["DropInPaths"].split())

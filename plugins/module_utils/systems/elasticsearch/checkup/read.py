@@ -8,18 +8,20 @@ import contextlib
 import glob
 import grp
 import os
-import pwd
 import re
 import time
 from collections.abc import Callable, Mapping
 from dataclasses import replace
+from functools import partial
 from typing import TypedDict
 from urllib.parse import quote
 
+from ....checkup.grouping import limit_keys
 from ....checkup.node import Node as Host
 from ....checkup.node import resolve_name
 from ....checkup.types import Member
 from ....host import systemd
+from ....host.accounts import run_as
 from ....host.certificates import WARNING_DAYS
 from ....host.files import read_text
 from ....host.mounts import is_in_memory
@@ -101,16 +103,40 @@ class Export(TypedDict):
 
 def read_members(host: Host) -> list[Member[Details]]:
     """Return the nodes that run, and stopped ones that have data."""
-    nodes = [(server, attach_server(Node(host.run), server)) for server in find_servers(host)]
-    nodes = [(server, node) for server, node in nodes if server.pid or disk.read_identities(node.data_dirs)]
+    members = []
+    for server in find_servers(host):
+        node = attach_server(Node(host.run), server)
+        read = partial(_read_member, host, server, node)
+        try:
+            member = host.examine(server.process, read) if server.process else read()
+        except OSError as error:
+            host.not_checked[server.unit] = f"{server.unit}: {error}"
+            continue
+        if member:
+            members.append((server, member))
+    for server, member in members:
+        if sum(other.counts_for(server) for other, _member in members) == 1:
+            member.instance = ""
+    return [member for _server, member in members]
+
+
+def _list_keys(host: Host, server: Server, details: Details) -> list[str]:
+    """A user's process joins the nodes of another account only if these have a member at one of its ports."""
+    view = details["view"]
+    # Nodes that look for each other belong together, also if they have formed two clusters.
+    claims = [view["cluster_uuid"], *details["seeds"], *view["transports"].values()]
+    claims = [key for key in claims if key and not _is_loopback(key)]
+    members = view["transports"].values() if server.is_proven else host.list_endpoints(server.pid)
     return [
-        replace(_read_member(host, server, node), instance=str(node.port) if nodes[1:] else "")
-        for server, node in nodes
+        *limit_keys(claims, server.account.name, is_proven=server.is_proven),
+        *(f"member {re.sub(r'[][]', '', address)}" for address in members if not _is_loopback(address)),
     ]
 
 
-def _read_member(host: Host, server: Server, node: Node) -> Member[Details]:
-    text, port = read_text(node.config_file), get_transport_port(node.settings)
+def _read_member(host: Host, server: Server, node: Node) -> Member[Details] | None:
+    if not (server.pid or disk.read_identities(node.data_dirs)):
+        return None
+    text, port = node.read_file(node.config_file), get_transport_port(node.settings)
     # The options that the role gives are for one start.
     settings = parse_settings(text) if systemd.REVISION in server.environment else node.settings
     lines, errors = _locate_settings(node.config_file, text)
@@ -138,11 +164,10 @@ def _read_member(host: Host, server: Server, node: Node) -> Member[Details]:
     place = f"{node.config_file}:{next((lines[name] for name in SEED_HOSTS if name in lines), 1)}"
     peers = {_split_seed(address, port)[0]: "GET _cat/nodes" for address in view["transports"].values()}
     peers.update({name: place for name, _port in seeds})
-    # Nodes that look for each other belong together, also if they have formed two clusters.
-    transports = [*details["seeds"], *view["transports"].values()]
     return Member(
         details,
-        keys=[key for key in (view["cluster_uuid"], *transports) if key and not _is_loopback(key)],
+        keys=_list_keys(host, server, details),
+        instance=str(node.port),
         cluster_name=view["cluster_name"] or cluster_name,
         role="elected master" if view["master"] and view["master"] == view["name"] else _describe_roles(settings),
         is_serving=bool(view["master"]),
@@ -168,6 +193,7 @@ def _read_member(host: Host, server: Server, node: Node) -> Member[Details]:
             for name, value in settings.items()
             if name.endswith((".ssl.certificate", ".ssl.certificate_authorities", ".pemcert_filepath"))
             for path in to_list(value)
+            if node.can_read(os.path.join(node.config_dir, path))
         ],
         config_errors=errors,
         not_checked=[f"its API cannot be read: {view['error']}"] if view["error"] else [],
@@ -214,24 +240,14 @@ def _log_in(host: Host, server: Server, node: Node) -> Node:
         node.client.call("GET", LOCAL_NODE)
     except (ApiError, Unreachable) as error:
         if isinstance(error, ApiError) and error.status == 401:
-            tool = keystore.build_command(server.home, server.config_dir, _read_java_home(server), "keystore")
-            # Not as root: any user can start a process that names a program of theirs.
-            code, output, _error = host.run(
-                [
-                    "runuser",
-                    "-u",
-                    pwd.getpwuid(server.uid).pw_name,
-                    "--",
-                    "env",
-                    "--chdir=/",
-                    *tool,
-                    "show",
-                    "bootstrap.password",
-                ]
-            )
+            account = server.account
+            tool = keystore.build_command(account, server.home, server.config_dir, _read_java_home(server), "keystore")
+            code, output, _error = run_as(host.run, account)([*tool, "show", "bootstrap.password"])
             password = "" if code else output.rstrip("\n").rpartition("\n")[2]
             host.hide(password)
-            return replace(node, user="elastic", password=password)
+            # Its account has just read this password, so it may get it.
+            service = replace(node.service, service_user=account.name)
+            return replace(node, user="elastic", password=password, service=service)
     return node
 
 
@@ -304,8 +320,14 @@ def _read_deprecations(client: Client) -> list[str]:
 def read_export(host: Host, member: Member[Details]) -> Export:
     """Return the files, the account and the options of a running node. Raises HostError, OSError."""
     server = next((server for server in find_servers(host) if server.pid and server.pid == member.pid), None)
-    if server is None or server.product != "elasticsearch":
+    if server is None or server.process is None or server.product != "elasticsearch":
         raise HostError("the role takes over only Elasticsearch, and only while all nodes run")
+    if export := host.examine(server.process, partial(_read_export, host, server, member)):
+        return export
+    raise HostError(host.not_checked.pop(server.pid))
+
+
+def _read_export(host: Host, server: Server, member: Member[Details]) -> Export:
     node = _log_in(host, server, attach_server(Node(host.run), server))
     if ROLE_MARK in node.unit_text:
         raise HostError("the role elasticsearch manages this node already")
@@ -321,7 +343,7 @@ def read_export(host: Host, member: Member[Details]) -> Export:
     for path in unit["DropInPaths"].split():
         if re.search(r"(?m)^\s*(ExecStart|Type)\s*=", read_text(path)):
             raise HostError(f"{path} would override how the role's unit starts it. Move that into the unit itself")
-    text = read_text(node.config_file)
+    text = node.read_file(node.config_file)
     names = (
         "ES_JAVA_OPTS",
         "ES_KEYSTORE_PASSPHRASE_FILE",
@@ -336,8 +358,8 @@ def read_export(host: Host, member: Member[Details]) -> Export:
         java_home=_read_java_home(server),
         heap=["", *(word[4:] for word in read_arguments(server.pid) if word.startswith("-Xmx"))][-1],
         environment={name: server.environment[name] for name in names if server.environment.get(name)},
-        user=pwd.getpwuid(server.uid).pw_name,
-        group=grp.getgrgid(os.stat(f"/proc/{server.pid}").st_gid).gr_name,
+        user=server.account.name,
+        group=grp.getgrgid(server.account.gid).gr_name,
         unit=unit,
         password="" if member.details["view"]["error"] else node.password,
     )
