@@ -85,6 +85,11 @@ options:
         description: Check the chain of trust of instances. Names are not checked, they are addressed by IP.
         type: bool
         default: true
+  service_users:
+    description: The accounts that run the instances. On this host, only their ports and root's get the password.
+    type: list
+    elements: str
+    default: [redis, valkey]
   renamed:
     description: Command in capitals, and the name that C(rename-command) has given it. Empty if it is disabled.
     type: dict

@@ -246,7 +246,7 @@ def main() -> None:
         )
     except PermissionError as error:
         module.fail_json(msg=f"{error}. {NEEDS_ROOT}")
-    except (ValidationError, ValueError) as error:
+    except (ValidationError, ValueError, OSError) as error:
         module.fail_json(msg=str(error), problems=[str(error)])
     if state["problems"] and params["fail_on_problems"]:
         module.fail_json(msg="\n".join(state["problems"]), problems=state["problems"])

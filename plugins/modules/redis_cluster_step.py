@@ -37,7 +37,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 validation: {description: See C(Validation) in C(types.py)., type: dict, returned: with step=validate}
-snapshots: {description: The snapshot file of each port., type: dict, returned: with step=snapshot}
+snapshots: {description: A copy for each port that the caller removes., type: dict, returned: with step=snapshot}
 """
 
 from collections.abc import Callable
@@ -47,8 +47,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster import apply
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.instance import change, own_dir
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.instance.found import find_foreign
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.instance import change
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.instance.local import LocalInstance
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.instance.sandbox import ConfigRejected
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.resp import CommandError
@@ -72,12 +71,14 @@ def retire_instance(module: AnsibleModule, local: LocalInstance) -> None:
     change.retire_instance(module.run_command, local)
 
 
-def save_snapshot(module: AnsibleModule, local: LocalInstance) -> str:
-    """Let an instance write an RDB snapshot, and return its path."""
-    former = find_foreign(module.run_command, local.layout, [local.port]).get(local.port)
-    if former and former.shares_dir and not module.params["rollback_dir"]:
-        return own_dir.download_snapshot(former, former.config.resolve(f"{local.port}.steadfast-backup"))
-    return change.save_snapshot(former or local, module.params["rollback_dir"] or "")
+def save_snapshot(module: AnsibleModule, local: LocalInstance) -> Optional[str]:
+    """Let an instance write an RDB snapshot. Without a rollback directory, return the path of a temporary copy."""
+    params = module.params
+    if not params["rollback_dir"]:
+        return apply.export_snapshot(module.run_command, params["config"], local.port)
+    former = apply.find_former(module.run_command, params["config"], local.port)
+    change.save_snapshot(former or local, params["rollback_dir"])
+    return None
 
 
 def copy_data(module: AnsibleModule, local: LocalInstance) -> None:
@@ -113,7 +114,7 @@ def validate_files(module: AnsibleModule) -> None:
         module.exit_json(changed=False, validation=validate_node(module.run_command, module.params["config"]))
     except PermissionError as error:
         module.fail_json(msg=f"{error}. {NEEDS_ROOT}")
-    except OSError as error:
+    except (HostError, OSError) as error:
         module.fail_json(msg=str(error))
 
 
@@ -122,12 +123,13 @@ def change_instances(module: AnsibleModule) -> None:
     params, snapshots = module.params, {}
     ports = list(params["actions"] or params["ports"])
     for port in ports:
-        local = LocalInstance(params["config"]["layout"], int(port))
+        layout = params["config"]["layout"]
         try:
+            local = LocalInstance(layout, int(port))
             if snapshot := CHANGE_STEPS[params["step"]](module, local):
                 snapshots[str(port)] = snapshot
         except (HostError, ConfigRejected, CommandError, OSError) as error:
-            module.fail_json(msg=f"{local.unit}: {error}")
+            module.fail_json(msg=f"{layout['service_name']}@{port}.service: {error}", snapshots=snapshots)
     module.exit_json(changed=bool(ports), snapshots=snapshots)
 
 

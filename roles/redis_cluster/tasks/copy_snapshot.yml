@@ -2,6 +2,14 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
+# Not in the data directory: the account of the server may be able to replace files there.
+- name: Create a temporary file for the RDB snapshot
+  ansible.builtin.tempfile:
+    path: /var/tmp
+    prefix: steadfast-redis-
+    suffix: .rdb
+  register: __redis_cluster_upload
+
 - name: Restore the keys of one RDB snapshot
   module_defaults:
     group/steadfast.ha.redis_cluster: "{{ __redis_cluster_connection }}"
@@ -9,14 +17,15 @@
     - name: Upload the RDB file of the backup to a Redis node
       ansible.builtin.copy:
         src: "{{ __redis_cluster_snapshot }}"
-        dest: "{{ redis_cluster_data_dir }}/restore.rdb"
+        dest: "{{ __redis_cluster_upload.path }}"
         owner: root
         group: root
         mode: "0600"
+      diff: false
 
     - name: Copy the keys of the snapshot into the cluster
       steadfast.ha.redis_restore:
-        file: "{{ redis_cluster_data_dir }}/restore.rdb"
+        file: "{{ __redis_cluster_upload.path }}"
         binary: "{{ redis_cluster_binary }}"
         user: "{{ redis_cluster_service_user }}"
         replace: "{{ redis_cluster_restore_replaces | default(false) }}"
@@ -30,5 +39,5 @@
   always:
     - name: Remove the uploaded RDB file
       ansible.builtin.file:
-        path: "{{ redis_cluster_data_dir }}/restore.rdb"
+        path: "{{ __redis_cluster_upload.path }}"
         state: absent

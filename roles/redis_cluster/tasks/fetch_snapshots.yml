@@ -2,13 +2,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Write snapshots of the masters
-  steadfast.ha.redis_cluster_step:
-    step: snapshot
-    config: "{{ __redis_cluster_config }}"
-    ports: "{{ __redis_cluster_plan.details.snapshots[inventory_hostname] }}"
-  register: __redis_cluster_saved
-
 # A former backup in this directory stays as it is until all new files are on the controller.
 - name: Create the backup directory
   ansible.builtin.file:
@@ -19,18 +12,27 @@
   become: false
   run_once: true
 
-- name: Fetch the RDB snapshots to the controller
-  ansible.builtin.fetch:
-    src: "{{ __redis_cluster_saved.snapshots[item] }}"
-    dest: "{{ __redis_cluster_plan.details.directory }}/.steadfast-incomplete/{{ inventory_hostname }}-{{ item }}.rdb"
-    flat: true
-  loop: "{{ __redis_cluster_saved.snapshots | list }}"
+- name: Fetch a temporary copy of each snapshot
+  block:
+    - name: Write snapshots of the masters
+      steadfast.ha.redis_cluster_step:
+        step: snapshot
+        config: "{{ __redis_cluster_config }}"
+        ports: "{{ __redis_cluster_plan.details.snapshots[inventory_hostname] }}"
+      register: __redis_cluster_saved
 
-- name: Remove the extra snapshots of instances that share a directory
-  ansible.builtin.file:
-    path: "{{ item }}"
-    state: absent
-  loop: "{{ __redis_cluster_saved.snapshots.values() | select('search', '[.]steadfast-backup$') | list }}"
+    - name: Fetch the RDB snapshots to the controller
+      ansible.builtin.fetch:
+        src: "{{ __redis_cluster_saved.snapshots[item] }}"
+        dest: "{{ __redis_cluster_plan.details.directory }}/.steadfast-incomplete/{{ inventory_hostname }}-{{ item }}.rdb"
+        flat: true
+      loop: "{{ __redis_cluster_saved.snapshots | list }}"
+  always:
+    - name: Remove the temporary copies
+      ansible.builtin.file:
+        path: "{{ item }}"
+        state: absent
+      loop: "{{ (__redis_cluster_saved.snapshots | default({})).values() | list }}"
 
 - name: Make the snapshots readable for their owner only
   ansible.builtin.file:

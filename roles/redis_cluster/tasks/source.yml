@@ -30,7 +30,8 @@
     src: "{{ __redis_cluster_build }}/source.tar.gz"
     dest: "{{ __redis_cluster_build }}"
     remote_src: true
-    extra_opts: [--strip-components=1]
+    # Root runs these files, so they must not belong to the user ids in the archive.
+    extra_opts: [--strip-components=1, --no-same-owner, --no-same-permissions]
 
 # The directory is named after the version, so that a new build never overwrites a running program.
 - name: Build and install the server

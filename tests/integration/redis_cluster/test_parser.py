@@ -14,8 +14,9 @@ from pathlib import Path
 from typing import Optional
 
 import pytest
+from module_utils.host.accounts import ROOT
 from module_utils.systems.redis_cluster.acl import hash_password, parse_acl
-from module_utils.systems.redis_cluster.instance.local import read_include
+from module_utils.systems.redis_cluster.instance.reader import ConfigReader
 from module_utils.systems.redis_cluster.parser import parse_config
 from module_utils.systems.redis_cluster.resp import Client, CommandError, Credentials, Unreachable
 
@@ -71,7 +72,7 @@ def test_generated_files_mean_the_same_to_parser_and_server(directory: Path) -> 
         lines = [generate_line(rng), "", generate_line(rng)]
         lines.insert(rng.randint(0, 3), rng.choice(["", f"INCLUDE {directory}/more.conf", f'include "{directory}/m*"']))
         text = "\n".join(lines)
-        config = parse_config(text, "redis.conf", read_include)
+        config = parse_config(text, "redis.conf", ConfigReader(ROOT, is_from_root=True).read_include)
         is_valid = not config.errors and all(len(directive.arguments) == 1 for directive in config.directives)
         with start_server(directory, text) as server:
             assert (server is not None) == is_valid, text

@@ -4,17 +4,23 @@
 
 from __future__ import annotations
 
+import tempfile
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 
+from ...checkup.node import Node
+from ...host.copies import copy_content
+from ...host.deletion import remove_file
 from ...host.process import Run
 from .arguments import build_credentials
 from .instance.adoption import adopt_instance
-from .instance.change import InstanceChange
+from .instance.change import InstanceChange, save_snapshot
 from .instance.drain import set_drained
-from .instance.found import find_foreign
+from .instance.found import FoundInstance, find_foreign
 from .instance.local import LocalInstance, load_rendered_files
+from .instance.own_dir import download_snapshot
 from .instance.sandbox import run_test_server
+from .instance.snapshot import get_scratch_dir
 from .instance.tls import switch_tls
 from .types import InstanceConfig, NodeConfig, Preparation, TlsSwitch
 
@@ -28,7 +34,7 @@ def apply_action(
     """
     instance = _find_instance(node, port)
     change = InstanceChange(run, node, instance)
-    if action.startswith("restart") and (former := find_foreign(run, node["layout"], [port]).get(port)):
+    if action.startswith("restart") and (former := find_former(run, node, port)):
         if action == "restart_now":
             adopt_instance(run, node, instance, former)
     elif action == "start":
@@ -46,6 +52,32 @@ def apply_action(
         (change.restart if action == "restart_now" else change.reload)(tested)
 
 
+def find_former(run: Run, node: NodeConfig, port: int) -> FoundInstance | None:
+    """Return the instance at a port, if it was set up without the role."""
+    return find_foreign(Node(run), node["layout"], [port], [node["server"]["user"]]).get(port)
+
+
+def export_snapshot(run: Run, node: NodeConfig, port: int) -> str:
+    """Return the path of a new snapshot that only root can read or replace. Raises HostError, CommandError, OSError.
+
+    Ansible fetches a file as root and by its path, so it must not get one in the directory of the server.
+    """
+    former = find_former(run, node, port)
+    local = former or LocalInstance(node["layout"], port)
+    descriptor, path = tempfile.mkstemp(".rdb", "steadfast-redis-", get_scratch_dir())
+    try:
+        with open(descriptor, "wb") as copy:
+            if former and former.shares_dir:
+                download_snapshot(former, copy)
+            else:
+                with local.open_file(save_snapshot(local)) as snapshot:
+                    copy_content(snapshot, copy)
+    except BaseException:
+        remove_file(path)
+        raise
+    return path
+
+
 def copy_data(run: Run, node: NodeConfig, port: int, directory: str) -> None:
     """Copy the data of an instance, running or stopped. Raises HostError, CommandError, OSError."""
     InstanceChange(run, node, _find_instance(node, port)).copy_data(directory)
@@ -59,4 +91,5 @@ def switch_cluster_tls(node: NodeConfig, local: LocalInstance, switches: Mapping
     """Switch TLS in the instances of all nodes, with the login of a local one. Raises HostError, CommandError."""
     current_login = local.read_peer_credentials()
     new_login = replace(build_credentials(node["connection"], current_login.password), renamed=current_login.renamed)
+    current_login = replace(current_login, server_uids=new_login.server_uids)
     switch_tls(switches, new_login if new_login.uses_tls else current_login)

@@ -7,6 +7,7 @@ from __future__ import annotations
 import os
 from typing import Optional
 
+from ...host.accounts import find_unit_account
 from ...pipeline.types import Arguments
 from .client_files import read_client_file
 from .resp import Credentials
@@ -44,6 +45,7 @@ CONNECTION_OPTIONS: Arguments = {
             "verify": {"type": "bool", "default": True},
         },
     },
+    "service_users": {"type": "list", "elements": "str", "default": ["redis", "valkey"]},
     "renamed": {"type": "dict", "default": {}},
     "connect_timeout": {"type": "float", "default": 5},
     "timeout": {"type": "float", "default": 60},
@@ -68,6 +70,7 @@ def build_credentials(connection: Connection, password: Optional[str] = None) ->
         verifies_certificate=tls.get("verify", True),
         renamed=connection.get("renamed") or {},
         timeout=connection.get("connect_timeout", Credentials.timeout),
+        server_uids=[find_unit_account(user).uid for user in connection.get("service_users", ())],
     )
 
 

@@ -4,15 +4,14 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
+from ...host.files import read_bytes
 from .parser import parse_config
 
 
 def read_client_file(path: str) -> str:
     """Return the text of a file; for ``FILE#requirepass`` or ``FILE#masterauth``, that value. Raises OSError."""
     file, directive = split_path(path)
-    return extract_value(directive, Path(file).read_text(encoding="utf-8", errors="replace"))
+    return extract_value(directive, read_bytes(file).decode(errors="replace").replace("\r\n", "\n"))
 
 
 def split_path(path: str) -> tuple[str, str]:

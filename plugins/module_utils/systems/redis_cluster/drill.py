@@ -114,7 +114,10 @@ def _build_failback_call(cluster: ClusterReport, states: Mapping[str, State]) ->
     Redis does not fail back. With two of three masters on one node, the next fault would stop the whole cluster.
     """
     node = next(node for node, state in states.items() if state["instances"])
-    files = next(iter(states[node]["instances"].values()))["client_files"]
+    instances = list(states[node]["instances"].values())
+    files = instances[0]["client_files"]
+    # The password of this node goes only to the members that this node knows.
+    cluster = states[node]["cluster"] or cluster
     tls = {name: path for name, path in files.items() if name != "password_file"}
     masters = sorted(shard["master"] for shard in cluster["shards"] if shard["slots"])
     return ModuleCall(
@@ -132,5 +135,6 @@ def _build_failback_call(cluster: ClusterReport, states: Mapping[str, State]) ->
             "anti_affinity": "preferred",
             "password_file": files.get("password_file"),
             "tls": tls or None,
+            "service_users": sorted({instance["user"] for instance in instances}),
         },
     )

@@ -13,7 +13,7 @@ from .types import RedisCluster, State
 
 UNKNOWN_START = (
     "it has no systemd unit, and its program or its files are not as at its start, so nothing could start it again. "
-    "Restart it from a redis.conf with absolute paths"
+    "Restart it from a redis.conf with absolute paths. If it runs as root, only root may be able to change these files"
 )
 
 

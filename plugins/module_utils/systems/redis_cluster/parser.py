@@ -231,7 +231,9 @@ def _parse_included_files(
     try:
         files = read_include(include.value)
     except OSError as error:
-        errors.append(include.make_error(f"cannot read {include.value}: {error.strerror}. Create it before this run"))
+        errors.append(
+            include.make_error(f"cannot read {include.value}: {error.strerror or error}. Create it before this run")
+        )
         return
     for path, text in files:
         if not errors:

@@ -7,15 +7,26 @@ Source: the Redis serialization protocol specification (RESP2).
 
 from __future__ import annotations
 
+import contextlib
+import math
+import os
 import socket
 import ssl
-from collections.abc import Mapping, Sequence
+import time
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from types import TracebackType
 from typing import IO, Any, Optional, Union
 
+from ...host.accounts import ROOT, Account, acting_as
+from ...host.copies import pin_file
+from ...host.peers import check_local_peer
+
 Word = Union[str, bytes, int, float]
 MAX_LINE_BYTES = 64 * 1024
+#: For one reply, so that a server cannot answer for ever. The time counts from its first bytes.
+MAX_REPLY_BYTES = 64 << 20
+MAX_REPLY_SECONDS = 60
 
 
 class Unreachable(OSError):
@@ -49,18 +60,30 @@ class Credentials:
     timeout: float = 5.0
     renamed: Mapping[str, str] = field(default_factory=dict)
     """Command -> its name by ``rename-command``; empty if it is disabled."""
+    account: Account = ROOT
+    """Who has named the TLS files and the Unix socket. They are opened with these rights."""
+    server_uids: Collection[int] = ()
+    """Who gets the password at a port of this node, beside root and the user of this process."""
+    suspects: Collection[str] = ()
+    """host:port that get no password: the member is down, so any user of its machine can take the port."""
 
     def create_tls_context(self) -> Optional[ssl.SSLContext]:
         """Return the TLS context, or None for plain TCP. Raises OSError if a file cannot be read."""
         if not self.uses_tls:
             return None
-        context = ssl.create_default_context(cafile=self.ca_file or None)
+        with contextlib.ExitStack() as stack:
+            ca_file, cert_file, key_file = (
+                stack.enter_context(pin_file(path, self.account)) if path else None
+                for path in (self.ca_file, self.cert_file, self.key_file)
+            )
+            context = ssl.create_default_context(cafile=ca_file)
+            if cert_file:
+                # Without a password, OpenSSL would ask for one on the terminal.
+                context.load_cert_chain(cert_file, key_file, password="")
         # Instances are addressed by IP; the chain of trust is checked, the name is not.
         context.check_hostname = False
         if not self.verifies_certificate:
             context.verify_mode = ssl.CERT_NONE
-        if self.cert_file:
-            context.load_cert_chain(self.cert_file, self.key_file or None)
         return context
 
 
@@ -77,6 +100,8 @@ class Client:
         self.credentials = credentials or Credentials()
         self.address = path or f"{host}:{port}"
         self._buffer = bytearray()
+        self._bytes_left = math.inf
+        self._deadline = math.inf
         try:
             self._socket = self._open_socket(host, port, path)
         except ConnectionRefusedError:
@@ -100,14 +125,23 @@ class Client:
         try:
             if connection is None:
                 connection = socket.create_connection((host, port), self.credentials.timeout)
+                self._check_peer(connection)
             else:
                 connection.settimeout(self.credentials.timeout)
-                connection.connect(path)
+                with acting_as(self.credentials.account):
+                    connection.connect(path)
             return context.wrap_socket(connection, server_hostname=host) if context else connection
         except BaseException:
             if connection is not None:
                 connection.close()
             raise
+
+    def _check_peer(self, connection: socket.socket) -> None:
+        if not self.credentials.password:
+            return
+        check_local_peer(connection, [os.getuid(), *self.credentials.server_uids])
+        if self.address in self.credentials.suspects:
+            raise OSError("the port is open, but the cluster bus has no link to this member, so it gets no password")
 
     def __enter__(self) -> Client:
         return self
@@ -133,7 +167,9 @@ class Client:
         named = [[self.credentials.renamed.get(str(command)) or command, *rest] for command, *rest in commands]
         try:
             self._socket.sendall(b"".join(_encode_command(words) for words in named))
-            return [self._read_reply() for _command in commands]
+            return [self._read_bounded_reply(words[0]) for words in commands]
+        except (ValueError, RecursionError):
+            raise Unreachable(f"{self.address}: does not speak the Redis protocol. Check the port") from None
         except OSError as error:
             if isinstance(error, Unreachable):
                 raise
@@ -143,6 +179,9 @@ class Client:
         """Receive the keys as a replica does. Close the connection afterwards. Raises CommandError, OSError."""
         # Before version 6.2, the second is refused.
         self.pipeline([["REPLCONF", "capa", "eof"], ["REPLCONF", "rdb-only", 1]])
+        disk = os.fstatvfs(file.fileno())
+        self._bytes_left = disk.f_bavail * disk.f_frsize
+        self._deadline = math.inf
         self._socket.sendall(_encode_command([self.credentials.renamed.get("SYNC") or "SYNC"]))
         header = self._read_line().lstrip("\n")
         if not header.startswith("$"):
@@ -167,7 +206,21 @@ class Client:
         chunk = self._socket.recv(65536)
         if not chunk:
             raise Unreachable(f"{self.address}: the connection was closed by the Redis server")
+        self._bytes_left -= len(chunk)
+        if self._bytes_left < 0 or time.monotonic() > self._deadline:
+            raise Unreachable(f"{self.address}: its reply is too long. Check which program has this port")
         self._buffer += chunk
+
+    def _read_bounded_reply(self, command: Word) -> Any:
+        # A value can have any size. Only members that the role manages are asked for one.
+        is_value = command == "DUMP"
+        self._bytes_left = math.inf if is_value else MAX_REPLY_BYTES
+        self._deadline = math.inf
+        if not self._buffer:
+            self._fill_buffer()
+        if not is_value:
+            self._deadline = time.monotonic() + MAX_REPLY_SECONDS
+        return self._read_reply()
 
     def _read_line(self) -> str:
         while (end := self._buffer.find(b"\r\n", 0, MAX_LINE_BYTES)) < 0:

@@ -6,12 +6,16 @@ from __future__ import annotations
 
 import os
 import re
+from collections.abc import Collection
 from dataclasses import replace
 from typing import Optional
 
+from ...checkup.node import Node
+from ...host.accounts import find_account
 from ...host.files import read_text
 from ...host.memory import read_memory_limit
 from ...host.packages import detect_os_family
+from ...host.peers import list_listening_uids
 from ...host.process import Run
 from ...host.selinux import has_selinux
 from ...pipeline.errors import ValidationError
@@ -54,10 +58,14 @@ def read_state(run: Run, arguments: InfoArguments) -> State:
     if ports is None:
         ports = [] if arguments["nodes"] else list_ports(layout)
     is_undeclared = not arguments["nodes"] and arguments["ports"] in (None, _DEFAULT_PORTS) and not list_ports(layout)
-    foreign = find_foreign(run, layout, ports) if ports or is_undeclared else {}
+    node = Node(run)
+    users = arguments["service_users"]
+    foreign = find_foreign(node, layout, ports, users) if ports or is_undeclared else {}
     ports = list(foreign) if foreign and is_undeclared else ports
     problems: list[str] = []
-    warnings: list[str] = []
+    warnings = [f"not checked: {message}" for message in node.not_checked.values()]
+    if not foreign and is_undeclared:
+        problems += warnings
     if arguments["ports"] is None and not ports and not arguments["nodes"]:
         problems.append("this node has no Redis instance. The playbook redis_cluster creates them")
 
@@ -67,6 +75,8 @@ def read_state(run: Run, arguments: InfoArguments) -> State:
         local = foreign.get(port) or LocalInstance(layout, port)
         instance, findings = _read_instance(run, local, write_test=arguments["write_test"])
         instances[str(port)] = {**instance, "is_foreign": local.is_foreign}
+        if stranger := _find_stranger(local, users):
+            instances[str(port)].update({"user": stranger, "is_stranger": True})
         problems += findings.errors
         # A drill names no ports. It must not begin without the instance.
         if arguments["ports"] is None and instance["is_stopped_by_hand"] and not findings.errors:
@@ -76,9 +86,12 @@ def read_state(run: Run, arguments: InfoArguments) -> State:
             member = local
     other_ports = [port for port in list_ports(layout) if port not in ports] if arguments["ports"] is not None else []
 
+    # While the service user changes, the instances of a node have different ones.
+    members = [*foreign.values(), *(LocalInstance(layout, port) for port in (list_ports(layout) if member else ()))]
+    uids = {local.account.uid for local in members if local.is_proven or local.account.name in users}
     cluster, problems_of_reachable = None, list[str]()
     try:
-        cluster, problems_of_reachable = _read_cluster(arguments, member)
+        cluster, problems_of_reachable = _read_cluster(arguments, member, uids)
     except (CommandError, OSError) as error:
         # A node whose instances have left has no password file.
         if not (arguments["ports"] == [] and isinstance(error, FileNotFoundError)):
@@ -97,6 +110,18 @@ def read_state(run: Run, arguments: InfoArguments) -> State:
         os_family=detect_os_family(),
         has_selinux=has_selinux(),
     )
+
+
+def _find_stranger(local: LocalInstance, named_users: Collection[str]) -> str:
+    """Return the user who has a port of an instance, unless that is root, the user of its unit, or a named one."""
+    config = local.written.config
+    if not local.is_proven:
+        uids = {local.account.uid}
+    else:
+        address = config.get("cluster-announce-ip") or "".join(config.bind_addresses[:1])
+        ports = [int(port) for port in (config.get("port"), config.get("tls-port")) if port.isdecimal()]
+        uids = {uid for port in ports for uid in list_listening_uids(address, port)} - {0, local.account.uid}
+    return min({find_account(uid).name for uid in uids}.difference(named_users), default="")
 
 
 def create_stopped_instance(node_id: str = "") -> InstanceState:
@@ -124,6 +149,8 @@ def create_stopped_instance(node_id: str = "") -> InstanceState:
         client_files={},
         process=None,
         shares_files=False,
+        user="",
+        is_stranger=False,
         key_count=0,
     )
 
@@ -148,7 +175,7 @@ def _read_instance(run: Run, local: LocalInstance, *, write_test: bool = False) 
                 # A server that was built without TLS returns nothing.
                 state["tls_port"] = int([0, *client.call("CONFIG", "GET", "tls-port")][-1])
             state.update({"unit": local.unit, "node_timeout_ms": int(timeout_ms), "client_files": local.client_files})
-            state.update({"process": local.process, "shares_files": local.shares_files})
+            state.update({"process": local.process, "shares_files": local.shares_files, "user": local.account.name})
             if write_test and not is_member and state["is_master"]:
                 _write_as_client(local, client.credentials, state["tls_port"])
             if write_test and has_acl(client, info):
@@ -167,6 +194,8 @@ def _read_instance(run: Run, local: LocalInstance, *, write_test: bool = False) 
             state["is_stopped_by_hand"] = local.is_stopped_by_hand(run)
             return state, Findings(_explain_stopped_instance(local, is_by_hand=state["is_stopped_by_hand"]))
         return {**state, "stopped": False}, Findings([f"port {local.port}: {error}"])
+    except (LookupError, TypeError, AttributeError):
+        return {**state, "stopped": False}, Findings([f"port {local.port}: its replies are not those of Redis"])
     return state, Findings(
         *(
             [f"port {local.port}: {text}" for text in texts]
@@ -253,12 +282,14 @@ def _describe_running_instance(info: dict[str, str], lines: tuple[NodeLine, ...]
         client_files={},
         process=None,
         shares_files=False,
+        user="",
+        is_stranger=False,
         key_count=sum(int(count) for value in info.values() for count in re.findall(r"^keys=(\d+),expires=", value)),
     )
 
 
 def _read_cluster(
-    arguments: InfoArguments, member: Optional[LocalInstance]
+    arguments: InfoArguments, member: Optional[LocalInstance], uids_of_members: Collection[int]
 ) -> tuple[Optional[ClusterReport], list[str]]:
     """Compare the cluster with the option ``nodes``. Without it, with the members that a local instance knows.
 
@@ -280,7 +311,11 @@ def _read_cluster(
             credentials = replace(credentials, renamed=member.started.config.renamed_commands)
     elif member:
         credentials = member.read_peer_credentials()
-        desired = _infer_topology(_read_known_members(member, credentials), allows_failed=bool(arguments["absent"]))
+        lines = _read_known_members(member, credentials)
+        suspects = {line.address for line in lines if line.is_failing or not line.is_connected}
+        uids = [*credentials.server_uids, *uids_of_members]
+        credentials = replace(credentials, suspects=suspects, server_uids=uids)
+        desired = _infer_topology(lines, allows_failed=bool(arguments["absent"]))
         desired = replace(desired, needs_anti_affinity=member.is_foreign and len(desired.machines) > 1)
     else:
         return None, []

@@ -25,9 +25,17 @@ def build_state_arguments(query: StateQuery[Params]) -> Arguments:
     """Return the arguments of redis_cluster_info. A drill has no params, and reads all instances of a node."""
     if query.params is None:
         layout = {name: query.get_variable(query.host, f"redis_cluster_{name}") for name in Layout.__annotations__}
-        return {"absent": list(query.absent), **{name: value for name, value in layout.items() if value}}
+        user = query.get_variable(query.host, "redis_cluster_service_user")
+        options = {**layout, "service_users": [user] if user else None}
+        return {"absent": list(query.absent), **{name: value for name, value in options.items() if value}}
     ports = [instance["port"] for instance in query.params["instances"]]
-    return {"absent": list(query.absent), "ports": ports, "write_test": True, **query.params["layout"]}
+    return {
+        "absent": list(query.absent),
+        "ports": ports,
+        "write_test": True,
+        "service_users": [query.params["service_user"]],
+        **query.params["layout"],
+    }
 
 
 def list_expected_nodes(host: str, get_values: Callable[[str], Values]) -> list[NodeArgument]:

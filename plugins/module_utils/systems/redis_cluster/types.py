@@ -148,6 +148,7 @@ class Connection(TypedDict, total=False):
     password: Optional[str]
     password_file: Optional[str]
     tls: Optional[TlsArgument]
+    service_users: list[str]
     renamed: dict[str, str]
     connect_timeout: float
     timeout: float
@@ -250,6 +251,9 @@ class InstanceState(TypedDict):
     #: Only of a foreign one: its process if it was started by hand; whether another one writes the files that it loads.
     process: Optional[ProcessUnit]
     shares_files: bool
+    #: the account that has its port, or ''; and whether that must not get the password of the role
+    user: str
+    is_stranger: bool
     #: in all its databases
     key_count: int
 

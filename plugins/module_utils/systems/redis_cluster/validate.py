@@ -9,8 +9,9 @@ import pwd
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
-from pathlib import Path
 
+from ...checkup.node import Node
+from ...host.accounts import find_account, run_as
 from ...host.certificates import check_expiry
 from ...host.files import diff_entries, diff_texts, find_differing, read_text
 from ...host.packages import read_versions
@@ -22,6 +23,7 @@ from .instance.adoption import validate_adoption
 from .instance.found import FoundInstance, find_foreign
 from .instance.local import is_unit_enabled, list_ports, load_rendered_files
 from .instance.sandbox import ConfigRejected
+from .instance.snapshot import check_program
 from .instance.validate import InstanceResult, describe_start, validate_instance
 from .resp import CommandError
 from .topology.discovery import read_views
@@ -81,11 +83,10 @@ def is_server_installed(run: Run, server: Server) -> bool:
 
 
 def _read_version(run: Run, server: Server) -> str:
-    """The program of an adopted cluster may belong to its user. Then root must not run it."""
-    programs = (Path(server["binary"]), Path(server["binary"]).resolve())
-    files = [path.stat() for program in programs for path in (program, *program.parents)]
-    is_trusted = os.geteuid() or not any(file.st_uid or file.st_mode & 0o022 for file in files)
-    return run([*([] if is_trusted else ["runuser", "-u", server["user"], "--"]), server["binary"], "--version"])[1]
+    """The program of an adopted cluster may belong to its user. Raises OSError."""
+    account = find_account(server["user"])
+    check_program(account, server["binary"])
+    return run_as(run, account)(["timeout", "--signal=KILL", "30", server["binary"], "--version"])[1]
 
 
 def check_version(server: str) -> list[str]:
@@ -175,7 +176,8 @@ def _validate_foreign(
 
 
 def _validate_instances(run: Run, config: NodeConfig, validation: Validation) -> None:
-    foreign = find_foreign(run, config["layout"], config["foreign_ports"]) if config["foreign_ports"] else {}
+    ports = config["foreign_ports"]
+    foreign = find_foreign(Node(run), config["layout"], ports, [config["server"]["user"]]) if ports else {}
     for instance in config["instances"]:
         if instance["port"] in foreign:
             result = _validate_foreign(run, config, instance, foreign)

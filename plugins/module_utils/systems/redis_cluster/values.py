@@ -24,6 +24,8 @@ def compute_values(cluster: RedisCluster) -> dict[str, Values]:
     date = time.strftime("%Y%m%dT%H%M%S")
     # The variables do not describe a cluster that is not adopted. It is compared with the members that it knows.
     is_declared = not check_foreign(cluster)
+    if is_declared:
+        raise_errors(_check_strangers(cluster))
     is_cluster = cluster.shared_params["mode"] == "cluster" and is_declared
     nodes = [node for member in cluster.members for node in _list_nodes(cluster, member)] if is_cluster else []
     goal = _build_goal(cluster)
@@ -51,7 +53,10 @@ def compute_values(cluster: RedisCluster) -> dict[str, Values]:
             password=password,
             rotation=rotation,
             has_drained=has_drained,
-            connection=_build_connection(params, nodes if host == coordinator else []),
+            connection={
+                **_build_connection(params, nodes if host == coordinator else []),
+                "service_users": _list_service_users(cluster, host),
+            },
             goal=goal,
             coordinator=coordinator,
             stopped=stopped if host == coordinator else [],
@@ -62,6 +67,25 @@ def compute_values(cluster: RedisCluster) -> dict[str, Values]:
         )
         for host, params in cluster.params.items()
     }
+
+
+def _check_strangers(cluster: RedisCluster) -> list[str]:
+    """Other nodes log in at these ports, and cannot see who has them."""
+    return [
+        f"{host}: port {port} belongs to the user {instance['user']}, who must not get the password. Stop that "
+        f"process (ss -ltnp sport = :{port}). If it is your Redis, set redis_cluster_service_user"
+        for host, state in cluster.states.items()
+        for port, instance in state["instances"].items()
+        if instance["is_stranger"]
+    ]
+
+
+def _list_service_users(cluster: RedisCluster, host: str) -> list[str]:
+    """Until its restart, an instance may run as the former service user."""
+    state = cluster.states[host]
+    instances = [*state["instances"].values(), *state["other_instances"].values()]
+    users = {instance["user"] for instance in instances if instance["user"] and not instance["is_stranger"]}
+    return sorted({cluster.params[host]["service_user"], *users})
 
 
 def _list_ports_left_stopped(cluster: RedisCluster, host: str) -> list[int]:

@@ -8,8 +8,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from module_utils.host.accounts import ROOT
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.redis_cluster.instance.local import read_include
+from module_utils.systems.redis_cluster.instance.reader import ConfigReader
 from module_utils.systems.redis_cluster.instance.validate import check_bind
 from module_utils.systems.redis_cluster.parser import parse_config
 from module_utils.systems.redis_cluster.rules import check_instance
@@ -194,7 +195,7 @@ def test_a_wrong_unit_is_refused(tmp_path: Path, old: str, new: str, message: st
 def test_the_node_checks_included_files(tmp_path: Path, included: str, message: str) -> None:
     (tmp_path / "more.conf").write_text(included.replace("DIRECTORY", str(tmp_path)))
     node = render_node(**use_template(tmp_path, "config", f"{MINIMAL}include {tmp_path}/*.conf"))
-    errors = check_instance(node, node["instances"][0], read_include)
+    errors = check_instance(node, node["instances"][0], ConfigReader(ROOT, is_from_root=True).read_include)
     assert len(errors) == bool(message)
     assert all(error.startswith(f"{tmp_path}/more.conf:2 (included by") and message in error for error in errors)
 

@@ -205,6 +205,8 @@ def _list_notes(member: Member[Details], export: Export) -> Iterator[str]:
             "it was started by hand, and gets a unit that starts at boot. Remove it from your start scripts. "
             "A redis.conf of its own gets the suffix .former"
         )
+        if export["user"] != "root":
+            yield f"it runs as {export['user']}. Any user can start a Redis: make sure that this one is yours"
     if export["new_dir"]:
         yield f"its keys are copied to {export['new_dir']}. That becomes the dir in your file, also after an uninstall"
     else:

@@ -10,19 +10,22 @@ import os
 import re
 import time
 from collections.abc import Iterable, Mapping, Sequence
+from functools import partial
 from typing import TypedDict
 
+from ....checkup.grouping import limit_keys
 from ....checkup.node import Node
 from ....checkup.types import Member
 from ....host import systemd
+from ....host.accounts import Account, acting_as
 from ....host.files import read_text
 from ....host.memory import read_memory_limit
 from ....host.mounts import is_in_memory
 from ....host.process import HostError
 from .. import risks
 from ..acl import index_users, parse_acl
-from ..instance.adoption import SECRET_DIRECTIVE, find_obstacles, read_former_settings, read_user
-from ..instance.found import FoundInstance, find_instances
+from ..instance.adoption import SECRET_DIRECTIVE, find_obstacles, read_former_settings
+from ..instance.found import FoundInstance, list_instances, list_linked
 from ..instance.local import read_saved_nodes
 from ..instance.own_dir import list_new_paths
 from ..memory import parse_size
@@ -98,12 +101,14 @@ class Export(TypedDict):
 
 def read_members(node: Node) -> list[Member[Details]]:
     """Return the instances that are in a cluster."""
-    members = [_read_member(node, instance) for instance in find_instances(node).values()]
-    # One that has left its cluster, or has never joined one, serves no client.
-    return [member for member in members if len(member.keys) > 1 or member.is_serving or member.not_checked]
+    members = []
+    for instance in list_instances(node):
+        read = partial(_read_member, node, instance)
+        members.append(node.examine(instance.running, read) if instance.running else read())
+    return [member for member in members if member]
 
 
-def _read_member(node: Node, instance: FoundInstance) -> Member[Details]:
+def _read_member(node: Node, instance: FoundInstance) -> Member[Details] | None:
     config = instance.config
     for _user, password in instance.list_logins():
         node.hide(password)
@@ -131,8 +136,10 @@ def _read_member(node: Node, instance: FoundInstance) -> Member[Details]:
     except (CommandError, OSError) as error:
         member.not_checked.append(f"the instance cannot be asked: {error}")
     _add_path_errors(node, instance, details, find_bad_paths(instance.config, instance.pid) if instance.pid else ())
-    lines = parse_nodes(details["nodes"]) or instance.read_nodes() or read_open_nodes(instance.pid)
-    member.keys = [line.id for line in lines]
+    lines = parse_nodes(details["nodes"]) or instance.read_nodes() or read_open_nodes(instance.pid, instance.account)
+    if (details["nodes"] or not instance.is_proven) and not any(line.is_myself for line in lines):
+        raise HostError("; ".join([*member.not_checked, "nothing shows that it is a member of a cluster"]))
+    member.keys = _list_keys(instance, lines)
     member.peers = {
         line.host: instance.nodes_path for line in lines if line.host and not line.host.startswith(("127.", "::1"))
     }
@@ -146,17 +153,30 @@ def _read_member(node: Node, instance: FoundInstance) -> Member[Details]:
         f"{error.path}:{error.line}: {error.message}".replace("redis_cluster_", "") for error in errors
     ]
     names = [name for name in config.tls_file_directives if "cert" in name and config.uses_tls]
-    member.certificates = [os.path.join(config.get("dir"), config.get(name)) for name in names]
-    return member
+    member.certificates = list(filter(instance.can_read, (config.resolve(config.get(name)) for name in names)))
+    # One that has left its cluster, or has never joined one, serves no client.
+    return member if len(lines) > 1 or member.is_serving or member.not_checked else None
 
 
-def read_open_nodes(pid: int) -> Sequence[NodeLine]:
+def _list_keys(instance: FoundInstance, lines: Sequence[NodeLine]) -> list[str]:
+    """A user's process joins the members of another account only if these have a link to its bus port."""
+    keys = limit_keys([line.id for line in lines], instance.account.name, is_proven=instance.is_proven)
+    for line in lines if instance.pid else ():
+        for address in list_linked([line]):
+            if instance.is_proven or (line.is_myself and address in instance.endpoints):
+                host = os.uname().nodename if address.startswith(("127.", "::1")) else ""
+                keys.append(f"{line.id} at {address} {host}")
+    return keys
+
+
+def read_open_nodes(pid: int, account: Account) -> Sequence[NodeLine]:
     """Return the members in the file that a server keeps locked. That needs neither its redis.conf nor a login."""
     for link in glob.glob(f"/proc/{pid}/fd/*"):
         with contextlib.suppress(OSError):
             path = os.readlink(link).removesuffix(" (deleted)")
-            if path.endswith(".conf") and os.path.isfile(path) and (lines := read_saved_nodes(*os.path.split(path))):
-                return lines
+            with acting_as(account):
+                if path.endswith(".conf") and (lines := read_saved_nodes(*os.path.split(path))):
+                    return lines
     return ()
 
 
@@ -235,7 +255,7 @@ def _ask_instance(node: Node, instance: FoundInstance, member: Member[Details]) 
         details["unsaved"] = find_unsaved(written, values)
     else:
         member.not_checked.append("its redis.conf was not found")
-    details["settings"] = {name: values[name] for name in DEFAULTS}
+    details["settings"] = {name: str(values[name]) for name in DEFAULTS}
     member.shared = {name: node.digest(values[name]) for name in SHARED_DEFAULTS}
     member.shared["the password"] = node.hide(client.credentials.password)
     user, password = values.get("masteruser") or "default", values["masterauth"]
@@ -244,7 +264,7 @@ def _ask_instance(node: Node, instance: FoundInstance, member: Member[Details]) 
     else:
         member.shared.update({name: node.digest(text) for name, text in describe_users(users, member.version).items()})
         if instance.config_path:
-            acl_text = read_text(instance.config.resolve(values.get("aclfile", "")))
+            acl_text = instance.read_acl(values.get("aclfile", ""))
             details["unsaved"].update(find_unsaved_users(instance.config, acl_text, users))
         is_accepted = parse_acl("\n".join(users)).accepts(user, password) or not (
             password or client.credentials.password
@@ -296,12 +316,25 @@ def _find_early_start(node: Node, instance: FoundInstance) -> str:
 
 def _find_backup_jobs(directory: str) -> list[str]:
     hint = re.compile(rf"(?im)^[^#\n]*(redis|valkey|\.rdb|borg|restic|rsnapshot|duplicity|{re.escape(directory)}\b)")
-    return [path for pattern in _JOB_FILES for path in glob.glob(pattern) if hint.search(f"{path}\n{read_text(path)}")]
+    jobs = []
+    for path in (path for pattern in _JOB_FILES for path in glob.glob(pattern)):
+        with contextlib.suppress(OSError):  # A user's crontab can be too large to read.
+            if hint.search(f"{path}\n{read_text(path)}"):
+                jobs.append(path)
+    return jobs
 
 
 def read_export(node: Node, member: Member[Details]) -> Export:
     """Return the settings and the secrets of an instance. Raises HostError, OSError."""
-    instance = find_instances(node)[int(member.instance)]
+    for instance in list_instances(node):
+        if instance.running and instance.pid == member.pid:
+            if export := node.examine(instance.running, partial(_read_export, node, instance)):
+                return export
+            raise HostError(node.not_checked.pop(instance.pid))
+    raise HostError(f"the instance at port {member.instance} does not run. Start it")
+
+
+def _read_export(node: Node, instance: FoundInstance) -> Export:
     if not instance.is_foreign:
         raise HostError("the role redis_cluster manages this instance already")
     try:
@@ -317,7 +350,7 @@ def read_export(node: Node, member: Member[Details]) -> Export:
         users=list(settings.users),
         password=password,
         binary=instance.program,
-        user=read_user(instance),
+        user=instance.account.name,
         unit=dict(systemd.read_unit(node.run, instance.unit, "LimitNOFILE", "MemoryMax")) if instance.unit else {},
         unit_settings=re.findall(r"(?m)^(\w+) *=", _read_unit_text(node, instance)),
         new_dir=list_new_paths(instance).get("dir", ""),

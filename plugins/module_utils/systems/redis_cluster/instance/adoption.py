@@ -10,16 +10,18 @@ from __future__ import annotations
 import contextlib
 import copy
 import os
-import pwd
 import re
 from collections.abc import Collection, Iterator
 from dataclasses import replace
-from pathlib import Path
 
 from ....host import systemd
-from ....host.files import read_text, write_atomically
+from ....host.accounts import ROOT, Account, acting_as
+from ....host.copies import make_link, rename_path
+from ....host.deletion import remove_file
+from ....host.files import write_atomically
 from ....host.process import HostError, Run
 from ....host.process_unit import attach_process, find_supervisor
+from ....host.trust import describe_unsafe_files
 from ....uninstall.record import read_record, write_record
 from ..acl import index_users
 from ..health import UNKNOWN_START
@@ -44,13 +46,14 @@ def read_former_settings(former: FoundInstance) -> tuple[ServerSettings, str]:
     """Return the settings and the password of a running instance. Raises CommandError, OSError."""
     with former.connect() as client:
         settings, config = read_settings(client), former.config
-    acl_text = "" if settings.users else read_text(config.resolve(config.get("aclfile")))
+    acl_text = "" if settings.users else former.read_acl(config.get("aclfile"))
     return complete_settings(settings, config, acl_text), client.credentials.password
 
 
 def find_obstacles(run: Run, former: FoundInstance, settings: ServerSettings) -> Iterator[str]:
     """Yield why the role cannot take a running instance over, whatever the variables are."""
     config, values = former.config, settings.values
+    yield from _find_unsafe_paths(former)
     if not (former.unit or former.process):
         yield UNKNOWN_START
     if former.process and (supervisor := find_supervisor(run, former.pid)):
@@ -78,6 +81,18 @@ def find_obstacles(run: Run, former: FoundInstance, settings: ServerSettings) ->
     yield from (f"{path} is in the way. Move it away" for path in in_the_way if os.path.lexists(path))
 
 
+def _find_unsafe_paths(former: FoundInstance) -> Iterator[str]:
+    """Yield how a user would gain rights by the adoption. The server itself has named these paths."""
+    directory = former.config.get("dir")
+    # The role's unit reads a redis.conf in that directory.
+    if former.account.uid == 0 and (reason := former.describe_root_risk() or describe_unsafe_files([directory])):
+        yield f"it runs as root, but {reason}. Change its owner or mode"
+    with acting_as(former.account):
+        paths = dict.fromkeys([directory, os.path.dirname(former.nodes_path)])
+        closed = [path for path in paths if not os.access(path, os.W_OK, effective_ids=True)]
+    yield from (f"the user {former.account.name} may not write to {path}. Correct its owner" for path in closed)
+
+
 def list_unit_settings(paths: Collection[str]) -> list[str]:
     """Return the lines without which the role's unit would hide one of these paths from the server."""
     hidden = {"ProtectHome=false": ("/home/", "/root/"), "PrivateTmp=false": ("/tmp/", "/var/tmp/")}
@@ -97,7 +112,7 @@ def validate_adoption(run: Run, node: NodeConfig, instance: InstanceConfig, form
         for line in list_unit_settings([former.config.get("dir"), server["binary"]])
         if line not in desired.unit_text
     ]
-    if (user := read_user(former)) != server["user"]:
+    if (user := former.account.name) != server["user"]:
         result.errors.append(f"it runs as {user}. Set redis_cluster_service_user to that")
     if password != node["passwords"][0]:
         result.errors.append("it has another password than redis_cluster_password. Rotate it in a later run")
@@ -133,11 +148,6 @@ def validate_adoption(run: Run, node: NodeConfig, instance: InstanceConfig, form
     return result
 
 
-def read_user(former: FoundInstance) -> str:
-    """Return the user of a running instance. Raises OSError."""
-    return pwd.getpwuid(os.stat(f"/proc/{former.pid}").st_uid).pw_name
-
-
 def _find_harm(current: ServerSettings, tested: ServerSettings) -> Iterator[str]:
     before, after = index_users(current.users), index_users(tested.users)
     for name, rules in before.items():
@@ -159,12 +169,18 @@ def _list_renames(former: FoundInstance) -> dict[str, str]:
     }
     if former.process and former.has_own_file:
         # No drop-in keeps a script from starting it a second time.
-        renames[f"{os.path.realpath(former.config_path)}.former"] = os.path.realpath(former.config_path)
+        path = own_dir.resolve_config_path(former)
+        renames[f"{path}.former"] = path
     return {new: old for new, old in renames.items() if new != old and os.path.lexists(old)}
 
 
 def adopt_instance(run: Run, node: NodeConfig, instance: InstanceConfig, former: FoundInstance) -> None:
     """Stop the former unit, and start that of the role. If that fails, go back. Raises HostError, OSError."""
+    # The process may have been replaced since the validation.
+    if former.account.name != node["server"]["user"]:
+        raise HostError(f"it runs as {former.account.name} now. Run again")
+    for reason in _find_unsafe_paths(former):
+        raise HostError(reason)
     link, paths, process = instance["required"]["dir"], own_dir.list_new_paths(former), former.process
     if paths:
         own_dir.fill_dir(former, paths["dir"])
@@ -185,11 +201,13 @@ def adopt_instance(run: Run, node: NodeConfig, instance: InstanceConfig, former:
             own_dir.switch_dir(original, former)
         _record_adoption(former, link, was_enabled=was_enabled)
         for new, old in _list_renames(former).items():
-            os.rename(old, new)
-            undo.callback(os.replace, new, old)
-        os.symlink(former.config.get("dir"), link)
+            # Its redis.conf may be in a directory of root, and stays in that.
+            account = ROOT if new == f"{old}.former" else former.account
+            _rename_as(account, old, new)
+            undo.callback(_rename_as, account, new, old)
+        make_link(former.config.get("dir"), link)
         for path in (link, f"{link}/redis.conf", f"{link}/{guard.RECORD}", former.drop_in, instance["unit"]["path"]):
-            undo.callback(Path(path).unlink, missing_ok=True)
+            undo.callback(remove_file, path)
         os.makedirs(os.path.dirname(former.drop_in), exist_ok=True)
         unit = LocalInstance(node["layout"], former.port).unit
         write_atomically(
@@ -201,6 +219,11 @@ def adopt_instance(run: Run, node: NodeConfig, instance: InstanceConfig, former:
         undo.callback(run, ["systemctl", "disable", "--now", unit])
         InstanceChange(run, node, instance).start()
         undo.pop_all()
+
+
+def _rename_as(account: Account, source: str, target: str) -> None:
+    with acting_as(account):
+        rename_path(source, target)
 
 
 def _record_adoption(former: FoundInstance, link: str, *, was_enabled: bool) -> None:

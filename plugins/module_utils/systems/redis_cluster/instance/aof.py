@@ -14,11 +14,13 @@ from __future__ import annotations
 import mmap
 import os
 import re
-import shutil
 from collections.abc import Iterator, Sequence
 from pathlib import Path
-from typing import IO, Optional
+from typing import BinaryIO, Optional
 
+from ....host.copies import copy_content
+from ....host.files import read_text
+from ....host.paths import open_regular_file
 from ..replies import parse_fields
 from ..resp import Client
 
@@ -37,7 +39,7 @@ def has_damaged_aof(client: Client, data_dir: str) -> bool:
     before = parse_fields(client.call("INFO", "persistence"))
     try:
         (manifest,) = Path(data_dir).glob("*/*.manifest")
-        files = re.findall(r"(?m)^file (\S+) seq \d+ type ([bi])$", manifest.read_text(encoding="utf-8"))
+        files = re.findall(r"(?m)^file ([^\s/]+) seq \d+ type ([bi])$", read_text(str(manifest)))
         sizes = [((manifest.parent / name).stat().st_size, kind) for name, kind in files]
     except (OSError, ValueError):
         return False
@@ -53,15 +55,15 @@ def has_damaged_aof(client: Client, data_dir: str) -> bool:
     return bool(excess > 0 and excess != uncounted)
 
 
-def write_readable_parts(paths: Sequence[str], target: IO[bytes], *, has_base: bool) -> None:
+def write_readable_parts(paths: Sequence[str], target: BinaryIO, *, has_base: bool) -> None:
     """Write the base file, if ``has_base``, and all whole commands. ``paths``: the data files. Raises OSError."""
     files = sorted((int(match[1]), match[2], path) for path in paths if (match := _FILE_NAME.search(path)))
     bases = [path for _number, kind, path in files if kind == "base" and has_base]
     for path in [*bases[-1:], *(path for _number, kind, path in files if kind == "incr")]:
-        with open(os.open(path, os.O_RDONLY | os.O_NOFOLLOW), "rb") as file:
+        with open_regular_file(path) as file:
             if path.endswith(".rdb"):
-                shutil.copyfileobj(file, target)
-            elif os.path.getsize(path):
+                copy_content(file, target)
+            elif os.fstat(file.fileno()).st_size:
                 with mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) as content:
                     target.writelines(_list_commands(content))
 

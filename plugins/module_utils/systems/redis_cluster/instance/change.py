@@ -11,12 +11,16 @@ import contextlib
 import grp
 import os
 import pwd
-import shutil
 import time
 from collections.abc import Collection, Mapping
 from typing import Optional
 
-from ....host.files import read_text, write_atomically
+from ....host.accounts import acting_as
+from ....host.copies import copy_content, rename_path
+from ....host.deletion import remove_file
+from ....host.files import read_text, replacing_file, write_atomically
+from ....host.ownership import give_tree, set_owner
+from ....host.paths import make_directories, open_parent
 from ....host.process import HostError, Run, poll
 from ....host.systemd import mark_stop, read_journal, systemctl
 from ....uninstall.record import forbid_return
@@ -29,8 +33,8 @@ from ..types import InstanceConfig, NodeConfig, Preparation
 from ..unit import BOOT_MARKS
 from .aof import has_damaged_aof
 from .compare import ServerSettings, compare_instance, get_program_and_user
-from .data import ROLLBACK_MARK, back_up_data_files, prepare_files
-from .guard import remove_record
+from .data import ROLLBACK_MARK, back_up_data_files, make_new_dir, prepare_files
+from .guard import RECORD
 from .local import LocalInstance, load_rendered_files
 
 #: How long a snapshot or the rewrite of an AOF may take.
@@ -123,7 +127,7 @@ class InstanceChange:
             if "tls-cert-file" in difference.settings:
                 write_atomically(f"{local.runtime_dir}/certificate", b"", 0o600)
             if difference.settings.keys() & {"appendonly", "cluster-announce-ip"}:
-                remove_record(self._instance["required"]["dir"])
+                remove_file(f"{self._instance['required']['dir']}/{RECORD}")
             if "appendonly" in difference.settings:
                 _wait_until_idle(client)
             if difference.loads_users:
@@ -140,7 +144,7 @@ class InstanceChange:
         mark_stop(self._local.unit)
         self._run(["systemctl", "stop", self._local.unit])
         data_dir = self._instance["required"]["dir"]
-        os.rename(data_dir, f"{data_dir}.copy-{time.strftime('%Y%m%dT%H%M%S')}")
+        rename_path(data_dir, f"{data_dir}.copy-{time.strftime('%Y%m%dT%H%M%S')}")
         self.start()
 
     def _write_acl(self, group: str) -> None:
@@ -150,11 +154,8 @@ class InstanceChange:
         """Write redis.conf, ACL file and unit, and make the user of the server the owner of the data."""
         account = pwd.getpwnam(self._node["server"]["user"])
         group, data_dir = grp.getgrgid(account.pw_gid).gr_name, self._instance["required"]["dir"]
-        os.makedirs(data_dir, mode=0o750, exist_ok=True)
-        for _path, _directories, names, handle in os.fwalk(f"{data_dir}/"):
-            for name in (".", *names):
-                with contextlib.suppress(FileNotFoundError):
-                    os.chown(name, account.pw_uid, account.pw_gid, dir_fd=handle, follow_symlinks=False)
+        make_directories(data_dir, 0o750)
+        give_tree(data_dir, account.pw_uid, account.pw_gid)
         own_file = f"{data_dir}/redis.conf"
         write_atomically(own_file, self._remove_managed_lines(own_file).encode(), 0o600, account.pw_name, group)
         self._write_acl(group)
@@ -190,13 +191,14 @@ def retire_instance(run: Run, local: LocalInstance) -> None:
             )
     systemctl(run, "stop", local.unit)
     systemctl(run, "disable", local.unit)
-    for path in (local.config_path, local.written.config.get("aclfile"), local.unit_path):
-        with contextlib.suppress(FileNotFoundError):
-            os.unlink(path)
+    # Not the aclfile that the file names: the server's account may be able to change an included file.
+    paths = [local.config_path, f"{os.path.dirname(local.config_path)}/{local.port}.acl"] if local.config_path else []
+    for path in (*paths, local.unit_path):
+        remove_file(path)
 
 
 def save_snapshot(local: LocalInstance, rollback_dir: str = "") -> str:
-    """Let an instance write a snapshot, and return its path. With ``rollback_dir``, a copy is kept there."""
+    """Let an instance write a snapshot, and return its path for ``open_file``. ``rollback_dir`` gets a copy."""
     config = local.started.config
     snapshot = _get_snapshot_path(config)
     is_new = not os.path.exists(snapshot)
@@ -208,13 +210,13 @@ def save_snapshot(local: LocalInstance, rollback_dir: str = "") -> str:
     if rollback_dir:
         _copy_for_rollback(local, snapshot, rollback_dir)
         if is_new and config.is_volatile:
-            with contextlib.suppress(OSError):
-                os.link(snapshot, snapshot + _RUN_MARK, follow_symlinks=False)
+            with contextlib.suppress(OSError), acting_as(local.account), open_parent(snapshot) as (parent, name):
+                os.link(name, name + _RUN_MARK, src_dir_fd=parent, dst_dir_fd=parent, follow_symlinks=False)
     return snapshot
 
 
 def _get_snapshot_path(config: Config) -> str:
-    return os.path.join(config.get("dir"), config.get("dbfilename", "dump.rdb"))
+    return os.path.join(config.get("dir"), os.path.basename(config.get("dbfilename", "dump.rdb")))
 
 
 def _remove_loaded_snapshot(config: Config) -> None:
@@ -225,9 +227,8 @@ def _remove_loaded_snapshot(config: Config) -> None:
     snapshot = _get_snapshot_path(config)
     with contextlib.suppress(FileNotFoundError):
         if config.is_volatile and not config.has_save_points and os.path.samefile(snapshot, snapshot + _RUN_MARK):
-            os.unlink(snapshot)
-    with contextlib.suppress(FileNotFoundError):
-        os.unlink(snapshot + _RUN_MARK)
+            remove_file(snapshot)
+    remove_file(snapshot + _RUN_MARK)
 
 
 def _wait_until_idle(client: Client) -> Mapping[str, str]:
@@ -246,14 +247,19 @@ def _wait_until_idle(client: Client) -> Mapping[str, str]:
 
 def _copy_for_rollback(local: LocalInstance, snapshot: str, rollback_dir: str) -> None:
     """Make a directory from which the instance can start, with its place in the cluster."""
-    os.makedirs(rollback_dir, exist_ok=True)
-    os.chmod(rollback_dir, 0o755)
+    make_directories(rollback_dir)
+    set_owner(rollback_dir, mode=0o755)
     directory, config = f"{rollback_dir}/{local.port}", local.written.config
-    os.mkdir(directory, 0o700)
+    make_new_dir(directory)
     # A server with appendonly reads only its AOF, and accepts a snapshot as the start of one.
     has_aof = config.get("appendonly") == "yes"
     name = config.get("appendfilename", "appendonly.aof") if has_aof else os.path.basename(snapshot)
-    shutil.copyfile(snapshot, f"{directory}/{name}", follow_symlinks=False)
+    _copy_file(local, snapshot, f"{directory}/{os.path.basename(name)}")
     with contextlib.suppress(FileNotFoundError):
-        shutil.copyfile(f"{os.path.dirname(snapshot)}/nodes.conf", f"{directory}/nodes.conf", follow_symlinks=False)
+        _copy_file(local, f"{os.path.dirname(snapshot)}/nodes.conf", f"{directory}/nodes.conf")
     write_atomically(f"{directory}/{ROLLBACK_MARK}", b"")
+
+
+def _copy_file(local: LocalInstance, source: str, target: str) -> None:
+    with local.open_file(source) as file, replacing_file(target, 0o600) as copy:
+        copy_content(file, copy)

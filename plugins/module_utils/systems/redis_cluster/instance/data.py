@@ -4,17 +4,17 @@
 
 from __future__ import annotations
 
-import contextlib
 import functools
 import glob
 import os
 import re
-import shutil
-import tempfile
 import time
 from collections.abc import Collection, Sequence
 
-from ....host.files import read_text
+from ....host.copies import copy_file
+from ....host.deletion import remove_file
+from ....host.files import read_text, replacing_file, write_atomically
+from ....host.paths import make_directories, open_parent
 from ..keys import format_keys
 from ..parser import Config, quote_word
 from ..replies import NodeLine, parse_fields, parse_nodes
@@ -24,7 +24,7 @@ from ..topology.transfer import TransferError, scan_keys
 from ..types import InstanceData, Preparation
 from .aof import write_readable_parts
 from .compare import STORAGE
-from .guard import has_lost_writes, remove_record
+from .guard import RECORD, has_lost_writes
 from .local import read_saved_nodes
 from .snapshot import LoadError, serve_files
 
@@ -57,7 +57,7 @@ def read_running_data(client: Client) -> InstanceData:
 def read_stopped_data(binary: str, user: str, config: Config) -> InstanceData:
     """Return the shard and key checksums of a stopped member, and any damage in its files.
 
-    A temporary server loads a copy of the files. Nothing is raised.
+    A temporary server loads a copy of the files. Raises OSError if nodes.conf is not a regular file.
     """
     data_dir = config.get("dir")
     data = describe_member(read_saved_nodes(data_dir))
@@ -105,17 +105,13 @@ def _write_repaired_aof(config: Config, directory: str, *, has_base: bool) -> No
     It is a single file, as in Redis 6. The server moves it into the directory of the AOF.
     """
     paths, owner = _list_data_files(config), os.stat(directory)
-    with tempfile.NamedTemporaryFile(dir=directory, prefix="temp-", delete=False) as file:
-        os.fchown(file.fileno(), owner.st_uid, owner.st_gid)
+    with replacing_file(_get_single_file_aof_path(config, directory), 0o600, owner.st_uid, owner.st_gid) as file:
         write_readable_parts(paths, file, has_base=has_base)
-        file.flush()
-        os.fsync(file.fileno())
-    os.replace(file.name, _get_single_file_aof_path(config, directory))
 
 
 def _get_single_file_aof_path(config: Config, directory: str) -> str:
     """Return the path of an append-only file in the one-file layout of Redis 6."""
-    return f"{directory}/{config.get('appendfilename', STORAGE['appendfilename'][0])}"
+    return f"{directory}/{os.path.basename(config.get('appendfilename', STORAGE['appendfilename'][0]))}"
 
 
 def is_nodes_conf_damaged(text: str) -> bool:
@@ -127,9 +123,16 @@ def is_nodes_conf_damaged(text: str) -> bool:
     return bool(text) and not any(line.is_myself for line in lines)
 
 
+def make_new_dir(directory: str) -> None:
+    """Create a directory for a copy of the data. Raises OSError, also if it exists."""
+    make_directories(os.path.dirname(directory))
+    with open_parent(directory) as (parent, name):
+        os.mkdir(name, 0o700, dir_fd=parent)
+
+
 def back_up_data_files(config: Config, directory: str) -> None:
     """Copy the data and the nodes.conf of a stopped instance into a new directory. Raises OSError."""
-    os.makedirs(directory, mode=0o700)
+    make_new_dir(directory)
     data_dir = config.get("dir")
     _copy_files(data_dir, [*_list_data_files(config), *glob.glob(f"{data_dir}/nodes.conf")], directory)
 
@@ -137,26 +140,24 @@ def back_up_data_files(config: Config, directory: str) -> None:
 def prepare_files(config: Config, preparations: Collection[Preparation]) -> None:
     """Remove or repair the data and nodes.conf of a stopped instance. Back them up first. Raises OSError."""
     # The run has compared its keys.
-    remove_record(config.get("dir"))
-    with contextlib.suppress(FileNotFoundError):
-        os.unlink(f"{config.get('dir')}/{ROLLBACK_MARK}")
+    for name in (RECORD, ROLLBACK_MARK):
+        remove_file(f"{config.get('dir')}/{name}")
     nodes_conf = f"{config.get('dir')}/nodes.conf"
     if "remove_data" in preparations:
         for path in _list_data_files(config):
-            os.unlink(path)
+            remove_file(path)
     if "repair_aof" in preparations or "repair_aof_without_base" in preparations:
         _write_repaired_aof(config, config.get("dir"), has_base="repair_aof" in preparations)
         for path in set(_list_data_files(config)) - {_get_single_file_aof_path(config, config.get("dir"))}:
-            os.unlink(path)
+            remove_file(path)
     if "remove_nodes_conf" in preparations:
-        with contextlib.suppress(FileNotFoundError):
-            os.unlink(nodes_conf)
+        remove_file(nodes_conf)
     elif "remove_master_address" in preparations:
         master = describe_member(read_saved_nodes(config.get("dir")))["master_id"]
         # As the server writes it when another instance answers at an address.
         text = re.sub(rf"(?m)^({master}) [^,\s]+(\S*) (\S+)", r"\1 :0@0\2 \3,noaddr", read_text(nodes_conf))
-        with open(os.open(nodes_conf, os.O_WRONLY | os.O_TRUNC | os.O_NOFOLLOW), "w", encoding="utf-8") as file:
-            file.write(text)
+        owner = os.stat(config.get("dir"))
+        write_atomically(nodes_conf, text.encode(), 0o600, owner.st_uid, owner.st_gid)
 
 
 def _read_key_checksums(client: Client) -> str:
@@ -191,7 +192,7 @@ def describe_member(lines: Sequence[NodeLine]) -> InstanceData:
 
 def _list_data_files(config: Config) -> list[str]:
     snapshot, aof, aof_dir = (
-        f"{config.get('dir')}/{config.get(name, STORAGE[name][0])}"
+        f"{config.get('dir')}/{os.path.basename(config.get(name, STORAGE[name][0]))}"
         for name in ("dbfilename", "appendfilename", "appenddirname")
     )
     # The directory belongs to the user of the server, and root reads it. So links are not followed.
@@ -202,5 +203,5 @@ def _list_data_files(config: Config) -> list[str]:
 def _copy_files(data_dir: str, paths: Sequence[str], directory: str) -> None:
     for path in paths:
         target = os.path.join(directory, os.path.relpath(path, data_dir))
-        os.makedirs(os.path.dirname(target), exist_ok=True)
-        shutil.copyfile(path, target, follow_symlinks=False)
+        make_directories(os.path.dirname(target))
+        copy_file(path, target)

@@ -7,10 +7,12 @@ The switch is saved in the server's own redis.conf. So it outlasts a restart, an
 
 from __future__ import annotations
 
+import contextlib
 import grp
 import os
 import pwd
 
+from ....host.accounts import acting_as
 from ....host.files import read_text, write_atomically
 from ..parser import parse_config
 from .local import LocalInstance
@@ -37,7 +39,9 @@ def set_drained(local: LocalInstance, data_dir: str, *, is_drained: bool) -> Non
 
 def _read_own_file(local: LocalInstance) -> str:
     data_dir = local.written.config.get("dir")
-    return _read_unless_link(f"{data_dir}/redis.conf") if data_dir else ""
+    with contextlib.suppress(OSError), acting_as(local.account):
+        return _read_unless_link(f"{data_dir}/redis.conf") if data_dir else ""
+    return ""
 
 
 def _read_unless_link(path: str) -> str:

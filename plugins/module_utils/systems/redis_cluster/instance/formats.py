@@ -10,6 +10,8 @@ from __future__ import annotations
 import glob
 import re
 
+from ....host.paths import open_regular_file
+
 #: flavour -> first version with a format, newest first
 _FORMATS = {"redis": (((7, 4), 12), ((7, 2), 11), ((7, 0), 10)), "valkey": (((9, 0), 80), ((7, 2), 11))}
 _REDIS_ONLY = range(12, 80)
@@ -32,6 +34,6 @@ def read_data_format(directory: str) -> int:
     """Return the newest format among the files in an instance's directory, or 0 if there are none."""
     formats = [0]
     for path in glob.glob(f"{directory}/*.rdb") + glob.glob(f"{directory}/*/*.base.rdb"):
-        with open(path, "rb") as file:
+        with open_regular_file(path) as file:
             formats += map(int, re.findall(rb"^(?:REDIS|VALKEY)(\d+)", file.read(9)))
     return max(formats)

@@ -6,26 +6,32 @@ from __future__ import annotations
 
 import contextlib
 import glob
+import itertools
 import os
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 from typing import Optional
 
 from ....checkup.node import Node
 from ....host import systemd
+from ....host.accounts import ROOT, Account, acting_as, find_unit_account
 from ....host.files import read_text
+from ....host.peers import is_unit_process
 from ....host.process import Run
 from ....host.process_table import Process
 from ....host.process_unit import describe_process
+from ....host.trust import describe_unsafe_files
 from ....pipeline.templates import format_mark
 from ..parser import Config, parse_config
 from ..replies import NodeLine, parse_fields
 from ..resp import Client, CommandError, Credentials, Unreachable
 from ..types import Layout
 from .compare import InstanceFiles
-from .local import LocalInstance, read_include, read_saved_nodes, read_settings
+from .local import LocalInstance, read_saved_nodes, read_settings
+from .reader import ConfigReader
 
 PROGRAMS = ("redis-server", "valkey-server")
 #: The server overwrites its command line. If no unit names its file, these places are searched.
@@ -35,6 +41,7 @@ _CONFIG_PLACES = [
     for name in ("redis", "valkey")
     for below in ("", "/*", "/*/*", "/*/*/*")
 ]
+_LOGIN_DIRECTIVE = re.compile(r"(tls-)?port|requirepass|master(auth|user)|user|aclfile|tls-(cert|key)-file")
 #: Directive -> its default. The server hides its options, so these are asked of one that was started by hand.
 START_OPTIONS = {
     "port": "6379",
@@ -55,14 +62,38 @@ START_OPTIONS = {
 class FoundInstance(LocalInstance):
     """A member with any layout. It is asked at ``address`` by TCP. ``pid`` is 0 if it is stopped."""
 
-    def __init__(self, config: Config, port: int, unit: str, pid: int = 0, address: str = "") -> None:
+    def __init__(
+        self, config: Config, port: int, unit: str, pid: int = 0, address: str = "", *, account: Account = ROOT
+    ) -> None:
         self.port, self.unit, self.pid, self.address = port, unit, pid, address
         self.config, self.config_path = config, config.path
         self.written = self.started = InstanceFiles(config)
         #: the other members on this node
         self.neighbours: Sequence[FoundInstance] = ()
-        paths = {directive.path for directive in config.directives}
-        self.is_foreign = not any(format_mark("redis_cluster") in read_text(path) for path in paths)
+        self.account = account
+        self.is_proven = bool(unit) or account.uid == 0
+        #: its process if it runs, and the ADDRESS:PORT at which the kernel shows it
+        self.running: Optional[Process] = None
+        self.endpoints: Collection[str] = ()
+        self.is_foreign = not any(format_mark("redis_cluster") in read_text(path) for path in self.config_files)
+
+    @property
+    def config_files(self) -> list[str]:
+        """Its redis.conf, and the files that this includes."""
+        return list(dict.fromkeys(line.path for line in self.config.directives if line.path))
+
+    def describe_root_risk(self) -> str:
+        """Return how another user would become root if this running instance were started again, or ''."""
+        modules = [
+            self.config.resolve(path) for line in self.config.find_all("loadmodule") for path in line.arguments[:1]
+        ]
+        return "" if self.account.uid else describe_unsafe_files([self.program, *self.config_files, *modules])
+
+    def read_acl(self, path: str) -> str:
+        """Return the text of an ACL file; '' if its account cannot read it."""
+        with contextlib.suppress(OSError), acting_as(self.account):
+            return read_text(self.config.resolve(path))
+        return ""
 
     @property
     def nodes_path(self) -> str:
@@ -117,7 +148,8 @@ class FoundInstance(LocalInstance):
 
     def read_nodes(self) -> tuple[NodeLine, ...]:
         """Return the members that it has saved."""
-        return read_saved_nodes(*os.path.split(self.nodes_path))
+        with acting_as(self.account):
+            return read_saved_nodes(*os.path.split(self.nodes_path))
 
     def connect(self) -> Client:
         """Log in with the first password of its files that is accepted. Raises CommandError, Unreachable."""
@@ -131,6 +163,8 @@ class FoundInstance(LocalInstance):
             # The socket belongs to this process.
             verifies_certificate=False,
             renamed=config.renamed_commands,
+            account=self.account,
+            server_uids=[self.account.uid],
         )
         for user, password in self.list_logins():
             with contextlib.suppress(CommandError), contextlib.ExitStack() as stack:
@@ -153,53 +187,114 @@ class FoundInstance(LocalInstance):
             ("default", config.get("requirepass")),
             (config.get("masteruser", "default"), config.get("masterauth")),
         ]
-        acl = parse_config(read_text(config.get("aclfile")))
+        acl = parse_config(self.read_acl(config.get("aclfile")))
         for line in (*config.find_all("user"), *acl.find_all("user")):
             logins += [(line.arguments[0], rule[1:]) for rule in line.arguments if rule.startswith(">")]
         return list(dict.fromkeys([*logins, ("default", "")]))
 
 
-def find_instances(node: Node) -> dict[int, FoundInstance]:
-    """Return port -> member, for those that run, and for stopped ones that have a unit and have been in a cluster."""
+def list_instances(node: Node) -> list[FoundInstance]:
+    """Return the members that run, and stopped ones that have a unit and have been in a cluster.
+
+    Those of different accounts may have the same port.
+    """
     commands = systemd.list_commands(node.run, *PROGRAMS)
-    processes = node.find_processes(*PROGRAMS)
-    units, instances = [process.unit for process in processes], {}
-    for unit in (unit for unit in commands if unit not in units):
-        config = parse_command_line(commands[unit])
-        if config.get("cluster-enabled") == "yes":
-            parent = systemd.read_unit(node.run, unit, "WorkingDirectory").get("WorkingDirectory", "").lstrip("!-")
-            config = config.extend({"dir": os.path.join("/", parent, config.get("dir"))})
-            stopped = FoundInstance(config, _get_port(config), unit)
-            if len(stopped.read_nodes()) > 1 and not os.path.exists(stopped.drop_in):
-                instances[stopped.port] = stopped
+    processes = [_confirm_unit(node.run, process, commands) for process in node.find_processes(*PROGRAMS)]
+    units = [process.unit for process in processes]
+    running: dict[tuple[int, int], FoundInstance] = {}
     for process in processes:
-        # One that was started from a shell is in the unit of sshd or cron.
-        has_unit = units.count(process.unit) == 1 and (
-            process.unit in commands or re.search("redis|valkey", process.unit)
-        )
-        with contextlib.suppress(FileNotFoundError, ProcessLookupError):  # It has just ended.
-            own = process if has_unit else replace(process, unit="")
-            if instance := _inspect_process(node, own, commands.get(own.unit, process.arguments)):
-                instances[instance.port] = instance
-    for member in instances.values():
-        member.neighbours = [other for other in instances.values() if other is not member]
+        # A unit that starts several cannot stop one of them.
+        unit = process.unit if units.count(process.unit) == 1 else ""
+        inspect = partial(_inspect_process, node, replace(process, unit=unit), commands.get(unit, ()))
+        if instance := node.examine(process, inspect):
+            instance.is_proven |= bool(process.unit)
+            instance.running = process
+            instance.endpoints = node.list_endpoints(process.pid)
+            if running.setdefault((instance.port, instance.account.uid), instance) is not instance:
+                node.leave_out(process, f"another process of this user has port {instance.port}, too")
+    instances = list(running.values())
+    for unit in (unit for unit in commands if unit not in units):
+        try:
+            stopped = _inspect_unit(node.run, unit, commands[unit])
+        except OSError as error:
+            node.not_checked[unit] = f"{unit}: {error}"
+            continue
+        if stopped and not any(other.port == stopped.port and _counts_for(other, stopped) for other in instances):
+            instances.append(stopped)
+    for member in instances:
+        member.neighbours = [other for other in instances if other is not member and _counts_for(other, member)]
         member.shares_files = any(other.data_path == member.data_path for other in member.neighbours)
-    return dict(sorted(instances.items()))
+    return sorted(instances, key=lambda instance: (not instance.is_proven, instance.port))
 
 
-def find_foreign(run: Run, layout: Layout, ports: Sequence[int]) -> dict[int, FoundInstance]:
+def find_foreign(
+    node: Node, layout: Layout, ports: Sequence[int], named_users: Collection[str]
+) -> dict[int, FoundInstance]:
     """Return the members that the role did not make. It does not search if each of ``ports`` has a unit of the role."""
     own = [port for port in ports if os.path.lexists(f"{layout['unit_dir']}/{layout['service_name']}@{port}.service")]
-    instances = {} if ports and len(own) == len(ports) else find_instances(Node(run))
-    return {port: instance for port, instance in instances.items() if instance.is_foreign and port not in own}
+    instances = [] if ports and len(own) == len(ports) else _select_instances(node, named_users)
+    by_port = {instance.port: instance for instance in reversed(instances)}
+    return {port: by_port[port] for port in sorted(by_port) if by_port[port].is_foreign and port not in own}
 
 
-def parse_command_line(words: Sequence[str]) -> Config:
-    """Return the configuration of ``redis-server FILE --NAME VALUE``, with included files. Options have no path."""
+def _select_instances(node: Node, named_users: Collection[str]) -> list[FoundInstance]:
+    """Leave out what another user has started beside the cluster. In doubt, the operator has to name the account."""
+    instances = list_instances(node)
+    trusted = [instance for instance in instances if instance.is_proven or instance.account.name in named_users]
+    if not trusted and len({instance.account.uid for instance in instances}) == 1:
+        return instances
+    uids = {instance.account.uid for instance in trusted}
+    linked = {address for instance in trusted if instance.pid for address in list_linked(instance.read_nodes())}
+    for instance in [instance for instance in instances if instance not in trusted]:
+        if instance.account.uid in uids or linked.intersection(instance.endpoints):
+            trusted.append(instance)
+        elif instance.running:
+            node.leave_out(
+                instance.running, "it has no system unit. If it is your Redis, set redis_cluster_service_user"
+            )
+    return trusted
+
+
+def list_linked(lines: Sequence[NodeLine]) -> list[str]:
+    """Return ADDRESS:PORT of the cluster bus of each member that works."""
+    return [f"{line.host}:{line.bus_port}" for line in lines if line.is_connected and not line.is_failing]
+
+
+def _counts_for(other: FoundInstance, instance: FoundInstance) -> bool:
+    """What a user's process says of its port and files has no effect on the instances of other accounts."""
+    return other.is_proven or other.account.uid == instance.account.uid
+
+
+def _confirm_unit(run: Run, process: Process, commands: Mapping[str, Sequence[str]]) -> Process:
+    """Return the process without its unit, if that is one of sshd, cron or an application."""
+    if any(word.endswith(PROGRAMS) for word in commands.get(process.unit, ())):
+        return process
+    is_for_redis = process.unit in commands or re.search("redis|valkey", process.unit)
+    return process if is_for_redis and is_unit_process(run, process) else replace(process, unit="")
+
+
+def _inspect_unit(run: Run, name: str, command: Sequence[str]) -> Optional[FoundInstance]:
+    """Return the stopped member that a unit would start. Raises OSError."""
+    unit = systemd.read_unit(run, name, "WorkingDirectory", "User")
+    account = find_unit_account(unit.get("User", ""))
+    config = parse_command_line(command, account)
+    if config.get("cluster-enabled") != "yes":
+        return None
+    config = config.extend({"dir": os.path.join("/", unit.get("WorkingDirectory", "").lstrip("!-"), config.get("dir"))})
+    stopped = FoundInstance(config, _get_port(config), name, account=account)
+    return stopped if len(stopped.read_nodes()) > 1 and not os.path.exists(stopped.drop_in) else None
+
+
+def parse_command_line(words: Sequence[str], account: Account = ROOT, *, is_from_root: bool = True) -> Config:
+    """Return the configuration of ``redis-server FILE --NAME VALUE``, with included files. Options have no path.
+
+    Raises OSError. See ``ConfigReader`` for the other arguments.
+    """
     start = next((index for index, word in enumerate(words) if word.endswith(PROGRAMS)), len(words))
     first, *options = re.split(r"(?:^| )--", " ".join(words[start + 1 :]))
     path = first if first.startswith("/") else ""
-    file, extra = parse_config(read_text(path), path, read_include), parse_config("\n".join(options), "", read_include)
+    file = ConfigReader(account, is_from_root=is_from_root).parse_file(path)
+    extra = ConfigReader(account, is_from_root=is_from_root).parse_text("\n".join(options), "")
     return Config(path, (*file.directives, *extra.directives), (*file.errors, *extra.errors))
 
 
@@ -209,7 +304,7 @@ def _get_port(config: Config) -> int:
 
 
 def _inspect_process(node: Node, process: Process, command: Sequence[str]) -> Optional[FoundInstance]:
-    """Return the member, or None for a server that is not in cluster mode."""
+    """Return the member, or None for a server that is not in cluster mode. ``command`` is that of its unit."""
     sockets = [entry for entry in node.listeners if process.pid in entry["pids"] and entry["protocol"] == "tcp"]
     ports, directory = {entry["port"] for entry in sockets}, os.readlink(f"/proc/{process.pid}/cwd")
     if len(ports) < 2:  # It has no bus.
@@ -220,15 +315,18 @@ def _inspect_process(node: Node, process: Process, command: Sequence[str]) -> Op
         wildcards = {"*": "127.0.0.1", "0.0.0.0": "127.0.0.1", "::": "::1"}
         addresses = [wildcards.get(entry["address"], entry["address"]) for entry in sockets if entry["port"] == port]
         address = min(addresses, key=lambda address: address not in wildcards.values())
-        return FoundInstance(config.extend({"dir": directory}), port, process.unit, process.pid, address)
+        return FoundInstance(
+            config.extend({"dir": directory}), port, process.unit, process.pid, address, account=process.account
+        )
 
-    instance = describe(parse_command_line(command) if process.unit else Config())
+    words = command or (process.arguments if process.unit else ())
+    instance = describe(parse_command_line(words, process.account, is_from_root=bool(command)))
     if not instance.config_path:
-        configs = [config for config in _search_configs(process.pid, directory) if _get_port(config) in ports]
-        for candidate in (instance, *map(describe, configs)):
+        configs = (config for config in _search_configs(process.account, directory) if _get_port(config) in ports)
+        for candidate in itertools.chain([instance], map(describe, configs)):
             with contextlib.suppress(CommandError, Unreachable), candidate.connect() as client:
                 path = parse_fields(client.call("INFO", "server"))["config_file"]
-                instance = describe(_read_config(process.pid, path)) if path else candidate
+                instance = describe(_read_config(process.account, path)) if path else candidate
                 break
     is_member = "[cluster]" in " ".join(process.arguments) or instance.config.get("cluster-enabled") == "yes"
     if is_member and not instance.unit:
@@ -252,14 +350,17 @@ def _add_process(instance: FoundInstance) -> FoundInstance:
         files = [link.resolve() for link in Path(f"/proc/{instance.pid}/fd").iterdir()]
         options.update(("cluster-config-file", str(file)) for file in files if file.suffix == ".conf")
     if not instance.has_own_file:
-        instance = FoundInstance(config.extend(options), instance.port, "", instance.pid, instance.address)
+        instance = FoundInstance(
+            config.extend(options), instance.port, "", instance.pid, instance.address, account=instance.account
+        )
     # The server follows each line with dir at once, so a relative one has to exist from where it starts.
     steps = [line.value for line in config.find_all("dir") if line.path]
     starts = [parent for parent in (directory, *directory.parents) if parent.joinpath(*steps).is_dir()]
     is_known = config.path == settings.info["config_file"] and instance.read_nodes()
     # Options that the server does not tell may name other data files.
     is_complete = instance.has_own_file or "appendfilename" in settings.values
-    if starts and is_known and is_complete and not config.errors and os.access(instance.program, os.X_OK):
+    can_run = os.access(instance.program, os.X_OK) and not instance.describe_root_risk()
+    if starts and is_known and is_complete and can_run and not config.errors:
         command = ["/usr/bin/env", f"--chdir={starts[0]}", instance.program, *filter(None, [config.path])]
         command += format_options({**options, "dir": str(directory)})
         forks = config.extend(options).get("daemonize") == "yes"
@@ -272,21 +373,24 @@ def format_options(settings: Mapping[str, str]) -> list[str]:
     return [word for name, value in settings.items() for word in (f"--{name}", value)]
 
 
-def _search_configs(pid: int, directory: str) -> Iterator[Config]:
+def _search_configs(account: Account, directory: str) -> Iterator[Config]:
+    """Yield the files that may be those of a server. Of a third user's file, only the login counts."""
     near = [f"{glob.escape(directory)}/{place}*.conf" for place in ("", "[0-9]*/", "../", "../conf/", "../etc/")]
-    return (_read_config(pid, path) for pattern in (*near, *_CONFIG_PLACES) for path in sorted(glob.glob(pattern)))
+    owners = {}
+    for path in (path for pattern in (*near, *_CONFIG_PLACES) for path in sorted(glob.glob(pattern))):
+        with contextlib.suppress(OSError):
+            owners[path] = {os.lstat(path).st_uid, os.stat(path).st_uid} - {0, account.uid}
+    for path in sorted(owners, key=lambda path: bool(owners[path])):
+        try:
+            config = _read_config(account, path)
+        except OSError:
+            continue
+        if owners[path]:
+            logins = (line for line in config.directives if _LOGIN_DIRECTIVE.fullmatch(line.name))
+            config = Config("", tuple(replace(line, path="") for line in logins))
+        yield config
 
 
-def _read_config(pid: int, path: str) -> Config:
+def _read_config(account: Account, path: str) -> Config:
     """Read only what the process may read itself: any user can start one with this name, and wait for a password."""
-    process = os.stat(f"/proc/{pid}")
-
-    def is_readable(name: str) -> bool:
-        file = os.stat(name)
-        return process.st_uid in (0, file.st_uid) or bool(
-            file.st_mode & (0o044 if file.st_gid == process.st_gid else 0o004)
-        )
-
-    config = parse_config(read_text(path), path, read_include) if os.path.isfile(path) else Config()
-    paths = {config.get("aclfile"), *(directive.path for directive in config.directives)}
-    return config if all(map(is_readable, filter(os.path.exists, paths))) else Config()
+    return ConfigReader(account, is_from_root=False).parse_file(path) if os.path.lexists(path) else Config()

@@ -18,6 +18,7 @@ import os
 import re
 import shutil
 import socket
+import stat
 import sys
 import time
 from collections.abc import Sequence
@@ -30,6 +31,7 @@ MAX_COPIES = 2
 #: This multiple of a copy's size should be free: one for the copy, two for the next snapshot and AOF.
 FREE_SPACE_FACTOR = 3
 FULL_DISK_BYTES = 2**20
+MAX_FILE_BYTES = 2**22
 ADVICE = "Run the playbook redis_cluster_fix, which compares its keys with its shard first"
 
 
@@ -62,11 +64,6 @@ def has_lost_writes(data_dir: str) -> bool:
     before, now = _read_record(Path(data_dir)).aof_sizes, _read_aof_sizes(Path(data_dir))
     is_cut = any(now[name] < size for name, size in before.items() if name in now)
     return is_cut or _find_last_number(list(now)) < _find_last_number(list(before))
-
-
-def remove_record(data_dir: str) -> None:
-    """Let the next start pass. Raises OSError."""
-    Path(data_dir, RECORD).unlink(missing_ok=True)
 
 
 def write_record(data_dir: Path, config_file: Path) -> None:
@@ -105,7 +102,7 @@ def link_data_files(data_dir: Path) -> None:
     copy = data_dir / COPIES / f"{number:06}-{time.strftime('%Y%m%dT%H%M%S')}"
     # Only a complete copy may push an older one out.
     temporary = data_dir / f"{COPIES}.new"
-    shutil.rmtree(temporary, ignore_errors=True)
+    _remove_copy(temporary)
     for path in files:
         link = temporary / path.relative_to(data_dir)
         link.parent.mkdir(parents=True, exist_ok=True)
@@ -113,7 +110,7 @@ def link_data_files(data_dir: Path) -> None:
     copy.parent.mkdir(exist_ok=True)
     temporary.rename(copy)
     for old_copy in copies[: 1 - MAX_COPIES]:
-        shutil.rmtree(old_copy)
+        _remove_copy(old_copy)
     if shutil.disk_usage(data_dir).free < FREE_SPACE_FACTOR * sum(path.stat().st_size for path in files):
         sys.stderr.write(f"There is little free space. Delete the copies in {copy.parent} if no key is missing.\n")
 
@@ -166,11 +163,34 @@ def _read_setting(config_file: Path, name: str) -> str:
     return str(["", *re.findall(rf"(?im)^\s*{name}\s+[\"']?([^\s\"']+)", config)][-1])
 
 
+def _remove_copy(copy: Path) -> None:
+    """Delete what ``link_data_files`` has made: files, and one level of directories. Raises OSError."""
+    if not copy.exists():
+        return
+    directories = [*(path for path in copy.iterdir() if path.is_dir()), copy]
+    if any(path.is_symlink() or path.is_mount() for path in directories):
+        raise OSError(f"{copy} has a link or a mount point. Remove that")
+    for directory in directories:
+        for path in directory.iterdir():
+            path.unlink()
+        directory.rmdir()
+
+
+def _read_small_file(path: Path) -> str:
+    """A run reads these files as root, and the server can replace them with a link or a pipe. Raises OSError."""
+    with open(os.open(path, os.O_RDONLY | os.O_NOFOLLOW | os.O_NONBLOCK), "rb") as file:
+        if not stat.S_ISREG(os.fstat(file.fileno()).st_mode):
+            raise OSError(f"{path} is not a regular file")
+        return file.read(MAX_FILE_BYTES).decode(errors="replace")
+
+
 def _read_record(data_dir: Path) -> Record:
     try:
-        return Record(**json.loads((data_dir / RECORD).read_bytes()))
-    except (OSError, ValueError, TypeError):
+        record = Record(**json.loads(_read_small_file(data_dir / RECORD)))
+        sizes = {name: int(size) for name, size in record.aof_sizes.items()}
+    except (OSError, ValueError, TypeError, AttributeError, OverflowError, RecursionError):
         return Record()
+    return Record(str(record.directory), str(record.address), sizes)
 
 
 def _read_aof_sizes(data_dir: Path) -> dict[str, int]:
@@ -189,7 +209,7 @@ def _find_last_number(names: Sequence[str]) -> int:
 def _may_have_replicas(data_dir: Path) -> bool:
     """Without a nodes.conf, the role of the instance is not known."""
     try:
-        nodes = (data_dir / "nodes.conf").read_text(encoding="utf-8", errors="replace")
+        nodes = _read_small_file(data_dir / "nodes.conf")
     except OSError:
         return True
     myself = re.search(r"(?m)^(\w+) \S+ myself,", nodes)

@@ -4,39 +4,36 @@
 
 from __future__ import annotations
 
+import contextlib
 import glob
 import os
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
-from pathlib import Path
-from typing import Optional
+from typing import BinaryIO, Optional
 
+from ....host.accounts import Account, acting_as, find_account, find_unit_account
 from ....host.files import read_text
+from ....host.paths import open_regular_file
 from ....host.process import Run
 from ....host.process_unit import ProcessUnit
 from ....host.systemd import describe_manual_stop
 from ..acl import parse_acl
-from ..parser import Config, parse_config
 from ..replies import NodeLine, parse_fields, parse_nodes
 from ..resp import Client, CommandError, Credentials, Unreachable
 from ..types import InstanceConfig, Layout
 from ..unit import BOOT_MARKS, parse_service
 from .compare import InstanceFiles, RunningInstance, ServerSettings
+from .reader import ConfigReader
 
 
-def read_include(pattern: str) -> list[tuple[str, str]]:
-    """Return (path, text) of each file that ``include`` names. Raises OSError.
-
-    As in the server, a pattern may match no file, but a plain path has to exist.
-    """
-    paths = sorted(glob.glob(pattern)) if re.search(r"[*?\[]", pattern) else [pattern]
-    return [(path, Path(path).read_bytes().decode("utf-8", "surrogateescape")) for path in paths]
+def create_reader(instance: InstanceConfig) -> ConfigReader:
+    """Return the reader for what the rendered files of an instance include."""
+    return ConfigReader(_find_service_account(instance["unit"]["content"], instance["port"]), is_from_root=True)
 
 
-def parse_with_includes(text: str, path: str) -> Config:
-    """Parse a redis.conf with the files of this node that it includes."""
-    return parse_config(text, path, read_include)
+def _find_service_account(unit_text: str, port: int) -> Account:
+    return find_unit_account(parse_service(unit_text, port).find("User").value)
 
 
 def list_ports(layout: Layout) -> list[int]:
@@ -53,10 +50,10 @@ def is_unit_enabled(layout: Layout, unit: str) -> bool:
 
 def read_saved_nodes(data_dir: str, name: str = "nodes.conf") -> tuple[NodeLine, ...]:
     """Return the members in the nodes.conf of an instance; none if the file is missing or damaged."""
-    lines = read_text(f"{data_dir}/{name}").splitlines() if data_dir else []
     try:
+        lines = read_text(f"{data_dir}/{name}").splitlines() if data_dir else []
         return parse_nodes("\n".join(line for line in lines if "@" in line))
-    except ValueError:
+    except (OSError, ValueError):
         return ()
 
 
@@ -76,7 +73,7 @@ def read_settings(client: Client) -> ServerSettings:
 def load_rendered_files(instance: InstanceConfig) -> InstanceFiles:
     """Return the rendered files of an instance, with what they include on this node."""
     config = instance["config"]
-    parsed = parse_with_includes(config["text"], config["path"])
+    parsed = create_reader(instance).parse_text(config["text"], config["path"])
     return InstanceFiles(parsed, config["content"], instance["acl"]["content"], instance["unit"]["content"])
 
 
@@ -89,6 +86,8 @@ class LocalInstance:
 
     #: whether it was set up without the role
     is_foreign = False
+    #: whether root or a system unit runs it. Any user can start a process that looks like an instance.
+    is_proven = True
     #: see ``InstanceState``
     process: Optional[ProcessUnit] = None
     shares_files = False
@@ -101,16 +100,23 @@ class LocalInstance:
 
         unit_text = read_text(self.unit_path)
         self.config_path = parse_service(unit_text, port).config_path
-        config_text = read_text(self.config_path)
-        config = parse_with_includes(config_text, self.config_path)
-        self.written = InstanceFiles(config, config_text, read_text(config.get("aclfile")), unit_text)
+        #: who runs it, and so controls its replies, its data directory and its runtime directory
+        self.account = _find_service_account(unit_text, port)
+        reader = ConfigReader(self.account, is_from_root=True)
+        config_text = reader.read_text(self.config_path)
+        config = reader.parse_text(config_text, self.config_path)
+        self.written = InstanceFiles(config, config_text, reader.read_text(config.get("aclfile")), unit_text)
 
+        # Until its restart, it may run as another user than its unit has now.
+        with contextlib.suppress(FileNotFoundError):
+            status = os.stat(self.runtime_dir)
+            self.account = replace(find_account(status.st_uid), gid=status.st_gid)
         config_text, acl_text, unit_text = (
             read_text(f"{self.runtime_dir}/known.{kind}") for kind in ("conf", "acl", "service")
         )
-        self.started = InstanceFiles(
-            parse_with_includes(config_text, self.config_path), config_text, acl_text, unit_text
-        )
+        if config_text != self.written.config_text:
+            config = ConfigReader(self.account, is_from_root=False).parse_text(config_text, self.config_path)
+        self.started = InstanceFiles(config, config_text, acl_text, unit_text)
         self._passwords = list(passwords) or [
             self.written.config.get("masterauth"),
             self.started.config.get("masterauth"),
@@ -141,8 +147,20 @@ class LocalInstance:
             for name, key in names.items()
             if uses_tls and (needs_certificate or name == "ca_file")
         }
-        paths["password_file"] = f"{os.path.dirname(self.config_path)}/password"
-        return {name: path for name, path in paths.items() if os.path.exists(path)}
+        paths = {name: path for name, path in paths.items() if self.can_read(path)}
+        password_file = f"{os.path.dirname(self.config_path)}/password"
+        return {**paths, "password_file": password_file} if os.path.exists(password_file) else paths
+
+    def open_file(self, path: str) -> BinaryIO:
+        """Open a file that its replies or its own files name. Raises OSError."""
+        with acting_as(self.account):
+            return open_regular_file(path)
+
+    def can_read(self, path: str) -> bool:
+        """Return whether a path leads to a regular file that its account may read."""
+        with contextlib.suppress(OSError), self.open_file(path):
+            return True
+        return False
 
     def read_nodes(self) -> tuple[NodeLine, ...]:
         """Return the members that it has saved."""
@@ -152,7 +170,12 @@ class LocalInstance:
         """Log in with the first password that is accepted. Raises CommandError, Unreachable."""
         is_open = parse_acl(self.started.acl_text).accepts("default", "")
         for password in [""] if is_open else self._passwords:
-            credentials = Credentials(password=password, renamed=self.started.config.renamed_commands)
+            credentials = Credentials(
+                password=password,
+                renamed=self.started.config.renamed_commands,
+                account=self.account,
+                server_uids=[self.account.uid],
+            )
             try:
                 return Client(path=f"{self.runtime_dir}/socket", credentials=credentials)
             except CommandError as error:

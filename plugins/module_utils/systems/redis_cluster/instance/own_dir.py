@@ -6,10 +6,15 @@ from __future__ import annotations
 
 import os
 import re
-import tempfile
 from pathlib import Path
+from typing import BinaryIO
 
+from ....host.accounts import acting_as
+from ....host.copies import rename_path
+from ....host.files import replacing_file
+from ....host.paths import make_directories, open_parent
 from ....host.process import HostError, poll
+from ....host.trust import find_unsafe_part
 from ..parser import quote_word
 from ..replies import parse_fields
 from .found import START_OPTIONS, FoundInstance
@@ -21,7 +26,11 @@ def choose_dir(former: FoundInstance) -> str:
     """Return where the role has the data. It owns all files there, so a directory with other uses will not do."""
     directory = former.config.get("dir")
     has_other_uses = re.fullmatch(r"(/home)?/[^/]*", directory) or any(Path(directory).glob("*-server"))
-    return os.path.join(directory, f"steadfast-{former.port}") if former.shares_dir or has_other_uses else directory
+    # A process can choose any directory as its dir, and must not become the owner that way.
+    is_of_other_user = os.stat(directory).st_uid != former.account.uid
+    if former.shares_dir or has_other_uses or is_of_other_user:
+        return os.path.join(directory, f"steadfast-{former.port}")
+    return directory
 
 
 def list_new_paths(former: FoundInstance) -> dict[str, str]:
@@ -34,17 +43,18 @@ def list_new_paths(former: FoundInstance) -> dict[str, str]:
     return changed if "dir" in changed else {}
 
 
-def download_snapshot(former: FoundInstance, path: str) -> str:
-    """Write the keys in its memory to a file of its user, and return the path. Raises CommandError, OSError."""
-    owner = os.stat(f"/proc/{former.pid}")
-    with former.connect() as client, tempfile.NamedTemporaryFile(dir=os.path.dirname(path)) as file:
+def download_snapshot(former: FoundInstance, file: BinaryIO) -> None:
+    """Write the keys in its memory to a file. Raises CommandError, OSError."""
+    with former.connect() as client:
         client.set_timeout(_SILENCE_SECONDS)
         client.download_snapshot(file)
-        file.flush()
-        os.fsync(file.fileno())
-        os.fchown(file.fileno(), owner.st_uid, owner.st_gid)
-        Path(path).unlink(missing_ok=True)
-        os.link(file.name, path, follow_symlinks=False)
+
+
+def resolve_config_path(former: FoundInstance) -> str:
+    """Return its redis.conf behind the links that only root can set."""
+    path = former.config_path
+    while os.path.islink(path) and os.path.exists(path) and not find_unsafe_part(os.path.dirname(path)):
+        path = os.path.join(os.path.dirname(path), os.readlink(path))
     return path
 
 
@@ -59,18 +69,31 @@ def fill_dir(former: FoundInstance, directory: str) -> None:
         )
     if status != "up":
         raise HostError("its data can move only while it follows a master. Let its replica take over, and run again")
-    owner = os.stat(f"/proc/{former.pid}")
-    os.makedirs(directory, mode=0o750, exist_ok=True)
     # A server with appendonly reads only its AOF, and accepts a snapshot as the start of one.
     name = "appendfilename" if former.config.get("appendonly") == "yes" else "dbfilename"
-    download_snapshot(former, f"{directory}/{os.path.basename(former.config.get(name, START_OPTIONS[name]))}")
-    os.chown(directory, owner.st_uid, owner.st_gid, follow_symlinks=False)
+    path = f"{directory}/{os.path.basename(former.config.get(name, START_OPTIONS[name]))}"
+    with acting_as(former.account):
+        make_directories(directory, 0o750)
+        with replacing_file(path, 0o600) as file:
+            download_snapshot(former, file)
 
 
 def switch_dir(former: FoundInstance, moved: FoundInstance) -> None:
     """Let a stopped instance use its new directory, also after an uninstall. Raises OSError."""
     lines = [f"{name} {quote_word(path)}\n" for name, path in list_new_paths(former).items()]
     if former.has_own_file:
-        with open(former.config_path, "a", encoding="utf-8") as file:
+        with open(_open_for_appending(former), "a", encoding="utf-8") as file:
             file.writelines(["\n# Added by steadfast.ha: the data of this instance is here now.\n", *lines])
-    os.rename(former.nodes_path, moved.nodes_path)
+    with acting_as(former.account):
+        rename_path(former.nodes_path, moved.nodes_path)
+
+
+def _open_for_appending(former: FoundInstance) -> int:
+    """Return a descriptor of its redis.conf. That may be root's, so the rights of the account are not enough."""
+    path = resolve_config_path(former)
+    flags = os.O_WRONLY | os.O_APPEND | os.O_NONBLOCK
+    if os.path.islink(path) and former.account.uid:
+        with acting_as(former.account):
+            return os.open(path, flags)
+    with open_parent(path) as (parent, name):
+        return os.open(name, flags | os.O_NOFOLLOW, dir_fd=parent)

@@ -8,22 +8,21 @@ that do not load, and invalid ACL rules.
 
 from __future__ import annotations
 
-import os
-import pwd
 import re
 import socket
-import subprocess
 import tempfile
 import time
 from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path
 
+from ....host.accounts import find_account
 from ....pipeline.errors import find_nearest
 from ..parser import Config, Directive, FileError
 from ..resp import Client, CommandError, Credentials, Unreachable
 from .compare import OVERRIDDEN_DIRECTIVES, InstanceFiles, ServerSettings
 from .local import read_settings
+from .snapshot import make_server_dir, read_log, run_server
 
 #: A start without data takes a fraction of a second.
 START_SECONDS = 15.0
@@ -87,23 +86,14 @@ def _format_sandbox_config(config: Config, directory: str) -> str:
 
 def _start_test_server(binary: str, user: str, files: InstanceFiles) -> ServerSettings:
     """Start a test server in a temporary directory, return its settings, and stop it. Raises ConfigRejected."""
-    account, config = pwd.getpwnam(user), files.config
-    with tempfile.TemporaryDirectory(prefix="steadfast-redis-") as directory, tempfile.TemporaryFile() as log:
-        for name, text in (("test.conf", _format_sandbox_config(config, directory)), ("users.acl", files.acl_text)):
-            Path(directory, name).write_text(text, encoding="utf-8")
-            os.chown(Path(directory, name), account.pw_uid, -1)
-        os.chown(directory, account.pw_uid, -1)
-        credentials = Credentials(password=config.get("masterauth"), renamed=config.renamed_commands)
-        with subprocess.Popen(
-            [binary, f"{directory}/test.conf"],
-            stdin=subprocess.DEVNULL,
-            stdout=log,
-            stderr=log,
-            cwd=directory,
-            user=account.pw_uid,
-            group=account.pw_gid,
-            extra_groups=os.getgrouplist(user, account.pw_gid),
-        ) as process:
+    account = find_account(user)
+    config = files.config
+    credentials = Credentials(
+        password=config.get("masterauth"), renamed=config.renamed_commands, account=account, server_uids=[account.uid]
+    )
+    with make_server_dir() as directory, tempfile.TemporaryFile() as log:
+        Path(directory, "users.acl").write_text(files.acl_text, encoding="utf-8")
+        with run_server(account, [binary], _format_sandbox_config(config, directory), directory, log) as process:
             deadline = time.monotonic() + START_SECONDS
             try:
                 while process.poll() is None and time.monotonic() < deadline:
@@ -114,10 +104,7 @@ def _start_test_server(binary: str, user: str, files: InstanceFiles) -> ServerSe
                         time.sleep(0.02)
             except CommandError as error:
                 raise ConfigRejected(FileError(config.path, 0, str(error))) from None
-            finally:
-                process.kill()
-        log.seek(0)
-        raise ConfigRejected(_parse_log(log.read().decode(errors="replace").replace(f"{directory}/", ""), config))
+        raise ConfigRejected(_parse_log(read_log(log).replace(f"{directory}/", ""), config))
 
 
 def _parse_log(log: str, config: Config) -> FileError:

@@ -24,7 +24,7 @@ from . import compare
 from .compare import InstanceFiles, RunningInstance, ServerSettings
 from .data import read_running_data, read_stopped_data
 from .formats import read_data_format
-from .local import LocalInstance, load_rendered_files, read_include, read_saved_nodes
+from .local import LocalInstance, create_reader, load_rendered_files, read_saved_nodes
 from .sandbox import ConfigRejected, run_test_server
 
 _PORT_DIRECTIVES = ("port", "tls-port", "cluster-port")
@@ -50,7 +50,7 @@ def validate_instance(node: NodeConfig, instance: InstanceConfig, *, is_installe
     """Apply the rules with the included files, test the files with the real server, and compare with what runs."""
     desired = load_rendered_files(instance)
     result = InstanceResult(describe_start(desired.config))
-    result.errors = check_instance(node, instance, read_include) or format_errors(
+    result.errors = check_instance(node, instance, create_reader(instance).read_include) or format_errors(
         instance, check_bind(desired.config, node["address"])
     )
     if result.errors:

@@ -9,11 +9,12 @@ version of the format, and a checksum of eight bytes.
 from __future__ import annotations
 
 import os
-import tempfile
 import time
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
+from ....host.files import replacing_file
+from ....host.paths import make_directories
 from ..resp import Client, CommandError, Word
 from .transfer import READS_WHEN_DOWN, scan_keys
 
@@ -87,11 +88,11 @@ def dump_instance(client: Client, *, needs_all: bool) -> Iterator[DumpedKey]:
 
 def write_snapshot(directory: str, name: str, keys: Iterable[DumpedKey]) -> Snapshot:
     """Write Redis keys to a new RDB file that only its owner can read. Raises OSError."""
-    os.makedirs(directory, mode=0o700, exist_ok=True)
+    make_directories(directory, 0o700)
     prefix = f"{name.replace(':', '-').replace('/', '-')}-{time.strftime('%Y%m%dT%H%M%S')}-"
-    handle, path = tempfile.mkstemp(".rdb", prefix, directory)
+    path = os.path.join(directory, f"{prefix}{os.urandom(4).hex()}.rdb")
     count, version = 0, 9
-    with os.fdopen(handle, "wb") as file:
+    with replacing_file(path, 0o600) as file:
         file.seek(len(_format_header(version)))
         for key in keys:
             count, version = count + 1, int.from_bytes(key.payload[-10:-8], "little")
@@ -102,8 +103,6 @@ def write_snapshot(directory: str, name: str, keys: Iterable[DumpedKey]) -> Snap
         file.write(_END)
         file.seek(0)
         file.write(_format_header(version))
-        file.flush()
-        os.fsync(handle)
     return Snapshot(path, count)
 
 

@@ -9,12 +9,14 @@ leaves marks on both masters. The next plan finds them and completes the move.
 from __future__ import annotations
 
 import json
-import os
 import time
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from ....host.copies import rename_path
+from ....host.deletion import remove_file
+from ....host.files import write_atomically
 from ....host.process import poll
 from ..replies import parse_fields
 from ..resp import Client, CommandError, Unreachable, Word
@@ -54,9 +56,8 @@ class Progress:
         if not self.path or (now - self._written < WRITE_SECONDS and not is_last):
             return
         self._written = now
-        with open(f"{self.path}.new", "w", encoding="utf-8") as stream:
-            json.dump({"total": self.total, "moved": self.moved, "keys": self.keys, "text": self.text}, stream)
-        os.replace(f"{self.path}.new", self.path)
+        progress = {"total": self.total, "moved": self.moved, "keys": self.keys, "text": self.text}
+        write_atomically(self.path, json.dumps(progress).encode())
 
 
 @dataclass(frozen=True)
@@ -113,9 +114,9 @@ def clean_up_batch_files(keep_dir: str, replication_ids: Collection[str]) -> lis
     for path in sorted(Path(keep_dir).glob(f"{_BATCH_PREFIX}*.rdb")):
         replication_id, _dash, name = path.name.removeprefix(_BATCH_PREFIX).partition("-")
         if replication_id in replication_ids:
-            path.unlink()
+            remove_file(str(path))
             continue
-        path.rename(path.with_name(name))
+        rename_path(str(path), str(path.with_name(name)))
         warnings.append(
             "a move was interrupted, and its target has failed over or restarted, so keys may be missing. "
             f"The module redis_restore adds those that are missing, from the keys in {path.with_name(name)}"
@@ -133,7 +134,7 @@ def _migrate_with_copy(keys: Sequence[str], client: Client, target: MoveEndpoint
             f"{error}. If the target fails over now, keys may be missing. The module redis_restore brings them back "
             f"from this copy: {copy}"
         ) from None
-    os.unlink(copy.path)
+    remove_file(copy.path)
 
 
 def _read_replication(client: Client) -> dict[str, str]:

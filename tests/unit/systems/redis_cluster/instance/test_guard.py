@@ -49,7 +49,7 @@ def test_a_master_starts_only_with_all_its_writes(data_dir: Path, number: int, t
     write_aof(data_dir, number, text)
     # systemd runs the guard after a refused start, too.
     assert [run_guard(data_dir, event) for event in ("start", "stop", "start")] == [is_refused, 0, is_refused]
-    guard.remove_record(str(data_dir))
+    (data_dir / guard.RECORD).unlink()
     assert run_guard(data_dir) == 0
 
 
@@ -70,7 +70,7 @@ def test_data_at_another_address_is_refused(data_dir: Path) -> None:
 
 
 def test_an_address_that_the_network_translates_is_not_checked(data_dir: Path) -> None:
-    guard.remove_record(str(data_dir))
+    (data_dir / guard.RECORD).unlink()
     (data_dir.parent / "conf").write_text("cluster-announce-ip 192.0.2.99\n")
     assert [run_guard(data_dir), run_guard(data_dir)] == [0, 0]
 
