@@ -65,7 +65,14 @@ def adopt_cluster(estate: Estate, cluster: Cluster) -> Adoption:
         pairs = zip(survey["members"][cluster.system], survey["exports"][cluster.system])
         exports[member.label] = next(export for fields, export in pairs if fields["details"] is member.details)
     raise_errors(group_by_message({label: [export] for label, export in exports.items() if isinstance(export, str)}))
-    return estate.checkups[cluster.system].adopt(cluster, exports)
+    try:
+        return estate.checkups[cluster.system].adopt(cluster, exports)
+    except ValidationError:
+        raise
+    except Exception as error:  # A user's process can answer anything. The other clusters are still written.
+        raise ValidationError(
+            f"what its members report is not understood ({type(error).__name__}). Check that they are your servers"
+        ) from None
 
 
 def format_files(adoption: Adoption, hosts: Sequence[str], directory: Path, encrypt: Encrypt) -> dict[str, str]:

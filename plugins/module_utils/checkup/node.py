@@ -9,9 +9,9 @@ import hmac
 import socket
 import time
 from collections.abc import Callable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cached_property
-from typing import Optional, TypeVar, Union
+from typing import Optional, TypeVar
 
 from ..host.accounts import ROOT, run_as
 from ..host.limits import limit_memory, limit_time
@@ -136,6 +136,13 @@ class Node:
             return None
         finally:
             self._seconds_by_account[payer] = used_s + time.monotonic() - started_at
+
+    def examine_or_raise(self, process: Process, read: Callable[[], _ResultT]) -> _ResultT:
+        """Return ``read()`` with the limits of ``examine``. Raises HostError, and leaves the report as it is."""
+        scratch = replace(self, not_checked={}, unread_servers=set())
+        if (result := scratch.examine(process, read)) is None:
+            raise HostError(scratch.not_checked[process.pid])
+        return result
 
     def describe_error(self, error: Exception) -> str:
         """Return why something could not be read. The message of an unexpected error might quote a secret."""

@@ -169,7 +169,7 @@ def build_report(estate: Estate, accepted: Sequence[Acceptance] = ()) -> Report:
         for rule in (*estate.checkups[cluster.system].rules, *RULES):
             try:
                 outcomes = list(dict.fromkeys(rule.check(cluster)))
-            except (ValueError, LookupError, TypeError, ArithmeticError) as error:
+            except Exception as error:  # A user's process can answer anything, and must not end the report.
                 outcomes = [NotChecked(f"the rule does not understand what the nodes report ({type(error).__name__})")]
             evidence = [outcome for outcome in outcomes if isinstance(outcome, Evidence)]
             report.findings += _build_findings(rule, cluster.name, evidence, accepted)

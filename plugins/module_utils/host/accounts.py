@@ -59,6 +59,7 @@ def find_unused_account() -> Account:
     uid = next(uid for uid in _UNUSED_IDS if Account(uid, uid).name == str(uid))
     return Account(uid, _NO_GROUP)
 
+
 def find_unit_account(user: str) -> Account:
     """Return the account for ``User=`` of a unit. One that does not exist controls no file, so that is root."""
     try:

@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Optional
 
-from .accounts import Account
+from .accounts import ROOT, Account
 from .process import read_arguments
 
 #: of the units that ``process_unit`` writes. They count as no unit.
@@ -48,6 +48,11 @@ class Process:
     def is_root(self) -> bool:
         """Whether root has started it, and it still runs as root."""
         return self.account.uid == 0 and not self.is_setuid
+
+
+def describe_stopped_unit(unit: str, account: Account = ROOT) -> Process:
+    """Return what stands for the process of a unit that does not run."""
+    return Process(0, 0, "", [], unit, False, account)
 
 
 def read_processes() -> list[Process]:

@@ -75,6 +75,11 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         "username": query.get_variable(holder, "elasticsearch_user") or "elastic",
     }
     probe.update({name: name for name in files})  # type: ignore[typeddict-item]
+    warnings = []
+    if any(state["only_copies"].values()):
+        warnings.append("Indices without a replica cannot be used while their node is down.")
+    if "password_file" in files and not probe["tls"]:
+        warnings.append("Without TLS, a local user who takes the port of the stopped node gets the probe's password.")
     return Profile(
         summary=f"{holder} is the elected master.",
         holder=holder,
@@ -100,9 +105,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         },
         files=files,
         bystanders=[node for node in query.states if node not in eligible],
-        warning="Indices without a replica cannot be used while their node is down."
-        if any(state["only_copies"].values())
-        else "",
+        warning=" ".join(warnings),
     )
 
 

@@ -22,7 +22,7 @@ from ...host.accounts import ROOT, Account, acting_as, build_command_as, find_ac
 from ...host.files import read_text
 from ...host.listeners import Listener, is_listening_at, read_tcp_listeners
 from ...host.paths import open_regular_file
-from ...host.trust import find_unsafe_part
+from ...host.trust import describe_unsafe_files
 from ...pipeline.errors import ValidationError
 from .api import ApiError, Client, Credentials, Unreachable, Untrusted
 from .disk import read_identities
@@ -83,9 +83,9 @@ class Service:
         """Return an error for each of the role's own directories that another user can change."""
         paths = {"work_dir": self.work_dir, "runtime_dir": self.runtime_dir, "unit_dir": self.unit_dir}
         return [
-            f"elasticsearch_{name}: another user than root can change {part}. Choose a directory of root"
+            f"elasticsearch_{name}: {reason}. Choose a directory of root"
             for name, path in paths.items()
-            if os.getuid() == 0 and (part := find_unsafe_part(path))
+            if (reason := describe_unsafe_files([path]))
         ]
 
     @property

@@ -35,7 +35,7 @@ def _read_certificates(node: Node, config: Config, setting: str) -> list[re.Matc
         raise OSError(f"{path} does not exist. Put it there before the node starts")
     if not shutil.which("openssl"):
         raise OSError(f"{path} is not checked. Install openssl on the node")
-    reason = describe_unsafe_files([path]) if os.getuid() == 0 else ""
+    reason = describe_unsafe_files([path])
     account = node.service.account if reason else ROOT
     if reason and account.uid == 0:
         raise OSError(f"{path} is not checked until the user {node.service.service_user} exists: {reason}")

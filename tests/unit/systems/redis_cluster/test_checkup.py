@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -13,6 +14,7 @@ import pytest
 from checkup_world import build_cluster, list_firing
 from module_utils.checkup.rule import FoundCluster, NotChecked
 from module_utils.checkup.types import Member
+from module_utils.host.accounts import find_account
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.redis_cluster.acl import hash_password
 from module_utils.systems.redis_cluster.checkup.adopt import adopt_cluster
@@ -152,8 +154,11 @@ def test_options_of_the_command_line_win_over_the_file(tmp_path: Path) -> None:
         ("tls-port 1", "a", "TLS"),
     ],
 )
-def test_what_cannot_be_taken_over_is_named(line: str, unit: str, text: str) -> None:
-    own, other = (FoundInstance(parse_config(lines), 7000, unit) for lines in (f"dir /data/a\n{line}", "dir /data/b"))
+def test_what_cannot_be_taken_over_is_named(tmp_path: Path, line: str, unit: str, text: str) -> None:
+    for name in "ab":
+        (tmp_path / name).mkdir()
+    configs = (parse_config(lines.replace("/data", str(tmp_path))) for lines in (f"dir /data/a\n{line}", "dir /data/b"))
+    own, other = (FoundInstance(config, 7000, unit, account=find_account(os.getuid())) for config in configs)
     own.neighbours = [other]
     (obstacle,) = find_obstacles(Mock(), own, ServerSettings({}, {"appendonly": "no"}, ["user default"]))
     assert text in obstacle

@@ -10,6 +10,7 @@ from unittest.mock import Mock
 
 import pytest
 from module_utils.host import systemd
+from module_utils.host.accounts import ROOT
 from module_utils.systems.redis_cluster.acl import hash_password
 from module_utils.systems.redis_cluster.checkup import read
 from module_utils.systems.redis_cluster.parser import parse_config
@@ -25,7 +26,7 @@ def test_disabled_instances_of_a_template_are_asked_for(tmp_path: Path, monkeypa
 def test_an_instance_without_a_login_is_known_by_its_open_file(tmp_path: Path) -> None:
     (path := tmp_path / "nodes-1.conf").write_text("a 192.0.2.1:1@2 myself,master - 0 0 1 connected\n")
     with path.open():
-        assert [line.id for line in read.read_open_nodes(os.getpid())] == ["a"]
+        assert [line.id for line in read.read_open_nodes(os.getpid(), ROOT)] == ["a"]
 
 
 @pytest.mark.parametrize(

@@ -26,6 +26,7 @@ from ....host.certificates import WARNING_DAYS
 from ....host.files import read_text
 from ....host.mounts import is_in_memory
 from ....host.process import HostError, read_arguments
+from ....host.process_table import describe_stopped_unit
 from ....pipeline.errors import ValidationError
 from .. import by_hand, disk, keystore
 from ..api import ApiError, Client, Unreachable
@@ -107,12 +108,7 @@ def read_members(host: Host) -> list[Member[Details]]:
     for server in find_servers(host):
         node = attach_server(Node(host.run), server)
         read = partial(_read_member, host, server, node)
-        try:
-            member = host.examine(server.process, read) if server.process else read()
-        except OSError as error:
-            host.not_checked[server.unit] = f"{server.unit}: {error}"
-            continue
-        if member:
+        if member := host.examine(server.process or describe_stopped_unit(server.unit, server.account), read):
             members.append((server, member))
     for server, member in members:
         if sum(other.counts_for(server) for other, _member in members) == 1:
@@ -322,9 +318,7 @@ def read_export(host: Host, member: Member[Details]) -> Export:
     server = next((server for server in find_servers(host) if server.pid and server.pid == member.pid), None)
     if server is None or server.process is None or server.product != "elasticsearch":
         raise HostError("the role takes over only Elasticsearch, and only while all nodes run")
-    if export := host.examine(server.process, partial(_read_export, host, server, member)):
-        return export
-    raise HostError(host.not_checked.pop(server.pid))
+    return host.examine_or_raise(server.process, partial(_read_export, host, server, member))
 
 
 def _read_export(host: Host, server: Server, member: Member[Details]) -> Export:

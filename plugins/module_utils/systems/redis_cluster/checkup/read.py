@@ -22,6 +22,7 @@ from ....host.files import read_text
 from ....host.memory import read_memory_limit
 from ....host.mounts import is_in_memory
 from ....host.process import HostError
+from ....host.process_table import describe_stopped_unit
 from .. import risks
 from ..acl import index_users, parse_acl
 from ..instance.adoption import SECRET_DIRECTIVE, find_obstacles, read_former_settings
@@ -104,7 +105,7 @@ def read_members(node: Node) -> list[Member[Details]]:
     members = []
     for instance in list_instances(node):
         read = partial(_read_member, node, instance)
-        members.append(node.examine(instance.running, read) if instance.running else read())
+        members.append(node.examine(instance.running or describe_stopped_unit(instance.unit, instance.account), read))
     return [member for member in members if member]
 
 
@@ -328,9 +329,7 @@ def read_export(node: Node, member: Member[Details]) -> Export:
     """Return the settings and the secrets of an instance. Raises HostError, OSError."""
     for instance in list_instances(node):
         if instance.running and instance.pid == member.pid:
-            if export := node.examine(instance.running, partial(_read_export, node, instance)):
-                return export
-            raise HostError(node.not_checked.pop(instance.pid))
+            return node.examine_or_raise(instance.running, partial(_read_export, node, instance))
     raise HostError(f"the instance at port {member.instance} does not run. Start it")
 
 

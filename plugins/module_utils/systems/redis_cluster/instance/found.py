@@ -21,7 +21,7 @@ from ....host.accounts import ROOT, Account, acting_as, find_unit_account
 from ....host.files import read_text
 from ....host.peers import is_unit_process
 from ....host.process import Run
-from ....host.process_table import Process
+from ....host.process_table import Process, describe_stopped_unit
 from ....host.process_unit import describe_process
 from ....host.trust import describe_unsafe_files
 from ....pipeline.templates import format_mark
@@ -87,7 +87,11 @@ class FoundInstance(LocalInstance):
         modules = [
             self.config.resolve(path) for line in self.config.find_all("loadmodule") for path in line.arguments[:1]
         ]
-        return "" if self.account.uid else describe_unsafe_files([self.program, *self.config_files, *modules])
+        return (
+            ""
+            if self.account.uid or not self.pid
+            else describe_unsafe_files([self.program, *self.config_files, *modules])
+        )
 
     def read_acl(self, path: str) -> str:
         """Return the text of an ACL file; '' if its account cannot read it."""
@@ -214,11 +218,7 @@ def list_instances(node: Node) -> list[FoundInstance]:
                 node.leave_out(process, f"another process of this user has port {instance.port}, too")
     instances = list(running.values())
     for unit in (unit for unit in commands if unit not in units):
-        try:
-            stopped = _inspect_unit(node.run, unit, commands[unit])
-        except OSError as error:
-            node.not_checked[unit] = f"{unit}: {error}"
-            continue
+        stopped = node.examine(describe_stopped_unit(unit), partial(_inspect_unit, node.run, unit, commands[unit]))
         if stopped and not any(other.port == stopped.port and _counts_for(other, stopped) for other in instances):
             instances.append(stopped)
     for member in instances:

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
@@ -11,6 +12,7 @@ from unittest.mock import Mock
 
 import pytest
 from module_utils.host import systemd
+from module_utils.host.accounts import find_account
 from module_utils.host.process import HostError
 from module_utils.systems.redis_cluster.instance import adoption
 from module_utils.systems.redis_cluster.instance.found import FoundInstance
@@ -46,6 +48,8 @@ def test_an_uninstall_or_a_failed_start_brings_the_files_back(
     record.record_system(run, "redis_cluster", Footprint(secrets=[f"{link}/redis.conf"], data=[str(link)]))
     former = FoundInstance(parse_config(f"dir {data}\ncluster-config-file nodes-7000.conf"), 7000, "mine.service")
     node: Any = {"layout": {"service_name": "new", "unit_dir": str(tmp_path), "runtime_dir": str(tmp_path)}}
+    former.account = find_account(os.getuid())
+    node["server"] = {"user": former.account.name}
     instance: Any = {"required": {"dir": str(link)}, "unit": {"path": str(tmp_path / "new@7000.service")}}
     if starts:
         adoption.adopt_instance(run, node, instance, former)
