@@ -4,7 +4,7 @@
 
     fake_database.py NAME LOG ADDRESS PORT CONFIG_FILE [WORDS FOR ITS COMMAND LINE]
 
-NAME is redis-server or java. With su, a setuid program under the name redis-server inherits the sockets.
+NAME is redis or java. With su, a setuid program under the name redis-server inherits the sockets.
 A file ``nodes`` beside LOG has the reply to CLUSTER NODES. With a file ``endless``, no reply ends.
 """
 
@@ -53,7 +53,7 @@ def main() -> None:
         descriptors = [entry.fileno() for entry in sockets]
         subprocess.Popen([link, "-c", "[cluster]"], stdin=os.pipe()[0], pass_fds=descriptors)
     else:
-        Path("/proc/self/comm").write_text(name)
+        Path("/proc/self/comm").write_text("redis-server" if name == "redis" else name)
     Path(log).touch()
     while True:
         threading.Thread(target=serve_client, args=(sockets[0].accept()[0], name, Path(log), config_file)).start()

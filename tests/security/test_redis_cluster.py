@@ -67,7 +67,7 @@ def start_fake(estate: Estate, name: str, address: str, port: int, config: str =
     )
 
 
-@pytest.mark.parametrize("name", ["redis-server", "su"])
+@pytest.mark.parametrize("name", ["redis", "su"])
 def test_a_fake_gets_no_password_and_is_reported(estate: Estate, name: str) -> None:
     start_fake(estate, name, "127.0.0.1", 6500)
     estate.check_playbook("steadfast.ha.checkup")
@@ -79,7 +79,7 @@ def test_a_fake_gets_no_password_and_is_reported(estate: Estate, name: str) -> N
 
 def test_a_fake_with_the_port_and_id_of_a_member_does_not_replace_it(estate: Estate) -> None:
     shell(estate, "grep @ /var/lib/redis/7000/nodes.conf >/home/mallory/nodes; chmod 644 /home/mallory/nodes")
-    start_fake(estate, "redis-server", "127.0.0.2", 7000, "/none")
+    start_fake(estate, "redis", "127.0.0.2", 7000, "/none")
     estate.forget_adoption()
     estate.run_playbook("steadfast.ha.adopt")
     texts = "".join(path.read_text() for path in estate.directory.glob("adopted/*/**/*.yml"))
@@ -127,7 +127,7 @@ def test_a_backup_has_no_file_that_the_account_names(estate: Estate) -> None:
 def test_the_port_of_a_stopped_instance_gets_no_password(estate: Estate) -> None:
     shell(estate, "systemctl stop steadfast-redis@7005")
     try:
-        start_fake(estate, "redis-server", "0.0.0.0", 7005)
+        start_fake(estate, "redis", "0.0.0.0", 7005)
         outputs = [
             estate.run_playbook(f"steadfast.ha.redis_cluster{verb}", "-e", "target=db1") for verb in ("", "_verify")
         ]
