@@ -91,6 +91,7 @@ data:
 
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.host.limits import limit_time
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch import health
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.arguments import LOGIN, run_on_node
@@ -102,6 +103,9 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.snapshots import read_snapshots
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.state import read_state
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.types import State
+
+#: in addition to the option wait. A server can name any number of members and shards.
+LIMIT_SECONDS = 600
 
 
 def main() -> None:
@@ -133,7 +137,9 @@ def main() -> None:
     def read(node: Node) -> State:
         node = choose_login(node, module.params["former_password"])
         is_accepted = module.params["expect"] == "healthy_or_stopped" and node.describe_manual_stop()
-        state = read_state(node, rules["nothing" if is_accepted else module.params["expect"]], module.params["wait"])
+        wait_s = module.params["wait"]
+        with limit_time(wait_s + LIMIT_SECONDS, "reading the cluster does not end. Check GET _cluster/state"):
+            state = read_state(node, rules["nothing" if is_accepted else module.params["expect"]], wait_s)
         if state["problems"] and module.params["fail_on_problems"]:
             raise ValidationError(*state["problems"])
         state["has_former_password"] = node.password != (module.params["password"] or "")

@@ -109,7 +109,9 @@ problems_of_reachable:
   returned: always
   sample: []
 instance_warnings:
-  description: With O(write_test), users that an operator has locked out, and each AOF that a full disk has damaged.
+  description:
+    - Processes that look like an instance, and were not checked.
+    - With O(write_test), users that an operator has locked out, and each AOF that a full disk has damaged.
   type: list
   elements: str
   returned: always
@@ -203,7 +205,8 @@ cluster:
 """
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.host.process import poll
+from ansible_collections.steadfast.ha.plugins.module_utils.host.limits import limit_time
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError, poll
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT, ValidationError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.arguments import (
     CONNECTION_OPTIONS,
@@ -213,6 +216,8 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.topology.checks import SPREAD_ADVICE
 
 POLL_SECONDS = 0.5
+#: in addition to the option wait. A server can name any number of members.
+LIMIT_SECONDS = 600
 
 
 def main() -> None:
@@ -237,16 +242,17 @@ def main() -> None:
     params = module.params
     params["write_test"] = params["write_test"] and not module.check_mode
     try:
-        state = poll(
-            lambda: read_state(module.run_command, params),
-            # Masters do not spread by themselves.
-            lambda state: all(SPREAD_ADVICE in problem for problem in state["problems"]),
-            params["wait"],
-            POLL_SECONDS,
-        )
+        with limit_time(params["wait"] + LIMIT_SECONDS, "reading the cluster does not end. Check CLUSTER NODES"):
+            state = poll(
+                lambda: read_state(module.run_command, params),
+                # Masters do not spread by themselves.
+                lambda state: all(SPREAD_ADVICE in problem for problem in state["problems"]),
+                params["wait"],
+                POLL_SECONDS,
+            )
     except PermissionError as error:
         module.fail_json(msg=f"{error}. {NEEDS_ROOT}")
-    except (ValidationError, ValueError, OSError) as error:
+    except (ValidationError, ValueError, HostError, OSError) as error:
         module.fail_json(msg=str(error), problems=[str(error)])
     if state["problems"] and params["fail_on_problems"]:
         module.fail_json(msg="\n".join(state["problems"]), problems=state["problems"])
