@@ -35,6 +35,7 @@ EXCEPTIONS = {
     "tomcat/catalina/files.py": "recognises libraries of the distribution",
     "tomcat/mod_jk/rules.py": "recognises directories that the distribution's Apache serves",
     "redis_cluster/instance/snapshot.py": "large files go to /var/tmp unless TMPDIR is set: /tmp may be in memory",
+    "redis_cluster/tasks/copy_snapshot.yml": "large files go to /var/tmp: /tmp may be in memory",
     "redis_cluster/checkup/read.py": "where cron and systemd have their jobs",
     "redis_cluster/instance/found.py": "where tutorials put a redis.conf that no unit names",
     "redis_cluster/instance/adoption.py": "what PrivateTmp= hides",

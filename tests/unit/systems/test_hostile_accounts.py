@@ -19,13 +19,16 @@ from typing import Any
 import pytest
 from module_utils.checkup import node as checkup_node
 from module_utils.checkup.grouping import _group_by_keys
+from module_utils.host.accounts import find_account
 from module_utils.host.process import poll
 from module_utils.systems.elasticsearch import api, apply, keystore, local
 from module_utils.systems.elasticsearch.checkup import read as elasticsearch
 from module_utils.systems.redis_cluster import resp
 from module_utils.systems.redis_cluster.checkup import read as redis
-from module_utils.systems.redis_cluster.instance import guard, snapshot
+from module_utils.systems.redis_cluster.instance import guard, own_dir, snapshot
+from module_utils.systems.redis_cluster.instance.found import FoundInstance
 from module_utils.systems.redis_cluster.instance.local import LocalInstance
+from module_utils.systems.redis_cluster.parser import parse_config
 
 pytestmark = pytest.mark.needs_root
 
@@ -133,6 +136,17 @@ def test_a_user_at_the_port_of_a_stopped_redis_gets_no_password(start: Start, po
     with pytest.raises(resp.Unreachable, match="belongs to the user daemon"):
         resp.Client("127.0.0.1", port, resp.Credentials(password="horse")).close()
     assert (home / "log").read_text() == ""
+
+
+def test_a_member_that_the_cluster_has_lost_gets_no_password(start: Start, port: int) -> None:
+    start("redis", uid=0)
+    with pytest.raises(resp.Unreachable, match="no link"):
+        resp.Client("127.0.0.1", port, resp.Credentials(password="horse", suspects=[f"127.0.0.1:{port}"])).close()
+
+
+def test_an_adopted_redis_does_not_get_a_directory_of_root(root: Path) -> None:
+    instance = FoundInstance(parse_config(f"dir {root}"), 7000, "", account=find_account("daemon"))
+    assert own_dir.choose_dir(instance) == f"{root}/steadfast-7000"
 
 
 def test_an_endless_reply_of_redis_is_cut_off(start: Start, port: int) -> None:

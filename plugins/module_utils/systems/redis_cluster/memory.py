@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import re
+from typing import TypedDict
 
 _UNITS = {"": 1, "b": 1, "k": 1000, "kb": 1024, "m": 1000**2, "mb": 1024**2, "g": 1000**3, "gb": 1024**3}
 _SIZE = re.compile(r"([0-9]+)([a-z]*)")
@@ -13,6 +14,14 @@ _SYSTEMD_SIZE = re.compile(r"([0-9]+(?:\.[0-9]+)?)([KMGTB%]?)")
 _SYSTEMD_UNITS = {"": 1, "B": 1, "K": 1024, "M": 1024**2, "G": 1024**3, "T": 1024**4}
 #: An automatic maxmemory is a multiple of this, so that it stays the same if the node reports a few pages less.
 GRANULE = 16 * 1024**2
+
+
+class MemoryState(TypedDict):
+    """The memory that the processes of a node may use."""
+
+    bytes: int
+    #: the file that has this limit
+    source: str
 
 
 def parse_size(text: str) -> int:

@@ -27,13 +27,14 @@ from .instance import drain, guard
 from .instance.aof import has_damaged_aof
 from .instance.found import find_foreign
 from .instance.local import LocalInstance, has_acl, list_ports
+from .memory import MemoryState
 from .replies import NodeLine, parse_fields, parse_nodes
 from .resp import Client, CommandError, Credentials, Unreachable
 from .topology.desired import DesiredTopology, Instance
 from .topology.discovery import read_views
 from .topology.report import check_bus_ports, check_writes, describe_cluster, list_problems_of_reachable
 from .topology.slots import format_ranges
-from .types import ClusterReport, Connection, InstanceState, Layout, MemoryState, State
+from .types import ClusterReport, Connection, InstanceState, Layout, State
 
 #: those of redis_cluster_instances if it is not set
 _DEFAULT_PORTS = [6379]

@@ -11,6 +11,7 @@ from ...host.packages import OsFamily
 from ...host.process_unit import ProcessUnit
 from ...pipeline.templates import RenderedFile
 from ...pipeline.types import Action, Cluster, CommonParams, CommonState, CommonValidation
+from .memory import MemoryState
 
 #: What a run does. The empty string is the main playbook or a verb; the others are fix, spread and rebalance.
 Operation = Literal["", "present", "spread", "balanced"]
@@ -256,14 +257,6 @@ class InstanceState(TypedDict):
     is_stranger: bool
     #: in all its databases
     key_count: int
-
-
-class MemoryState(TypedDict):
-    """The memory that the processes of a node may use."""
-
-    bytes: int
-    #: the file that has this limit
-    source: str
 
 
 class State(CommonState):
