@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import dataclasses
 from collections.abc import Sequence
 from typing import Optional, TypedDict
 
@@ -15,15 +16,17 @@ from ..module_utils.host.systemd import UnitReport
 from ..module_utils.pipeline.templates import RenderedFile, mask_diff, mask_secrets
 from ..module_utils.pipeline.types import CommonValidation, Prerequisite
 from ..plugin_utils.clients import ask_services, list_endpoints
+from ..plugin_utils.footprints import build_footprint
 from ..plugin_utils.step import SKIPPED, StepAction, StepResult
 from ..plugin_utils.variables import to_builtin
 
 
 class CheckResult(TypedDict, total=False):
-    """What the module SYSTEM_step, cluster_units or cluster_packages returns."""
+    """What the module SYSTEM_step, cluster_units, cluster_record or cluster_packages returns."""
 
     validation: CommonValidation
     reports: dict[str, UnitReport]
+    errors: list[str]
     availability: Availability
     #: for the argument ``packages`` of SYSTEM_step, or empty
     availabilities: list[Availability]
@@ -46,6 +49,7 @@ class ActionModule(StepAction):
         if validation is None:
             validation = self._validate_on_node(rendered["config"])
         missing_programs = self._test_units(rendered["units"], validation)
+        self._check_directories(rendered["config"], validation)
         self._check_packages(rendered["config"], validation)
         for key in ("errors", "warnings"):
             validation[key] = [mask_secrets(text, secrets) for text in validation[key]]
@@ -83,6 +87,15 @@ class ActionModule(StepAction):
             raise AnsibleActionFail(mask_secrets(message, self._secrets))
         checked: CheckResult = to_builtin(result)
         return checked
+
+    def _check_directories(self, config: object, validation: CommonValidation) -> None:
+        """Add the directories that the change must not use to the validation."""
+        if not self.system.describe_footprint or not validation["is_pending"]:
+            return
+        footprint = build_footprint(self.system, to_builtin(self.get_result("params")), config)
+        if footprint.needs:
+            arguments = {"system": self.system.name, "footprint": to_builtin(dataclasses.asdict(footprint))}
+            validation["errors"] += self._run_check("cluster_record", step="check", **arguments)["errors"]
 
     def _check_packages(self, config: object, validation: CommonValidation) -> None:
         """Add the packages that cannot be installed to the validation, and the other requests to the granted ones."""

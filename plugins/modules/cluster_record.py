@@ -15,7 +15,7 @@ description:
 author: the steadfast.ha authors (@steadfast-ha)
 attributes:
   check_mode:
-    description: Does nothing in check mode.
+    description: Records nothing in check mode.
     support: full
   diff_mode:
     description: Shows no differences.
@@ -29,6 +29,11 @@ options:
     description: See C(Footprint) in C(plugins/module_utils/uninstall/types.py).
     type: dict
     required: true
+  step:
+    description: V(check) changes nothing, and returns why the system cannot use its directories.
+    type: str
+    choices: [check, record]
+    default: record
 notes:
   - Needs root.
 """
@@ -40,7 +45,13 @@ EXAMPLES = r"""
     footprint: {packages: [corosync-qnetd]}
 """
 
-RETURN = r"""#"""
+RETURN = r"""
+errors:
+  description: What the plan refuses.
+  type: list
+  elements: str
+  returned: with the step V(check)
+"""
 
 import os
 from collections.abc import Sequence
@@ -48,14 +59,18 @@ from collections.abc import Sequence
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import ENV, HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
-from ansible_collections.steadfast.ha.plugins.module_utils.uninstall.record import record_system
+from ansible_collections.steadfast.ha.plugins.module_utils.uninstall.record import check_needs, record_system
 from ansible_collections.steadfast.ha.plugins.module_utils.uninstall.types import Footprint
 
 
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(
-        argument_spec={"system": {"type": "str", "required": True}, "footprint": {"type": "dict", "required": True}},
+        argument_spec={
+            "system": {"type": "str", "required": True},
+            "footprint": {"type": "dict", "required": True},
+            "step": {"type": "str", "choices": ["check", "record"], "default": "record"},
+        },
         supports_check_mode=True,
     )
     if os.geteuid():
@@ -66,9 +81,12 @@ def main() -> None:
         result: tuple[int, str, str] = module.run_command([*ENV, *command], expand_user_and_vars=False)
         return result
 
+    footprint = Footprint(**module.params["footprint"])
     try:
+        if module.params["step"] == "check":
+            module.exit_json(changed=False, errors=check_needs(module.params["system"], footprint))
         if not module.check_mode:
-            record_system(run, module.params["system"], Footprint(**module.params["footprint"]))
+            record_system(run, module.params["system"], footprint)
     except (HostError, OSError) as error:
         module.fail_json(msg=f"{error}. Correct that, then run this again.")
     # Otherwise a node that the plan leaves alone would count as changed.

@@ -36,7 +36,7 @@ options:
   footprint:
     description:
       - See C(Footprint) in C(plugins/module_utils/uninstall/types.py).
-      - It is used only if the node has no record of the system.
+      - It is used only for what the record of the node lacks.
     type: dict
     default: {}
   delete_data:
@@ -66,12 +66,13 @@ paths:
   returned: with the step V(secrets)
 """
 
-import contextlib
+import dataclasses
 import os
 from collections.abc import Sequence
 from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.host.deletion import remove_if_empty
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import ENV, HostError, Run
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT, ValidationError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.tools import Tools
@@ -107,7 +108,7 @@ def read_state(uninstall: Uninstall) -> UninstallState:
     )
     return UninstallState(
         running=bool(removal["units"]),
-        problems=[problem] if uninstall.entry.is_foreign else [],
+        problems=[problem] if uninstall.entry.is_foreign else removal["errors"],
         is_set_up=uninstall.system in uninstall.record.systems,
         removal=removal,
         node_steps=[change["action"] for change in list_node_changes(uninstall)],
@@ -122,8 +123,7 @@ def remove_system(uninstall: Uninstall) -> None:
     for change in list_node_changes(uninstall):
         node_apply.apply_change(uninstall.run, change)
     for directory in DIRECTORIES:
-        with contextlib.suppress(OSError):
-            os.rmdir(directory)
+        remove_if_empty(directory)
     apply.finish_uninstall(uninstall)
 
 
@@ -138,6 +138,14 @@ def run_step(run: Run, step: str, system: str, footprint: Footprint, deletes_dat
         record.add_system(run, recorded, system, footprint)
     node_packages: dict[str, bool] = node_apply.read_record().get("packages", {}).get("wanted", {})
     uninstall = Uninstall(run, recorded, system, deletes_data, node_packages)
+    # The record of an earlier version lacks these.
+    known = uninstall.entry.footprint
+    uninstall.entry.footprint = dataclasses.replace(
+        known,
+        data_entries=known.data_entries or footprint.data_entries,
+        package_data=known.package_data or footprint.package_data,
+        shared_paths=known.shared_paths or footprint.shared_paths,
+    )
     if step == "read":
         return read_state(uninstall)
     is_here = system in recorded.systems or system in recorded.leftovers

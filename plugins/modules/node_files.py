@@ -16,6 +16,8 @@ description:
     each of which connects to the node several times.
   - Files are replaced as a whole, so no reader sees half a file. A symbolic link at that path is replaced, too.
   - A file that is mounted by itself, as C(/etc/hosts) in containers, is written in place.
+  - A directory that exists gets its owner and mode only if O(files[].mode) is set, and it has no foreign entries.
+  - A link that another user can set is followed only to a directory of that user.
 author: the steadfast.ha authors (@steadfast-ha)
 attributes:
   check_mode:
@@ -42,7 +44,7 @@ options:
       state:
         description:
           - What has to be there. V(absent) removes files and empty directories.
-          - Missing parents of a directory get its owner and permissions, too. The directory of a file has to be there.
+          - Missing parents of a directory belong to root, with mode 0755. The directory of a file has to be there.
         type: str
         choices: [file, directory, absent]
         default: file
@@ -53,6 +55,15 @@ options:
         description: Whether this text is the content in Base64, for a binary file.
         type: bool
         default: false
+      is_recursive:
+        description: Whether V(absent) also removes a directory with content. It fails if anything is mounted there.
+        type: bool
+        default: false
+      entries:
+        description: Shell patterns for the names in a directory that are not foreign. C(lost+found) never is.
+        type: list
+        elements: str
+        default: []
       owner:
         description: Name or number of the user.
         type: str
@@ -62,8 +73,8 @@ options:
         type: str
         default: root
       mode:
-        description: Permissions, as for M(ansible.builtin.file). The default is V(0644), and V(0755) for directories.
-        type: raw
+        description: Permissions in octal, in quotes. The default is V(0644), and V(0755) for directories.
+        type: str
 """
 
 EXAMPLES = r"""
@@ -91,13 +102,29 @@ paths:
   sample: [/etc/sysctl.d/60-application.conf]
 """
 
+import contextlib
 import errno
 import os
-import tempfile
+import re
+import stat
 from typing import Optional, TypedDict, Union
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.host.files import FileEntry, decode_content
+from ansible_collections.steadfast.ha.plugins.module_utils.host.deletion import remove_file, remove_tree
+from ansible_collections.steadfast.ha.plugins.module_utils.host.directories import list_foreign
+from ansible_collections.steadfast.ha.plugins.module_utils.host.files import (
+    FileEntry,
+    decode_content,
+    is_left_alone,
+    read_bytes,
+    write_atomically,
+)
+from ansible_collections.steadfast.ha.plugins.module_utils.host.ownership import look_up_ids
+from ansible_collections.steadfast.ha.plugins.module_utils.host.paths import (
+    make_directories,
+    open_directory,
+    open_parent,
+)
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
 
 
@@ -118,72 +145,98 @@ def describe_error(path: str, error: OSError, user: int, written: list[str]) -> 
     return " ".join([*sentences, f"Written before it: {', '.join(written) or 'nothing'}."])
 
 
-def read_file(path: str) -> Optional[bytes]:
-    """Return the contents of a file; None when there is none, or a symbolic link."""
-    if os.path.islink(path) or not os.path.exists(path):
-        return None
-    with open(path, "rb") as file:
-        return file.read()
+def choose_mode(entry: FileEntry) -> int:
+    """Return the permissions of an entry."""
+    return int(entry["mode"] or ("0755" if entry["state"] == "directory" else "0644"), 8)
 
 
-def write_file(module: AnsibleModule, path: str, data: bytes) -> None:
-    """Replace a file as a whole. A new one is readable for its owner only, until it gets its permissions."""
-    directory = os.path.dirname(path)
-    if os.path.isdir(directory) and not os.access(directory, os.W_OK):
-        raise PermissionError(errno.EACCES, os.strerror(errno.EACCES), path)
-    handle, temporary = tempfile.mkstemp(dir=module.tmpdir)
-    with os.fdopen(handle, "wb") as file:
-        file.write(data)
-    if os.path.islink(path):
-        os.unlink(path)
-    mask = os.umask(0o077)
+def find_ids(entry: FileEntry) -> tuple[int, int]:
+    """Return the numbers of owner and group. Raises OSError."""
+    owner, group = (int(name) if name.isdecimal() else name for name in (entry["owner"], entry["group"]))
     try:
-        module.atomic_move(temporary, path, unsafe_writes=True)
-    finally:
-        os.umask(mask)
+        return look_up_ids(owner, group)
+    except LookupError:
+        raise OSError(f"the user {owner} or the group {group} does not exist") from None
 
 
-def list_missing_directories(path: str) -> list[str]:
-    """Return a directory and its parents, as far as they are not there; parents first."""
-    return [] if os.path.isdir(path) else [*list_missing_directories(os.path.dirname(path)), path]
+def compare_attributes(status: os.stat_result, entry: FileEntry) -> Optional[Diff]:
+    """Return how owner, group and mode differ from those of an entry."""
+    present = {"owner": str(status.st_uid), "group": str(status.st_gid), "mode": f"{stat.S_IMODE(status.st_mode):04o}"}
+    wanted = {"owner": entry["owner"], "group": entry["group"], "mode": f"{choose_mode(entry):04o}"}
+    with contextlib.suppress(OSError):  # In check mode they may still be missing.
+        wanted["owner"], wanted["group"] = map(str, find_ids(entry))
+    keys = [key for key in present if present[key] != wanted[key]]
+    if not keys:
+        return None
+    return {"before": {key: present[key] for key in keys}, "after": {key: wanted[key] for key in keys}}
 
 
-def remove_path(module: AnsibleModule, path: str) -> Optional[Diff]:
-    """Remove a file or an empty directory; return the difference, or None when it was not there."""
+def set_attributes(descriptor: int, entry: FileEntry) -> None:
+    """Set owner, group and mode of an open file or directory."""
+    os.fchown(descriptor, *find_ids(entry))
+    os.fchmod(descriptor, choose_mode(entry))
+
+
+def write_file(module: AnsibleModule, path: str, entry: FileEntry) -> None:
+    """Replace a file as a whole. It keeps its SELinux label; a new one gets that of its place."""
+    content = decode_content(entry)
+    label = module.selinux_context(path) if os.path.lexists(path) else module.selinux_default_context(path)
+    with open_parent(path) as (parent, name):
+        try:
+            write_atomically(path, content, choose_mode(entry), *find_ids(entry))
+        except OSError as error:
+            if error.errno != errno.EBUSY:
+                raise
+            with open(os.open(name, os.O_WRONLY | os.O_TRUNC | os.O_NOFOLLOW, dir_fd=parent), "wb") as file:
+                set_attributes(file.fileno(), entry)
+                file.write(content)
+        module.set_context_if_different(f"/proc/self/fd/{parent}/{name}", label, False)
+
+
+def remove_path(module: AnsibleModule, path: str, is_recursive: bool) -> Optional[Diff]:
+    """Remove a file or a directory; return the difference, or None when it was not there."""
     if not os.path.lexists(path):
         return None
-    if not module.check_mode:
-        (os.rmdir if os.path.isdir(path) and not os.path.islink(path) else os.unlink)(path)
-    return {"before": {"state": "present"}, "after": {"state": "absent"}}
-
-
-def apply_entry(module: AnsibleModule, path: str, entry: FileEntry) -> Optional[Diff]:
-    """Bring a file or directory to what is declared; return the difference, or None when there was none."""
-    is_directory = entry["state"] == "directory"
-    diff: Diff = {}
-    paths = [path]
-    if is_directory:
-        paths = list_missing_directories(path) or paths
-        if not os.path.isdir(path):
-            diff = {"before": {"state": "absent"}, "after": {"state": "directory"}}
-            if not module.check_mode:
-                # on a shared file system, another node may be quicker
-                os.makedirs(path, exist_ok=True)
-    else:
-        present, content = read_file(path), decode_content(entry)
-        if present != content:
-            diff = {"before": (present or b"").decode(errors="replace"), "after": content.decode(errors="replace")}
-            if not module.check_mode:
-                write_file(module, path, content)
-    # In check mode it may still be missing, and its owner as well.
-    if diff and module.check_mode:
+    diff: Diff = {"before": {"state": "present"}, "after": {"state": "absent"}}
+    if module.check_mode:
         return diff
-    attributes: Diff = {}
-    wanted = {**entry, "mode": entry["mode"] or ("0755" if is_directory else "0644"), "follow": True}
-    for each_path in paths:
-        arguments = module.load_file_common_arguments(wanted, path=each_path)
-        module.set_fs_attributes_if_different(arguments, False, attributes)
-    return diff or attributes or None
+    if is_recursive:
+        remove_tree(path)
+    elif stat.S_ISDIR(os.lstat(path).st_mode):
+        with open_parent(path) as (parent, name):
+            os.rmdir(name, dir_fd=parent)
+    else:
+        remove_file(path)
+    return diff
+
+
+def apply_directory(module: AnsibleModule, path: str, entry: FileEntry) -> Optional[Diff]:
+    """Bring a directory to what is declared; return the difference, or None when there was none."""
+    diff: Optional[Diff] = {"before": {"state": "absent"}, "after": {"state": "directory"}}
+    if os.path.isdir(path):
+        diff = compare_attributes(os.stat(path), entry)
+        if not diff or is_left_alone(path, entry):
+            return None
+    if not module.check_mode:
+        make_directories(path, choose_mode(entry) & 0o755)
+        with open_directory(path) as directory:
+            # Another directory may have got this name since.
+            if not list_foreign(directory, entry["entries"]):
+                set_attributes(directory, entry)
+    return diff
+
+
+def apply_file(module: AnsibleModule, path: str, entry: FileEntry) -> Optional[Diff]:
+    """Bring a file to what is declared; return the difference, or None when there was none."""
+    present = read_bytes(path) if os.path.exists(path) and not os.path.islink(path) else None
+    content = decode_content(entry)
+    if present == content:
+        diff = compare_attributes(os.lstat(path), entry)
+    else:
+        diff = {"before": (present or b"").decode(errors="replace"), "after": content.decode(errors="replace")}
+    if diff and not module.check_mode:
+        write_file(module, path, entry)
+    return diff
 
 
 def main() -> None:
@@ -193,9 +246,11 @@ def main() -> None:
         "state": {"type": "str", "choices": ["file", "directory", "absent"], "default": "file"},
         "content": {"type": "str"},
         "is_base64": {"type": "bool", "default": False},
+        "is_recursive": {"type": "bool", "default": False},
+        "entries": {"type": "list", "elements": "str", "default": []},
         "owner": {"type": "str", "default": "root"},
         "group": {"type": "str", "default": "root"},
-        "mode": {"type": "raw"},
+        "mode": {"type": "str"},
     }
     module = AnsibleModule(
         argument_spec={
@@ -209,10 +264,19 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
+    for mode in (file["mode"] for file in module.params["files"]):
+        if mode and not re.fullmatch("[0-7]{4}", mode):
+            module.fail_json(msg=f"invalid mode {mode}: write four octal digits in quotes, such as '0644'")
+    os.umask(0o022)
     diffs: dict[str, Diff] = {}
     for path, entry in [(path, file) for file in module.params["files"] for path in file["path"]]:
         try:
-            diff = remove_path(module, path) if entry["state"] == "absent" else apply_entry(module, path, entry)
+            if entry["state"] == "absent":
+                diff = remove_path(module, path, entry["is_recursive"])
+            elif entry["state"] == "directory":
+                diff = apply_directory(module, path, entry)
+            else:
+                diff = apply_file(module, path, entry)
         except OSError as error:
             module.fail_json(msg=describe_error(path, error, os.geteuid(), list(diffs)))
         if diff:

@@ -7,6 +7,7 @@ from __future__ import annotations
 import contextlib
 import os
 import stat
+from collections.abc import Iterable
 
 from .mounts import list_mount_points, read_mount_id
 from .paths import UnsafePathError, open_parent
@@ -30,6 +31,17 @@ def remove_tree(path: str) -> None:
         raise UnsafePathError(describe_mount_point(path, mount_points[0]))
     with open_parent(path) as (parent, name):
         _remove_entry(parent, name, path)
+
+
+def remove_if_empty(directory: str) -> None:
+    """Delete a directory, unless it has entries, is a mount point, or cannot be reached safely."""
+    with contextlib.suppress(OSError), open_parent(directory) as (parent, name):
+        os.rmdir(name, dir_fd=parent)
+
+
+def check_mount_points(paths: Iterable[str]) -> list[str]:
+    """Return why ``remove_tree`` would refuse these paths, for a plan."""
+    return [describe_mount_point(path, point) for path in paths for point in list_mount_points(path)]
 
 
 def describe_mount_point(path: str, mount_point: str) -> str:

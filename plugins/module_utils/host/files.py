@@ -14,6 +14,7 @@ import stat
 from collections.abc import Iterable, Iterator, Sequence
 from typing import BinaryIO, Literal, TypedDict
 
+from .directories import list_foreign
 from .ownership import Id, look_up_ids
 from .paths import UnsafePathError, open_parent, open_regular_file
 from .secret_lines import mask_marked_line
@@ -37,6 +38,8 @@ class FileEntry(_Paths, total=False):
     mode: str
     owner: str
     group: str
+    #: of a directory: patterns for the names that are not foreign
+    entries: list[str]
 
 
 def read_blocks(path: str, max_bytes: int) -> Iterator[bytes]:
@@ -119,12 +122,19 @@ def find_differing(entries: Iterable[FileEntry]) -> list[str]:
     return [path for entry in entries for path in entry["path"] if _is_different(path, entry)]
 
 
+def is_left_alone(directory: str, entry: FileEntry) -> bool:
+    """Return whether a directory that exists keeps its owner and mode."""
+    return not entry.get("mode") or bool(list_foreign(directory, entry.get("entries", ())))
+
+
 def _is_different(path: str, entry: FileEntry) -> bool:
     if entry.get("state") == "absent":
         return os.path.lexists(path)
     is_directory = entry.get("state") == "directory"
     if not (os.path.isdir(path) if is_directory else os.path.isfile(path)):
         return True
+    if is_directory and is_left_alone(path, entry):
+        return False
     status = os.stat(path)
     mode = entry.get("mode") or ("0755" if is_directory else "0644")
     if status.st_uid != 0 or stat.S_IMODE(status.st_mode) != int(mode, 8):

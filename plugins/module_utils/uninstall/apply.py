@@ -8,28 +8,33 @@ import contextlib
 import grp
 import os
 import pwd
-import shutil
 import tempfile
 import time
 from collections.abc import Sequence
 from pathlib import Path
 
 from ..host import network, systemd
+from ..host.copies import copy_file, rename_path
+from ..host.deletion import remove_file, remove_if_empty, remove_tree
 from ..host.files import read_text
+from ..host.mounts import list_mount_points
+from ..host.ownership import set_owner
 from ..host.process import HostError, Run, run_checked
 from . import packages
+from .data import read_data_directories
 from .record import (
     Entry,
-    copy_file,
     expand,
     get_copy_path,
     has_account,
     is_directory,
+    is_inside,
     list_enabled,
     list_running,
+    walk_files,
     write_record,
 )
-from .removal import DATED_SUFFIXES, Uninstall, is_inside
+from .removal import DATED_SUFFIXES, Uninstall
 from .types import Footprint, Removal
 
 #: Longer than the roles' own units wait for a clean stop. Pacemaker would wait for half an hour.
@@ -78,15 +83,16 @@ def remove_system(uninstall: Uninstall) -> None:
     run, entry = uninstall.run, uninstall.entry
     _stop_units(uninstall, entry.footprint.last_units)
     removal = uninstall.find_removal()
+    if removal["errors"]:
+        raise HostError("; ".join(removal["errors"]))
     if removal["packages"]:
         _remove_packages(uninstall, removal["packages"])
     for path in removal["paths"]:
-        _remove_path(path)
+        remove_tree(path)
     for path in uninstall.list_replaced():
-        copy_file(run, get_copy_path(uninstall.system, path), path)
+        copy_file(get_copy_path(uninstall.system, path), path)
     _restore_layout(entry)
-    for directory in set(expand(entry.footprint.data)).difference(removal["kept_data"]):
-        _remove_data(uninstall, directory)
+    _remove_data(uninstall, removal["kept_data"])
     for path, value in entry.kernel_settings.items():
         if read_text(path) == value:
             continue
@@ -101,13 +107,12 @@ def remove_system(uninstall: Uninstall) -> None:
 def _restore_layout(entry: Entry) -> None:
     # The links go first. Through them, a second attempt would take a former file for one of the role.
     for link in filter(os.path.islink, entry.links):
-        os.unlink(link)
+        remove_file(link)
     for path in filter(os.path.lexists, entry.renamed):
-        os.replace(path, entry.renamed[path])
+        rename_path(path, entry.renamed[path])
     for path in filter(is_directory, entry.owners):
         user_id, group_id, mode = entry.owners[path]
-        os.chown(path, user_id, group_id)
-        os.chmod(path, mode)
+        set_owner(path, user_id, group_id, mode)
 
 
 def _restore_accounts(run: Run, entry: Entry, removal: Removal) -> None:
@@ -121,19 +126,16 @@ def _restore_accounts(run: Run, entry: Entry, removal: Removal) -> None:
         run_checked(run, ["groupdel", group])
 
 
-def _remove_data(uninstall: Uninstall, directory: str) -> None:
-    backups = expand(uninstall.entry.footprint.backups)
-    if directory in backups:
-        return
-    staying = [*backups, *expand(path for other in uninstall.others for path in (*other.data, *other.backups))]
-    for path in map(str, Path(directory).iterdir()) if uninstall.deletes_data and os.path.isdir(directory) else ():
-        if not any(is_inside(kept, path) for kept in staying):
-            _remove_path(path)
-    if directory not in uninstall.entry.paths:
-        for path, _directories, _files in os.walk(directory, topdown=False):
-            if not any(is_inside(path, kept) for kept in staying):
-                with contextlib.suppress(OSError):  # a mount point, or not empty
-                    os.rmdir(path)
+def _remove_data(uninstall: Uninstall, kept: Sequence[str]) -> None:
+    """Without ``ha_delete_data``, only empty directories of the system go."""
+    for directory in read_data_directories(uninstall.entry, uninstall.others):
+        if directory.path in kept:
+            continue
+        for path in directory.entries:
+            if uninstall.deletes_data or not (list_mount_points(path) or any(walk_files([path]))):
+                remove_tree(path)
+        if directory.path not in uninstall.entry.paths:
+            remove_if_empty(directory.path)
 
 
 def _remove_packages(uninstall: Uninstall, names: Sequence[str]) -> None:
@@ -183,8 +185,7 @@ def finish_uninstall(uninstall: Uninstall) -> None:
     in_use = [path for other in uninstall.others for path in (*other.paths, *other.secrets, *other.directories)]
     for directory in reversed(expand(record.new_directories)):
         if not any(is_inside(path, directory) for path in in_use):
-            with contextlib.suppress(OSError):  # not empty
-                os.rmdir(directory)
+            remove_if_empty(directory)
     systemd.systemctl(run, "daemon-reload")
     _resume_units(run, entry)
     has_data = bool(uninstall.find_removal()["kept_data"])
@@ -194,6 +195,8 @@ def finish_uninstall(uninstall: Uninstall) -> None:
         staying = sorted(packages.find_installed(packages.read_packages(run), footprint.packages))
         rest = Footprint(
             data=footprint.data,
+            data_entries=footprint.data_entries,
+            package_data=footprint.package_data,
             backups=footprint.backups,
             users=footprint.users,
             groups=footprint.groups,
@@ -205,7 +208,7 @@ def finish_uninstall(uninstall: Uninstall) -> None:
     record.new_users = [name for name in record.new_users if has_account(pwd.getpwnam, name)]
     record.new_groups = [name for name in record.new_groups if has_account(grp.getgrnam, name)]
     write_record(record)
-    _remove_path(get_copy_path(uninstall.system))
+    remove_tree(get_copy_path(uninstall.system))
 
 
 def remove_secrets(run: Run, system: str, footprint: Footprint) -> list[str]:
@@ -218,7 +221,7 @@ def remove_secrets(run: Run, system: str, footprint: Footprint) -> list[str]:
     patterns = [pattern + suffix for pattern in footprint.secrets for suffix in ("", *DATED_SUFFIXES)]
     paths = expand([*patterns, *(get_copy_path(system, pattern) for pattern in footprint.secrets)])
     for path in paths:
-        _remove_path(path)
+        remove_tree(path)
     for user in footprint.passwords:
         _set_password_hash(run, user, "!")
     if foreign := expand(footprint.foreign_secrets):
@@ -231,10 +234,3 @@ def _set_password_hash(run: Run, user: str, password_hash: str) -> None:
         with tempfile.NamedTemporaryFile(buffering=0) as file:
             file.write(f"{user}:{password_hash}\n".encode())
             run_checked(run, ["sh", "-c", 'cat "$0" | chpasswd --encrypted', file.name])
-
-
-def _remove_path(path: str) -> None:
-    if is_directory(path):
-        shutil.rmtree(path)
-    else:
-        Path(path).unlink(missing_ok=True)

@@ -7,11 +7,15 @@
 
 from __future__ import annotations
 
+import glob
+import hashlib
+import os
 import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from pathlib import PurePath
 from typing import NamedTuple
 
+from ..host.files import read_bytes
 from ..host.packages import detect_os_family
 from ..host.process import HostError, Run, poll, run_checked
 
@@ -95,21 +99,53 @@ def find_unneeded(packages: Packages, candidates: Collection[str]) -> list[str]:
     return sorted(going)
 
 
-def find_owners(run: Run, paths: Collection[str]) -> set[str]:
-    """Return the packages that have these files."""
+def list_files(run: Run, package: str) -> list[str]:
+    """Return the paths that a package has installed."""
     if detect_os_family() == "RedHat":
-        return set(run(["rpm", "--query", "--queryformat=%{NAME}\n", "--file", *paths])[1].splitlines())
-    return {line.partition(":")[0] for line in run(["dpkg-query", "--search", *paths])[1].splitlines()}
+        return run(["rpm", "--query", "--list", package])[1].splitlines()
+    output = run(["dpkg-query", "--show", "--showformat=${db-fsys:Files}", package])[1]
+    return [line.strip() for line in output.splitlines()]
 
 
-def may_delete(run: Run, package: str, directories: Sequence[str]) -> bool:
-    """Return whether the removal script of a package names one of these directories, or one that contains them."""
-    is_debian = detect_os_family() == "Debian"
-    command = ["dpkg-query", "--control-show", package, "postrm"] if is_debian else ["rpm", "-q", "--scripts", package]
-    script = run(command)[1] if directories else ""
+def list_edited(run: Run, names: Collection[str]) -> list[str]:
+    """Return the changed configuration files that go with these packages. rpm keeps a copy of each."""
+    if not names or detect_os_family() == "RedHat":
+        return []
+    output = run(["dpkg-query", "--show", "--showformat=${Conffiles}\n", *names])[1]
+    return [
+        path
+        for path, checksum in re.findall(r"(?m)^ (/.*) ([0-9a-f]{32})\b", output)
+        if os.path.isfile(path) and hashlib.md5(read_bytes(path), usedforsecurity=False).hexdigest() != checksum
+    ]
+
+
+def is_as_delivered(run: Run, path: str) -> bool:
+    """Return whether a file belongs to a package, and ``list_edited`` does not have it."""
+    if detect_os_family() == "RedHat":
+        return run(["rpm", "--query", "--file", path])[0] == 0
+    names = re.findall(r"(?m)^([^\s:,]+)[:,]", run(["dpkg-query", "--search", glob.escape(path)])[1])
+    return bool(names) and path not in list_edited(run, names)
+
+
+def read_removal_script(run: Run, package: str) -> str:
+    """Return what a package runs when it is removed."""
+    if detect_os_family() == "RedHat":
+        return run(["rpm", "--query", "--scripts", package])[1]
+    return run(["dpkg-query", "--control-show", package, "postrm"])[1]
+
+
+def may_delete(script: str, directory: str) -> bool:
+    """Return whether a removal script names this directory, or one that contains it."""
     # /var/lib has three parts, and is in many scripts.
-    parents = [str(path) for own in directories for path in PurePath(own).parents if len(path.parts) > 3]
-    return any(path in script for path in (*directories, *parents))
+    parents = [str(path) for path in PurePath(directory).parents if len(path.parts) > 3]
+    return any(path in script for path in (directory, *parents))
+
+
+def list_deleted_trees(script: str) -> list[str]:
+    """Return the patterns that a removal script deletes recursively, as far as it spells them out."""
+    lines = re.findall(r"\brm((?: +-\w+)* +-\w*[rR][^\n;&|>]*)", script.replace("\\\n", " "))
+    words = [word.strip("\"'") for line in lines for word in line.split()]
+    return [word for word in words if word.startswith("/") and "$" not in word]
 
 
 def remove_packages(run: Run, names: Sequence[str]) -> None:

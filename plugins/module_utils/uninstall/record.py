@@ -11,14 +11,17 @@ import json
 import os
 import pwd
 import re
-import shutil
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 
 from ..host import network, systemd
+from ..host.copies import copy_file
+from ..host.deletion import remove_tree
+from ..host.directories import check_directory, list_foreign
 from ..host.files import read_text, write_atomically
-from ..host.process import HostError, Run, run_checked
+from ..host.paths import open_regular_file
+from ..host.process import HostError, Run
 from . import packages
 from .types import Footprint
 
@@ -91,7 +94,7 @@ def write_record(record: Record) -> None:
         os.makedirs(RECORD_DIR, mode=0o700, exist_ok=True)
         write_atomically(f"{RECORD_DIR}/record.json", json.dumps(dataclasses.asdict(record), indent=1).encode(), 0o600)
     else:
-        shutil.rmtree(RECORD_DIR, ignore_errors=True)
+        remove_tree(RECORD_DIR)
 
 
 def record_predecessors(run: Run, system: str, units: Iterable[str]) -> None:
@@ -120,16 +123,32 @@ def expand(patterns: Iterable[str]) -> list[str]:
     return sorted({os.path.normpath(path) for pattern in patterns for path in glob.glob(pattern)})
 
 
-def list_filled(patterns: Iterable[str], ignored: Iterable[str] = ()) -> list[str]:
-    """Return the directories that have a file outside of the ``ignored`` paths."""
-    prefixes = tuple(f"{path}/" for path in ignored)
-    return [
-        path
-        for path in expand(patterns)
-        if any(
-            not f"{parent}/{name}/".startswith(prefixes) for parent, _names, files in os.walk(path) for name in files
-        )
-    ]
+def is_inside(path: str, directory: str) -> bool:
+    """Return whether a path is this directory, or in it."""
+    return f"{path}/".startswith(f"{directory}/")
+
+
+def walk_files(paths: Iterable[str], ignored: Collection[str] = ()) -> Iterator[str]:
+    """Yield all but the directories at these paths and below them, outside of the ``ignored`` paths."""
+    pending = list(paths)
+    while pending:
+        path = pending.pop()
+        if path in ignored:
+            continue
+        if is_directory(path):
+            pending += list_children(path)
+        else:
+            yield path
+
+
+def list_children(directory: str) -> list[str]:
+    """Return the paths in a directory, without lost+found."""
+    return [f"{directory}/{name}" for name in list_foreign(directory, ())]
+
+
+def list_filled(patterns: Iterable[str]) -> list[str]:
+    """Return the directories that have a file."""
+    return [path for path in expand(patterns) if any(walk_files(list_children(path)))]
 
 
 def is_directory(path: str) -> bool:
@@ -173,8 +192,22 @@ def has_role_files(footprint: Footprint) -> bool:
 def _has_mark(path: str) -> bool:
     if not os.path.isfile(path):
         return False
-    with open(path, "rb") as file:
+    with open_regular_file(path) as file:
         return _MARK in file.read(500)
+
+
+def check_needs(system: str, footprint: Footprint) -> list[str]:
+    """Return why a system cannot use its directories. Changes nothing. Raises HostError and OSError."""
+    record = read_record()
+    if entry := record.systems.get(system) or record.leftovers.get(system):
+        used = expand(_list_patterns(entry.footprint))
+    else:
+        used = expand(_list_patterns(footprint)) if has_role_files(footprint) else []
+    errors = []
+    for need in footprint.needs:
+        is_used = any(is_inside(os.path.normpath(need["path"]), path) for path in used)
+        errors += check_directory({**need, "entries": need.get("entries", ["*"] if is_used else [])})
+    return errors
 
 
 def record_system(run: Run, system: str, footprint: Footprint) -> None:
@@ -182,14 +215,8 @@ def record_system(run: Run, system: str, footprint: Footprint) -> None:
     record = read_record()
     for path in add_system(run, record, system, footprint):
         os.makedirs(RECORD_DIR, mode=0o700, exist_ok=True)
-        copy_file(run, path, get_copy_path(system, path))
+        copy_file(path, get_copy_path(system, path))
     write_record(record)
-
-
-def copy_file(run: Run, source: str, target: str) -> None:
-    """Copy a file or a link with its owner, mode and label. Raises HostError."""
-    os.makedirs(os.path.dirname(target), exist_ok=True)
-    run_checked(run, ["cp", "--archive", "--remove-destination", "--no-target-directory", source, target])
 
 
 def add_system(run: Run, record: Record, system: str, footprint: Footprint) -> list[str]:
@@ -204,6 +231,8 @@ def add_system(run: Run, record: Record, system: str, footprint: Footprint) -> l
     patterns = _list_patterns(new)
     recorded = expand(_list_patterns(entry.footprint))
     existing = [path for path in expand(patterns) if path not in recorded and not _is_ours(path, entry.is_late)]
+    trees = [path for path in expand(entry.footprint.paths) if path not in entry.paths]
+    existing = [path for path in existing if not any(is_inside(path, tree) for tree in trees)]
     entry.paths += existing
     for path in filter(is_directory, new.owned_directories):
         status = os.stat(path)
@@ -212,7 +241,7 @@ def add_system(run: Run, record: Record, system: str, footprint: Footprint) -> l
     added["backups"] += [path for path in list_filled(new.data) if path in existing]
     entry.is_stopping = False
     # A former VIP may be an address of the machine by now.
-    current = {key: declared[key] for key in ("addresses", "members", "before_stop", "notes")}
+    current = {key: declared[key] for key in ("addresses", "members", "before_stop", "needs", "notes")}
     entry.footprint = Footprint(**{**{key: [*known[key], *added[key]] for key in known}, **current})
     for path in () if entry.is_late else expand(new.kernel_settings):
         # A file in /sys lists all values: always [madvise] never

@@ -5,7 +5,6 @@
 from __future__ import annotations
 
 import contextlib
-import fnmatch
 import glob
 import grp
 import ipaddress
@@ -14,21 +13,29 @@ import pwd
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 
-from ..host.files import hash_file, read_text
+from ..host.deletion import check_mount_points, describe_mount_point
+from ..host.directories import format_names
+from ..host.files import hash_file
+from ..host.mounts import list_mount_points
 from ..host.process import Run
 from . import packages
+from .data import read_data_directories
 from .record import (
     Entry,
     Record,
     expand,
     get_copy_path,
     has_account,
+    is_inside,
     list_addresses,
+    list_children,
     list_enabled,
     list_filled,
     list_running,
+    walk_files,
 )
 from .types import Footprint, Removal
+from .usage import Usage, read_usage
 
 #: what the roles append to the name of a file that they did not write
 DATED_SUFFIXES = (".2???-??-??@*~", ".2???????T??????")
@@ -57,9 +64,17 @@ class Uninstall:
         entries = {**self.record.leftovers, **self.record.systems}
         return [entry.footprint for name, entry in entries.items() if name != self.system]
 
+    def list_staying_units(self) -> list[str]:
+        """Return the shared units that ran before, or that serve others by now."""
+        footprint = self.entry.footprint
+        of_role = expand(footprint.paths)
+        foreign = {os.path.realpath(path) for path in expand(footprint.shared_paths) if path not in of_role}
+        foreign = {path for path in foreign if not packages.is_as_delivered(self.run, path)}
+        return [unit for unit in footprint.shared_units if foreign or unit in self.entry.running]
+
     def list_units(self, patterns: Sequence[str]) -> list[str]:
         """Return the units to stop and to disable."""
-        staying = set(self.entry.footprint.shared_units).intersection(self.entry.running)
+        staying = self.list_staying_units()
         patterns = [pattern for pattern in patterns if pattern not in staying]
         return list(dict.fromkeys([*list_running(self.run, patterns), *list_enabled(self.run, patterns)]))
 
@@ -67,7 +82,8 @@ class Uninstall:
         """Return the units that ran before. One that was stopped since stays so: it may have a successor."""
         if self.entry.is_stopping:
             return self.entry.running
-        return [*list_running(self.run, self.entry.running), *self.entry.predecessors]
+        units = dict.fromkeys([*self.entry.running, *self.list_staying_units()])
+        return [*list_running(self.run, units), *self.entry.predecessors]
 
     def list_vips(self) -> list[str]:
         """Return the VIPs on this node that no other system may hold."""
@@ -103,63 +119,98 @@ class Uninstall:
         backups = list_filled(footprint.backups)
         # The directory of a Tomcat instance also has files of the role, which are no data.
         own_paths = self.list_paths([*footprint.paths, *footprint.secrets])
-        data = [path for path in list_filled(footprint.data, own_paths) if path not in (*backups, *self.entry.links)]
+        directories = read_data_directories(self.entry, self.others)
+        data = sorted(directory.path for directory in directories if any(walk_files(directory.entries, own_paths)))
         kept_data = [] if self.deletes_data else data
-        programs, user_ids = _read_processes([*units, *footprint.package_units])
-        going, staying, in_use = self._split_packages([*kept_data, *backups], programs)
-        keeps_accounts = bool(kept_data or backups or staying)
+        shared = {directory.path: directory.foreign for directory in directories if directory.foreign}
+        usage = read_usage(self.run, [*units, *footprint.package_units], self.list_staying_units())
+        going, staying, reasons = self._split_packages([*kept_data, *backups, *shared], usage)
+        keeps_accounts = bool(kept_data or backups or shared or staying or self._list_used_package_data())
         users = set() if keeps_accounts else set(footprint.users).intersection(record.new_users)
         users -= {name for other in self.others for name in other.users}
-        users = {
-            name for name in users if has_account(pwd.getpwnam, name) and pwd.getpwnam(name).pw_uid not in user_ids
-        }
+        users = {name for name in users - usage.users if has_account(pwd.getpwnam, name)}
+        users = {name for name in users if pwd.getpwnam(name).pw_uid not in usage.user_ids}
         groups = set() if keeps_accounts else set(footprint.groups).intersection(record.new_groups)
         groups -= {name for other in self.others for name in other.groups}
         used_ids = {user.pw_gid for user in pwd.getpwall() if user.pw_name not in users}
         notes = [f"{path} stays with its owner: it has backups, or had files before" for path in backups]
-        notes += [f"the package {name} stays: it is in use, on hold, or would delete data" for name in staying]
-        notes += [f"the package {name} stays with all that it needs: a program of it runs" for name in in_use]
+        notes += [
+            f"{path} stays: {self.system} has not written {format_names(names)}" for path, names in shared.items()
+        ]
+        notes += [f"the package {name} stays with all that it needs: {reason}" for name, reason in reasons.items()]
         if self.entry.is_late:
             unknown = [path for path in self.entry.paths if path not in data and os.path.lexists(path)]
             notes.append(
                 f"{self.system} was set up without a record of what the node had before. So its packages and users "
                 f"stay, no file is restored, and these stay, too: {' '.join(unknown) or 'no files'}"
             )
+        paths = self.list_paths([*footprint.paths, *footprint.secrets, *(() if staying else footprint.package_paths)])
+        restored = self.list_replaced()
+        errors = check_mount_points([*paths, *restored])
+        for directory in directories if self.deletes_data else ():
+            errors += [describe_mount_point(directory.path, point) for point in directory.mount_points]
         return Removal(
             units=self.list_units(units),
             addresses=self.list_vips(),
             packages=going,
-            paths=self.list_paths(
-                [*footprint.paths, *footprint.secrets, *(() if staying else footprint.package_paths)]
-            ),
-            restored=self.list_replaced(),
+            paths=paths,
+            restored=restored,
             resumed=self.list_resumed(),
             users=sorted(users),
             groups=[own.gr_name for own in grp.getgrall() if own.gr_name in groups and own.gr_gid not in used_ids],
             deleted_data=data if self.deletes_data else [],
             kept_data=kept_data,
+            errors=errors,
             notes=[*footprint.notes, *notes],
         )
 
-    def _split_packages(self, data: Sequence[str], programs: Collection[str]) -> tuple[list[str], ...]:
-        """Return the packages that go; those of the system that stay; and its dependencies whose programs run."""
+    def _list_role_paths(self) -> list[str]:
+        footprint = self.entry.footprint
+        patterns = [*footprint.paths, *footprint.secrets, *footprint.package_paths, *footprint.data]
+        return expand(pattern + suffix for pattern in patterns for suffix in ("", *DATED_SUFFIXES))
+
+    def _list_used_package_data(self) -> list[str]:
+        """Return those of ``package_data`` with a mount, or a file that is neither the role's nor a package's."""
+        of_role = self._list_role_paths()
+        used = []
+        for directory in expand(self.entry.footprint.package_data):
+            if directory in of_role:
+                continue
+            # A package creates its log file empty.
+            files = (path for path in walk_files(list_children(directory), of_role) if os.lstat(path).st_size)
+            if list_mount_points(directory) or not all(packages.is_as_delivered(self.run, path) for path in files):
+                used.append(directory)
+        return used
+
+    def _split_packages(self, data: Sequence[str], usage: Usage) -> tuple[list[str], list[str], dict[str, str]]:
+        """Return the packages that go; those of the system that stay; and package -> why it stays."""
         if not self.entry.footprint.packages:
-            return [], [], []
+            return [], [], {}
         installed = packages.read_packages(self.run)
         brought = packages.find_brought(installed, self.record.requested_packages, self.record.foreign_packages)
         shared = [*self.kept_packages, *(name for other in self.others for name in other.packages)]
-        own = brought - packages.find_installed(installed, shared)
-        unused = own - packages.find_owners(self.run, programs)
-        going = packages.find_unneeded(
-            installed, [name for name in unused if not packages.may_delete(self.run, name, data)]
-        )
+        candidates = brought - packages.find_installed(installed, shared)
+        of_role = self._list_role_paths()
+        edited = [path for path in packages.list_edited(self.run, candidates) if path not in of_role]
+        protected = [*data, *self._list_used_package_data()]
+        reasons = {}
+        for name in sorted(candidates):
+            files = packages.list_files(self.run, name)
+            script = packages.read_removal_script(self.run, name)
+            at_risk = [path for path in protected if packages.may_delete(script, path)]
+            at_risk += [path for path in edited if path in files]
+            for tree in expand(packages.list_deleted_trees(script)):
+                at_risk += [f"what is mounted at {point}" for point in list_mount_points(tree)]
+            if use := usage.describe_use(files):
+                reasons[name] = use
+            elif at_risk:
+                reasons[name] = f"its removal could delete {at_risk[0]}"
+        going = packages.find_unneeded(installed, candidates.difference(reasons))
         asked = packages.find_installed(installed, self.entry.footprint.packages)
-        return going, sorted(asked.intersection(own).difference(going)), sorted(own - unused - asked)
-
-
-def is_inside(path: str, directory: str) -> bool:
-    """Return whether a path is this directory, or in it."""
-    return f"{path}/".startswith(f"{directory}/")
+        staying = sorted(asked.intersection(candidates).difference(going))
+        for name in staying:
+            reasons.setdefault(name, "it is on hold, or another package needs it")
+        return going, staying, reasons
 
 
 def _normalize(addresses: Sequence[str]) -> set[str]:
@@ -175,15 +226,3 @@ def _describe_file(path: str) -> tuple[object, ...]:
         return ()
     status = os.lstat(path)
     return os.readlink(path) if os.path.islink(path) else hash_file(path), status.st_mode, status.st_uid, status.st_gid
-
-
-def _read_processes(units: Sequence[str]) -> tuple[set[str], set[int]]:
-    """Return the programs and the users of the processes outside of these units."""
-    programs, user_ids = set(), set()
-    for process in glob.glob("/proc/[0-9]*"):
-        with contextlib.suppress(OSError):
-            groups = read_text(f"{process}/cgroup").replace("\n", "/").split("/")
-            if not any(fnmatch.filter(groups, unit) for unit in units):
-                programs.add(os.readlink(f"{process}/exe").removesuffix(" (deleted)"))
-                user_ids.add(os.stat(process).st_uid)
-    return programs, user_ids

@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import TypedDict
 
+from ..host.directories import DirectoryNeed
 from ..pipeline.types import CommonState
 
 RETURN_NOTE = (
@@ -28,6 +29,8 @@ class Footprint:
     last_units: Sequence[str] = ()
     #: Those of ``units`` that may serve other things, too. If one ran before, it is reloaded and not stopped.
     shared_units: Sequence[str] = ()
+    #: Where others configure ``shared_units``. With a foreign file there, these stay, too.
+    shared_paths: Sequence[str] = ()
     #: Units that a dependency starts by itself. They do not keep their packages, and stop with them.
     package_units: Sequence[str] = ()
     #: VIPs, which a crashed daemon leaves behind
@@ -42,8 +45,12 @@ class Footprint:
     directories: Sequence[str] = ()
     #: like ``paths``; these stay if a package of the system stays
     package_paths: Sequence[str] = ()
+    #: Directories that a package may delete when it is removed. It stays if they have foreign files.
+    package_data: Sequence[str] = ()
     #: directories that go only with ``ha_delete_data``
     data: Sequence[str] = ()
+    #: what the system writes directly in these directories. Nothing else is deleted there.
+    data_entries: Sequence[str] = ()
     #: directories that always stay, and so does their owner
     backups: Sequence[str] = ()
     #: directories that get their former owner and mode back
@@ -58,6 +65,8 @@ class Footprint:
     packages: Sequence[str] = ()
     #: If a node had one of these paths and used one of the units, it had a cluster that files cannot bring back.
     cluster_paths: Sequence[str] = ()
+    #: what the plan of a change checks
+    needs: Sequence[DirectoryNeed] = ()
     #: warnings for the plan
     notes: Sequence[str] = ()
     #: The pipeline sets these two: the members, and the names of the firewall openings.
@@ -79,6 +88,8 @@ class Removal(TypedDict):
     groups: list[str]
     deleted_data: list[str]
     kept_data: list[str]
+    #: why the uninstall cannot begin
+    errors: list[str]
     #: what else stays, and why
     notes: list[str]
 

@@ -22,13 +22,10 @@
 
     - name: Create the directories of Elasticsearch
       steadfast.ha.node_files:
-        files:
+        files: "{{ __elasticsearch_config.directory_files + __elasticsearch_root_directories }}"
+      vars:
+        __elasticsearch_root_directories:
           - {path: "{{ __elasticsearch_config.download | dirname }}", state: directory}
-          - path: "{{ __elasticsearch_config.directories }}"
-            state: directory
-            owner: "{{ elasticsearch_service_user }}"
-            group: "{{ elasticsearch_service_group }}"
-            mode: "0750"
           - {path: "{{ __elasticsearch_config.certificates[:1] | map(attribute='dest') | map('dirname') | list }}", state: directory}
 
     - name: Install Java, and the tools that download and unpack Elasticsearch
@@ -77,12 +74,12 @@
 
     # A running node loads them by itself.
     - name: Copy the certificates
-      ansible.builtin.copy:
-        src: "{{ item.file }}"
-        dest: "{{ item.dest }}"
-        owner: root
-        group: "{{ elasticsearch_service_group }}"
-        mode: "0640"
+      steadfast.ha.node_files:
+        files:
+          - path: ["{{ item.dest }}"]
+            content: "{{ lookup('ansible.builtin.file', item.file | realpath, rstrip=false) }}"
+            group: "{{ elasticsearch_service_group }}"
+            mode: "0640"
       diff: false
       loop: "{{ __elasticsearch_config.certificates }}"
       loop_control: *file

@@ -2,23 +2,31 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
+# The plan has refused a directory with foreign entries, unless it has this owner and mode already.
 - name: Create the directory of the configuration
-  ansible.builtin.file:
-    path: "{{ elasticsearch_config_dir }}"
-    state: directory
-    group: "{{ elasticsearch_service_group }}"
-    mode: "3770"
+  steadfast.ha.node_files:
+    files:
+      - {path: ["{{ elasticsearch_config_dir }}"], state: directory, group: "{{ elasticsearch_service_group }}", mode: "3770", entries: ["*"]}
+
+- name: Look for elasticsearch.yml
+  ansible.builtin.stat:
+    path: "{{ elasticsearch_config_dir }}/elasticsearch.yml"
+    get_checksum: false
+    get_mime: false
+    get_attributes: false
+  register: __elasticsearch_yml
+  when: not __elasticsearch_validation.validation.is_installed
 
 # From version 8 on, a first installation configures security by itself: it moves the directory certs away, puts its own
 # certificates there, and adds passwords to the keystore. The role replaces this file before the node starts.
 - name: Keep the package from configuring security
-  ansible.builtin.copy:
-    content: "xpack.security.autoconfiguration.enabled: false\n"
-    dest: "{{ elasticsearch_config_dir }}/elasticsearch.yml"
-    force: false
-    group: "{{ elasticsearch_service_group }}"
-    mode: "0640"
-  when: not __elasticsearch_validation.validation.is_installed
+  steadfast.ha.node_files:
+    files:
+      - path: ["{{ elasticsearch_config_dir }}/elasticsearch.yml"]
+        content: "xpack.security.autoconfiguration.enabled: false\n"
+        group: "{{ elasticsearch_service_group }}"
+        mode: "0640"
+  when: not __elasticsearch_validation.validation.is_installed and not __elasticsearch_yml.stat.exists
 
 - name: Install the package on Debian
   when: __elasticsearch_state.os_family == 'Debian'

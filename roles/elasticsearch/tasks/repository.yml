@@ -31,10 +31,9 @@
   rescue:
     # With it, each 'apt update' on this machine would fail.
     - name: Remove the source and its key
-      ansible.builtin.file:
-        path: "{{ item }}"
-        state: absent
-      loop: [/etc/apt/sources.list.d/steadfast-elasticsearch.sources, /etc/apt/keyrings/steadfast-elasticsearch.asc]
+      steadfast.ha.node_files:
+        files:
+          - {path: [/etc/apt/sources.list.d/steadfast-elasticsearch.sources, /etc/apt/keyrings/steadfast-elasticsearch.asc], state: absent}
 
     - name: Fail with a hint how to install without the repository
       ansible.builtin.fail:

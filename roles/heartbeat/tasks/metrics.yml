@@ -14,11 +14,9 @@
       when: heartbeat_metrics_textfile_directory | length == 0
 
     - name: Create the directory of the metrics
-      ansible.builtin.file:
-        path: "{{ heartbeat_metrics_textfile_directory }}"
-        state: directory
-        # The package of node_exporter may have created it for its own user.
-        mode: u+rwx,go+rx
+      steadfast.ha.node_files:
+        files:
+          - {path: ["{{ heartbeat_metrics_textfile_directory }}"], state: directory}
       when: heartbeat_metrics_textfile_directory | length > 0
 
     - name: Write or remove the unit of the metrics exporter, and remove stale metrics

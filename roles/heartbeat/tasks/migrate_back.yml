@@ -15,7 +15,7 @@
     files:
       - {path: "{{ __heartbeat_node.migration.unit_files }}", state: absent}
       # our unit has closed it to other users
-      - {path: /var/lib/heartbeat, state: directory}
+      - {path: /var/lib/heartbeat, state: directory, mode: "0755", entries: ["*"]}
 
 # The package does this at boot only, and systemd has removed /run/heartbeat with our daemon.
 - name: Create the directories of Linux-HA heartbeat

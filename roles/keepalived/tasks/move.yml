@@ -25,7 +25,7 @@
   when: inventory_hostname == __keepalived_plan.details.node
 
 - name: Undrain the other nodes
-  ansible.builtin.file:
-    path: "{{ __keepalived_state.maintenance_file }}"
-    state: absent
+  steadfast.ha.node_files:
+    files:
+      - {path: ["{{ __keepalived_state.maintenance_file }}"], state: absent}
   when: inventory_hostname in __keepalived_plan.details.undrained

@@ -63,9 +63,9 @@
           failed_when: false
 
         - name: Remove the new configuration
-          ansible.builtin.file:
-            path: "{{ __keepalived_next_file }}"
-            state: absent
+          steadfast.ha.node_files:
+            files:
+              - {path: ["{{ __keepalived_next_file }}"], state: absent}
 
         - name: Report that the reload was cancelled
           ansible.builtin.fail:

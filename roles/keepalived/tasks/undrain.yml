@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Remove the file that drains the node
-  ansible.builtin.file:
-    path: "{{ __keepalived_state.maintenance_file }}"
-    state: absent
+  steadfast.ha.node_files:
+    files:
+      - {path: ["{{ __keepalived_state.maintenance_file }}"], state: absent}
   when: inventory_hostname == __keepalived_plan.details.node

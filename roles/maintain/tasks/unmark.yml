@@ -3,6 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Record that the node is done
-  ansible.builtin.file:
-    path: "{{ __maintain_mark_file }}"
-    state: absent
+  steadfast.ha.node_files:
+    files:
+      - {path: ["{{ __maintain_mark_file }}"], state: absent}

@@ -332,7 +332,7 @@ argument_specs:
       mod_jk_build_dir:
         type: path
         default: /usr/local/src/steadfast-mod-jk
-        description: Directory in which O(mod_jk_source) is built.
+        description: O(mod_jk_source) is built in C(steadfast-build) below this directory. Only root may be able to change it.
       mod_jk_config_template:
         type: str
         default: jk.conf.j2

@@ -21,14 +21,17 @@
       register: __pacemaker_certificate_request
       changed_when: true
 
+    # On EL, the user of qnetd owns the directory, and could lead root to any file.
     - name: Sign the certificate request on qnetd
       ansible.builtin.shell:
-        chdir: "{{ pacemaker_qnetd_database_dir }}"
         cmd: |
-          set -e
-          base64 -d > node.crq
-          corosync-qnetd-certutil -s -c node.crq -n {{ pacemaker_cluster_name | quote }} >&2
-          base64 cluster-{{ pacemaker_cluster_name | quote }}.crt
+          setsid --wait runuser -u "$(stat -Lc %U {{ pacemaker_qnetd_database_dir | normpath | dirname | quote }})" -- sh -ec '
+            cd "$0"
+            rm -f node.crq
+            base64 -d > node.crq
+            corosync-qnetd-certutil -s -c node.crq -n "$1" >&2
+            base64 "cluster-$1.crt"
+          ' {{ pacemaker_qnetd_database_dir | quote }} {{ pacemaker_cluster_name | quote }}
         stdin: "{{ __pacemaker_certificate_request.stdout }}"
       delegate_to: "{{ pacemaker_qdevice.qnetd }}"
       throttle: 1

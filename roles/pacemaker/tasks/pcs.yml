@@ -16,9 +16,9 @@
 
 # A token stays valid when the password changes, also that of a former member.
 - name: Revoke the tokens that pcsd has issued
-  ansible.builtin.file:
-    path: "{{ pacemaker_pcsd_dir }}/pcs_users.conf"
-    state: absent
+  steadfast.ha.node_files:
+    files:
+      - {path: ["{{ pacemaker_pcsd_dir }}/pcs_users.conf"], state: absent}
   when: "'password' in __pacemaker_params.params.rotates"
 
 - name: Authenticate pcs on all nodes

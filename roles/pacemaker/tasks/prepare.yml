@@ -6,11 +6,10 @@
   when: inventory_hostname in __pacemaker_hosts.prepare
   block:
     - name: Create the directories for the link monitor agent and Pacemaker's systemd drop-in
-      ansible.builtin.file:
-        path: "{{ __pacemaker_render.config[item].path | dirname }}"
-        state: directory
-        mode: "0755"
-      loop: [link_agent, boot_delay]
+      steadfast.ha.node_files:
+        files:
+          - {path: ["{{ __pacemaker_render.config.link_agent.path | dirname }}"], state: directory}
+          - {path: ["{{ __pacemaker_render.config.boot_delay.path | dirname }}"], state: directory}
 
     - name: Install the link monitor and its fence agent
       ansible.builtin.copy:

@@ -44,9 +44,11 @@
     - not (ansible_check_mode and __pacemaker_qnetd_check is changed)
   tags: [install]
 
+# With the rights of the directory's owner: see certificate.yml.
 - name: Create the CA of qnetd
-  ansible.builtin.command:
-    cmd: corosync-qnetd-certutil -i
+  ansible.builtin.shell:
+    chdir: /
+    cmd: setsid --wait runuser -u "$(stat -Lc %U {{ pacemaker_qnetd_database_dir | normpath | dirname | quote }} || echo root)" -- corosync-qnetd-certutil -i
     creates: "{{ pacemaker_qnetd_database_dir }}/qnetd-cacert.crt"
   register: __pacemaker_new_ca
   tags: [install]

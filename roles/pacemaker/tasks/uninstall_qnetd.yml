@@ -27,6 +27,11 @@
           {{ 'qnetd stays, because it serves ' ~ __pacemaker_others | join(', ') if __pacemaker_others
              else 'With -e ha_confirm=yes, this is removed: ' ~ (__pacemaker_qnetd.removal.packages + __pacemaker_qnetd.removal.paths) | join(' ') }}
 
+    - name: Stop if qnetd cannot be removed
+      ansible.builtin.fail:
+        msg: "{{ __pacemaker_qnetd.problems | join('; ') }}"
+      when: __pacemaker_others | length == 0 and __pacemaker_qnetd.problems | length > 0
+
     - name: Stop and remove qnetd
       steadfast.ha.cluster_uninstall:
         system: qnetd

@@ -4,12 +4,9 @@
 
 # The archive comes first: with a wrong checksum no compiler is installed.
 - name: Create the build directory
-  ansible.builtin.file:
-    path: "{{ __redis_cluster_build }}"
-    state: directory
-    owner: root
-    group: root
-    mode: "0755"
+  steadfast.ha.node_files:
+    files:
+      - {path: ["{{ __redis_cluster_build }}"], state: directory, mode: "0700"}
 
 - name: Fetch the source and compare its checksum
   ansible.builtin.get_url:

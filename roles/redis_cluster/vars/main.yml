@@ -6,7 +6,7 @@
 __redis_cluster_distribution: "{{ ansible_facts | steadfast.ha.distribution_vars('redis_cluster') }}"
 
 __redis_cluster_name: "{{ redis_cluster_flavour }}-{{ redis_cluster_source.version | default('') }}"
-__redis_cluster_build: /usr/local/src/{{ __redis_cluster_name }}
+__redis_cluster_build: /usr/local/src/steadfast-{{ __redis_cluster_name }}
 __redis_cluster_prefix: "{{ redis_cluster_source_prefix }}/{{ __redis_cluster_name }}"
 
 # What the role node has to set up.

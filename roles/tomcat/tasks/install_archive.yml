@@ -3,16 +3,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # Tomcat is unpacked beside its directory, and moved there when it is complete.
-- name: Remove a partly unpacked Tomcat of an interrupted run
-  ansible.builtin.file:
-    path: "{{ __tomcat_installation.home }}.new"
-    state: absent
-
-- name: Create a directory for Tomcat
-  ansible.builtin.file:
-    path: "{{ __tomcat_installation.home }}.new"
-    state: directory
-    mode: "0755"
+- name: Create an empty directory for Tomcat
+  steadfast.ha.node_files:
+    files:
+      - {path: ["{{ __tomcat_installation.home }}.new"], state: absent, is_recursive: true}
+      - {path: ["{{ __tomcat_installation.home }}.new"], state: directory, mode: "0755"}
 
 - name: Download the archive of Tomcat
   ansible.builtin.get_url:
@@ -29,10 +24,8 @@
     src: "{{ __tomcat_download.dest | default(__tomcat_installation.archive_file) }}"
     remote_src: "{{ __tomcat_download is not skipped }}"
     dest: "{{ __tomcat_installation.home }}.new"
-    extra_opts: [--strip-components=1]
+    extra_opts: [--strip-components=1, --no-same-owner, --no-same-permissions]
     exclude: ["*/webapps"]
-    owner: root
-    group: root
     mode: u=rwX,go=rX
 
 - name: Move Tomcat to its directory

@@ -48,8 +48,8 @@ def test_writes_what_differs_and_then_nothing(tmp_path: Path) -> None:
     assert (result["changed"], result["paths"], result["diff"]) == (True, names, check_result["diff"])
     assert (text.read_text(), secret.read_text(), old.exists()) == ("grüße\n", "x", False)
     assert (read_mode(text), read_mode(secret)) == (0o644, 0o600)
-    # missing parent directories are created with the same mode
-    assert [read_mode(path) for path in (directory, directory / "one", directory / "one/two")] == [0o750] * 3
+    # missing parent directories are open to all, because other services may need them, too
+    assert [read_mode(path) for path in (directory, directory / "one", directory / "one/two")] == [0o750, 0o755, 0o750]
     assert run_node_files(*file_spec)["paths"] == []
 
     # only the changed file is reported

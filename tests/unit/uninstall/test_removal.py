@@ -8,7 +8,6 @@ import fnmatch
 import json
 import os
 import stat
-import subprocess
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -29,7 +28,7 @@ STEPS = (apply.prepare_stop, apply.stop_system, apply.remove_system, apply.finis
 
 @dataclass
 class Machine:
-    """Has real files. All commands but cp are simulated."""
+    """Has real files. All commands are simulated."""
 
     root: Path
     running: set[str] = field(default_factory=set)
@@ -37,9 +36,7 @@ class Machine:
 
     def run(self, command: Sequence[str]) -> tuple[int, str, str]:
         output = ""
-        if command[0] == "cp":
-            subprocess.run(command, check=True)
-        elif command[0] == "ip":
+        if command[0] == "ip":
             entries = [{"local": address, "prefixlen": 24} for address in self.addresses]
             output = json.dumps([{"ifname": "eth0", "addr_info": entries}])
         elif "--property=Id,LoadState" in command:
@@ -62,7 +59,16 @@ class Machine:
         return {str(path.relative_to(self.root)): path.read_text() for path in self.root.rglob("*") if path.is_file()}
 
     def record(self, system: str = "web", **fields: Any) -> Footprint:
-        for key in {"paths", "secrets", "data", "backups", "cluster_paths"}.intersection(fields):
+        for key in {
+            "paths",
+            "secrets",
+            "data",
+            "data_entries",
+            "package_data",
+            "shared_paths",
+            "backups",
+            "cluster_paths",
+        }.intersection(fields):
             fields[key] = [f"{self.root}/{name}" for name in fields[key]]
         record.record_system(self.run, system, Footprint(**fields))
         return Footprint(**fields)
@@ -105,7 +111,13 @@ def test_a_former_daemon_that_was_stopped_since_stays_stopped(machine: Machine) 
 
 
 def test_data_goes_only_on_request_and_backups_never(machine: Machine) -> None:
-    machine.record(paths=["home"], secrets=["home/data/key"], data=["home/data"], backups=["home/data/saved"])
+    machine.record(
+        paths=["home"],
+        secrets=["home/data/key"],
+        data=["home/data"],
+        data_entries=["home/data/*"],
+        backups=["home/data/saved"],
+    )
     machine.write({"home/data/key": "", "home/data/rows": "1", "home/data/saved/rows": "1"})
     machine.uninstall()
     assert set(machine.read()) == {"home/data/rows", "home/data/saved/rows"}
@@ -115,7 +127,7 @@ def test_data_goes_only_on_request_and_backups_never(machine: Machine) -> None:
 
 def test_data_of_others_is_never_deleted(machine: Machine) -> None:
     machine.write({"srv/mine": "1"})
-    machine.record(data=["srv", "data"])
+    machine.record(data=["srv", "data"], data_entries=["srv/*", "data/*"])
     machine.record("db", data=["data/db"])
     machine.write({"data/rows": "1", "data/db/rows": "1"})
     machine.uninstall(deletes_data=True)
@@ -178,7 +190,7 @@ def test_packages(request_name: str, later: str, going: list[str]) -> None:
 
 @pytest.mark.parametrize(("data", "is_at_risk"), [("/var/lib/redis/7000", True), ("/var/lib/other/7000", False)])
 def test_a_package_that_would_delete_the_data(data: str, is_at_risk: bool) -> None:
-    assert packages.may_delete(lambda _command: (0, "rm -rf /var/lib/redis", ""), "redis", [data]) is is_at_risk
+    assert packages.may_delete("rm -rf /var/lib/redis", data) is is_at_risk
 
 
 def test_the_role_node_keeps_what_others_need() -> None:

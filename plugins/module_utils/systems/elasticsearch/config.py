@@ -8,10 +8,13 @@ import json
 import posixpath
 import re
 
+from ...host.directories import name_children
+from ...host.files import FileEntry
 from ...host.systemd import add_revision
 from ...pipeline.errors import ValidationError, raise_errors
 from ...pipeline.templates import Render, RenderedFile, Template, format_location
 from . import heap
+from .entries import list_entries
 from .local import PACKAGE_HOME, Service
 from .parser import parse_config, parse_jvm_options
 from .rules import check_required_settings
@@ -62,6 +65,7 @@ def render_config(host: ElasticsearchHost, render: Render) -> Config:
     }
     if params["install"] != "repository" and not params["home"]:
         sources[download] = params["source"]
+    entries = list_entries(str(settings.get("cluster.name")), data_dirs, log_dirs[0], repository_dirs)
     return {
         "yml": yml,
         "service_name": service.service_name,
@@ -82,6 +86,7 @@ def render_config(host: ElasticsearchHost, render: Render) -> Config:
         "data_dir": data_dirs,
         "log_dir": log_dirs[0],
         "directories": unit_values["writable_dirs"],
+        "directory_files": _describe_directories(service, entries, config_dir),
         "ports": [get_http_port(settings), get_transport_port(settings)],
         "heap": _parse_heap(options, host),
         "java_home": params["java_home"],
@@ -100,6 +105,20 @@ def render_config(host: ElasticsearchHost, render: Render) -> Config:
         "is_leaving": params["host"] in params["leaving"],
         "settle_timeout": params["settle_timeout"],
     }
+
+
+def _describe_directories(service: Service, entries: dict[str, list[str]], config_dir: str) -> list[FileEntry]:
+    return [
+        FileEntry(
+            path=[path],
+            state="directory",
+            owner=service.service_user,
+            group=service.service_group,
+            mode="0750",
+            entries=[*names, *name_children(path, [*entries, config_dir])],
+        )
+        for path, names in entries.items()
+    ]
 
 
 def list_secrets(host: ElasticsearchHost) -> list[str]:

@@ -7,6 +7,7 @@ from __future__ import annotations
 from typing import Any, Optional, TypedDict, Union
 
 from ...host.client import Endpoint
+from ...host.files import FileEntry
 from ...host.network import Interfaces
 from ...host.packages import OsFamily
 from ...host.process_unit import ProcessUnit
@@ -344,6 +345,8 @@ class Config(ServiceOptions):
     data_dir: list[str]
     log_dir: str
     directories: list[str]
+    #: the same, for the module node_files
+    directory_files: list[FileEntry]
     ports: list[int]
     #: bytes
     heap: int

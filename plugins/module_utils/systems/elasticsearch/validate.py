@@ -12,7 +12,7 @@ from pathlib import Path
 
 from ...host import systemd
 from ...host.certificates import check_expiry
-from ...host.files import diff_texts, hash_file, read_text
+from ...host.files import diff_texts, hash_file, is_left_alone, read_text
 from ...host.mounts import describe_memory_dir, is_in_memory
 from ...host.packages import read_versions
 from ...pipeline.errors import ValidationError
@@ -142,10 +142,11 @@ def _list_missing_prerequisites(node: Node, config: Config, will_start: bool) ->
     Owners and packages are only checked before a start: a shared file system may always show another owner.
     """
     steps, user = [], node.service.service_user
-    for directory in config["directories"]:
+    for entry in config["directory_files"]:
+        (directory,) = entry["path"]
         if not os.path.isdir(directory):
             steps.append(f"create {directory}")
-        elif will_start and _read_owner(directory) != user:
+        elif will_start and _read_owner(directory) != user and not is_left_alone(directory, entry):
             steps.append(f"give {directory} to the user {user}")
     packages = config["packages"] if will_start else []
     return [f"install {package}" for package in packages if not any(read_versions(node.run, package))] + steps

@@ -146,6 +146,7 @@ def _list_support_files(params: Params, render: Render) -> list[FileEntry]:
     config_dir = params["config_dir"]
     # If the operator's files stay, their directories keep their permissions, too.
     directories = [] if params["keep_config"] else [config_dir, f"{config_dir}/resource.d"]
+    hook_files = [os.path.basename(path) for file in params["hook_files"] for path in file["path"]]
     hbctl = render(HBCTL, NoValues(), params["hbctl_path"])
     return [
         {
@@ -153,7 +154,7 @@ def _list_support_files(params: Params, render: Render) -> list[FileEntry]:
             "state": "directory",
         },
         # What the hooks read may be secret.
-        {"path": [f"{config_dir}/notify"], "state": "directory", "mode": "0700"},
+        {"path": [f"{config_dir}/notify"], "state": "directory", "mode": "0700", "entries": hook_files},
         {"path": [hbctl["path"]], "content": hbctl["content"], "mode": "0755"},
         *params["hooks"],
     ]

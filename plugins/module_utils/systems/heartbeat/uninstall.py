@@ -4,8 +4,10 @@
 
 from __future__ import annotations
 
+import os
 from typing import Optional, TypedDict, Union
 
+from ...host.directories import require_trusted
 from ...uninstall.types import Footprint, describe_stopped_services
 from .types import Config, Params
 
@@ -46,6 +48,12 @@ def describe_footprint(variables: _Variables, params: Params, _config: Optional[
             *(path for file in params["hook_files"] for path in file["path"]),
         ],
         foreign_secrets=[f"{config_dir}/authkeys"],
+        needs=require_trusted(
+            heartbeat_config_dir=config_dir,
+            heartbeat_unit_dir=params["unit_dir"],
+            heartbeat_zipapp_path=os.path.dirname(params["zipapp_path"]),
+            heartbeat_hbctl_path=os.path.dirname(params["hbctl_path"]),
+        ),
         users=[params["user"]],
         groups=[params["client_group"]],
         notes=[describe_stopped_services([own if isinstance(own, str) else own["name"] for own in services])],

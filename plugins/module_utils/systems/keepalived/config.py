@@ -89,7 +89,8 @@ def _list_support_files(params: Params, render: Render) -> list[FileEntry]:
         for template, path, mode in files
     ]
     return [
-        {"path": [params["config_dir"], params["script_dir"], _get_drop_in_dir(params)], "state": "directory"},
+        {"path": [params["config_dir"], _get_drop_in_dir(params)], "state": "directory"},
+        {"path": [params["script_dir"]], "state": "directory", "mode": "0755", "entries": ["steadfast-*"]},
         *entries,
     ]
 

@@ -11,12 +11,12 @@ from __future__ import annotations
 import os
 import select
 import shlex
-import shutil
 import socket
 import struct
 import time
 from collections.abc import Mapping, Sequence
 
+from ...host.deletion import remove_tree
 from ...host.files import read_text
 from ...host.network import resolve_neighbours
 from ...host.process import HostError, Run, poll
@@ -29,14 +29,18 @@ from .types import Command, Guard, Link, PlannedChange
 
 ROLLBACK_UNIT, CHANGE_UNIT = "steadfast-network-rollback", "steadfast-network-change"
 _TIMER, _SERVICE = (f"/etc/systemd/system/{ROLLBACK_UNIT}.{kind}" for kind in ("timer", "service"))
-_DISARM = (["systemctl", "disable", "--now", f"{ROLLBACK_UNIT}.timer"], ["rm", "-rf", _TIMER, _SERVICE, GUARD_DIR])
+_DISARM = (
+    ["systemctl", "disable", "--now", f"{ROLLBACK_UNIT}.timer"],
+    ["rm", "-f", _TIMER, _SERVICE],
+    ["sh", "-c", 'rm -f --dir "$0"/* "$0"', GUARD_DIR],
+)
 TOO_LATE = "the timer fired before Ansible could reach all nodes and confirm the change"
 _ETHERTYPE_ARP = 0x0806
 
 
 def start_change(run: Run, change: PlannedChange) -> None:
     """Set the timer, and begin the change one second later, so that the answer to Ansible can leave first."""
-    shutil.rmtree(GUARD_DIR, ignore_errors=True)
+    remove_tree(GUARD_DIR)
     os.makedirs(GUARD_DIR, 0o700)
     old_files = {path: apply.read_file(path) for path in change["files"]}
     forward = [*change["first"], *_stage_files("new", change["files"]), *change["commands"]]

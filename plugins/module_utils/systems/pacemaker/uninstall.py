@@ -8,6 +8,7 @@ import json
 from collections.abc import Callable, Iterator
 from typing import Optional
 
+from ...host.directories import require_trusted
 from ...uninstall.record import RECORD_DIR, get_copy_path
 from ...uninstall.types import Footprint, describe_stopped_services
 from . import layout as paths
@@ -71,6 +72,7 @@ def describe_footprint(_variables: object, params: Params, _config: Optional[Con
             f"{layout['config_dir']}/*.2???????T??????",
             *(f"/var/{kind}/{name}" for kind in ("lib", "log") for name in ("corosync", "pacemaker", "pcsd")),
         ],
+        needs=require_trusted(pacemaker_config_dir=layout["config_dir"]),
         users=[layout["user"]],
         groups=[layout["user_group"]],
         passwords=[layout["user"]] if params["manage_pcs"] else [],

@@ -13,6 +13,7 @@ from ...host.systemd import add_revision
 from ...pipeline.templates import NoValues, Render, Template
 from ...pipeline.types import Host
 from . import memory
+from .entries import CONFIG_DIR_ENTRIES, DATA_DIR_ENTRIES
 from .instance import guard
 from .params import get_client_port
 from .parser import parse_config
@@ -56,7 +57,8 @@ def render_config(host: RedisHost, render: Render) -> NodeConfig:
         server=_describe_server(params, host.state["os_family"]),
         layout=params["layout"],
         support_files=[
-            FileEntry(path=[params["config_dir"], params["data_dir"]], state="directory"),
+            FileEntry(path=[params["config_dir"]], state="directory", mode="0755", entries=CONFIG_DIR_ENTRIES),
+            FileEntry(path=[params["data_dir"]], state="directory", mode="0755", entries=DATA_DIR_ENTRIES),
             FileEntry(path=[tmpfiles["path"]], content=tmpfiles["content"]),
             FileEntry(path=[f"{params['config_dir']}/guard.py"], content=Path(guard.__file__).read_text("utf-8")),
         ],

@@ -14,12 +14,12 @@ from typing import Optional
 from ...checkup.node import Node
 from ...host import systemd
 from ...host.accounts import find_unused_account
-from ...host.files import FileEntry, hash_file
+from ...host.files import FileEntry, hash_file, is_left_alone
 from ...host.process import Run
 from ...host.trust import describe_unsafe_files, expand_pattern, format_refusal
 from ...pipeline.types import Unmet
 from . import ports
-from .catalina import files, parser, war
+from .catalina import files, parser, unpacked, war
 from .catalina.sandbox import try_instance
 from .catalina.state import find_instances, format_unit, read_server
 from .catalina.types import InstanceConfig, TomcatConfig
@@ -97,8 +97,8 @@ def _check_installation(config: TomcatConfig, validation: Validation) -> None:
 
 def _has_directories(entry: FileEntry, tomcat_uid: int) -> bool:
     expected = (tomcat_uid if "owner" in entry else 0, int(entry["mode"], 8))
-    return all(
-        os.path.isdir(path) and (os.stat(path).st_uid, stat.S_IMODE(os.stat(path).st_mode) & 0o777) == expected
+    return all(map(os.path.isdir, entry["path"])) and all(
+        (os.stat(path).st_uid, stat.S_IMODE(os.stat(path).st_mode) & 0o777) == expected or is_left_alone(path, entry)
         for path in entry["path"]
     )
 
@@ -108,6 +108,8 @@ def _check_instances(run: Run, config: TomcatConfig, validation: Validation) -> 
     for name, instance in config["instances"].items():
         file_set, pid = files.collect_files(config, name), units[name].pid if name in units else 0
         reasons = files.list_restart_reasons(instance, instance["home"], file_set.list_differing_paths(), pid)
+        validation["errors"] += unpacked.check_mounts(config, name, validation["applications"])
+        validation["warnings"] += unpacked.describe_mounts(instance["base"])
         if pid and not units[name].is_enabled:
             validation["units"].append(format_unit(config["service_name"], name))
         if (

@@ -14,6 +14,7 @@ from ....host.systemd import REVISION
 from ....pipeline.templates import NoValues, Render, Template
 from .instances import compute_unique_id
 from .types import (
+    ARCHIVES,
     CONTEXTS,
     MEMBERSHIP_CONTEXT,
     MEMBERSHIP_DIR,
@@ -193,11 +194,15 @@ def _list_directories(params: TomcatParams, bases: Sequence[str]) -> list[FileEn
         f"/{MEMBERSHIP_DIR}/WEB-INF",
     ]
     readable += ["/watch"] if params["has_farm"] else []
-    read_only = [params["application_dir"], params["base_dir"], *(base + name for base in bases for name in readable)]
+    read_only = [base + name for base in bases for name in readable]
     writable = [f"{base}/{name}" for base in bases for name in ("logs", "temp", "webapps", "work")]
+    secret_dir, secret_name = os.path.split(params["secret_file"])
+    instances = [os.path.basename(base) for base in bases]
     return [
-        FileEntry(path=[os.path.dirname(params["secret_file"])], state="directory", mode="0700"),
-        FileEntry(path=[os.path.dirname(params["application_dir"])], state="directory", mode="0755"),
-        FileEntry(path=read_only, state="directory", group=user, mode="0750"),
-        FileEntry(path=writable, state="directory", owner=user, group=user, mode="0750"),
+        FileEntry(path=[secret_dir], state="directory", mode="0700", entries=[secret_name]),
+        FileEntry(path=[params["application_dir"]], state="directory", group=user, mode="0750", entries=[ARCHIVES]),
+        FileEntry(path=[params["base_dir"]], state="directory", group=user, mode="0750", entries=instances),
+        # The plan refuses the directory of an instance that others have filled.
+        FileEntry(path=read_only, state="directory", group=user, mode="0750", entries=["*"]),
+        FileEntry(path=writable, state="directory", owner=user, group=user, mode="0750", entries=["*"]),
     ]

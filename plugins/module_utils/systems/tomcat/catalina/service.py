@@ -6,7 +6,6 @@ from __future__ import annotations
 
 import contextlib
 import os
-import shutil
 import socket
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
@@ -20,10 +19,10 @@ from ....host.systemd import ADMIN_DIR, systemctl
 from ....uninstall.record import record_predecessors
 from ..discovery.tomcats import find_tomcats, read_found_instance
 from ..file_set import write_path
-from . import membership, state
+from . import membership, state, unpacked
 from .files import collect_files
 from .sandbox import summarize_log
-from .types import CONTEXTS, RESTART_MARK, InstanceState, Membership, Peer, Restart, TomcatConfig
+from .types import RESTART_MARK, InstanceState, Membership, Peer, Restart, TomcatConfig
 
 _NO_MEMBERSHIP = (
     "it does not report the members of its cluster. Check that it runs, and look for /.steadfast in its log"
@@ -32,7 +31,8 @@ _NO_MEMBERSHIP = (
 
 def restart_instances(run: Run, config: TomcatConfig, restart: Restart, timeout_s: float) -> str:
     """Restart instances with their new files, and roll back if one is not healthy. Return why it failed, or ''."""
-    if errors := _check_peers_reachable(restart["peers"]):
+    errors = [error for name in (*restart["start"], *restart["write"]) for error in unpacked.check_mounts(config, name)]
+    if errors := errors or _check_peers_reachable(restart["peers"]):
         return f"{'; '.join(errors)}. This host was not changed."
     service_name, instances = config["service_name"], config["instances"]
     names = [*restart["start"], *restart["remove"]]
@@ -52,7 +52,7 @@ def restart_instances(run: Run, config: TomcatConfig, restart: Restart, timeout_
     try:
         _record_former_units(run, former_units)
         for name in restart["write"]:
-            _remove_unpacked_applications(instances[name]["base"], collect_files(config, name).write())
+            unpacked.remove_applications(instances[name]["base"], collect_files(config, name).write())
         # If the run breaks off after the stop, the next one must not take that for the stop of an operator.
         for path in marks.values():
             write_path(path, "")
@@ -64,7 +64,7 @@ def restart_instances(run: Run, config: TomcatConfig, restart: Restart, timeout_
             if name in restart["healthy"]:
                 # An interrupted run may have left a rollback file with older files.
                 files.commit()
-            _remove_unpacked_applications(instances[name]["base"], files.write())
+            unpacked.remove_applications(instances[name]["base"], files.write())
         errors = _start_instances(run, service_name, pages, timeout_s) or _check_joined(run, service_name, restart)
     except OSError as error:
         errors = [str(error)]
@@ -78,7 +78,10 @@ def restart_instances(run: Run, config: TomcatConfig, restart: Restart, timeout_
 
     _try_systemctl(run, ["stop"], service_name, restart["start"])
     for name, files in reversed(file_sets.items()):
-        _remove_unpacked_applications(instances[name]["base"], files.roll_back())
+        try:
+            unpacked.remove_applications(instances[name]["base"], files.roll_back())
+        except OSError as error:
+            errors.append(str(error))
     remaining = _start_instances(run, service_name, {name: {} for name in were_running}, timeout_s)
     if remaining := remaining + _start_former_units(run, former_units, timeout_s):
         result = f"is not healthy: {'; '.join(remaining)}"
@@ -169,13 +172,6 @@ def _try_systemctl(run: Run, arguments: Sequence[str], service_name: str, names:
     if names:
         with contextlib.suppress(HostError):
             systemctl(run, *arguments, *(state.format_unit(service_name, name) for name in names))
-
-
-def _remove_unpacked_applications(base: str, changed_paths: Sequence[str]) -> None:
-    """Remove what Tomcat has unpacked of changed applications. It would keep that if the archive has the same date."""
-    for name in (os.path.basename(path).removesuffix(".xml") for path in changed_paths if f"/{CONTEXTS}/" in path):
-        for directory in ("webapps", "work/Catalina/localhost"):
-            shutil.rmtree(f"{base}/{directory}/{name}", ignore_errors=True)
 
 
 def _start_instances(run: Run, service_name: str, pages: Mapping[str, state.Pages], timeout_s: float) -> list[str]:

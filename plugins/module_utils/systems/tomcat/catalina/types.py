@@ -19,6 +19,8 @@ MEMBERSHIP_CONTEXT = f"{CONTEXTS}/.steadfast.xml"
 OWN_FILES = ("conf/server.xml", "conf/environment", "conf/logging.properties", "conf/Catalina", MEMBERSHIP_DIR)
 #: below CATALINA_BASE: it exists from the moment at which the role stops an instance until that runs again
 RESTART_MARK = ".restarting"
+#: a shell pattern for the names of the stored archives
+ARCHIVES = f"*-{'[0-9a-f]' * 16}.war*"
 
 #: XML attribute -> its value, as the user writes it
 Attributes = dict[str, Union[str, int, float, bool, None]]

@@ -1,0 +1,38 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The names that the server and the role write in their directories, as shell patterns. All others are foreign."""
+
+from __future__ import annotations
+
+import glob
+
+from .parser import parse_config
+
+_PORTS = ["[0-9]" * digits for digits in (4, 5)]
+#: the copies from before a change
+ROLLBACK_DIRS = "before-2???????T??????"
+DATA_DIR_ENTRIES = [*_PORTS, *(f"{port}.copy-*" for port in _PORTS), ROLLBACK_DIRS, "restore.rdb"]
+CONFIG_DIR_ENTRIES = [
+    "guard.py",
+    "password",
+    "rotation",
+    *(f"{port}.{end}" for port in _PORTS for end in ("conf", "acl")),
+]
+_OF_SERVER = ("nodes.conf", "nodes.conf.tmp-*", "redis.conf", "temp-*.rdb", "temp-*.aof")
+_OF_ROLE = ("guard.json", "guard.json.new", "before-start", "before-start.new", "rollback-snapshot", "*.of-run")
+_FILE_DIRECTIVES = {
+    "dbfilename": "dump.rdb",
+    "appendfilename": "appendonly.aof",
+    "appenddirname": "appendonlydir",
+    "logfile": "",
+    "pidfile": "",
+}
+
+
+def list_instance_entries(config_text: str) -> list[str]:
+    """Return the entries of the directory of an instance with this redis.conf."""
+    config = parse_config(config_text)
+    names = [
+        config.get(name, default).removeprefix(f"{config.get('dir')}/") for name, default in _FILE_DIRECTIVES.items()
+    ]
+    return [*_OF_SERVER, *_OF_ROLE, *(glob.escape(name) for name in names if name and "/" not in name)]
