@@ -109,3 +109,37 @@ def test_a_permission_error_suggests_become_unless_root(
     message = module.describe_error("/etc/hosts", PermissionError(13, "Permission denied"), user, [])
     assert message.startswith("/etc/hosts: Permission denied. ")
     assert ("become: true" in message) is has_advice
+
+
+@pytest.mark.parametrize(("name", "mode"), [("postgres", 0o755), ("indices", 0o750), ("lost+found", 0o750)])
+def test_a_directory_with_foreign_entries_keeps_its_mode(tmp_path: Path, name: str, mode: int) -> None:
+    (tmp_path / name).mkdir()
+    tmp_path.chmod(0o755)
+    result = run_node_files({"path": str(tmp_path), "state": "directory", "mode": "0750", "entries": ["ind*"]})
+    assert (read_mode(tmp_path), result["changed"]) == (mode, mode == 0o750)
+
+
+def test_a_directory_without_a_mode_is_only_created(tmp_path: Path) -> None:
+    tmp_path.chmod(0o710)
+    assert not run_node_files({"path": str(tmp_path), "state": "directory"})["changed"]
+
+
+@pytest.mark.parametrize("is_recursive", [False, True])
+def test_content_is_removed_only_on_request(tmp_path: Path, is_recursive: bool) -> None:
+    (tmp_path / "build/source").mkdir(parents=True)
+    run_node_files({"path": str(tmp_path / "build"), "state": "absent", "is_recursive": is_recursive})
+    assert (tmp_path / "build").exists() is not is_recursive
+
+
+@pytest.mark.needs_root
+@pytest.mark.skipif(os.geteuid() != 0, reason="needs root")
+def test_the_link_of_a_service_account_gives_it_no_directory(tmp_path: Path) -> None:
+    for name in ("data", "victim"):
+        (tmp_path / name).mkdir()
+    os.chown(tmp_path / "data", 4711, 4711)
+    (tmp_path / "data/logs").symlink_to(tmp_path / "victim")
+    result = run_node_files(
+        {"path": str(tmp_path / "data/logs"), "state": "directory", "owner": "4711", "mode": "0750"}
+    )
+    assert (tmp_path / "victim").stat().st_uid == 0
+    assert "is a link" in result["msg"]

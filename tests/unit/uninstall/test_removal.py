@@ -14,7 +14,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from module_utils.host import systemd
+from module_utils.host import mounts, systemd
+from module_utils.host.directories import DirectoryNeed
 from module_utils.host.process import HostError
 from module_utils.systems.node.prerequisites import members
 from module_utils.systems.node.uninstall import plan_undo
@@ -249,3 +250,86 @@ def test_a_former_unit_that_ends_at_once_is_an_error(
     assert "b.service" in machine.running
     machine.uninstall()
     assert not Path(record.RECORD_DIR).exists()
+
+
+@pytest.mark.parametrize(
+    ("point", "deletes_data"), [("base/shop/uploads", False), ("base/logs/old", True), ("base/other", True)]
+)
+def test_a_mount_is_named_and_nothing_is_deleted(
+    machine: Machine, monkeypatch: pytest.MonkeyPatch, point: str, deletes_data: bool
+) -> None:
+    machine.record(paths=["a.conf", "base/shop"], data=["base"], data_entries=["base/logs"])
+    files = {"a.conf": "", f"{point}/photo": "1"}
+    machine.write(files)
+    monkeypatch.setattr(mounts, "read_mounts", lambda: {machine.root / point: "nfs"})
+    with pytest.raises(HostError, match=f"mounted at {machine.root}/{point}"):
+        machine.uninstall(deletes_data=deletes_data)
+    assert machine.read() == files
+
+
+def test_only_our_entries_go_from_a_disk(machine: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
+    machine.write({"disk/lost+found/#12": "1"})
+    (machine.root / "disk/postgres").mkdir()
+    monkeypatch.setattr(mounts, "read_mounts", lambda: {machine.root / "disk": "ext4"})
+    machine.record(data=["disk"], data_entries=["disk/indices"])
+    machine.write({"disk/postgres/table": "1", "disk/indices/0": "1"})
+    assert "postgres" in machine.open(deletes_data=True).find_removal()["notes"][0]
+    machine.uninstall(deletes_data=True)
+    assert set(machine.read()) == {"disk/lost+found/#12", "disk/postgres/table"}
+
+
+def test_a_shared_unit_with_a_later_site_goes_on(machine: Machine) -> None:
+    machine.record(units=["web.service"], shared_units=["web.service"], paths=["sites/ours"], shared_paths=["sites/*"])
+    machine.running.add("web.service")
+    machine.write({"sites/ours": ""})
+    assert machine.open().find_removal()["units"] == ["web.service"]
+    machine.write({"sites/wiki": ""})
+    machine.uninstall()
+    assert machine.running == {"web.service"}
+
+
+@pytest.mark.parametrize("use", ["", "running", "enabled", "other unit", "data", "edited", "mount"])
+def test_a_package_stays_if_something_else_uses_it(machine: Machine, monkeypatch: pytest.MonkeyPatch, use: str) -> None:
+    root = machine.root
+    machine.record(packages=["db"], package_data=["lib"])
+    machine.write(
+        {
+            "db.service": "",
+            "server": "",
+            "db.conf": "x" * (use == "edited"),
+            "lib/dump": "x" * (use == "data"),
+            "cache/a": "",
+        }
+    )
+    wanted = {"enabled": "db.service", "other unit": "shop.service"}.get(use, "none.service")
+    machine.write({f"multi-user.target.wants/{wanted}": ""})
+    answers = {
+        "${Package}": "db\t\t\t\tinstall installed",
+        "db-fsys": f" {root}/db.service\n {root}/db.conf\n {root}/server",
+        "Conffiles": f" {root}/db.conf d41d8cd98f00b204e9800998ecf8427e",
+        "postrm": f"rm -rf {root}/cache" if use == "mount" else f"rm -rf {root}/lib",
+        "FragmentPath": (
+            f"Id=db.service\nActiveState={'active' if use == 'running' else 'inactive'}\n"
+            f"FragmentPath={root}/db.service\n\n"
+            f"Id=shop.service\nActiveState=inactive\nExecStart={{ path={root}/server ; }}"
+        ),
+    }
+    run = machine.run
+
+    def answer(command: Sequence[str]) -> tuple[int, str, str]:
+        return next(((0, text, "") for word, text in answers.items() if word in " ".join(command)), run(command))
+
+    monkeypatch.setattr(machine, "run", answer)
+    monkeypatch.setattr(packages, "detect_os_family", lambda: "Debian")
+    monkeypatch.setattr(systemd, "ADMIN_DIR", str(root))
+    monkeypatch.setattr(mounts, "read_mounts", lambda: {root / "cache": "nfs"})
+    assert machine.open().find_removal()["packages"] == ([] if use else ["db"])
+
+
+@pytest.mark.parametrize("is_recorded", [False, True])
+def test_a_directory_is_temporary_only_if_the_role_has_filled_it(machine: Machine, is_recorded: bool) -> None:
+    if is_recorded:
+        machine.record(paths=["downloads"])
+    machine.write({"downloads/a.zip": ""})
+    need = DirectoryNeed(variable="web_work_dir", path=f"{machine.root}/downloads", kind="temporary")
+    assert bool(record.check_needs("web", Footprint(needs=[need]))) is not is_recorded
