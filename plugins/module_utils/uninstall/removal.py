@@ -123,7 +123,9 @@ class Uninstall:
         data = sorted(directory.path for directory in directories if any(walk_files(directory.entries, own_paths)))
         kept_data = [] if self.deletes_data else data
         shared = {directory.path: directory.foreign for directory in directories if directory.foreign}
-        usage = read_usage(self.run, [*units, *footprint.package_units], self.list_staying_units())
+        usage = Usage()
+        if footprint.packages or footprint.users:
+            usage = read_usage(self.run, [*units, *footprint.package_units], self.list_staying_units())
         going, staying, reasons = self._split_packages([*kept_data, *backups, *shared], usage)
         keeps_accounts = bool(kept_data or backups or shared or staying or self._list_used_package_data())
         users = set() if keeps_accounts else set(footprint.users).intersection(record.new_users)

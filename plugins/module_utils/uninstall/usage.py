@@ -33,9 +33,10 @@ class Usage:
 
     def add_files(self, paths: Iterable[str], user: str) -> None:
         """Note that a process or unit uses these files. Directories belong to many packages."""
-        for path in filter(os.path.isfile, paths):
-            for name in (path, os.path.realpath(path)):
-                self.files[name.removeprefix("/usr")] = user
+        for path in paths:
+            if path.removeprefix("/usr") not in self.files and os.path.isfile(path):
+                for name in (path, os.path.realpath(path)):
+                    self.files[name.removeprefix("/usr")] = user
 
     def describe_use(self, paths: Iterable[str]) -> str:
         """Return who uses one of these files, or ''. A package may list /usr/lib as /lib."""
@@ -73,7 +74,7 @@ def _list_open_files(pid: int) -> set[str]:
             with contextlib.suppress(OSError):
                 paths.append(os.readlink(f"/proc/{pid}/fd/{name}"))
     # Files elsewhere may be on a share that does not answer.
-    return {path.removesuffix(" (deleted)") for path in paths if path.startswith(("/usr/", "/opt/"))}
+    return {path.removesuffix(" (deleted)") for path in set(paths) if path.startswith(("/usr/", "/opt/"))}
 
 
 def _read_wanted_units(run: Run) -> dict[str, systemd.Unit]:

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import ast
 import re
+from collections import Counter
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -138,7 +139,9 @@ def test_only_shared_functions_delete_recursively_or_change_owners(project: Path
         if path.parts[0] in ("plugins", "roles", "playbooks") and path.suffix != ".md" and str(path) not in SHARED
         for finding in scan_file(path.name, (project / path).read_text(encoding="utf-8"))
     ]
-    assert sorted(findings) == sorted(EXCEPTIONS), "use host/deletion.py, host/ownership.py, or the module node_files"
+    unexcused = "\n".join(f"{path}: {finding}" for path, finding in Counter(findings) - Counter(list(EXCEPTIONS)))
+    assert not unexcused, f"use host/deletion.py, host/ownership.py, or the module node_files:\n{unexcused}"
+    assert set(EXCEPTIONS) <= set(findings), "remove the exception that is no longer needed"
 
 
 @pytest.mark.parametrize(
