@@ -12,6 +12,7 @@ from collections.abc import Iterator
 from typing import BinaryIO, Optional
 
 from .accounts import Account, acting_as
+from .deletion import remove_file
 from .files import MAX_TEXT_BYTES, replacing_file
 from .ownership import set_link_owner
 from .paths import UnsafePathError, make_directories, open_directory, open_parent, open_regular_file
@@ -62,6 +63,26 @@ def copy_file(source: str, target: str) -> None:
         status = os.fstat(file.fileno())
         with replacing_file(target, status.st_mode & 0o777, status.st_uid, status.st_gid) as copy:
             copy_content(file, copy)
+
+
+def clone_file(source: str, target: str) -> None:
+    """Copy a file with its owner, mode, times and labels, or a link as a link. Skips anything else. Raises OSError."""
+    make_directories(os.path.dirname(target))
+    with open_parent(source) as (parent, name), _open_entry(parent, name, os.O_PATH | os.O_NOFOLLOW) as entry:
+        status = os.fstat(entry)
+        if stat.S_ISLNK(status.st_mode):
+            remove_file(target)
+            with open_parent(target) as (new_parent, new_name):
+                _copy_entry(entry, new_parent, new_name, None)
+        elif stat.S_ISREG(status.st_mode):
+            attributes = (status.st_mode & 0o777, status.st_uid, status.st_gid)
+            with open(f"/proc/self/fd/{entry}", "rb") as file, replacing_file(target, *attributes) as copy:
+                copy_content(file, copy)
+                copy.flush()
+                os.utime(copy.fileno(), ns=(status.st_atime_ns, status.st_mtime_ns))
+                with contextlib.suppress(OSError):  # Not every file system has them.
+                    for key in os.listxattr(file.fileno()):
+                        os.setxattr(copy.fileno(), key, os.getxattr(file.fileno(), key))
 
 
 def copy_tree(source: str, target: str, owner: Optional[Account] = None) -> None:

@@ -8,6 +8,7 @@ import grp
 import os
 import pwd
 import stat
+from collections.abc import Collection
 from typing import Optional, Union
 
 from .mounts import read_mount_id
@@ -53,14 +54,17 @@ def set_link_owner(directory: int, name: str, uid: int, gid: int) -> None:
         os.close(entry)
 
 
-def give_tree(path: str, owner: Id, group: Id = None) -> None:
-    """Give a directory and its content to an account. Links and mounts stay as they are. Raises as ``set_owner``."""
+def give_tree(path: str, owner: Id, group: Id = None, foreign: Collection[str] = ()) -> None:
+    """Give a directory and its content to an account. Links and mounts stay as they are. Raises as ``set_owner``.
+
+    So do the ``foreign`` names in it, and then the directory itself.
+    """
     with open_directory(path) as directory:
-        _give_directory(directory, look_up_ids(owner, group))
+        _give_directory(directory, look_up_ids(owner, group), foreign)
 
 
-def _give_directory(directory: int, ids: tuple[int, int]) -> None:
-    for name in os.listdir(f"/proc/self/fd/{directory}"):
+def _give_directory(directory: int, ids: tuple[int, int], foreign: Collection[str] = ()) -> None:
+    for name in set(os.listdir(f"/proc/self/fd/{directory}")).difference(foreign):
         try:
             entry = os.open(name, os.O_PATH | os.O_NOFOLLOW, dir_fd=directory)
         except FileNotFoundError:
@@ -74,7 +78,8 @@ def _give_directory(directory: int, ids: tuple[int, int]) -> None:
                 _change(entry, ids, None)
         finally:
             os.close(entry)
-    _change(directory, ids, None)
+    if not foreign:
+        _change(directory, ids, None)
 
 
 def _is_plain_file(entry: int, parent: int) -> bool:

@@ -14,7 +14,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from ..host import network, systemd
-from ..host.copies import copy_file, rename_path
+from ..host.copies import clone_file, rename_path
 from ..host.deletion import remove_file, remove_if_empty, remove_tree
 from ..host.files import read_text
 from ..host.mounts import list_mount_points
@@ -90,7 +90,7 @@ def remove_system(uninstall: Uninstall) -> None:
     for path in removal["paths"]:
         remove_tree(path)
     for path in uninstall.list_replaced():
-        copy_file(get_copy_path(uninstall.system, path), path)
+        clone_file(get_copy_path(uninstall.system, path), path)
     _restore_layout(entry)
     _remove_data(uninstall, removal["kept_data"])
     for path, value in entry.kernel_settings.items():

@@ -16,7 +16,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from ..host import network, systemd
-from ..host.copies import copy_file
+from ..host.copies import clone_file
 from ..host.deletion import remove_tree
 from ..host.directories import check_directory, list_foreign
 from ..host.files import read_text, write_atomically
@@ -215,7 +215,7 @@ def record_system(run: Run, system: str, footprint: Footprint) -> None:
     record = read_record()
     for path in add_system(run, record, system, footprint):
         os.makedirs(RECORD_DIR, mode=0o700, exist_ok=True)
-        copy_file(path, get_copy_path(system, path))
+        clone_file(path, get_copy_path(system, path))
     write_record(record)
 
 

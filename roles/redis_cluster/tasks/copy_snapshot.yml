@@ -18,8 +18,6 @@
       ansible.builtin.copy:
         src: "{{ __redis_cluster_snapshot }}"
         dest: "{{ __redis_cluster_upload.path }}"
-        owner: root
-        group: root
         mode: "0600"
       diff: false
 
@@ -38,6 +36,6 @@
           {{ __redis_cluster_restored.present }} were there
   always:
     - name: Remove the uploaded RDB file
-      ansible.builtin.file:
-        path: "{{ __redis_cluster_upload.path }}"
-        state: absent
+      steadfast.ha.node_files:
+        files:
+          - {path: ["{{ __redis_cluster_upload.path }}"], state: absent}

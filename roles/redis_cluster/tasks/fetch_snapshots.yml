@@ -29,9 +29,9 @@
       loop: "{{ __redis_cluster_saved.snapshots | list }}"
   always:
     - name: Remove the temporary copies
-      ansible.builtin.file:
-        path: "{{ item }}"
-        state: absent
+      steadfast.ha.node_files:
+        files:
+          - {path: ["{{ item }}"], state: absent}
       loop: "{{ (__redis_cluster_saved.snapshots | default({})).values() | list }}"
 
 - name: Make the snapshots readable for their owner only
@@ -62,9 +62,9 @@
   run_once: true
 
 - name: Remove the directory for incomplete backups
-  ansible.builtin.file:
-    path: "{{ __redis_cluster_plan.details.directory }}/.steadfast-incomplete"
-    state: absent
+  steadfast.ha.node_files:
+    files:
+      - {path: ["{{ __redis_cluster_plan.details.directory }}/.steadfast-incomplete"], state: absent, is_recursive: true}
   delegate_to: localhost
   become: false
   run_once: true

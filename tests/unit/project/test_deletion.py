@@ -20,6 +20,9 @@ import yaml
 SHARED = ("plugins/module_utils/host/deletion.py", "plugins/module_utils/host/ownership.py")
 #: (file, finding) -> why it cannot use the shared functions, and why it is safe. Each excuses one place.
 EXCEPTIONS = {
+    ("roles/redis_cluster/templates/tmpfiles.conf.j2", "tmpfiles"): (
+        "systemd ages only the copies of the start guard, by descriptors, and stops at a mount point"
+    ),
     ("roles/tomcat/templates/steadfast-tomcat@.service.j2", "rm -r"): (
         "systemd runs it at a start, as Tomcat's user, and only if nothing is mounted below"
     ),
@@ -42,6 +45,8 @@ COMMANDS = {
     "install -o": rf"{_START}install{_WORDS}(-[dD]?[og]\b|--owner|--group)",
     "tmpfiles": r"^([RD]!? +[/{]|[dDefvzZ][+!]? +[/{].* ([0-7]{3,4}|-) +[\w{])",
 }
+#: saves most of the time
+_HINT = re.compile(r"(?m) -|xargs|chown|chgrp|^\w\W? ")
 #: What follows these words in a message is for the operator.
 _ADVICE = re.compile(r"\b[Rr]un( there)?:? '?")
 FILE_MODULES = {
@@ -60,6 +65,8 @@ FILE_MODULES = {
 
 def scan_text(text: str) -> Iterator[str]:
     """Yield the forbidden commands in shell lines, units and other templates."""
+    if not _HINT.search(text):
+        return
     for line in re.sub(r"\{\{.*?\}\}", "{}", text).replace("\\\n", " ").splitlines():
         if not line.lstrip().startswith("#"):
             yield from (name for name, pattern in COMMANDS.items() for _match in re.finditer(pattern, line))

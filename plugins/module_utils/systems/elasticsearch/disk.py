@@ -18,9 +18,8 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 
 from ...host.accounts import ROOT, Account, acting_as
-from ...host.deletion import describe_mount_point, remove_tree
+from ...host.deletion import check_mount_points, remove_tree
 from ...host.files import read_bytes
-from ...host.mounts import list_mount_points
 from ...host.paths import make_directories
 from ...pipeline.errors import ValidationError
 from .types import Identity
@@ -115,7 +114,7 @@ def check_moves(moves: Mapping[str, str], run: Callable[..., tuple[int, str, str
         for entry in _list_data_entries(source)
         if Path(target).is_relative_to(entry)
     ]
-    errors += [error for source in moves for error in check_mount_points(source)]
+    errors += [error for source in moves for error in check_mount_points(_list_data_entries(source))]
     for target in sorted(set(moves.values())):
         sources = [directory for directory in moves if moves[directory] == target]
         parent = next(path for path in (Path(target), *Path(target).parents) if path.exists())
@@ -183,18 +182,9 @@ def _merge_directories(source: str, target: str) -> None:
             _merge_directories(f"{source}/{name}", f"{target}/{name}")
 
 
-def check_mount_points(directory: str) -> list[str]:
-    """Return why the data in a directory cannot be removed."""
-    return [
-        describe_mount_point(entry, mount_point)
-        for entry in _list_data_entries(directory)
-        for mount_point in list_mount_points(entry)
-    ]
-
-
 def wipe_data(directory: str, account: Account) -> None:
     """Remove the data. It is renamed first, so that an interruption does not leave half of it in place."""
-    if errors := check_mount_points(directory):
+    if errors := check_mount_points(_list_data_entries(directory)):
         raise ValidationError(*errors)
     part = make_empty_dir(f"{directory}/{_PART}", account)
     with acting_as(account):

@@ -12,6 +12,7 @@ from pathlib import Path
 
 from ...host import systemd
 from ...host.certificates import check_expiry
+from ...host.deletion import check_mount_points
 from ...host.files import diff_texts, hash_file, is_left_alone, read_text
 from ...host.mounts import describe_memory_dir, is_in_memory
 from ...host.packages import read_versions
@@ -65,6 +66,7 @@ def validate_config(node: Node, config: Config) -> Validation:
     reasons = reasons or [f"{os.path.basename(path)} changes" for path, diff in diffs.items() if diff]
     is_different = bool(reasons)
     reasons = reasons or _list_restart_reasons(node, config)
+    errors += check_mount_points(glob.glob(f"{config['home']}/plugins/*") if reasons else ())
 
     is_installed = read_version(config["home"]) == config["version"]
     if not is_installed and config["download"].endswith(".tar.gz") and config["download"] not in config["sources"]:

@@ -11,7 +11,7 @@ from .parser import parse_config
 _PORTS = ["[0-9]" * digits for digits in (4, 5)]
 #: the copies from before a change
 ROLLBACK_DIRS = "before-2???????T??????"
-DATA_DIR_ENTRIES = [*_PORTS, *(f"{port}.copy-*" for port in _PORTS), ROLLBACK_DIRS, "restore.rdb"]
+DATA_DIR_ENTRIES = [*_PORTS, *(f"{port}.copy-*" for port in _PORTS), ROLLBACK_DIRS]
 CONFIG_DIR_ENTRIES = [
     "guard.py",
     "password",

@@ -28,7 +28,9 @@ from ..types import (
 
 _SUBTREE_PATTERN = "(/.*)?"
 #: semodule takes the name of a module from the name of its file.
-_INSTALL_MODULE = 'cd "$(mktemp -d)" && trap \'rm -r "$PWD"\' EXIT && echo "$2" >"$1.cil" && semodule -i "$1.cil"'
+_INSTALL_MODULE = (
+    'cd "$(mktemp -d)" && trap \'rm -df ./*.cil "$PWD"\' EXIT && echo "$2" >"$1.cil" && semodule -i "$1.cil"'
+)
 
 
 def parse_labels(output: str) -> dict[str, str]:

@@ -18,12 +18,14 @@ from typing import Optional
 from ....host.accounts import acting_as
 from ....host.copies import copy_content, rename_path
 from ....host.deletion import remove_file
+from ....host.directories import list_foreign
 from ....host.files import read_text, replacing_file, write_atomically
 from ....host.ownership import give_tree, set_owner
 from ....host.paths import make_directories, open_parent
 from ....host.process import HostError, Run, poll
 from ....host.systemd import mark_stop, read_journal, systemctl
 from ....uninstall.record import forbid_return
+from ..entries import list_instance_entries
 from ..parser import Config, parse_config
 from ..replies import parse_fields, parse_nodes
 from ..resp import Client, CommandError
@@ -155,7 +157,8 @@ class InstanceChange:
         account = pwd.getpwnam(self._node["server"]["user"])
         group, data_dir = grp.getgrgid(account.pw_gid).gr_name, self._instance["required"]["dir"]
         make_directories(data_dir, 0o750)
-        give_tree(data_dir, account.pw_uid, account.pw_gid)
+        foreign = list_foreign(data_dir, list_instance_entries(self._desired.config_text))
+        give_tree(data_dir, account.pw_uid, account.pw_gid, foreign)
         own_file = f"{data_dir}/redis.conf"
         write_atomically(own_file, self._remove_managed_lines(own_file).encode(), 0o600, account.pw_name, group)
         self._write_acl(group)

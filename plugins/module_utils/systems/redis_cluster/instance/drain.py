@@ -27,10 +27,12 @@ def starts_drained(local: LocalInstance) -> bool:
 
 def set_drained(local: LocalInstance, data_dir: str, *, is_drained: bool) -> None:
     """Set the switch for the next start, and in the server if it runs. Raises CommandError, OSError."""
-    path, directory = f"{data_dir}/redis.conf", os.stat(data_dir)
+    path = f"{data_dir}/redis.conf"
+    # A directory with foreign entries may have another owner.
+    status = os.lstat(path) if os.path.lexists(path) else os.stat(data_dir)
     lines = [line for line in _read_unless_link(path).splitlines() if line.lower().split()[:1] != [DIRECTIVE]]
     lines += [f"{DIRECTIVE} yes"] if is_drained else []
-    owner, group = pwd.getpwuid(directory.st_uid).pw_name, grp.getgrgid(directory.st_gid).gr_name
+    owner, group = pwd.getpwuid(status.st_uid).pw_name, grp.getgrgid(status.st_gid).gr_name
     write_atomically(path, "".join(f"{line}\n" for line in lines).encode(), 0o600, owner, group)
     if local.read_if_running():
         with local.connect() as client:

@@ -168,7 +168,9 @@ def _remove_copy(copy: Path) -> None:
     if not copy.exists():
         return
     directories = [*(path for path in copy.iterdir() if path.is_dir()), copy]
-    if any(path.is_symlink() or path.is_mount() for path in directories):
+    # is_mount does not see a bind mount.
+    has_mount = b" " + bytes(copy.resolve()) in Path("/proc/self/mounts").read_bytes()
+    if has_mount or any(path.is_symlink() or path.is_mount() for path in directories):
         raise OSError(f"{copy} has a link or a mount point. Remove that")
     for directory in directories:
         for path in directory.iterdir():
