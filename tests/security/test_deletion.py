@@ -115,6 +115,7 @@ def test_elasticsearch_takes_and_empties_no_shared_directory() -> None:
         elasticsearch_ca_dir="{{ example_dir }}/authority",
         elasticsearch_security_enabled=True,
         elasticsearch_password="a-password-for-the-lab",
+        elasticsearch_keystore={"bootstrap.password": "{{ elasticsearch_password }}"},
     ) as machine:
         shared = {
             "elasticsearch_log_dir": "/var/log",

@@ -20,6 +20,10 @@ import yaml
 SHARED = ("plugins/module_utils/host/deletion.py", "plugins/module_utils/host/ownership.py")
 #: (file, finding) -> why it cannot use the shared functions, and why it is safe. Each excuses one place.
 EXCEPTIONS = {
+    (
+        "plugins/module_utils/daemon/host/paths.py",
+        "os.chown",
+    ): "the daemon ships alone; the path is that of a descriptor",
     ("roles/redis_cluster/templates/tmpfiles.conf.j2", "tmpfiles"): (
         "systemd ages only the copies of the start guard, by descriptors, and stops at a mount point"
     ),
