@@ -23,7 +23,7 @@ spec.loader.exec_module(conftest)
 STUBBED_MODULES = re.compile(
     r"^(\s+)(?:ansible\.builtin\.(apt|blockinfile|command|dnf|file|service_facts|setup|shell|slurp|stat"
     r"|systemd_service)"
-    r"|steadfast\.ha\.(pacemaker_\w+|cluster_state)):",
+    r"|steadfast\.ha\.(pacemaker_\w+|cluster_state|node_files)):",
     re.MULTILINE,
 )
 
