@@ -13,7 +13,7 @@ from typing import Literal, TypedDict, Union
 from .accounts import Account, acting_as, find_account
 from .deletion import check_mount_points
 from .ownership import look_up_ids
-from .paths import open_directory
+from .paths import open_directory, walk_path
 from .trust import find_unsafe_part
 
 #: what file systems and file servers put into their top directory
@@ -131,9 +131,10 @@ def _is_met(need: DirectoryNeed) -> bool:
         if need["kind"] == "shared" and (status.st_uid or status.st_gid):
             return True  # It may belong to the same user of the other nodes.
         account = _ANY_USER
-    with acting_as(account):
-        rights = os.X_OK if need["kind"] == "readable" else os.X_OK | os.W_OK
-        return os.access(need["path"], rights, effective_ids=True)
+    rights = os.X_OK if need["kind"] == "readable" else os.X_OK | os.W_OK
+    # By descriptor, because only the owner and mode of this directory are in question, and not those of its parents.
+    with walk_path(need["path"], []) as directory, acting_as(account):
+        return os.access(".", rights, dir_fd=directory, effective_ids=True)
 
 
 def _describe_remedy(need: DirectoryNeed) -> str:

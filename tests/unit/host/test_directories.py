@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import getpass
+import os
 from pathlib import Path
 
 import pytest
@@ -37,6 +38,16 @@ def test_foreign_entries_are_refused_if_the_mode_has_to_change(
         mode="0750",
     )
     assert [names[0] in error for error in check_directory(need)] == [True] * is_refused
+
+
+@pytest.mark.needs_root
+@pytest.mark.skipif(os.geteuid() != 0, reason="needs root")
+@pytest.mark.parametrize(("mode", "is_refused"), [(0o755, True), (0o1777, False)])
+def test_a_shared_directory_is_used_if_the_service_can_write_it(tmp_path: Path, mode: int, is_refused: bool) -> None:
+    (tmp_path / "syslog").touch()
+    tmp_path.chmod(mode)
+    need = DirectoryNeed(variable="web_log_dir", path=str(tmp_path), kind="writable", owner="daemon")
+    assert bool(check_directory(need)) is is_refused
 
 
 def test_root_builds_in_no_directory_that_others_can_create(tmp_path: Path) -> None:
