@@ -8,14 +8,14 @@ import fnmatch
 import json
 import os
 import stat
-import subprocess
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
 import pytest
-from module_utils.host import systemd
+from module_utils.host import mounts, systemd
+from module_utils.host.directories import DirectoryNeed
 from module_utils.host.process import HostError
 from module_utils.systems.node.prerequisites import members
 from module_utils.systems.node.uninstall import plan_undo
@@ -29,7 +29,7 @@ STEPS = (apply.prepare_stop, apply.stop_system, apply.remove_system, apply.finis
 
 @dataclass
 class Machine:
-    """Has real files. All commands but cp are simulated."""
+    """Has real files. All commands are simulated."""
 
     root: Path
     running: set[str] = field(default_factory=set)
@@ -37,9 +37,7 @@ class Machine:
 
     def run(self, command: Sequence[str]) -> tuple[int, str, str]:
         output = ""
-        if command[0] == "cp":
-            subprocess.run(command, check=True)
-        elif command[0] == "ip":
+        if command[0] == "ip":
             entries = [{"local": address, "prefixlen": 24} for address in self.addresses]
             output = json.dumps([{"ifname": "eth0", "addr_info": entries}])
         elif "--property=Id,LoadState" in command:
@@ -62,7 +60,16 @@ class Machine:
         return {str(path.relative_to(self.root)): path.read_text() for path in self.root.rglob("*") if path.is_file()}
 
     def record(self, system: str = "web", **fields: Any) -> Footprint:
-        for key in {"paths", "secrets", "data", "backups", "cluster_paths"}.intersection(fields):
+        for key in {
+            "paths",
+            "secrets",
+            "data",
+            "data_entries",
+            "package_data",
+            "shared_paths",
+            "backups",
+            "cluster_paths",
+        }.intersection(fields):
             fields[key] = [f"{self.root}/{name}" for name in fields[key]]
         record.record_system(self.run, system, Footprint(**fields))
         return Footprint(**fields)
@@ -105,7 +112,13 @@ def test_a_former_daemon_that_was_stopped_since_stays_stopped(machine: Machine) 
 
 
 def test_data_goes_only_on_request_and_backups_never(machine: Machine) -> None:
-    machine.record(paths=["home"], secrets=["home/data/key"], data=["home/data"], backups=["home/data/saved"])
+    machine.record(
+        paths=["home"],
+        secrets=["home/data/key"],
+        data=["home/data"],
+        data_entries=["home/data/*"],
+        backups=["home/data/saved"],
+    )
     machine.write({"home/data/key": "", "home/data/rows": "1", "home/data/saved/rows": "1"})
     machine.uninstall()
     assert set(machine.read()) == {"home/data/rows", "home/data/saved/rows"}
@@ -115,7 +128,7 @@ def test_data_goes_only_on_request_and_backups_never(machine: Machine) -> None:
 
 def test_data_of_others_is_never_deleted(machine: Machine) -> None:
     machine.write({"srv/mine": "1"})
-    machine.record(data=["srv", "data"])
+    machine.record(data=["srv", "data"], data_entries=["srv/*", "data/*"])
     machine.record("db", data=["data/db"])
     machine.write({"data/rows": "1", "data/db/rows": "1"})
     machine.uninstall(deletes_data=True)
@@ -178,7 +191,7 @@ def test_packages(request_name: str, later: str, going: list[str]) -> None:
 
 @pytest.mark.parametrize(("data", "is_at_risk"), [("/var/lib/redis/7000", True), ("/var/lib/other/7000", False)])
 def test_a_package_that_would_delete_the_data(data: str, is_at_risk: bool) -> None:
-    assert packages.may_delete(lambda _command: (0, "rm -rf /var/lib/redis", ""), "redis", [data]) is is_at_risk
+    assert packages.may_delete("rm -rf /var/lib/redis", data) is is_at_risk
 
 
 def test_the_role_node_keeps_what_others_need() -> None:
@@ -237,3 +250,86 @@ def test_a_former_unit_that_ends_at_once_is_an_error(
     assert "b.service" in machine.running
     machine.uninstall()
     assert not Path(record.RECORD_DIR).exists()
+
+
+@pytest.mark.parametrize(
+    ("point", "deletes_data"), [("base/shop/uploads", False), ("base/logs/old", True), ("base/other", True)]
+)
+def test_a_mount_is_named_and_nothing_is_deleted(
+    machine: Machine, monkeypatch: pytest.MonkeyPatch, point: str, deletes_data: bool
+) -> None:
+    machine.record(paths=["a.conf", "base/shop"], data=["base"], data_entries=["base/logs"])
+    files = {"a.conf": "", f"{point}/photo": "1"}
+    machine.write(files)
+    monkeypatch.setattr(mounts, "read_mounts", lambda: {machine.root / point: "nfs"})
+    with pytest.raises(HostError, match=f"mounted at {machine.root}/{point}"):
+        machine.uninstall(deletes_data=deletes_data)
+    assert machine.read() == files
+
+
+def test_only_our_entries_go_from_a_disk(machine: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
+    machine.write({"disk/lost+found/#12": "1"})
+    (machine.root / "disk/postgres").mkdir()
+    monkeypatch.setattr(mounts, "read_mounts", lambda: {machine.root / "disk": "ext4"})
+    machine.record(data=["disk"], data_entries=["disk/indices"])
+    machine.write({"disk/postgres/table": "1", "disk/indices/0": "1"})
+    assert "postgres" in machine.open(deletes_data=True).find_removal()["notes"][0]
+    machine.uninstall(deletes_data=True)
+    assert set(machine.read()) == {"disk/lost+found/#12", "disk/postgres/table"}
+
+
+def test_a_shared_unit_with_a_later_site_goes_on(machine: Machine) -> None:
+    machine.record(units=["web.service"], shared_units=["web.service"], paths=["sites/ours"], shared_paths=["sites/*"])
+    machine.running.add("web.service")
+    machine.write({"sites/ours": ""})
+    assert machine.open().find_removal()["units"] == ["web.service"]
+    machine.write({"sites/wiki": ""})
+    machine.uninstall()
+    assert machine.running == {"web.service"}
+
+
+@pytest.mark.parametrize("use", ["", "running", "enabled", "other unit", "data", "edited", "mount"])
+def test_a_package_stays_if_something_else_uses_it(machine: Machine, monkeypatch: pytest.MonkeyPatch, use: str) -> None:
+    root = machine.root
+    machine.record(packages=["db"], package_data=["lib"])
+    machine.write(
+        {
+            "db.service": "",
+            "server": "",
+            "db.conf": "x" * (use == "edited"),
+            "lib/dump": "x" * (use == "data"),
+            "cache/a": "",
+        }
+    )
+    wanted = {"enabled": "db.service", "other unit": "shop.service"}.get(use, "none.service")
+    machine.write({f"multi-user.target.wants/{wanted}": ""})
+    answers = {
+        "${Package}": "db\t\t\t\tinstall installed",
+        "db-fsys": f" {root}/db.service\n {root}/db.conf\n {root}/server",
+        "Conffiles": f" {root}/db.conf d41d8cd98f00b204e9800998ecf8427e",
+        "postrm": f"rm -rf {root}/cache" if use == "mount" else f"rm -rf {root}/lib",
+        "FragmentPath": (
+            f"Id=db.service\nActiveState={'active' if use == 'running' else 'inactive'}\n"
+            f"FragmentPath={root}/db.service\n\n"
+            f"Id=shop.service\nActiveState=inactive\nExecStart={{ path={root}/server ; }}"
+        ),
+    }
+    run = machine.run
+
+    def answer(command: Sequence[str]) -> tuple[int, str, str]:
+        return next(((0, text, "") for word, text in answers.items() if word in " ".join(command)), run(command))
+
+    monkeypatch.setattr(machine, "run", answer)
+    monkeypatch.setattr(packages, "detect_os_family", lambda: "Debian")
+    monkeypatch.setattr(systemd, "ADMIN_DIR", str(root))
+    monkeypatch.setattr(mounts, "read_mounts", lambda: {root / "cache": "nfs"})
+    assert machine.open().find_removal()["packages"] == ([] if use else ["db"])
+
+
+@pytest.mark.parametrize("is_recorded", [False, True])
+def test_a_directory_is_temporary_only_if_the_role_has_filled_it(machine: Machine, is_recorded: bool) -> None:
+    if is_recorded:
+        machine.record(paths=["downloads"])
+    machine.write({"downloads/a.zip": ""})
+    need = DirectoryNeed(variable="web_work_dir", path=f"{machine.root}/downloads", kind="temporary")
+    assert bool(record.check_needs("web", Footprint(needs=[need]))) is not is_recorded
