@@ -55,6 +55,7 @@ def build_state(platform: str) -> dict[str, Any]:
         links[name] = {**links.pop("eth0"), **link, "own": link["addresses"]}
     assumed = json.loads(json.dumps(platform_spec.get("assumed", {})))
     state.update(now=0, read_between=[0, 0], connection={}, units=[], missing_packages=["nginx"])
+    state.update(filter_tables=[], member_files=[], listening_ports=[], is_nft_refused=False)
     state["selinux"]["aliases"] = platform_spec.get("selinux_aliases", {})
     state["host_firewall"] = {"name": "", "tcp_ranges": [], "vrrp_versions": [], "names_vrrp_group": False}
     return {**state, **assumed, **facts}

@@ -9,9 +9,11 @@ The lab only saves it from compiling the same code again and again.
 
 from __future__ import annotations
 
+import base64
 import json
 import os
 import re
+import shlex
 import shutil
 import subprocess
 import sys
@@ -215,6 +217,19 @@ def read_example(name: str) -> str:
     """Return the first YAML block of the page of an example."""
     page = (ROOT / EXAMPLES[name][0]).read_text(encoding="utf-8")
     return str(re.findall(r"(?s)```yaml\n(.*?)```", page)[0])
+
+
+def format_elasticsearch_request(path: str, body: str = "") -> str:
+    """Return a shell command by which a node of the example asks its Elasticsearch, and prints the answer."""
+    password = yaml.safe_load((HERE / "examples" / "elasticsearch.yml").read_text(encoding="utf-8"))["vault_elastic"]
+    login = base64.b64encode(f"elastic:{password}".encode()).decode()
+    headers = {"Authorization": f"Basic {login}", "Content-Type": "application/json"}
+    script = (
+        "import ssl, urllib.request as web\n"
+        f"request = web.Request('https://localhost:9200/{path}', {body.encode() or None!r}, {headers})\n"
+        "print(web.urlopen(request, context=ssl._create_unverified_context()).read())"
+    )
+    return shlex.join(["python3", "-c", script])
 
 
 def _replace_addresses(text: str, lab: Any) -> str:

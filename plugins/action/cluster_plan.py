@@ -85,6 +85,7 @@ class ActionModule(StepAction):
         if is_dry_run:
             return add_recording(self, cluster, {**result, **self._to_dry_run_result(plan)})
         health = self.system.check_health(states).add(clients)
+        warnings += prerequisites.check_exposures(self, cluster)
         self._print_plan(cluster, plan, health, clients, warnings)
         return add_recording(self, cluster, {**result, **self._to_result(cluster, plan, health)})
 

@@ -6,11 +6,14 @@ from __future__ import annotations
 
 from typing import Any, get_args
 
+from ..module_utils.host.packet_filter import Verdict
+from ..module_utils.pipeline.errors import group_by_message
 from ..module_utils.pipeline.types import Prerequisite, Variables
+from ..module_utils.systems.node.member_ports import judge_exposure
 from ..module_utils.systems.node.plan import Details
 from ..module_utils.systems.node.prerequisites.networks import predict_interfaces
 from .play import PREFIX, list_roles, list_systems
-from .results import read_results
+from .results import AnyCluster, read_results
 from .step import StepAction
 from .variables import to_builtin
 
@@ -88,3 +91,21 @@ def check_role_in_play(action: StepAction) -> list[str]:
         f"{name} needs settings that this play does not make: {', '.join(settings)}. "
         f"List steadfast.ha.node and then steadfast.ha.{name} under 'roles:', or make these settings yourself"
     ]
+
+
+def check_exposures(action: StepAction, cluster: AnyCluster) -> list[str]:
+    """Return a warning for each port without a login, unless a firewall keeps strangers out after this run."""
+    if not action.system.list_exposures:
+        return []
+    dangers = {danger.name: danger for danger in action.system.dangers}
+    warnings = {}
+    for host, validation in cluster.validations.items():
+        state = read_results(action, "__node_state", [host]).get(host)
+        node_config = read_results(action, "__node_render", [host]).get(host, {}).get("config")
+        ports: dict[tuple[str, Verdict], list[str]] = {}
+        for exposure in action.system.list_exposures(cluster.configs[host], validation):
+            verdict = judge_exposure(exposure, to_builtin(state), node_config) if state and node_config else "unknown"
+            if verdict != "closed":
+                ports.setdefault((exposure["rule"], verdict), []).append(exposure["port"])
+        warnings[host] = [dangers[rule].format_warning(names, verdict) for (rule, verdict), names in ports.items()]
+    return group_by_message(warnings)

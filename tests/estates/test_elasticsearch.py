@@ -11,7 +11,7 @@ from steadfast_estates import SECRET_MARK, Estate, run_checkup
 from steadfast_verbs import has_changed, open_example, run_verb, watch_clients
 
 #: build.sh edits elasticsearch.yml after the start, and starts es3 by hand.
-TRUE_FINDINGS = {"restart-pending", "no-start-at-boot"}
+TRUE_FINDINGS = {"restart-pending", "no-start-at-boot", "no-login", "transport-open"}
 PROBE = {
     "name": "documents",
     "kind": "elasticsearch",

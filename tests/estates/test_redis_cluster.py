@@ -15,7 +15,7 @@ from steadfast_verbs import has_changed, open_example, run_verb, watch_clients
 PASSWORD = f"{SECRET_MARK}jijiji1"
 #: Containers have the kernel settings of their host.
 OF_KERNEL = set() if Path("/proc/sys/vm/overcommit_memory").read_text("ascii") == "1\n" else {"overcommit-off"}
-TRUE_FINDINGS = {"no-backup", "writes-without-replica", *OF_KERNEL}
+TRUE_FINDINGS = {"bus-open", "no-backup", "writes-without-replica", *OF_KERNEL}
 PROBE = {
     "name": "keys",
     "kind": "redis",

@@ -10,7 +10,7 @@ import pytest
 from steadfast_estates import SECRET_MARK, Estate, run_checkup
 from steadfast_verbs import has_changed, open_example, run_verb, watch_clients
 
-TRUE_FINDINGS = {"asynchronous-replication", "default-multicast-group", "slow-page-fails-over"}
+TRUE_FINDINGS = {"asynchronous-replication", "default-multicast-group", "replication-open", "slow-page-fails-over"}
 #: rule -> a part of its evidence
 PLANTED = {
     "not-distributable": "app3 /var/lib/tomcat10/webapps/shop/WEB-INF/web.xml",

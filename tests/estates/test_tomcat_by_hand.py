@@ -59,6 +59,7 @@ def test_it_has_only_true_findings(estate: Estate) -> None:
         "no-probing",
         "one-machine",
         "no-start-at-boot",
+        "replication-open",
     }
 
 

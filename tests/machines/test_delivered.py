@@ -18,7 +18,7 @@ from contextlib import contextmanager
 
 import pytest
 import yaml
-from steadfast_examples import EXAMPLES, HERE, Example
+from steadfast_examples import EXAMPLES, HERE, Example, format_elasticsearch_request
 from steadfast_holders import find_overlaps
 from steadfast_matrix.watch import read_holdings
 
@@ -48,7 +48,7 @@ VIP_SYSTEMS = {
     "keepalived": "systemctl restart keepalived",
     "pacemaker": "crm_resource -r web -M -N {node} && crm_resource --wait && crm_resource -r web --clear",
 }
-HAS_JOINED = "import urllib.request as web; web.urlopen('http://localhost:9200/_cluster/health?wait_for_nodes=3')"
+HAS_JOINED = format_elasticsearch_request("_cluster/health?wait_for_nodes=3")
 #: The slowest of these systems notices a silent peer after five seconds.
 NOTICE_SECONDS = 6
 
@@ -252,7 +252,7 @@ def test_network_manager_does_not_adopt_a_vip_and_the_openings_outlive_a_boot(ex
         example.lab.power_on(node)
         run(example, node, "python3 /usr/local/lib/steadfast/firewall check")
         if example.system == "elasticsearch":
-            wait_until(lambda node=node: not example.lab.execute(node, "python3", "-c", HAS_JOINED)[0], f"{node} joins")
+            wait_until(lambda node=node: not example.lab.execute(node, "sh", "-c", HAS_JOINED)[0], f"{node} joins")
     if example.system == "pacemaker":
         example.check_playbook("steadfast.ha.pacemaker")
     if example.system == "redis_cluster":

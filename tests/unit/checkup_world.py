@@ -31,6 +31,7 @@ def build_machine(host: str, number: int) -> Machine:
         "certificates": {},
         "closed_ports": {},
         "unknown_ports": [],
+        "exposures": {},
     }
 
 

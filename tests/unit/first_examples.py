@@ -53,7 +53,8 @@ def make_facts(release: str) -> dict[str, Any]:
 def _read_example(system: str) -> dict[str, Any]:
     """Return the variables of the first YAML block of a page. It has group variables, or an inventory."""
     block = re.findall(r"(?s)```yaml\n(.*?)```", (ROOT / EXAMPLES[system][0]).read_text(encoding="utf-8"))[0]
-    example = yaml.safe_load(re.sub(r"{{ vault_\w+ }}", "a-long-secret-from-the-vault", block))
+    block = block.replace("{{ inventory_dir }}", "/srv/inventory")
+    example = yaml.safe_load(re.sub(r"{{ (vault_\w+|elasticsearch_password) }}", "a-long-secret-from-the-vault", block))
     groups = example["all"]["children"].values() if "all" in example else [{"vars": example}]
     return {name: value for group in groups for name, value in group.get("vars", {}).items()}
 

@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 import pytest
-from steadfast_examples import Example
+from steadfast_examples import Example, format_elasticsearch_request
 from steadfast_verbs import has_changed, run_verb
 
 READ_MACHINE = r"""
@@ -149,10 +149,6 @@ def test_pacemaker_fences_no_node() -> None:
 
 
 REDIS = "REDISCLI_AUTH=$(cat /etc/steadfast-redis/password) redis-cli -c -p 7000"
-DOCUMENT = (
-    "python3 -c \"import urllib.request as web; print(web.urlopen(web.Request('http://localhost:9200/kept/_doc/1', "
-    "{}, {{'Content-Type': 'application/json'}})).read())\""
-)
 LOG = "/var/lib/steadfast-tomcat/instances/main/logs/kept"
 #: system -> its data directory, the owner, and the commands that write and read "4711"
 DATA = {
@@ -160,8 +156,8 @@ DATA = {
     "elasticsearch": (
         "/var/lib/elasticsearch",
         "elasticsearch",
-        DOCUMENT.format(r"b'{\"number\": 4711}'"),
-        DOCUMENT.format(None),
+        format_elasticsearch_request("kept/_doc/1", '{"number": 4711}'),
+        format_elasticsearch_request("kept/_doc/1"),
     ),
     "tomcat": ("/var/lib/steadfast-tomcat/instances/main", "tomcat", f"echo 4711 >{LOG}", f"cat {LOG}"),
 }

@@ -18,6 +18,7 @@ from ..host.files import read_text
 from ..host.machine import list_update_timers, read_machine_id
 from ..host.network import read_links
 from ..host.process import Run
+from .exposure import judge_exposures
 from .firewall import judge_port
 from .node import Node, resolve_name
 from .types import DetailsT, Machine, Member
@@ -65,6 +66,7 @@ def read_machine(node: Node, members: Sequence[Member[DetailsT]], started_at: fl
         "certificates": _check_certificates(run, members),
         "closed_ports": closed_ports,
         "unknown_ports": unknown_ports,
+        "exposures": judge_exposures(node, members),
         "clock": [started_at, time.time()],
     }
 

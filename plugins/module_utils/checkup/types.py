@@ -8,6 +8,8 @@ from dataclasses import dataclass, field
 from typing import Generic, TypedDict, TypeVar
 
 from ..host.network import Interfaces
+from ..host.packet_filter import Verdict
+from ..pipeline.exposure import Exposure
 
 DetailsT = TypeVar("DetailsT")
 
@@ -43,6 +45,8 @@ class Member(Generic[DetailsT]):
     aliases: list[str] = field(default_factory=list)
     #: what its firewall has to let in: ``tcp/7000``, ``udp/5405``, ``vrrp``
     ports: list[str] = field(default_factory=list)
+    #: its ports that ask for no login
+    exposures: list[Exposure] = field(default_factory=list)
     #: the addresses that can move to it, with their prefix lengths
     vips: list[str] = field(default_factory=list)
     #: Files that it reads only when it starts or is reloaded, and never writes itself.
@@ -97,3 +101,5 @@ class Machine(TypedDict):
     closed_ports: dict[str, str]
     #: ports of which the firewall's rules do not tell
     unknown_ports: list[str]
+    #: each of ``Member.exposures``, as ``RULE PORT`` -> whether the firewall lets a stranger in. Also that of qnetd.
+    exposures: dict[str, Verdict]

@@ -21,6 +21,7 @@ from ..host.listeners import Offer
 from ..uninstall.plan import plan_uninstall
 from ..uninstall.types import Footprint
 from .drill import DrillQuery
+from .exposure import Danger, Exposure
 from .plan import Plan
 from .templates import Render, Template
 from .types import (
@@ -71,6 +72,9 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
 
     #: where the operator finds the logs, as in "See ... on these nodes"
     logs: str
+    #: plan: return the ports of a host that ask for no login with its new files. ``dangers`` explains each.
+    list_exposures: Optional[Callable[[ConfigT, ValidationT], Sequence[Exposure]]] = None
+    dangers: Sequence[Danger] = ()
     #: For large clusters, in which a list of all members for each host would fill the controller's memory.
     #: Return the argument ``nodes`` in ``Plan.expected`` of a host, from the values of whichever host has that list.
     list_expected_nodes: Optional[Callable[[str, Callable[[str], ValuesT]], Sequence[object]]] = None

@@ -9,7 +9,9 @@ __elasticsearch_distribution: "{{ ansible_facts | steadfast.ha.distribution_vars
 __elasticsearch_needs:
   sysctl: "{{ elasticsearch_sysctl }}"
   selinux_rules: "{{ __elasticsearch_distribution.selinux_rules }}"
+  addresses: "{{ ansible_facts | steadfast.ha.node_other_sources([elasticsearch_transport_address]) }}"
   firewall:
+    member_ports: {openings: [elasticsearch transport], files: "{{ elasticsearch_config_dir }}/jvm.options.d/steadfast.options"}
     optional_openings: [elasticsearch http]
     client_ports: ["{{ elasticsearch_http_port }}"]
     client_sources: "{{ elasticsearch_client_sources }}"

@@ -63,7 +63,8 @@ argument_specs:
       node_manage_firewall:
         type: bool
         description:
-          - Not set, the role opens the declared ports in firewalld or ufw if one of them is switched on, and closes nothing.
+          - Not set, the role opens the declared ports in firewalld or ufw if one of them is switched on. In a new cluster it also closes
+            the ports that only members need, with nftables. These are the bus of Redis, the transport of Elasticsearch, and AJP and the replication of Tomcat.
           - V(false) changes no firewall. A first start is then refused if a firewall blocks the cluster's own traffic.
           - V(true) opens the ports with nftables, too. The rules are in the table C(inet steadfast). On the declared ports, it accepts the members and
             drops all other sources.

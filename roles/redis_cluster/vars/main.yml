@@ -12,7 +12,9 @@ __redis_cluster_prefix: "{{ redis_cluster_source_prefix }}/{{ __redis_cluster_na
 # What the role node has to set up.
 __redis_cluster_needs:
   sysctl: "{{ redis_cluster_sysctl }}"
+  addresses: "{{ ansible_facts | steadfast.ha.node_other_sources([redis_cluster_address]) }}"
   firewall:
+    member_ports: {openings: [redis bus], files: "{{ redis_cluster_config_dir }}/*.acl"}
     client_ports: "{{ redis_cluster_firewall_openings | selectattr('name', 'eq', 'redis clients') | map(attribute='port') | flatten }}"
     client_sources: "{{ redis_cluster_client_sources }}"
   selinux_ports: "{{ {'redis_port_t': redis_cluster_firewall_openings | map(attribute='port') | flatten} if redis_cluster_manage_selinux | bool else {} }}"

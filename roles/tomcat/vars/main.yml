@@ -13,12 +13,21 @@ __tomcat_restart_results: "{{ cluster_turn.tomcat_hosts | map('extract', hostvar
 __tomcat_restart_failure: "{{ __tomcat_restart_results | map(attribute='failure', default='The restart did not finish.') | select | join(' ') }}"
 __tomcat_discovery: "{{ ansible_play_hosts | steadfast.ha.tomcat_discovery(hostvars, __tomcat_params.params | default(none)) }}"
 
-__tomcat_needs: "{{ __mod_jk_needs | combine(__tomcat_own_needs if inventory_hostname in tomcat_members else {}, recursive=true, list_merge='append') }}"
+__tomcat_needs: >-
+  {{ __mod_jk_needs | combine(__tomcat_sources, __tomcat_own_needs if inventory_hostname in tomcat_members else {}, recursive=true, list_merge='append') }}
+__tomcat_sources:
+  addresses: "{{ ansible_facts | steadfast.ha.node_other_sources(__tomcat_targets) }}"
+__tomcat_targets: >-
+  {{ [tomcat_address | default(''), tomcat_cluster_address | default('')]
+     + tomcat_members | select('in', hostvars) | map('extract', hostvars) | map(attribute='tomcat_address', default='') | list }}
 __tomcat_own_needs:
   # systemd reads the environment file of each instance there. The policy of EL does not let it read var_lib_t.
   selinux_contexts: "{{ {tomcat_base_dir: 'usr_t'} }}"
   selinux_rules: "{{ __tomcat_distribution.selinux_rules }}"
   firewall:
+    member_ports:
+      openings: "{{ ['tomcat ajp'] + (['tomcat cluster', 'tomcat membership'] if tomcat_cluster_enabled | bool else []) }}"
+      files: "{{ tomcat_base_dir }}/*/conf/server.xml"
     multicast: "{{ tomcat_membership == 'multicast' and tomcat_cluster_enabled | bool }}"
 
 __tomcat_openings:

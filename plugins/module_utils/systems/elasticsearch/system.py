@@ -7,6 +7,7 @@ from __future__ import annotations
 from ...pipeline.system import System
 from ...pipeline.verbs import Verb
 from . import backups, config, drill, health, packages, params, plan, rotation, rules, state, values, verbs
+from .exposure import DANGERS, list_planned_exposures
 from .types import Config, Params, State, Validation, Values
 from .uninstall import describe_footprint
 
@@ -18,6 +19,8 @@ ELASTICSEARCH: System[Params, State, Values, Config, Validation] = System(
     compute_values=values.compute_values,
     render_config=config.render_config,
     check_configs=rules.check_configs,
+    list_exposures=list_planned_exposures,
+    dangers=DANGERS,
     plan_change=plan.plan_change,
     describe_footprint=describe_footprint,
     check_health=health.check_health,

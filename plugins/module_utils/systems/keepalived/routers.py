@@ -36,6 +36,8 @@ class Router(TypedDict):
     advert_int: float
     #: type and password as they are sent, or ''
     authentication: str
+    #: Whether it ignores the adverts of a stranger. A password that is sent by multicast is no secret.
+    checks_sender: bool
     #: the addresses in the adverts, sorted, without prefix lengths
     virtual_ipaddress: list[str]
     #: all addresses with their prefix lengths, also the excluded ones
@@ -89,6 +91,8 @@ def _read_router(instance: Statement, global_defs: Sequence[Statement]) -> Route
     authentication = merge_blocks(body, "authentication")
     password = get_value(authentication, "auth_pass").encode()[:PASSWORD_BYTES].hex()
     auth_type = get_value(authentication, "auth_type")
+    has_password = bool(auth_type and password) and version == 2
+    checks_source = bool(find_last(body, "check_unicast_src") or find_last(global_defs, "vrrp_check_unicast_src"))
     return {
         "name": instance.value,
         "locations": {"": instance.location, **{statement.keyword: statement.location for statement in body}},
@@ -101,6 +105,7 @@ def _read_router(instance: Statement, global_defs: Sequence[Statement]) -> Route
         "preempts": find_last(body, "nopreempt") is None,
         "advert_int": _read_number(body, "advert_int", 1),
         "authentication": f"{auth_type} {password}" if auth_type and version == 2 else "",
+        "checks_sender": (has_password or checks_source) if peers else (has_password and auth_type == "AH"),
         "virtual_ipaddress": sorted(address.partition("/")[0] for address in advertised),
         "addresses": advertised + excluded,
         "unicast_src_ip": _read_address(source, 1).partition("/")[0] if source else "",

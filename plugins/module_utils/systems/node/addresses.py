@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from ipaddress import ip_address
+from ipaddress import ip_address, ip_interface
 
 from ...pipeline.types import Variables
 from .prerequisites.hosts import is_address
@@ -44,6 +44,26 @@ def list_ipv6_sources(facts: Variables, vips: Iterable[object]) -> list[str]:
         if address.version == 6:
             first.setdefault((device, address.is_link_local), text)
     return [address for (device, _is_link_local), address in sorted(first.items()) if device in configured]
+
+
+def list_other_sources(facts: Variables, targets: Iterable[object]) -> list[str]:
+    """Return what packets to the networks of ``targets`` can come from, beside ``list_own_addresses``.
+
+    For IPv4 that is the first address in such a network, and a target that this host has. For IPv6 the kernel may
+    choose any global address. Targets that are not addresses are left out.
+    """
+    addresses = [ip_address(str(target)) for target in targets if is_address(str(target))]
+    addresses = [address for address in addresses if not address.is_loopback]
+    interfaces = [facts.get(_to_fact_name(str(name))) or {} for name in sorted(facts.get("interfaces") or ())]
+    entries = [entry for link in interfaces for entry in (link.get("ipv4"), *link.get("ipv4_secondaries", ())) if entry]
+    local = [ip_interface(f"{entry['address']}/{entry.get('netmask') or 32}") for entry in entries]
+    sources = {str(entry.ip) for entry in local if entry.ip in addresses}
+    for address in addresses:
+        sources.update([str(entry.ip) for entry in local if address in entry.network][:1])
+    if any(address.version == 6 for address in addresses):
+        entries = [entry for link in interfaces for entry in link.get("ipv6", ())]
+        sources.update(entry["address"] for entry in entries if entry.get("scope") == "global")
+    return sorted(sources.difference(list_own_addresses(facts)))
 
 
 def _list_unlabelled(facts: Variables) -> list[tuple[str, str]]:

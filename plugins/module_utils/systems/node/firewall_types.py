@@ -14,6 +14,15 @@ Opening = TypedDict(
 )
 
 
+class MemberPorts(TypedDict):
+    """The ports that only the members of a system need."""
+
+    #: the names of their openings
+    openings: list[str]
+    #: a pattern for the files that a node has from its first start until the uninstall
+    files: str
+
+
 class FirewallParams(TypedDict):
     """What the firewall opens, and for whom."""
 
@@ -25,6 +34,8 @@ class FirewallParams(TypedDict):
     firewall_files: dict[str, str]
     #: the names of the systems' openings that a cluster works without
     optional_openings: list[str]
+    #: by system
+    member_ports: dict[str, MemberPorts]
     has_multicast: bool
     #: the TCP ports of the clients, as far as they are known
     client_ports: list[int]
@@ -44,8 +55,11 @@ class FirewallWanted(TypedDict, total=False):
     #: opening -> the systems that it belongs to
     owners: dict[str, list[str]]
     ignored: list[str]
-    #: whether the ports are closed to all other sources. If not, only firewalld or ufw gets rules.
+    #: whether all ports are closed to other sources. If not, only those of the openings in ``closed`` are.
     is_exclusive: bool
+    closed: list[str]
+    #: whether the host has no firewall in which the role opens ports
+    is_closing_only: bool
 
 
 class OutgoingRule(TypedDict):

@@ -14,7 +14,7 @@ from ansible.module_utils.parsing.convert_bool import boolean
 from ...pipeline.clients import parse_client_ports
 from ...pipeline.errors import ValidationError, check_unique, raise_errors, suggest
 from ...pipeline.types import HostInput, Variables, select_keys
-from .firewall_types import FirewallParams, Opening
+from .firewall_types import FirewallParams, MemberPorts, Opening
 from .prerequisites.hosts import is_address
 from .prerequisites.managers import UNITS, list_devices
 from .prerequisites.members import FIREWALL_TOOL, FIREWALL_UNIT_PATH
@@ -69,6 +69,7 @@ class _FirewallNeeds(TypedDict, total=False):
 
     #: the names of openings that it works without
     optional_openings: list[str]
+    member_ports: MemberPorts
     multicast: bool
     client_ports: list[int]
     #: whether it serves clients on a port that only the user knows
@@ -192,6 +193,7 @@ def _parse_firewall(host_input: HostInput) -> FirewallParams:
         "firewall_addresses": variables["firewall_addresses"],
         "firewall_files": files,
         "optional_openings": [name for entry in needs.values() for name in entry.get("optional_openings", ())],
+        "member_ports": {system: entry["member_ports"] for system, entry in needs.items() if "member_ports" in entry},
         "has_multicast": bool(multicast_systems),
         "client_ports": sorted(set(ports)),
         "has_unknown_client_port": has_services and not ports and declared != [],

@@ -56,6 +56,9 @@ def list_probes(sender_addresses: Sequence[str], target: Target, is_client: bool
     declared = openings.drop_unknown_hosts(params["firewall_openings"], target.sources)
     resolved = openings.resolve_openings(declared, target.sources)
     required = {opening["name"] for opening in params["system_openings"]} - set(params["optional_openings"])
+    # The role's own rules keep a new member out until this run has changed them.
+    closed = openings.list_closed(members.read_openings(target.state))
+    required -= {opening["name"] for opening in closed if not set(sender_addresses) <= set(opening["sources"])}
     probes: list[Probe] = []
     for opening in resolved if not target.is_opened else ():
         # A daemon that runs does not answer a datagram, just as a firewall that drops it.

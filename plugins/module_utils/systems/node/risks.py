@@ -6,7 +6,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 
+from ...pipeline.exposure import QNETD
 from ...pipeline.types import Findings
+from .member_ports import judge_exposure
+from .prerequisites.openings import resolve_openings
 from .probes import is_named
 from .types import NodeCluster
 
@@ -44,6 +47,17 @@ def _check_client_sources(cluster: NodeCluster) -> Iterator[str]:
         yield f"the firewall of {', '.join(hosts)} lets no client in. Name their networks in {system}_client_sources"
 
 
+def _check_qnetd(cluster: NodeCluster) -> Iterator[str]:
+    """The host of qnetd has no other plan that could say this."""
+    for host, config in cluster.configs.items():
+        declared = [opening for opening in cluster.params[host]["system_openings"] if opening["name"] == "qnetd"]
+        resolved = resolve_openings([{**opening, "from": []} for opening in declared], {})
+        for port in (f"tcp/{port}" for opening in resolved for port in opening["ports"]):
+            verdict = judge_exposure(QNETD.expose(port, ["*"])[0], cluster.states[host], config)
+            if verdict != "closed":
+                yield f"{host}: {QNETD.format_warning([port], verdict)}"
+
+
 RULES: dict[str, Callable[[NodeCluster], Iterator[str]]] = {
     "one-machine": _check_machines,
     "simultaneous-updates": _check_updates,
@@ -53,4 +67,5 @@ RULES: dict[str, Callable[[NodeCluster], Iterator[str]]] = {
 
 def check_risks(cluster: NodeCluster) -> Findings:
     """Return a warning for each rule that does not hold."""
-    return Findings(warnings=[f"{text} (rule {name})" for name, check in RULES.items() for text in check(cluster)])
+    warnings = [f"{text} (rule {name})" for name, check in RULES.items() for text in check(cluster)]
+    return Findings(warnings=[*warnings, *_check_qnetd(cluster)])

@@ -16,7 +16,7 @@ import time
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import TypedDict
 
-from ...host import network, systemd
+from ...host import listeners, network, packet_filter, systemd
 from ...host.files import read_text
 from ...host.machine import list_update_timers, read_machine_id
 from ...host.packages import detect_os_family, find_missing
@@ -32,6 +32,7 @@ from .types import Clock, Connection, Disk, Link, Needs, Params, Selinux, State
 GUARD_DIR = "/var/lib/steadfast-network"
 _PROGRAMS = ("nft", "chronyc", "semanage", "iscsiadm", "multipath")
 _DAEMONS = ("heartbeat", "keepalived", "corosync", "*redis*", "*elasticsearch*", "*tomcat*")
+_LOOPBACK = re.compile(r"(::ffff:)?127\.|::1$")
 _TIMERS = [timer for timers in updates.TIMERS.values() for timer in timers]
 #: prerequisite -> the patterns of its files, and its units
 _FILES_AND_UNITS: dict[str, tuple[Iterable[str], Iterable[str]]] = {
@@ -72,6 +73,7 @@ def build_state_arguments(query: StateQuery[Params]) -> StateArguments:
         "packages": params["packages"],
         "services": list(params["services"]),
         "time_servers": params["time_servers"],
+        "member_files": [entry["files"] for entry in params["member_ports"].values()],
     }
     return {"requested": {**requested, **{name: entries for name, entries in names.items() if entries}}}
 
@@ -120,6 +122,10 @@ def read_state(run: Run, requested: Mapping[str, Sequence[str]]) -> State:
         "daemons": _list_active(systemd.read_units(run, [f"{name}.service" for name in _DAEMONS], "ActiveState")),
         "firewall": _check_firewall(run) if members.FIREWALL_TOOL in paths else [],
         "host_firewall": host_firewall.read_firewall(run),
+        "filter_tables": packet_filter.read_tables(run),
+        "member_files": sorted(filter(glob.glob, names.get("member_files", ()))),
+        "listening_ports": [],
+        "is_nft_refused": False,
         "missing_packages": find_missing(run, sorted(names.get("packages", ())), detect_os_family()),
         "sysctl": _read_sysctl(run, names.get("sysctl", ())),
         "selinux": _read_selinux(run, names.get("selinux", ()) if has_selinux() else ()),
@@ -131,6 +137,10 @@ def read_state(run: Run, requested: Mapping[str, Sequence[str]]) -> State:
 
 
 def _add_requested(run: Run, state: State, names: Mapping[str, Collection[str]]) -> None:
+    if "member_files" in names:
+        sockets = listeners.read_tcp_listeners(run)
+        state["listening_ports"] = sorted({entry["port"] for entry in sockets if not _LOOPBACK.match(entry["address"])})
+        state["is_nft_refused"] = "nft" in state["programs"] and bool(run(["nft", "list", "tables"])[0])
     if "network" in names:
         state["links"] = read_links(run)
         state["has_bonding"] = _has_module(run, "bonding")

@@ -7,6 +7,7 @@ from __future__ import annotations
 from typing import Any, Optional, TypedDict
 
 from ...host.packages import OsFamily
+from ...host.packet_filter import Table
 from ...pipeline.types import Cluster, CommonParams, CommonState, CommonValidation, Host
 from .firewall_types import FirewallParams, FirewallWanted, HostFirewall, Probe
 
@@ -247,6 +248,13 @@ class State(CommonState, _OptionalState):
     #: how the kernel's rules differ from the openings
     firewall: list[str]
     host_firewall: HostFirewall
+    #: the rules in force
+    filter_tables: list[Table]
+    #: For systems with ``MemberPorts``: the patterns that match a file, the TCP ports that wait for other hosts,
+    #: and whether the kernel refuses nftables, as in some containers.
+    member_files: list[str]
+    listening_ports: list[int]
+    is_nft_refused: bool
     missing_packages: list[str]
     sysctl: dict[str, str]
     selinux: Selinux

@@ -81,7 +81,7 @@ def _plan_firewall(state: State, system: str, footprint: Footprint, is_last: boo
     """Remove the openings of the system. Those of the inventory go with the last system, except the one for SSH."""
     if members.FIREWALL_TOOL not in state["files"]:
         return []
-    content: openings.OpeningsFile = json.loads(state["files"].get(members.OPENINGS) or "{}")
+    content = members.read_openings(state)
     present = content.get("openings", [])
     for_ssh = openings.list_covering(present, state["connection"].get("port", 22))
     staying: list[openings.ResolvedOpening] = []
@@ -90,13 +90,15 @@ def _plan_firewall(state: State, system: str, footprint: Footprint, is_last: boo
         rest = [owner for owner in owners if owner != system]
         if opening in for_ssh or (opening["name"] not in footprint.openings and (rest if owners else not is_last)):
             staying.append({**opening, "systems": rest} if owners else opening)
-    if is_last and not staying:
+    content["openings"] = staying
+    if (is_last and not staying) or (content.get("is_closing_only") and not openings.list_closed(content)):
         change = members.plan_firewall({}, state)
         return [Change(change.action, first=change.first, files=change.files, commands=[DAEMON_RELOAD])]
     if staying == present and not (footprint.openings and state["firewall"]):
         return []
-    files = {members.OPENINGS: json.dumps({**content, "openings": staying}, indent=4, sort_keys=True) + "\n"}
-    return [Change("remove its firewall openings", files=files, commands=[[*members.FIREWALL_COMMAND, "apply"]])]
+    files = {members.OPENINGS: json.dumps(content, indent=4, sort_keys=True) + "\n"}
+    change = Change("remove its firewall openings", files=files, commands=[[*members.FIREWALL_COMMAND, "apply"]])
+    return [change if members.needs_unit(content) else members.apply_without_unit(change, state)]
 
 
 def _to_planned(name: str, change: Change, wanted: Optional[object]) -> PlannedChange:

@@ -8,7 +8,7 @@ import ipaddress
 from collections.abc import Iterable
 
 from ...pipeline.errors import ValidationError, group_by_message, raise_errors
-from . import probes
+from . import member_ports, probes
 from .change import get_recorded
 from .firewall_types import FirewallWanted, Probe
 from .outgoing import check_outgoing
@@ -58,8 +58,9 @@ def _compute_wanted(cluster: NodeCluster, host: str) -> Wanted:
         wanted["hosts"] = {"rows": hosts.build_rows(state["files"].get(members.HOSTS, ""), peers)}
     if params["manage_ssh_trust"]:
         wanted["ssh"] = _compute_ssh_trust(cluster, host)
-    if members.is_firewall_opened(params, state):
-        wanted["firewall"] = _compute_firewall(cluster, host)
+    closed = member_ports.choose_closed(cluster, host)
+    if closed or members.is_firewall_opened(params, state) or member_ports.keeps_closed_ports(params, state):
+        wanted["firewall"] = _compute_firewall(cluster, host, closed)
     if params["sessions"]:
         wanted["iscsi"] = {"sessions": params["sessions"], "initiator": params["iscsi_initiator"]}
     if params["shared_disks"]:
@@ -149,18 +150,32 @@ def _compute_ssh_trust(cluster: NodeCluster, host: str) -> SshWanted:
     }
 
 
-def _compute_firewall(cluster: NodeCluster, host: str) -> FirewallWanted:
+def _compute_firewall(cluster: NodeCluster, host: str, closed: list[str]) -> FirewallWanted:
     params = cluster.params[host]
     return {
         "files": params["firewall_files"],
         "openings": params["firewall_openings"],
-        "sources": {name: _list_sources(cluster, name) for name in _get_members(cluster, host)},
+        "sources": _find_sources(cluster, host),
         "systems": params["systems"],
         # An opening of the inventory belongs to no system. The play of qnetd has openings and no system.
         "owners": {opening["name"]: params["systems"] or [opening["name"]] for opening in params["system_openings"]},
         "ignored": params["ignored_systems"],
         "is_exclusive": bool(params["manage_firewall"]),
+        "closed": closed,
+        "is_closing_only": not members.is_firewall_opened(params, cluster.states[host]),
     }
+
+
+def _find_sources(cluster: NodeCluster, host: str) -> dict[str, list[str]]:
+    """Return the addresses of the hosts that the openings name. A new node learns an absent one from the others."""
+    names = {str(source) for opening in cluster.params[host]["firewall_openings"] for source in opening["from"]}
+    sources = {name: _list_sources(cluster, name) for name in cluster.params if name in names}
+    recorded = members.read_openings(cluster.states[host]).get("hosts", {})
+    unknown = names.intersection(cluster.params[host]["members"]).difference(sources, recorded)
+    for peer in _get_members(cluster, host) if unknown else ():
+        known = members.read_openings(cluster.states[peer]).get("hosts", {})
+        sources.update({name: addresses for name, addresses in known.items() if name in unknown})
+    return sources
 
 
 def _merge_needs(params: Params, state: State) -> Wanted:

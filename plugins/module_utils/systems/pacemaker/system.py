@@ -9,6 +9,7 @@ from ...pipeline.types import Arguments, StateQuery
 from .checks import check_configs
 from .config import BOOT_DELAY, COROSYNC_CONF, ENVIRONMENT, LINK_AGENT, LINK_FENCE_AGENT, list_secrets, render_config
 from .drill import describe_drill
+from .exposure import DANGERS, list_planned_exposures
 from .health import check_health, list_drained, list_missing, list_served_addresses
 from .packages import list_packages
 from .params import parse_params
@@ -47,6 +48,8 @@ PACEMAKER = System(
     compute_values=compute_values,
     render_config=render_config,
     check_configs=check_configs,
+    list_exposures=list_planned_exposures,
+    dangers=DANGERS,
     plan_change=plan_change,
     describe_footprint=describe_footprint,
     check_health=check_health,

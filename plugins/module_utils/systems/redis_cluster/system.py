@@ -12,6 +12,7 @@ from ...pipeline.types import Arguments, StateQuery
 from ...pipeline.verbs import Verb
 from . import backup, config, handover, verbs
 from .drill import describe_drill
+from .exposure import DANGERS, list_planned_exposures
 from .health import check_health, find_stopped_members, list_drained, list_served
 from .params import parse_params
 from .plan import plan_change
@@ -67,6 +68,8 @@ REDIS_CLUSTER: System[Params, State, Values, NodeConfig, Validation] = System(
     compute_values=compute_values,
     render_config=config.render_config,
     check_configs=check_configs,
+    list_exposures=list_planned_exposures,
+    dangers=DANGERS,
     plan_change=plan_change,
     describe_footprint=describe_footprint,
     check_health=check_health,

@@ -10,6 +10,7 @@ from ...pipeline.verbs import Verb
 from . import drain, verbs
 from .config import TEMPLATES, list_secrets, render_config
 from .drill import describe_drill
+from .exposure import DANGERS, list_planned_exposures
 from .health import check_health, list_client_ports, list_drained, list_served, list_stopped_by_hand
 from .params import parse_params
 from .plan import list_packages, plan_change
@@ -47,6 +48,8 @@ TOMCAT = System[Params, State, Values, Config, Validation](
     compute_values=compute_values,
     render_config=render_config,
     check_configs=check_configs,
+    list_exposures=list_planned_exposures,
+    dangers=DANGERS,
     plan_change=plan_change,
     describe_footprint=describe_footprint,
     check_health=check_health,

@@ -27,6 +27,7 @@ from ....host.process import HostError, read_arguments
 from ....pipeline.errors import ValidationError
 from .. import by_hand, disk, keystore
 from ..api import ApiError, Client, Unreachable
+from ..exposure import list_exposures
 from ..found import Server, find_servers
 from ..local import LOCAL_NODE, ROLE_MARK, Node, attach_server, read_version
 from ..members import format_transport
@@ -151,6 +152,7 @@ def _read_member(host: Host, server: Server, node: Node) -> Member[Details]:
         version=read_version(server.home),
         peers={name: where for name, where in peers.items() if not _is_loopback(name)},
         ports=[f"tcp/{port}"],
+        exposures=list_exposures(settings, read_version(server.home)),
         files=[
             node.config_file,
             f"{node.config_dir}/jvm.options",

@@ -26,6 +26,7 @@ from ....host.process import HostError, read_arguments
 from ....host.process_table import read_unit_name
 from ....host.service_config import TEST_COMMANDS, run_config_tests
 from ..boot_units import find_boot_units
+from ..exposure import list_exposures
 from ..migration.linux_ha import run_cl_status
 from ..state import find_linux_ha_pid
 
@@ -142,6 +143,7 @@ def describe_member(node: Node, loaded: LoadResult, settings: Settings, director
         labels=list(settings.nodes),
         aliases=[details["node"]],
         ports=sorted({f"udp/{medium.port}" for medium in settings.media}),
+        exposures=list_exposures(settings, keyring),
         vips=vips,
         # Linux-HA reads haresources at each takeover.
         files=[f"{directory}/ha.cf", f"{directory}/authkeys"],

@@ -4,9 +4,11 @@
 
 from __future__ import annotations
 
+from ....checkup.exposure import build_rules
 from ....checkup.rule import Checkup
+from ..exposure import DANGERS
 from .adopt import adopt_cluster, read_export
 from .read import list_variables, read_members
 from .rules import RULES
 
-CHECKUP = Checkup(read_members, RULES, read_export, adopt_cluster, list_variables)
+CHECKUP = Checkup(read_members, [*RULES, *build_rules(DANGERS)], read_export, adopt_cluster, list_variables)

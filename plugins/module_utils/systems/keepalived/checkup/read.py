@@ -22,6 +22,7 @@ from ....host.trust import describe_unsafe_files, find_unsafe_part
 from ....pipeline.clients import list_web_sockets
 from ..config_test import describe_unsafe_includes, has_user, parse_test_output
 from ..dump import remove_new_dumps
+from ..exposure import list_exposures
 from ..options import DEFAULT_CONFIG_DIR, parse_options
 from ..parser import Document, Statement, find_all, get_value, merge_blocks, parse_config, walk_statements
 from ..preprocessor import read_matching_files
@@ -99,6 +100,7 @@ def describe_member(node: Node, document: Document, path: str) -> Member[Details
         keys=[*(vip for vip in list_vips(routers) if "fe80:" not in vip), *map(" ".join, unicast)],
         peers={peer: get_location(router, "unicast_peer") for router in routers for peer in router["unicast_peers"]},
         ports=["vrrp"] if routers else [],
+        exposures=list_exposures(routers),
         vips=[address for router in routers for address in router["addresses"]],
         files=[path, *document.included_paths],
         shared={"virtual_server": node.digest(str(sorted(line.words for line in servers))), **routes},

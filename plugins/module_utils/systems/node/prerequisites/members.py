@@ -82,7 +82,7 @@ def is_firewall_opened(params: Params, state: State) -> bool:
     has_run = FIREWALL_TOOL in state["files"]
     if state["host_firewall"]["name"] in MANAGERS:
         return has_run or bool(params["firewall_openings"])
-    return has_run and not _is_exclusive(state)
+    return has_run and not _is_exclusive(state) and not read_openings(state).get("is_closing_only")
 
 
 def list_running_systems(state: State) -> list[str]:
@@ -96,44 +96,84 @@ def plan_firewall(wanted: FirewallWanted, state: State, is_last: bool = False) -
     """Open the ports between the members. Former members stay admitted, unless this change ``is_last`` in the play."""
     if not wanted:
         return _remove_firewall(state)
-    earlier, is_exclusive = _read_openings(state), wanted["is_exclusive"]
+    earlier = read_openings(state)
+    if wanted["is_closing_only"] and earlier and _is_exclusive(state):
+        _check_removal(state)
+    content = _build_content(wanted, state, is_last)
+    merged = content["openings"]
+    closed = openings.list_closed(content)
+    _check_connection(content, state)
+    names = [opening["name"] for opening in merged]
+    dropped = [opening["name"] for opening in earlier.get("openings", ()) if opening["name"] not in names]
+    restricted = openings.find_newly_restricted(closed, {"openings": openings.list_closed(earlier)})
+    effects = [f"only listed sources reach {shorten_reasons(restricted)}"] if restricted else []
+    if removed := openings.find_removed_sources(merged, earlier):
+        effects.append(f"new connections from {shorten_reasons(removed)} are dropped")
+    change = Change(
+        "close the firewall for former members, at the end" if is_last else _describe_action(wanted, state),
+        [f"{name} is no longer asked for" for name in dropped] + find_firewall_drift(state),
+        clients="; ".join(effects) or "nothing",
+        files={**wanted["files"], OPENINGS: json.dumps(content, indent=4, sort_keys=True) + "\n"},
+    )
+    if needs_unit(content):
+        commands = [DAEMON_RELOAD, ["systemctl", "enable", FIREWALL_UNIT], ["systemctl", "restart", FIREWALL_UNIT]]
+        return dataclasses.replace(change, packages=list_packages(state, "nft"), commands=commands)
+    return apply_without_unit(change, state)
+
+
+def needs_unit(content: openings.OpeningsFile) -> bool:
+    """Return whether a unit has to load rules at boot. firewalld and ufw store theirs."""
+    return content.get("is_exclusive", True) or bool(openings.list_closed(content))
+
+
+def apply_without_unit(change: Change, state: State) -> Change:
+    """Return a change of the openings that runs the tool once, and removes its unit."""
+    first = [[MAY_FAIL, "systemctl", "disable", "--now", FIREWALL_UNIT]] if FIREWALL_UNIT_PATH in state["files"] else []
+    files = {**change.files, FIREWALL_UNIT_PATH: ""}
+    return dataclasses.replace(change, first=first, files=files, commands=[[*FIREWALL_COMMAND, "apply"]])
+
+
+def _describe_action(wanted: FirewallWanted, state: State) -> str:
+    if wanted["is_exclusive"]:
+        return "set the firewall openings"
+    if wanted["is_closing_only"]:
+        return "close the ports of the members to others"
+    return f"open ports in {state['host_firewall']['name'] or 'the firewall'}"
+
+
+def _build_content(wanted: FirewallWanted, state: State, is_last: bool) -> openings.OpeningsFile:
+    """Return the openings of this play and of the host's other systems. Raises ValidationError."""
+    earlier = read_openings(state)
     addresses = openings.find_host_addresses(wanted["sources"], wanted["openings"], earlier)
-    own = _resolve_own_openings(wanted, addresses, {} if is_last else earlier)
+    current = _resolve_own_openings(wanted, addresses, {} if is_last else earlier)
+    for opening in current:
+        if opening["name"] in wanted["closed"]:
+            opening["is_closed"] = True
     removed_systems = [system for system in wanted["ignored"] if system not in list_running_systems(state)]
-    others = openings.find_other_systems_openings(earlier, own, wanted["systems"], removed_systems)
-    merged = sorted([*others, *own], key=lambda opening: opening["name"])
-    connection = state["connection"] if is_exclusive else {}
-    if connection and (blocking := openings.find_blocking([*others, *own], connection["source"], connection["port"])):
+    others = openings.find_other_systems_openings(earlier, current, wanted["systems"], removed_systems)
+    merged = sorted([*others, *current], key=lambda opening: opening["name"])
+    content = openings.OpeningsFile(openings=merged, is_exclusive=wanted["is_exclusive"])
+    if wanted["is_closing_only"]:
+        # Other openings would have no effect, and the play of each other system would change the file.
+        content["is_closing_only"] = True
+        content["openings"] = openings.list_about_closed_ports(merged)
+        names = [opening["name"] for opening in content["openings"]]
+        declared = [opening for opening in wanted["openings"] if opening["name"] in names]
+        addresses = openings.find_host_addresses(addresses, declared, {})
+    content["hosts"] = {**(earlier["hosts"] if others else {}), **addresses}
+    return content
+
+
+def _check_connection(content: openings.OpeningsFile, state: State) -> None:
+    """Raise ValidationError if the openings would shut Ansible out."""
+    connection = state["connection"]
+    if not connection or not openings.list_covering(openings.list_closed(content), connection["port"]):
+        return
+    if blocking := openings.find_blocking(content["openings"], connection["source"], connection["port"]):
         raise ValidationError(
             f"node_firewall_openings: {blocking[0]} would close port {connection['port']} to "
             f"{connection['source']}, from where Ansible is connected. Add that address to its 'from'"
         )
-    names = [opening["name"] for opening in merged]
-    closed = [opening["name"] for opening in earlier.get("openings", ()) if opening["name"] not in names]
-    restricted = openings.find_newly_restricted(merged, earlier if _is_exclusive(state) else {}) if is_exclusive else []
-    effects = [f"only listed sources reach {shorten_reasons(restricted)}"] if restricted else []
-    if removed := openings.find_removed_sources(own, earlier):
-        effects.append(f"new connections from {shorten_reasons(removed)} are dropped")
-    content = {"hosts": {**(earlier["hosts"] if others else {}), **addresses}, "openings": merged}
-    text = json.dumps({**content, "is_exclusive": is_exclusive}, indent=4, sort_keys=True) + "\n"
-    action = (
-        "set the firewall openings"
-        if is_exclusive
-        else f"open ports in {state['host_firewall']['name'] or 'the firewall'}"
-    )
-    change = Change(
-        "close the firewall for former members, at the end" if is_last else action,
-        [f"{name} is no longer asked for" for name in closed] + find_firewall_drift(state),
-        clients="; ".join(effects) or "nothing",
-        files={**wanted["files"], OPENINGS: text},
-    )
-    if is_exclusive:
-        commands = [DAEMON_RELOAD, ["systemctl", "enable", FIREWALL_UNIT], ["systemctl", "restart", FIREWALL_UNIT]]
-        return dataclasses.replace(change, packages=list_packages(state, "nft"), commands=commands)
-    # firewalld and ufw store their rules, so no unit has to load them.
-    first = [[MAY_FAIL, "systemctl", "disable", FIREWALL_UNIT]] if FIREWALL_UNIT_PATH in state["files"] else []
-    files = {**change.files, FIREWALL_UNIT_PATH: ""}
-    return dataclasses.replace(change, first=first, files=files, commands=[[*FIREWALL_COMMAND, "apply"]])
 
 
 def _resolve_own_openings(
@@ -142,7 +182,7 @@ def _resolve_own_openings(
     """Return the openings of this play, and what has to stay of the ``earlier`` ones. Raises ValidationError."""
     declared = wanted["openings"]
     try:
-        # Rules that close nothing need not name every member.
+        # A member that no run has reached is admitted by the run that sets it up.
         own = openings.resolve_openings(
             declared if wanted["is_exclusive"] else openings.drop_unknown_hosts(declared, addresses), addresses
         )
@@ -154,27 +194,36 @@ def _resolve_own_openings(
     return [{**opening, "systems": wanted["owners"].get(opening["name"], [])} for opening in own]
 
 
-def _read_openings(state: State) -> openings.OpeningsFile:
+def read_openings(state: State) -> openings.OpeningsFile:
+    """Return the openings of the last run."""
     content: openings.OpeningsFile = json.loads(state["files"].get(OPENINGS) or "{}")
     return content
 
 
 def _is_exclusive(state: State) -> bool:
-    return _read_openings(state).get("is_exclusive", True)
+    return read_openings(state).get("is_exclusive", True)
 
 
-def _remove_firewall(state: State) -> Change:
+def _check_removal(state: State) -> None:
     if state["daemons"] and not state["is_unsafe_allowed"]:
         raise ValidationError(
             f"node_manage_firewall: this run would remove the openings while {state['daemons'][0]} runs. "
             f"Set it to true. Or check that your own firewall admits the members, then set {UNSAFE}"
         )
+
+
+def _remove_firewall(state: State) -> Change:
+    # Without rules that only close, the members still reach each other.
+    if not read_openings(state).get("is_closing_only"):
+        _check_removal(state)
     first = [[MAY_FAIL, "systemctl", "disable", "--now", FIREWALL_UNIT], [*FIREWALL_COMMAND, "remove"]]
-    return Change("remove the firewall openings", first=first, files=dict.fromkeys(FIREWALL_FILES, ""))
+    ports = openings.find_newly_restricted(openings.list_closed(read_openings(state)), {})
+    clients = f"the role no longer closes {shorten_reasons(ports)} to others" if ports else "nothing"
+    return Change("remove the firewall openings", clients=clients, first=first, files=dict.fromkeys(FIREWALL_FILES, ""))
 
 
 def find_firewall_drift(state: State) -> list[str]:
     """Return how the rules in force differ from the openings of the last run."""
     if FIREWALL_TOOL not in state["files"]:
         return []
-    return [*state["firewall"], *(check_running(state, FIREWALL_UNIT) if _is_exclusive(state) else ())]
+    return [*state["firewall"], *(check_running(state, FIREWALL_UNIT) if needs_unit(read_openings(state)) else ())]

@@ -17,12 +17,14 @@ _NAME = re.compile(r"[A-Za-z0-9 ._-]{1,64}")
 _PORT = re.compile(r"[0-9]{1,5}(-[0-9]{1,5})?")
 
 
-class _Owners(TypedDict, total=False):
+class _Marks(TypedDict, total=False):
     #: the systems that it belongs to; version 0.1 did not record them
     systems: list[str]
+    #: whether its ports are closed to other sources even if the file is not exclusive
+    is_closed: bool
 
 
-class ResolvedOpening(_Owners):
+class ResolvedOpening(_Marks):
     """An opening as the tool reads it."""
 
     name: str
@@ -40,6 +42,25 @@ class OpeningsFile(TypedDict, total=False):
     openings: list[ResolvedOpening]
     #: see ``FirewallWanted``; true if it is missing
     is_exclusive: bool
+    #: see ``FirewallWanted``; false if it is missing
+    is_closing_only: bool
+
+
+def list_closed(content: OpeningsFile) -> list[ResolvedOpening]:
+    """Return the openings whose ports are closed to other sources."""
+    is_exclusive = content.get("is_exclusive", True)
+    return [opening for opening in content.get("openings", ()) if is_exclusive or opening.get("is_closed")]
+
+
+def list_about_closed_ports(openings: Sequence[ResolvedOpening]) -> list[ResolvedOpening]:
+    """Return the openings that are marked as closed, and those that admit more sources to their ports."""
+    closed = {port for opening in openings if opening.get("is_closed") for port in _expand_ports(opening)}
+    return [opening for opening in openings if not closed.isdisjoint(_expand_ports(opening))]
+
+
+def _expand_ports(opening: ResolvedOpening) -> set[tuple[str, int]]:
+    ranges = [range(int(ports.split("-")[0]), int(ports.split("-")[-1]) + 1) for ports in opening["ports"]]
+    return {(opening["protocol"], port) for ports in ranges for port in ports}
 
 
 def drop_unknown_hosts(openings: Sequence[Opening], addresses: Mapping[str, Sequence[str]]) -> list[Opening]:

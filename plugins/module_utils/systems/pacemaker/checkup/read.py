@@ -26,6 +26,7 @@ from ..cib.rules import Setup, find_violations
 from ..cli import NOT_INSTALLED, Cli, read_cib_from_disk
 from ..corosync.changes import compare_keys
 from ..corosync.parser import Config, ParseError, get_link_port, index_nodes, parse_config
+from ..exposure import list_exposures
 from ..health import list_resources_on
 from ..layout import DEFAULT_LAYOUT, Layout, get_config_path, get_key_path
 from ..rules import WARNING_RULES
@@ -186,6 +187,7 @@ def describe_member(node: Node, state: State, cib: Optional[Element], path: str,
                 if keys.get(f"totem.interface.{link}.knet_transport") != "sctp"
             }
         ),
+        exposures=list_exposures(keys),
         vips=[
             f"{own.address}/{prefix}"
             for own in primitives

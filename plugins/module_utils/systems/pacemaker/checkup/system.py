@@ -4,9 +4,17 @@
 
 from __future__ import annotations
 
+from ....checkup.exposure import build_rules
 from ....checkup.rule import Checkup
+from ..exposure import DANGERS
 from .adopt import adopt_cluster, read_export
+from .qnetd import QNETD_RULE
 from .read import read_members
 from .rules import RULES
 
-CHECKUP = Checkup(read_members=read_members, rules=RULES, read_export=read_export, adopt=adopt_cluster)
+CHECKUP = Checkup(
+    read_members=read_members,
+    rules=[*RULES, *build_rules(DANGERS), QNETD_RULE],
+    read_export=read_export,
+    adopt=adopt_cluster,
+)

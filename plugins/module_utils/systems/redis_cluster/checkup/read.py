@@ -21,6 +21,7 @@ from ....host.mounts import is_in_memory
 from ....host.process import HostError
 from .. import risks
 from ..acl import index_users, parse_acl
+from ..exposure import list_exposures, list_running_exposures
 from ..instance.adoption import SECRET_DIRECTIVE, find_obstacles, read_former_settings, read_user
 from ..instance.found import FoundInstance, find_instances
 from ..instance.local import read_saved_nodes
@@ -125,6 +126,9 @@ def _read_member(node: Node, instance: FoundInstance) -> Member[Details]:
     member = Member(
         details, [], instance=str(instance.port), pid=instance.pid, units=[instance.unit] if instance.unit else []
     )
+    # The files tell of the bus, also if the instance cannot be asked for its users.
+    with contextlib.suppress(ValueError):
+        member.exposures = list_exposures(config, parse_acl(""))
     try:
         if instance.pid:
             _ask_instance(node, instance, member)
@@ -241,6 +245,7 @@ def _ask_instance(node: Node, instance: FoundInstance, member: Member[Details]) 
     user, password = values.get("masteruser") or "default", values["masterauth"]
     if isinstance(users, CommandError):  # before version 6
         is_accepted = password == client.credentials.password
+        users = [] if client.credentials.password else ["user default on nopass"]
     else:
         member.shared.update({name: node.digest(text) for name, text in describe_users(users, member.version).items()})
         if instance.config_path:
@@ -249,6 +254,7 @@ def _ask_instance(node: Node, instance: FoundInstance, member: Member[Details]) 
         is_accepted = parse_acl("\n".join(users)).accepts(user, password) or not (
             password or client.credentials.password
         )
+    member.exposures = list_running_exposures(instance.config.extend(values), users, info["redis_version"])
     if not is_accepted:
         details["login_error"] = f"masterauth is {f'no password of the user {user}' if password else 'not set'}"
     _check_lines(instance, details, info)

@@ -35,6 +35,7 @@ from ..discovery.apache import (
     resolve_worker_host,
 )
 from ..discovery.tomcats import FoundTomcat, find_tomcats
+from ..exposure import list_balancer_exposures, list_tomcat_exposures
 from ..mod_jk import failover_rules
 from ..mod_jk.pages import list_used_workers
 from ..mod_jk.rules import check_mounts, check_worker
@@ -190,6 +191,7 @@ def describe_tomcat(node: Node, tomcat: FoundTomcat) -> Member[Details]:
     member.keys += [f"{group} {path}/" for group in details["groups"] for path in details["applications"]]
     member.ports = [f"tcp/{own.port}" for own in listeners if not is_loopback(own.address)]
     member.ports += [f"udp/{group.split()[0].rpartition(':')[2]}" for group in details["groups"][:1]]
+    member.exposures = list_tomcat_exposures(server, " ".join(tomcat.options))
     member.peers = {
         peer.attrib["host"]: tomcat.locate(server.document.lines[peer])
         for peer in server.document.root.iterfind(".//Member[@host]")
@@ -305,6 +307,7 @@ def describe_apache(node: Node, apache: FoundApache) -> Member[Details]:
         version=version,
         peers={own["host"]: own["locations"]["host"] for own in workers.values() if not is_loopback(own["host"])},
         ports=sorted({f"tcp/{site.host.port}" for site in sites if site.mounts and not is_loopback(site.host.address)}),
+        exposures=list_balancer_exposures(parsed),
         files=sorted(
             filter(
                 os.path.isfile,

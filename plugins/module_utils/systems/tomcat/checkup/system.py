@@ -4,10 +4,14 @@
 
 from __future__ import annotations
 
+from ....checkup.exposure import build_rules
 from ....checkup.rule import Checkup
+from ..exposure import DANGERS
 from .adopt import adopt_cluster
 from .export import read_export
 from .read import read_members
 from .rules import RULES
 
-CHECKUP = Checkup(read_members=read_members, rules=RULES, read_export=read_export, adopt=adopt_cluster)
+CHECKUP = Checkup(
+    read_members=read_members, rules=[*RULES, *build_rules(DANGERS)], read_export=read_export, adopt=adopt_cluster
+)

@@ -10,7 +10,8 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
+from typing import Optional
 
 from ..lines import Line
 from ..ports import is_wildcard
@@ -31,6 +32,8 @@ class Directive:
     name: str
     arguments: list[str]
     where: str
+    #: the <Location> or <LocationMatch> that it is in
+    location: Optional[Directive] = None
 
 
 @dataclass
@@ -174,7 +177,8 @@ def _add_directive(directive: Directive, sections: Sequence[Directive], scope: S
     elif name in ("jkmount", "jkunmount") and len(arguments) == 1 and sections and sections[-1].name == "location":
         scope.directives.append(Directive(name, [*sections[-1].arguments[:1], *arguments], where))
     elif not is_conditional or name in ("require", "deny"):
-        scope.directives.append(directive)
+        location = next((section for section in sections if section.name.startswith("location")), None)
+        scope.directives.append(replace(directive, location=location))
 
 
 def _add_virtual_hosts(section: Directive, outer: Sequence[Directive], scope: Scope, parsed: ApacheFile) -> None:

@@ -1,0 +1,38 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The ports of heartbeat that ask for no login. For plan and check-up."""
+
+from __future__ import annotations
+
+from ...daemon.config.authkeys import parse_authkeys
+from ...daemon.config.ha_cf import parse_ha_cf
+from ...daemon.config.model import KeyRing, Method, Settings
+from ...pipeline.exposure import Danger, Exposure
+from .types import Config
+
+UNSIGNED = Danger(
+    "heartbeats-unsigned",
+    "Any host can send heartbeats",
+    "The method crc has no key: a stranger can pose as a node, and move or stop the services",
+    "Remove crc from authkeys, and use a method with a key (heartbeat_key_method)",
+    "authkeys(5)",
+)
+DANGERS = (UNSIGNED,)
+
+
+def list_exposures(settings: Settings, keyring: KeyRing) -> list[Exposure]:
+    """Return the exposures of one node."""
+    if all(key.method is not Method.CRC for key in keyring.keys):
+        return []
+    ports = sorted({medium.port for medium in settings.media})
+    return [exposure for port in ports for exposure in UNSIGNED.expose(f"udp/{port}", ["*"])]
+
+
+def list_planned_exposures(config: Config, _validation: object) -> list[Exposure]:
+    """Return the exposures of a host with its new files."""
+    files = config["rendered"]
+    if not files:
+        return []
+    settings = parse_ha_cf(files["ha.cf"]["text"], node_name=config["node_name"]).settings
+    keyring = parse_authkeys(files["authkeys"]["text"]).keyring
+    return list_exposures(settings, keyring) if settings and keyring else []

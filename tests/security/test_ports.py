@@ -1,0 +1,166 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a stranger reaches on the nodes, and what plan and check-up say of it. The lab's client is the stranger."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterator
+
+import pytest
+from steadfast_estates import run_checkup
+from steadfast_examples import HERE, ROOT, Example
+from steadfast_verbs import has_changed, open_example, run_verb
+
+TABLE = (ROOT / "SECURITY.md").read_text(encoding="utf-8").partition("## Ports and pages")[2]
+#: system, port, to whom it is open
+ROWS = re.findall(r"(?m)^\| (\w+) \| `(\S+)` \|[^|]*\| ([\w ]+) \|", TABLE)
+RULES = set(re.findall(r"(?m)`([\w-]+)` \|$", TABLE))
+#: The table says when these are there.
+OPTIONAL_PORTS = {"vrrp", "tcp/2224", "tcp/5403", "udp/45564"}
+#: the ports of the example of Redis -> the default ones
+DEFAULT_PORTS = {"tcp/7000": "tcp/6379", "tcp/7001": "tcp/6379", "tcp/17000": "tcp/16379", "tcp/17001": "tcp/16379"}
+CONNECT = """
+import socket, sys
+try:
+    socket.create_connection(sys.argv[1:], timeout=2)
+except ConnectionRefusedError:
+    print("refused")
+except OSError:
+    print("blocked")
+else:
+    print("connected")
+"""
+OPERATORS_RULES = """flush ruleset
+table inet mine {
+  chain input {
+    type filter hook input priority 0; policy drop;
+    ct state established,related accept
+    iif lo accept
+    meta l4proto { 1, 58 } accept
+    tcp dport { 22, 7000-7001, 17000-17001 } accept
+  }
+}
+"""
+TWO_HOSTS = {"target": "db1:db2", "redis_cluster_members": ["db1", "db2"]}
+
+
+def shell(example: Example, node: str, script: str) -> str:
+    code, output = example.lab.execute(node, "sh", "-c", f"({script}) 2>&1", timeout=180)
+    assert code == 0, output
+    return output
+
+
+def connect(example: Example, node: str, port: int, version: int = 4) -> str:
+    cable = example.lab.state.plan.node(node).cable("service")
+    address = cable.ipv4 if version == 4 else cable.ipv6
+    return example.lab.execute("client", "python3", "-c", CONNECT, str(address), str(port))[1].strip()
+
+
+def list_warnings(output: str) -> set[str]:
+    return RULES.intersection(re.findall(r"\(rule\s+([\w-]+)\)", output.replace("-\n", "-")))
+
+
+def list_ports(example: Example, node: str) -> Iterator[str]:
+    """Yield the ports of the cluster. The kernel gives a socket that only sends one from 32768 on."""
+    for line in shell(example, node, "ss -Hlntup").splitlines():
+        protocol = line.split()[0]
+        port = int(line.split()[4].rpartition(":")[2])
+        if not re.search(r'"(nginx|sshd|systemd[\w-]*|chronyd)"', line) and (protocol == "tcp" or port < 32768):
+            yield f"{protocol}/{port}"
+
+
+@pytest.mark.parametrize("system", sorted({row[0] for row in ROWS}))
+def test_the_first_example_has_the_ports_of_the_table_and_no_finding(system: str) -> None:
+    audiences = {port: audience for name, port, audience in ROWS if name == system}
+    results = {"all": "connected", "members": "blocked", "balancers": "blocked", "this host": "refused"}
+    with open_example(Example(system, purpose="ports")) as example:
+        places = {(node, port) for node in example.nodes for port in list_ports(example, node)}
+        ports = {DEFAULT_PORTS.get(port, port) for _node, port in places}
+        assert set(audiences) - OPTIONAL_PORTS <= ports <= set(audiences)
+        for node, port in places:
+            if port.startswith("tcp/"):
+                expected = results[audiences[DEFAULT_PORTS.get(port, port)]]
+                assert connect(example, node, int(port[4:])) == expected, (node, port)
+        output = run_verb(example, "")
+        assert not has_changed(output)
+        assert list_warnings(output) == set()
+        assert RULES.isdisjoint(run_checkup(example))
+        assert "do not tell who reaches" not in (example.directory / "checkup" / "report.json").read_text()
+
+
+@pytest.fixture
+def redis() -> Iterator[Example]:
+    """Bare machines, and an inventory that does not set node_manage_firewall."""
+    variables = {
+        "redis_cluster_replicas": 0,
+        "redis_cluster_allow_data_move": True,
+        "redis_cluster_anti_affinity": "preferred",
+    }
+    example = Example("redis_cluster", purpose="bus", variables=variables)
+    try:
+        example.boot()
+        inventory = example.directory / "inventory.yml"
+        inventory.write_text(re.sub(r" +node_manage_firewall: true\n", "", inventory.read_text()))
+        yield example
+    finally:
+        example.remove()
+
+
+def check_bus_is_closed(example: Example, node: str) -> None:
+    assert [connect(example, node, 17000, version) for version in (4, 6)] == ["blocked", "blocked"]
+    assert connect(example, node, 7000) != "blocked"
+
+
+def test_a_new_cluster_has_its_bus_closed_until_the_uninstall(redis: Example) -> None:
+    shell(redis, "db2", f"echo '{OPERATORS_RULES}' >/etc/nftables.conf && systemctl enable --now nftables")
+    shell(redis, "db3", "dpkg --purge nftables")
+    operators_rules = shell(redis, "db2", "nft list ruleset")
+    assert list_warnings(run_verb(redis, "", "--check")) == set()
+    run_verb(redis, "", **TWO_HOSTS)
+    check_bus_is_closed(redis, "db1")
+    assert connect(redis, "db1", 4711) == "refused"
+    assert shell(redis, "db2", "nft list table inet mine") == operators_rules
+
+    assert list_warnings(run_verb(redis, "")) == set()
+    assert not has_changed(run_verb(redis, ""))
+    shell(redis, "db1", "sync")
+    redis.lab.power_off("db1")
+    redis.lab.power_on("db1")
+    shell(redis, "db2", "systemctl stop nftables && systemctl start nftables")
+    shell(redis, "db2", "until systemctl is-active steadfast-firewall; do sleep 0.2; done")
+    for node in redis.nodes:
+        check_bus_is_closed(redis, node)
+
+    run_verb(redis, "uninstall", ha_confirm=True)
+    assert [shell(redis, node, "nft list ruleset") for node in redis.nodes] == ["", operators_rules, ""]
+    assert shell(redis, "db1", "find /etc /usr/local -name 'steadfast-firewall*' -o -name openings.json") == ""
+
+
+def test_an_open_cluster_stays_open_and_is_reported_until_it_is_closed(redis: Example) -> None:
+    assert list_warnings(run_verb(redis, "", node_manage_firewall=False, **TWO_HOSTS)) == {"bus-open"}
+    assert list_warnings(run_verb(redis, "")) == {"bus-open"}
+    assert {connect(redis, node, 17000) for node in redis.nodes} == {"connected"}
+    assert "tcp/17001" in run_checkup(redis)["bus-open"]
+
+    assert list_warnings(run_verb(redis, "", node_manage_firewall=True)) == set()
+    check_bus_is_closed(redis, "db1")
+    assert "bus-open" not in run_checkup(redis)
+
+
+def test_the_bus_is_closed_even_if_firewalld_or_ufw_opens_it(redis: Example) -> None:
+    profiles = json.dumps({"profiles": {"db1": "el", "db2": "ubuntu", "db3": "ubuntu"}})
+    redis.check_playbook(str(HERE / "examples" / "delivered.yml"), "-e", profiles, by_lab=True)
+    left_alone = {"node_manage_firewall": False, "node_allow_unsafe_change": True}
+    assert list_warnings(run_verb(redis, "", "--check", **left_alone)) == set()
+    shell(redis, "db1", "firewall-cmd --permanent --add-port=17000/tcp && firewall-cmd --reload")
+    shell(redis, "db2", "ufw allow 17000/tcp")
+    assert "db1, db2: any host can reach tcp/17000." in run_verb(redis, "", "--check", **left_alone)
+
+    assert list_warnings(run_verb(redis, "")) == set()
+    shell(redis, "db1", "firewall-cmd --complete-reload")
+    shell(redis, "db2", "ufw reload")
+    for node in redis.nodes:
+        check_bus_is_closed(redis, node)
+    assert not has_changed(run_verb(redis, ""))
