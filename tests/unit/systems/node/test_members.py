@@ -172,6 +172,7 @@ def test_a_source_that_the_firewall_no_longer_lets_in_is_named() -> None:
         wanted = {"files": {}, "openings": [opening], "sources": {}, "systems": [], "owners": {}, "ignored": []}
         wanted["is_exclusive"] = True
         state = {"files": files, "daemons": [], "connection": None, "programs": ["nft"]}
+        wanted.update(closed=[], is_closing_only=False)
         return members.plan_firewall(wanted, state, is_last=True)  # type: ignore[arg-type]
 
     files = plan(["192.0.2.0/24", "198.51.100.0/24"], {}).files

@@ -171,8 +171,8 @@ def _check_connection(content: openings.OpeningsFile, state: State) -> None:
         return
     if blocking := openings.find_blocking(content["openings"], connection["source"], connection["port"]):
         raise ValidationError(
-            f"node_firewall_openings: {blocking[0]} would close port {connection['port']} to "
-            f"{connection['source']}, from where Ansible is connected. Add that address to its 'from'"
+            f"node_firewall_openings: {', '.join(blocking)} would close port {connection['port']} to "
+            f"{connection['source']}, from where Ansible is connected. Add that address to 'from'"
         )
 
 
