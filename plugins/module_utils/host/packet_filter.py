@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Sequence
+from fnmatch import fnmatchcase
 from typing import Literal, NamedTuple, Optional, TypedDict
 
 from .process import Run
@@ -21,6 +22,7 @@ _CONDITION = re.compile(
     r"\b(ip6? saddr|(?:tcp|udp|sctp|th) dport|meta l4proto|ip protocol|ip6 nexthdr|meta nfproto|ct state|ct status"
     r"|iifname|iif|fib daddr type) (!= )?(\{[^}]*\}|\S+)"
 )
+_VALUE = re.compile(r'[^\s{},"]+')
 _NO_CONDITION = re.compile(
     r"\bcounter( packets \d+ bytes \d+)?|\blog\b.*|-m (tcp|udp|multiport|conntrack|state|addrtype)"
 )
@@ -57,6 +59,7 @@ class _Packet(NamedTuple):
     version: int
     protocol: str
     port: int
+    interface: str
 
 
 def read_tables(run: Run) -> list[Table]:
@@ -108,13 +111,27 @@ def parse_iptables(output: str, family: str) -> list[Table]:
 
 
 def judge_stranger(tables: Sequence[Table], port: str, version: int) -> Verdict:
-    """Judge ``tcp/7000``, ``udp/694`` or ``vrrp`` for one version of IP. Every input chain has to accept a packet."""
+    """Judge ``tcp/7000``, ``udp/694`` or ``vrrp`` for one version of IP. The interface of a stranger is not known."""
     protocol, _slash, number = port.partition("/")
-    packet = _Packet(version, protocol, int(number or 0))
+    packets = [_Packet(version, protocol, int(number or 0), interface) for interface in _list_interfaces(tables)]
+    verdicts = {_judge_packet(tables, packet) for packet in packets}
+    return verdicts.pop() if len(verdicts) == 1 else "unknown"
+
+
+def _list_interfaces(tables: Sequence[Table]) -> set[str]:
+    """Return the interfaces that the rules name, and '' for all others."""
+    lines = [line for table in tables for chain in table["chains"].values() for line in chain if "iif" in line]
+    conditions = [condition for line in lines for rule in _expand_map(line) for condition in _CONDITION.findall(rule)]
+    names = {name for key, _negation, text in conditions if key.startswith("iif") for name in _VALUE.findall(text)}
+    return {"", *(name for name in names if not _INNER_INTERFACE.fullmatch(name))}
+
+
+def _judge_packet(tables: Sequence[Table], packet: _Packet) -> Verdict:
+    """Every input chain has to accept a packet."""
     results = [
         {policy if end == "return" else end for end in _follow_chain(table, chain, packet)}
         for table in tables
-        if version in table["versions"]
+        if packet.version in table["versions"]
         for chain, policy in table["policies"].items()
     ]
     if {"drop"} in results:
@@ -174,7 +191,7 @@ def _match_rule(conditions: str, packet: _Packet) -> Optional[bool]:
     for key, negation, text in _CONDITION.findall(conditions):
         if key.split()[0] in {"ip6" if packet.version == 4 else "ip", *_PROTOCOL_NUMBERS} - {packet.protocol}:
             return False
-        result = _match_values(key.split()[-1], re.findall(r'[^\s{},"]+', text), packet)
+        result = _match_values(key.split()[-1], _VALUE.findall(text), packet)
         results.append(None if result is None else result != bool(negation))
     if False in results:
         return False
@@ -188,6 +205,6 @@ def _match_values(field: str, values: Sequence[str], packet: _Packet) -> Optiona
         are_numbers = all(re.fullmatch(r"\d+([-:]\d+)?", value) for value in values)
         return is_in_ranges(packet.port, values) if are_numbers else None
     if field in ("iif", "iifname"):
-        return False if all(map(_INNER_INTERFACE.fullmatch, values)) else None
+        return any(fnmatchcase(packet.interface, value.replace("+", "*")) for value in values)
     words = {packet.protocol, _PROTOCOL_NUMBERS[packet.protocol], f"ipv{packet.version}", "new", "local"}
     return not words.isdisjoint(values)

@@ -38,6 +38,7 @@ RULESET = """table inet mine {
         ("drop", "ip6 saddr ::/0 tcp dport 17000 accept", "closed open"),
         ("drop", 'tcp dport { 22, 16000-18000 } counter packets 1 bytes 2 accept comment "no drop"', "open open"),
         ("drop", 'iifname "eth1" accept', "unknown unknown"),
+        ("drop", 'iifname "eth0" accept\n\t\tiifname "eth0" reject\n\t\taccept', "open open"),
         ("drop", "tcp dport vmap @ports", "unknown unknown"),
     ],
 )
