@@ -6,9 +6,19 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from ipaddress import ip_address, ip_interface
+from typing import TypedDict
 
 from ...pipeline.types import Variables
 from .prerequisites.hosts import is_address
+
+
+class _Interface(TypedDict, total=False):
+    """The addresses in the facts of an interface."""
+
+    device: str
+    ipv4: dict[str, str]
+    ipv4_secondaries: list[dict[str, str]]
+    ipv6: list[dict[str, str]]
 
 
 def list_own_addresses(facts: Variables, cluster_address: str = "") -> list[str]:
@@ -72,7 +82,8 @@ def _list_unlabelled(facts: Variables) -> list[tuple[str, str]]:
     A label such as ``eth0:1`` marks a VIP. Without this filter, a failover would change what is derived from facts.
     That an address is secondary proves nothing: the kernel makes whichever came later the secondary one.
     """
-    interfaces = [facts.get(_to_fact_name(str(name))) or {} for name in facts.get("interfaces") or ()]
+    names = facts.get("interfaces") or ()
+    interfaces: list[_Interface] = [facts.get(_to_fact_name(str(name))) or {} for name in names]
     # To Ansible a label is an interface, too, but one without a device.
     labelled = {address for entry in interfaces if "device" not in entry for address in _list_addresses(entry)}
     return [
@@ -89,6 +100,6 @@ def _to_fact_name(device: str) -> str:
     return device.replace("-", "_").replace(":", "_")
 
 
-def _list_addresses(interface: Variables) -> list[str]:
+def _list_addresses(interface: _Interface) -> list[str]:
     entries = [interface.get("ipv4") or {}, *(interface.get("ipv4_secondaries") or ()), *(interface.get("ipv6") or ())]
     return [str(entry["address"]) for entry in entries if entry.get("address")]
