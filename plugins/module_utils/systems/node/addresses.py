@@ -5,10 +5,20 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from ipaddress import ip_address
+from ipaddress import ip_address, ip_interface
+from typing import TypedDict
 
 from ...pipeline.types import Variables
 from .prerequisites.hosts import is_address
+
+
+class _Interface(TypedDict, total=False):
+    """The addresses in the facts of an interface."""
+
+    device: str
+    ipv4: dict[str, str]
+    ipv4_secondaries: list[dict[str, str]]
+    ipv6: list[dict[str, str]]
 
 
 def list_own_addresses(facts: Variables, cluster_address: str = "") -> list[str]:
@@ -46,13 +56,34 @@ def list_ipv6_sources(facts: Variables, vips: Iterable[object]) -> list[str]:
     return [address for (device, _is_link_local), address in sorted(first.items()) if device in configured]
 
 
+def list_other_sources(facts: Variables, targets: Iterable[object]) -> list[str]:
+    """Return what packets to the networks of ``targets`` can come from, beside ``list_own_addresses``.
+
+    For IPv4 that is the first address in such a network, and a target that this host has. For IPv6 the kernel may
+    choose any global address. Targets that are not addresses are left out.
+    """
+    addresses = [ip_address(str(target)) for target in targets if is_address(str(target))]
+    addresses = [address for address in addresses if not address.is_loopback]
+    interfaces = [facts.get(_to_fact_name(str(name))) or {} for name in sorted(facts.get("interfaces") or ())]
+    entries = [entry for link in interfaces for entry in (link.get("ipv4"), *link.get("ipv4_secondaries", ())) if entry]
+    local = [ip_interface(f"{entry['address']}/{entry.get('netmask') or 32}") for entry in entries]
+    sources = {str(entry.ip) for entry in local if entry.ip in addresses}
+    for address in addresses:
+        sources.update([str(entry.ip) for entry in local if address in entry.network][:1])
+    if any(address.version == 6 for address in addresses):
+        entries = [entry for link in interfaces for entry in link.get("ipv6", ())]
+        sources.update(entry["address"] for entry in entries if entry.get("scope") == "global")
+    return sorted(sources.difference(list_own_addresses(facts)))
+
+
 def _list_unlabelled(facts: Variables) -> list[tuple[str, str]]:
     """Return (device, address) of each address without a label, the primary ones of a device first.
 
     A label such as ``eth0:1`` marks a VIP. Without this filter, a failover would change what is derived from facts.
     That an address is secondary proves nothing: the kernel makes whichever came later the secondary one.
     """
-    interfaces = [facts.get(_to_fact_name(str(name))) or {} for name in facts.get("interfaces") or ()]
+    names = facts.get("interfaces") or ()
+    interfaces: list[_Interface] = [facts.get(_to_fact_name(str(name))) or {} for name in names]
     # To Ansible a label is an interface, too, but one without a device.
     labelled = {address for entry in interfaces if "device" not in entry for address in _list_addresses(entry)}
     return [
@@ -69,6 +100,6 @@ def _to_fact_name(device: str) -> str:
     return device.replace("-", "_").replace(":", "_")
 
 
-def _list_addresses(interface: Variables) -> list[str]:
+def _list_addresses(interface: _Interface) -> list[str]:
     entries = [interface.get("ipv4") or {}, *(interface.get("ipv4_secondaries") or ()), *(interface.get("ipv6") or ())]
     return [str(entry["address"]) for entry in entries if entry.get("address")]
