@@ -160,9 +160,6 @@ class ActionModule(ActionBase):
             except ValidationError as error:
                 errors += [f"{cluster.name} was not written: {message}" for message in error.messages]
                 continue
-            except (ValueError, LookupError, TypeError) as error:  # Any user can start what looks like a cluster.
-                errors.append(f"{cluster.name} was not written: its files are not understood ({type(error).__name__})")
-                continue
             instructions = to_printable(adopt_directory.format_instructions(adoption, directory, estate.command))
             if not self._task.check_mode:
                 adopt_directory.write_directory(

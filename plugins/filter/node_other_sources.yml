@@ -5,7 +5,7 @@
 DOCUMENTATION:
   name: node_other_sources
   short_description: List further addresses that the packets of a node come from
-  version_added: 1.0.0
+  version_added: 2.0.0
   author: the steadfast.ha authors (@steadfast-ha)
   description:
     - Returns the addresses by which a node reaches the targets, without the first IPv4 address of each interface.

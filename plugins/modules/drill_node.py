@@ -163,7 +163,7 @@ def main() -> None:
         files = {name: read_bytes(path).decode(errors="replace") for name, path in params["files"].items()}
     except (HostError, OSError) as error:
         module.fail_json(msg=str(error))
-    everywhere = [entry for entry in listeners if entry["address"] in ("*", "0.0.0.0", "::")]
+    everywhere = [entry for entry in listeners if entry["address"] in ("*", "0.0.0.0", "::")]  # noqa: S104 - compared, not bound
     module.exit_json(
         changed=has_started or bool(params["heal_command"] or params["process"]),
         addresses=[entry["address"] for name, entries in interfaces.items() if name != "lo" for entry in entries],

@@ -22,7 +22,7 @@ def _get_path() -> Path:
 
 def load_machine() -> Machine:
     """Return the state that the last task has saved."""
-    machine: Machine = pickle.loads(_get_path().read_bytes())
+    machine: Machine = pickle.loads(_get_path().read_bytes())  # noqa: S301 - see _get_path
     return machine
 
 

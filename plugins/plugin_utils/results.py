@@ -97,7 +97,7 @@ def read_inventory(action: StepAction, excluded: Collection[str]) -> dict[str, V
         for name in [name for name in host_variables if name.startswith(prefix) or name in _ADDRESS_VARIABLES]:
             try:
                 variables[name.removeprefix(prefix)] = to_builtin(host_variables[name])
-            except Exception:  # It may need facts or results that this host does not have.
+            except Exception:  # noqa: S112 - it may need facts or results that this host lacks
                 continue
         inventory[str(host)] = variables
     return inventory

@@ -106,7 +106,7 @@ def has_connections(run: Run, ports: Collection[int]) -> bool:
 def list_own_addresses(listeners: Iterable[Listener], addresses: Sequence[str]) -> list[str]:
     """Return those of a node's ``addresses`` at which clients reach the sockets. For a wildcard, only IPv4 counts."""
     bound = {listener["address"] for listener in listeners}
-    has_wildcard = not bound.isdisjoint(("*", "0.0.0.0"))
+    has_wildcard = not bound.isdisjoint(("*", "0.0.0.0"))  # noqa: S104 - compared, not bound
     return [address for address in addresses if address in bound or (has_wildcard and ":" not in address)]
 
 
@@ -140,7 +140,7 @@ def build_offer(name: str, addresses: Collection[str], services: Collection[str]
 
 def is_listening_at(listener: Listener, address: str) -> bool:
     """Return whether a client that asks for ``address`` arrives at this socket."""
-    return listener["address"] in (address, "*", "::" if ":" in address else "0.0.0.0")
+    return listener["address"] in (address, "*", "::" if ":" in address else "0.0.0.0")  # noqa: S104 - compared, not bound
 
 
 def _normalize_address(host: str) -> str:

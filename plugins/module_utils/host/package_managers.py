@@ -40,7 +40,7 @@ class Apt:
 
     def use_private_lists(self, directory: str, url: str = "") -> None:
         """Leave the lists of the machine as they are. With ``url``, ask only that repository."""
-        os.chmod(directory, 0o755)
+        os.chmod(directory, 0o755)  # noqa: S103 - new; apt reads it as its own user
         lines = [f'Dir::State::lists "{directory}/lists";', f'Dir::Cache "{directory}";']
         lines += ["#clear APT::Update::Post-Invoke;", "#clear APT::Update::Post-Invoke-Success;"]
         if url:

@@ -44,13 +44,6 @@ def is_unit_process(run: Run, process: Process) -> bool:
     return main_pid == 0 and unit.get("ActiveState") == "active"
 
 
-def may_get_secret(run: Run, process: Process, named_users: Collection[str]) -> bool:
-    """Return whether a process is root's, a system unit's own, or of an account that the operator has named."""
-    if process.is_setuid:
-        return False
-    return process.is_root or process.account.name in named_users or is_unit_process(run, process)
-
-
 def check_local_peer(connection: socket.socket, uids: Collection[int]) -> None:
     """Raise UntrustedPeerError if a new TCP connection ends on this node, at a user beside root and ``uids``.
 
@@ -73,7 +66,7 @@ def list_listening_uids(address: str, port: int) -> set[int]:
     """Return the users whose sockets can get a TCP connection to an address of this node. Source: proc_net(5)."""
     sockets = [*_read_listening("/proc/net/tcp"), *_read_listening("/proc/net/tcp6")]
     # In the order in which the kernel chooses. So a user's socket for IPv6 does not lock a server on IPv4 out.
-    for bound in (address, "::") if ":" in address else (address, "0.0.0.0", "::"):
+    for bound in (address, "::") if ":" in address else (address, "0.0.0.0", "::"):  # noqa: S104 - compared, not bound
         if uids := {uid for host, number, uid in sockets if (host, number) == (bound, port)}:
             return uids
     return set()

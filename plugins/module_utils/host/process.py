@@ -58,9 +58,3 @@ def read_environment(pid: int) -> dict[str, str]:
     except OSError:
         return {}
     return dict(entry.split("=", 1) for entry in entries if "=" in entry)
-
-
-def read_user_id(pid: int) -> int:
-    """Return who has started a process. The owner of /proc/PID is root for any setuid program. Raises OSError."""
-    with open(f"/proc/{pid:d}/status", "rb") as file:
-        return int(file.read().rpartition(b"\nUid:")[2].split()[0])

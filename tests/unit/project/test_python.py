@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import ast
+import re
 from pathlib import Path
 
 import pytest
@@ -59,3 +60,10 @@ def test_annotations_are_lazy_everywhere(project: Path, own_files: list[Path]) -
 )
 def test_a_throwaway_name_is_found(source: str) -> None:
     assert find_underscore_names(source) == [1]
+
+
+def test_each_exception_from_a_security_rule_has_its_reason(project: Path) -> None:
+    lines = [line for path in (project / "plugins").rglob("*.py") for line in path.read_text().splitlines()]
+    exceptions = [line for line in lines if re.search(r"noqa:.*\bS\d", line)]
+    assert exceptions
+    assert [line for line in exceptions if not re.search(r"  # noqa: [\w, ]+ - \w+.* \w", line)] == []

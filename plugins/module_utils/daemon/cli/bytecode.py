@@ -72,7 +72,7 @@ def _read_code(path: str) -> CodeType | None:
             header, _newline, body = file.read().partition(b"\n")
     except OSError:
         return None
-    return marshal.loads(body) if header == _build_header(path, body) else None
+    return marshal.loads(body) if header == _build_header(path, body) else None  # noqa: S302 - only this user can write the file
 
 
 def _write_code(path: str, code: CodeType) -> None:

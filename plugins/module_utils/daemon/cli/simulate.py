@@ -83,7 +83,7 @@ def _load_configuration(directory: str) -> Configuration | None:
 def _simulate_fault(configuration: Configuration, fault: Fault, args: argparse.Namespace) -> int:
     """Simulate a cold start of all nodes and then one fault. Print the timeline and return the exit code."""
     settings = configuration.settings
-    rng = Random(f"predict {args.seed}")
+    rng = Random(f"predict {args.seed}")  # noqa: S311 - has to repeat; no secret
     oracle = Oracle(settings)
     world = World(configuration, rng, wire=args.wire, watcher=oracle)
     ready_ns = settings.initdead_ms * MS + 12 * SECOND

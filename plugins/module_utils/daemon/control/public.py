@@ -80,7 +80,7 @@ class PublicSocket:
             os.unlink(path)
         self._listener = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM | socket.SOCK_NONBLOCK)
         self._listener.bind(path)
-        os.chmod(path, 0o666)
+        os.chmod(path, 0o666)  # noqa: S103 - status only, for all users
         self._listener.listen(128)
         self._resume_accepting()
 

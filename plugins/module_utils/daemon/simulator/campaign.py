@@ -54,7 +54,7 @@ class Outcome:
 def run_plan(plan: Plan, timing: Timing | None = None) -> Outcome:
     """Run a plan to its end or to the first violation. An exception in the core counts as a violation."""
     oracle = Oracle(plan.configuration.settings, lossless_from=plan.lossless_from)
-    world = World(plan.configuration, Random(plan.seed), wire=plan.wire, timing=timing, watcher=oracle)
+    world = World(plan.configuration, Random(plan.seed), wire=plan.wire, timing=timing, watcher=oracle)  # noqa: S311 - has to repeat; no secret
     for step in (*plan.schedule, *schedule_repairs(plan.configuration, plan.repair_ns)):
         world.call_at(step.at_ns, _make_injector(world, step.fault))
     violation = None
@@ -89,7 +89,7 @@ def plan_random_faults(
     configuration: Configuration, seed: int, *, wire: bool = False, faults: int = 12, kinds: Sequence[str] = ()
 ) -> Plan:
     """Plan a cold start, random faults, and their repair."""
-    rng = Random(f"storm {seed}")
+    rng = Random(f"storm {seed}")  # noqa: S311 - has to repeat; no secret
     kinds = kinds or (*RANDOM_KINDS, *(POWER_SWITCH_KINDS if configuration.settings.fences else ()))
     settings = configuration.settings
     start = (settings.initdead_ms * MS) * 2
@@ -106,7 +106,7 @@ def plan_random_faults(
 
 def plan_random_moves(configuration: Configuration, seed: int, *, wire: bool = False, operations: int = 8) -> Plan:
     """Plan random standby and takeover commands with some packet loss. They must cause no outage."""
-    rng = Random(f"drill {seed}")
+    rng = Random(f"drill {seed}")  # noqa: S311 - has to repeat; no secret
     settings = configuration.settings
     start = (settings.initdead_ms * MS) * 2 + 12 * SECOND
     duration = max(30 * settings.deadtime_ms * MS, 15 * SECOND)

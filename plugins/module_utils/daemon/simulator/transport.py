@@ -110,7 +110,7 @@ class WireTransport:
 
     def __init__(self, name: str, generation: int, configuration: Configuration, rng: random.Random) -> None:
         self._name = name
-        uuid = random.Random(name).getrandbits(128).to_bytes(16, "big")
+        uuid = random.Random(name).getrandbits(128).to_bytes(16, "big")  # noqa: S311 - has to repeat; no secret
         self._endpoint = Endpoint(Identity(name, uuid, generation), configuration, rng.randint)
 
     def send(self, message: Message, now: int) -> tuple[Packet, ...]:

@@ -15,7 +15,7 @@ from .measures import MEASURES, Budget, Measure, format_duration
 class Result(str, Enum):
     """The result of a comparison with a budget."""
 
-    PASS = "pass"
+    PASS = "pass"  # noqa: S105 - a name or text, no secret
     FAIL = "fail"
     INCONCLUSIVE = "inconclusive"
     """Within budget as far as it was seen, but too much was not seen."""

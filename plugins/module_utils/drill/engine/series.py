@@ -85,8 +85,8 @@ def begin_gameday(settings: Settings, drills: Sequence[Drill]) -> Progress:
     last = settings.progress
     if last and last["checksum"] == checksum and last["done"] != last["order"] and settings.seed in ("", last["seed"]):
         return last
-    seed = settings.seed or str(random.Random(settings.id).randrange(10**9))
-    order = random.Random(seed).sample([drill["name"] for drill in drills], len(drills))
+    seed = settings.seed or str(random.Random(settings.id).randrange(10**9))  # noqa: S311 - has to repeat; no secret
+    order = random.Random(seed).sample([drill["name"] for drill in drills], len(drills))  # noqa: S311 - has to repeat; no secret
     return {"id": settings.id, "seed": seed, "checksum": checksum, "order": order, "done": []}
 
 

@@ -45,7 +45,7 @@ def _describe_step(step: Step) -> str:
 def _capture_output(step: Step, environment: Mapping[str, str]) -> str:
     """Run the command of a step, and return its output. Raises FaultError for a timeout or a bad exit code."""
     try:
-        result = subprocess.run(
+        result = subprocess.run(  # noqa: S603 - a step of the operator's fault
             step["argv"],
             input=step.get("stdin", ""),
             capture_output=True,
@@ -187,7 +187,7 @@ def _restore_clock(step: Step) -> None:
 
 
 def _spawn_process(step: Step) -> None:
-    child = subprocess.Popen(
+    child = subprocess.Popen(  # noqa: S603 - a step of the operator's fault
         step["argv"],
         stdin=subprocess.DEVNULL,
         stdout=subprocess.DEVNULL,

@@ -37,7 +37,7 @@ def gather_facts(queries: Mapping[str, FactQuery], state_dir: StateDirectory, fa
 def _run_command(*argv: str, stdin: str = "") -> tuple[int, str]:
     """Return exit code and output. Return 127 and '' if the program cannot be run or times out."""
     try:
-        result = subprocess.run(argv, input=stdin, capture_output=True, text=True, timeout=TIMEOUT_SECONDS, check=False)
+        result = subprocess.run(argv, input=stdin, capture_output=True, text=True, timeout=TIMEOUT_SECONDS, check=False)  # noqa: S603 - no shell
     except (FileNotFoundError, PermissionError, subprocess.TimeoutExpired):
         return 127, ""
     return result.returncode, result.stdout

@@ -49,7 +49,7 @@ def _arm_systemd_timer(state_dir: StateDirectory, fault_id: str, seconds: float,
     options = [f"--unit={unit}", "--collect", "--quiet", f"--on-active={seconds:g}s"]
     options += ["--timer-property=AccuracySec=10ms", f"--description=Heals fault {fault_id}"]
     command = ["systemd-run", *options, "--", *program, "heal", state_dir.path, fault_id]
-    result = subprocess.run(command, capture_output=True, text=True, timeout=START_SECONDS, check=False)
+    result = subprocess.run(command, capture_output=True, text=True, timeout=START_SECONDS, check=False)  # noqa: S603 - no shell; our own arguments
     if result.returncode != 0:
         raise FaultError(f"the auto-heal timer cannot be armed, so nothing was broken: {result.stderr.strip()}")
     timer: HealTimer = {"by": "systemd", "unit": unit}
@@ -61,7 +61,7 @@ def _arm_systemd_timer(state_dir: StateDirectory, fault_id: str, seconds: float,
 def _arm_process(state_dir: StateDirectory, fault_id: str, seconds: float, program: list[str]) -> HealTimer:
     reader, writer = os.pipe()
     try:
-        child = subprocess.Popen(
+        child = subprocess.Popen(  # noqa: S603 - no shell; our own arguments
             [*program, "hold", state_dir.path, fault_id, f"{seconds:g}", str(writer)],
             stdin=subprocess.DEVNULL,
             stdout=subprocess.DEVNULL,
@@ -88,7 +88,7 @@ def is_armed(timer: HealTimer) -> bool:
     """Return whether the auto-heal timer still runs."""
     if timer.get("by") == "systemd":
         command = ["systemctl", "is-active", "--quiet", f"{timer['unit']}.timer"]
-        return subprocess.run(command, timeout=START_SECONDS, check=False).returncode == 0
+        return subprocess.run(command, timeout=START_SECONDS, check=False).returncode == 0  # noqa: S603 - no shell; our own arguments
     return bool(timer) and procfs.read_state(timer["pid"], timer["started"]) != "-"
 
 
@@ -96,7 +96,7 @@ def disarm(timer: HealTimer) -> None:
     """Stop the auto-heal timer after healing. Do nothing if it has ended, or if it is the calling process."""
     if timer.get("by") == "systemd":
         command = ["systemctl", "stop", f"{timer['unit']}.timer"]
-        subprocess.run(command, capture_output=True, timeout=START_SECONDS, check=False)
+        subprocess.run(command, capture_output=True, timeout=START_SECONDS, check=False)  # noqa: S603 - no shell; our own arguments
     elif timer and timer["pid"] != os.getpid() and is_armed(timer):
         try:
             os.kill(timer["pid"], signal.SIGTERM)

@@ -17,7 +17,7 @@ ROOT_DIRECTORY = "/run/steadfast-fault"
 
 def get_default_directory() -> str:
     """Return the state directory of this user. That of root is in /run, because a reboot ends the faults."""
-    return ROOT_DIRECTORY if os.geteuid() == 0 else f"/var/tmp/steadfast-fault-{os.geteuid()}"
+    return ROOT_DIRECTORY if os.geteuid() == 0 else f"/var/tmp/steadfast-fault-{os.geteuid()}"  # noqa: S108 - create checks its owner
 
 
 def detect_manager() -> str:

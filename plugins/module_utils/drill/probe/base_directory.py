@@ -11,4 +11,4 @@ def get_default_base() -> str:
     """Return the directory for the runs of this user. It survives a reboot."""
     if os.geteuid() == 0:
         return "/var/lib/steadfast-drill"
-    return f"/var/tmp/steadfast-drill-{os.geteuid()}"
+    return f"/var/tmp/steadfast-drill-{os.geteuid()}"  # noqa: S108 - RunDirectory checks its owner

@@ -42,7 +42,7 @@ class CommandProber(WriteProber):
         read_end, write_end = os.pipe()
         try:
             # The child holds the write end of a pipe. So the read end becomes readable when the child exits.
-            process = subprocess.Popen(
+            process = subprocess.Popen(  # noqa: S603 - the operator's own probe
                 fill_placeholders(self.command, seq, self.run_id),
                 stdin=subprocess.DEVNULL,
                 stdout=subprocess.DEVNULL,
@@ -98,7 +98,7 @@ def read_numbers(request: ReadRequest) -> list[int]:
     """Run ``read_command`` and take its numbers. Raises ReadError."""
     command = fill_placeholders(request.spec.options["read_command"], 0, request.run_id)
     try:
-        result = subprocess.run(
+        result = subprocess.run(  # noqa: S603 - the operator's own probe
             command, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=READ_SECONDS, check=False
         )
     except subprocess.TimeoutExpired:

@@ -155,7 +155,7 @@ class RunDirectory:
 
     def _spawn_agent(self, lock: int) -> None:
         with open(os.path.join(self.path, LOG), "wb") as log:
-            child = subprocess.Popen(
+            child = subprocess.Popen(  # noqa: S603 - no shell; our own arguments
                 [sys.executable, "-I", os.path.join(self.path, PROGRAM), self.path],
                 stdin=subprocess.DEVNULL,
                 stdout=log,

@@ -39,7 +39,7 @@ def _run_openssl(*arguments: str, is_required: bool = False) -> str:
     """Return the output of openssl, or an empty string if it fails."""
     if not shutil.which("openssl"):
         raise ValidationError("elasticsearch_ca_dir needs openssl on the controller. Install it")
-    process = subprocess.run(["openssl", *arguments], capture_output=True, text=True, check=False)
+    process = subprocess.run(["openssl", *arguments], capture_output=True, text=True, check=False)  # noqa: S603, S607 - from the caller's PATH
     if process.returncode and is_required:
         raise ValidationError(f"openssl {arguments[0]}: {process.stderr.strip()}")
     return "" if process.returncode else process.stdout

@@ -13,7 +13,7 @@ from .types import ElasticsearchCluster, Settings
 
 #: The first of these that is set decides where HTTP listens.
 _HTTP_BIND = ("http.bind_host", "http.host", "network.bind_host", "network.host")
-_ALL_ADDRESSES = {"0.0.0.0", "0", "::"}
+_ALL_ADDRESSES = {"0.0.0.0", "0", "::"}  # noqa: S104 - compared, not bound
 #: Settings that decide which requests a node accepts, and how it answers them.
 _FOR_REQUESTS = ("http.", "rest.", "action.", "search.", "script.", "reindex.", "indices.query.", "xpack.security.auth")
 _FOR_PLACEMENT = ("node.attr.", "cluster.routing.")

@@ -60,7 +60,7 @@ def _list_addresses(settings: Settings, layer: str) -> list[str]:
     """Java takes 0.0.0.0 for both versions of IP."""
     names = (f"{layer}.bind_host", f"{layer}.host", "network.bind_host", "network.host")
     hosts = to_list(get_first_setting(settings, names, "_local_"))
-    return ["*" if host in ("0", "0.0.0.0") else host for host in hosts if not host.startswith(("_local", "_lo_"))]
+    return ["*" if host in ("0", "0.0.0.0") else host for host in hosts if not host.startswith(("_local", "_lo_"))]  # noqa: S104 - compared, not bound
 
 
 def list_planned_exposures(config: Config, _validation: object) -> list[Exposure]:

@@ -383,7 +383,7 @@ def choose_host(configured_hosts: Sequence[str], sockets: Sequence[Listener]) ->
         if address and any(is_listening_at(sock, address) for sock in sockets):
             return host
     addresses = [
-        {"*": "127.0.0.1", "0.0.0.0": "127.0.0.1", "::": "::1"}.get(sock["address"], sock["address"])
+        {"*": "127.0.0.1", "0.0.0.0": "127.0.0.1", "::": "::1"}.get(sock["address"], sock["address"])  # noqa: S104 - compared, not bound
         for sock in sockets
     ]
     # IPv4 first, and a link-local address last: it needs the name of an interface.

@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from ...pipeline.errors import ValidationError
 from .types import Member, State
 
-ANY_ADDRESS = ("0.0.0.0", "0", "::")
+ANY_ADDRESS = ("0.0.0.0", "0", "::")  # noqa: S104 - compared, not bound
 #: what Java calls site-local
 _SITE = [ipaddress.ip_network(item) for item in ("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "fec0::/10")]
 

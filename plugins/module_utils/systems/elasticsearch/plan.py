@@ -20,7 +20,7 @@ from .shards import MOVING
 from .state import NO_VIEW
 from .types import ElasticsearchCluster, Member, NodeView
 
-_ROTATE_PASSWORD = (
+_ROTATION_ADVICE = (
     "If the password in the inventory is new, put the former one into elasticsearch_former_password, and run "
     "steadfast.ha.elasticsearch_rotate -e ha_secrets=password"
 )
@@ -77,7 +77,7 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
             *(stop_errors[rolling_hosts[0]] if rolling_hosts and not starting else []),
             *_check_unsafe_changes(cluster, view, changing),
         ]
-        advice = _ROTATE_PASSWORD if any(": 401 " in error for error in unsafe) else RESTART_ALL
+        advice = _ROTATION_ADVICE if any(": 401 " in error for error in unsafe) else RESTART_ALL
         errors += [*unsafe, *stop_warnings, advice] if unsafe else []
     raise_errors(errors)
 

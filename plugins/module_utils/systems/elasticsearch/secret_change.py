@@ -20,7 +20,7 @@ from .local import Node, choose_host, choose_login
 from .settings import get_transport_port
 from .types import Config
 
-BOOTSTRAP_PASSWORD = "bootstrap.password"
+BOOTSTRAP_PASSWORD = "bootstrap.password"  # noqa: S105 - a name or text, no secret
 
 
 def load_certificates(node: Node, config: Config, texts: Sequence[str]) -> None:

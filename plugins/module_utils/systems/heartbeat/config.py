@@ -18,7 +18,7 @@ from .types import AuthkeysValues, Config, HaCfValues, HeartbeatHost, Params
 #: By these words the role recognises its own files.
 MARK = format_mark("heartbeat")
 #: The directive of ha.cf that may contain a password.
-SECRET_DIRECTIVE = "stonith_host"
+SECRET_DIRECTIVE = "stonith_host"  # noqa: S105 - a name or text, no secret
 
 
 class UnitValues(TypedDict):

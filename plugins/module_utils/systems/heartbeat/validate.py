@@ -174,9 +174,9 @@ def validate_node(run: Run, ask: Ask, config: Config, is_installed: bool) -> Val
 
 
 def _list_files_of_root(config: Config, new: Optional[Configuration]) -> Iterator[str]:
-    """Yield what the daemon runs. The role replaces its own files, so only their directories count."""
+    """Yield what the daemon runs. The directories of the role's own files are checked with its footprint."""
     directory = config["config_dir"]
-    yield from (shutil.which(config["python"]) or "", os.path.dirname(config["zipapp_path"]), directory)
+    yield shutil.which(config["python"]) or ""
     if new is None:
         return
     for group in new.groups:

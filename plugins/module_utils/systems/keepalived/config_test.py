@@ -54,7 +54,7 @@ def run_config_test(run: Run, config: Config, config_id: str) -> list[str]:
         text = re.sub(r"(?m)^([ \t]*script_user) .*$", r"\1 root", text)
     # keepalived does not trust a script below a directory that others can write to, such as /tmp.
     with tempfile.TemporaryDirectory(prefix="steadfast-validate-", dir="/run") as directory:
-        os.chmod(directory, 0o755)
+        os.chmod(directory, 0o755)  # noqa: S103 - new; the checks' user has to enter
         for entry in config["support_files"]:
             if "content" in entry and not os.path.exists(entry["path"][0]) and entry["path"][0] in text:
                 copy = Path(directory, os.path.basename(entry["path"][0]))

@@ -68,10 +68,10 @@ def parse_config(
         current: Optional[Statement] = None
         for token in _TOKEN.findall(line.text):
             # The opening brace may be on the line after its keyword.
-            if token == "{" and stack[-1].block:
+            if token == "{" and stack[-1].block:  # noqa: S105 - a word of the file
                 stack.append(stack[-1].block[-1])
                 current = None
-            elif token == "}" and len(stack) > 1:
+            elif token == "}" and len(stack) > 1:  # noqa: S105 - a word of the file
                 stack.pop()
                 current = None
             elif token in ("{", "}"):

@@ -126,10 +126,9 @@ def validate_node(run: Run, config: Config, is_check_mode: bool, earlier: Option
 
 
 def _check_files_of_root(config: Config, config_id: str) -> list[str]:
-    """The role replaces its own files, so only their directories count."""
+    """The directories of the role's own files are checked with its footprint."""
     conf = config["conf"]
-    paths = [conf["path"], *(entry["path"][0] for entry in config["support_files"] if "content" in entry)]
-    reason = describe_unsafe_files([config["binary"], *map(os.path.dirname, paths)])
+    reason = describe_unsafe_files([config["binary"]])
     reason = reason or describe_unsafe_includes(conf["text"], conf["path"], config_id)
     return [format_refusal("keepalived runs", reason)] if reason else []
 

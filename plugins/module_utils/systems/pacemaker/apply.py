@@ -10,6 +10,7 @@ import os
 import stat
 import time
 
+from ...host.copies import copy_file, copy_tree
 from ...host.deletion import remove_file
 from ...host.files import read_bytes, read_text, write_atomically
 from ...host.ownership import set_owner
@@ -87,13 +88,10 @@ def _make_dated_copies(*paths: str) -> list[str]:
 def _copy_files(source: str, target: str) -> None:
     """Copy a file, or the files of a directory. Pacemaker's user can write beside the CIB, and cp follows links."""
     if not os.path.isdir(source):
-        status = os.stat(source)
-        write_atomically(target, read_bytes(source), status.st_mode & 0o777, status.st_uid, status.st_gid)
+        copy_file(source, target)
         return
     with open_directory(source) as directory:
         status = os.fstat(directory)
-        names = [entry.name for entry in os.scandir(directory) if entry.is_file(follow_symlinks=False)]
     make_directories(target, 0o700)
-    for name in names:
-        write_atomically(f"{target}/{name}", read_bytes(f"{source}/{name}"), 0o600, status.st_uid, status.st_gid)
+    copy_tree(source, target)
     set_owner(target, status.st_uid, status.st_gid, stat.S_IMODE(status.st_mode))

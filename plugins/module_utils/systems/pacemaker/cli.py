@@ -71,7 +71,7 @@ class Cli:
 
     def query_cib(self) -> Element:
         """Return the CIB of the running cluster."""
-        return fromstring(self.check_output("cibadmin", "--query"))
+        return fromstring(self.check_output("cibadmin", "--query"))  # noqa: S314 - Pacemaker's own XML
 
     def read_status(self) -> Status:
         """Return the status of the running cluster."""
@@ -171,7 +171,7 @@ def read_cib_from_disk(layout: Layout) -> Optional[Element]:
     )
     for path in (get_cib_path(layout), *backups):
         with contextlib.suppress(OSError, ParseError):
-            return fromstring(read_text(path))
+            return fromstring(read_text(path))  # noqa: S314 - Pacemaker's own XML
     return None
 
 

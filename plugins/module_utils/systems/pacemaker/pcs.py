@@ -14,7 +14,7 @@ from .layout import get_pcs_tokens_path
 from .types import Config
 
 #: the reason if ``pacemaker_hacluster_password`` has changed
-NEW_PASSWORD = "the password of {user} changes"
+NEW_PASSWORD = "the password of {user} changes"  # noqa: S105 - a name or text, no secret
 
 
 def read_password_hash(user: str) -> str:

@@ -178,7 +178,7 @@ class Move(TypedDict):
 def parse_tool_output(program: str, output: str) -> Element:
     """Return the XML that a tool has printed after any warnings. Raises ValidationError."""
     try:
-        return fromstring(output[output.index("<") :])
+        return fromstring(output[output.index("<") :])  # noqa: S314 - from Pacemaker's own tool
     except (ParseError, ValueError) as error:
         raise ValidationError(f"the output of {program} is not XML: {error}") from None
 

@@ -129,7 +129,7 @@ class Config:
     def bind_addresses(self) -> list[str]:
         """The addresses that the server listens on."""
         # A leading '-' means that the server also starts if the node lacks the address.
-        wildcards = {"*": "0.0.0.0", "::*": "::"}
+        wildcards = {"*": "0.0.0.0", "::*": "::"}  # noqa: S104 - compared, not bound
         addresses = [word.lstrip("-") for word in self.get("bind", "* -::*").split()]
         return [wildcards.get(address, address) for address in addresses]
 

@@ -18,7 +18,7 @@ from .types import RedisCluster
 
 #: The second phase of a rotation. All instances accept the new password, so replicas can begin to use it.
 SWITCH = "switch"
-NO_PASSWORD = "There is no password: whoever reaches a port has all rights. See redis_cluster_password_enabled"
+NO_PASSWORD = "There is no password: whoever reaches a port has all rights. See redis_cluster_password_enabled"  # noqa: S105 - a name or text, no secret
 ADVISE_REVOKE = "When all clients have the new one, run steadfast.ha.redis_cluster_rotate -e ha_revoke=yes"
 
 

@@ -294,7 +294,7 @@ def _plan_backup_of_values(starts: StartPlan, holder: DataHolder, source: DataHo
     """
     starts.backed_up.add(holder.name)
     starts.overwritten.add(holder.name)
-    action = f"replace the values of {holder.keys} keys, keep a copy"
+    action = f"replace the values of {holder.keys} keys, keep a copy"  # noqa: S608 - a message, not SQL
     reason = f"it copies {source.name}, and it is unknown whose values are newer"
     if _is_rollback(holder, source):
         reason = f"the rollback goes back to the snapshot of {source.name}"

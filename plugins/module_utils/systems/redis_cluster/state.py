@@ -233,7 +233,7 @@ def _compare_with_files(client: Client, local: LocalInstance) -> tuple[list[str]
 def _write_as_client(local: LocalInstance, credentials: Credentials, tls_port: int) -> None:
     """Write to a standalone instance by the network. Raises CommandError, Unreachable."""
     config = local.started.config
-    host = next((address for address in config.bind_addresses if address not in ("0.0.0.0", "::")), "127.0.0.1")
+    host = next((address for address in config.bind_addresses if address not in ("0.0.0.0", "::")), "127.0.0.1")  # noqa: S104 - compared, not bound
     if tls_port:
         credentials = replace(local.read_peer_credentials(), uses_tls=True)
     with Client(host, tls_port or int(config.get("port")), credentials) as client:

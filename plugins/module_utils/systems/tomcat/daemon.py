@@ -39,7 +39,7 @@ def try_start(
     Only root may be able to write the directory of ``log``.
     """
     with open(log, "ab") as output:
-        process = subprocess.Popen(
+        process = subprocess.Popen(  # noqa: S603 - the callers check its files, or drop root
             command,
             stdin=subprocess.DEVNULL,
             stdout=output,

@@ -69,7 +69,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         Effect.REJOIN: reconnect,
     }
     peer_bounds = {**bounds, Effect.SILENCE: Bound(peer_timeout_ms + _TAKEOVER_MS, peer_wait)}
-    is_fixed = page["address"] not in ("", "*", "0.0.0.0", "::", "_default_")
+    is_fixed = page["address"] not in ("", "*", "0.0.0.0", "::", "_default_")  # noqa: S104 - compared, not bound
     address = query.vip or (
         page["address"] if is_fixed else (vips[balancer_host] or [_find_own_address(query.states[balancer_host])])[0]
     )

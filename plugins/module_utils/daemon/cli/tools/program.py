@@ -84,4 +84,4 @@ def _is_service(call: Call) -> bool:
 
 
 def _run_systemctl(verb: str) -> int:
-    return subprocess.run(["systemctl", verb, "heartbeat.service"], check=False).returncode
+    return subprocess.run(["systemctl", verb, "heartbeat.service"], check=False).returncode  # noqa: S603, S607 - from the caller's PATH

@@ -76,7 +76,7 @@ def _is_running(resource: Resource, agent_paths: AgentPaths) -> bool:
     try:
         agent = agent_paths.find_agent(resource)
         task = agent_paths.build_task(agent, "status", 0)
-        process = subprocess.run(
+        process = subprocess.run(  # noqa: S603 - root's configuration names it
             task.argv, env=dict(task.env), timeout=task.timeout_s, capture_output=True, check=False
         )
     except (AgentNotFoundError, subprocess.TimeoutExpired):

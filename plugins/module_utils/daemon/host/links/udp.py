@@ -323,7 +323,7 @@ class Links:
             return udp
 
         def bind(udp: socket.socket) -> None:
-            udp.bind((group or ("::" if family == socket.AF_INET6 else "0.0.0.0"), port))
+            udp.bind((group or ("::" if family == socket.AF_INET6 else "0.0.0.0"), port))  # noqa: S104 - broadcasts arrive only there
             if isinstance(medium, Mcast):
                 _join_multicast_group(udp, family, medium)
 

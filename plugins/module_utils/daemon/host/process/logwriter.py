@@ -159,7 +159,7 @@ def _process_records(source: socket.socket, writer: LogWriter) -> None:
         if not record:
             return
         if record[:1] == CONFIGURE:
-            settings: tuple[Logging, int] = pickle.loads(record[1:])
+            settings: tuple[Logging, int] = pickle.loads(record[1:])  # noqa: S301 - from our own process
             writer.configure(*settings)
         else:
             writer.write(record[0] - 48, record[1:].decode("utf-8", "replace"))

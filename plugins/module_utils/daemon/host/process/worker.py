@@ -89,7 +89,7 @@ def extract_frames(buffer: bytearray) -> list[Any]:
         (length,) = _HEADER.unpack_from(buffer)
         if len(buffer) < _HEADER.size + length:
             break
-        objects.append(pickle.loads(bytes(buffer[_HEADER.size : _HEADER.size + length])))
+        objects.append(pickle.loads(bytes(buffer[_HEADER.size : _HEADER.size + length])))  # noqa: S301 - from our own process
         del buffer[: _HEADER.size + length]
     return objects
 
@@ -178,7 +178,7 @@ class Worker:
                 stdin = _create_memory_file(task.stdin)
             if task.user is not None:
                 identity = _look_up_user(task.user)
-            process = subprocess.Popen(
+            process = subprocess.Popen(  # noqa: S603 - root's configuration names it
                 task.argv,
                 stdin=stdin,
                 stdout=subprocess.PIPE if task.timeout_s else subprocess.DEVNULL,
@@ -270,7 +270,7 @@ def _kill_group(pid: int, signal_number: int) -> None:
 
 def _run_timeout_command(task: Task) -> None:
     try:
-        subprocess.Popen(
+        subprocess.Popen(  # noqa: S603 - root's configuration names it
             task.on_timeout,
             stdin=subprocess.DEVNULL,
             stdout=subprocess.DEVNULL,

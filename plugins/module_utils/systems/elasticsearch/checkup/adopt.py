@@ -37,7 +37,7 @@ _DECLARED = (
 )
 #: These have no effect on a cluster that exists, from version 7 on.
 _DROPPED = ("cluster.initial_master_nodes", "discovery.zen.minimum_master_nodes")
-_SECRET = r"[\w.-]*(?:password|passphrase|secret|token|_key|[Aa]uthorization)"
+_SECRET = r"[\w.-]*(?:password|passphrase|secret|token|_key|[Aa]uthorization)"  # noqa: S105 - a pattern
 
 
 def adopt_cluster(cluster: Cluster, exports: Mapping[str, Export]) -> Adoption:

@@ -25,7 +25,7 @@ from ..routers import Router, get_location
 from ..rules import check_agreement
 from .read import NOTIFY_KEYWORDS, Details
 
-_PASSWORD = r'auth_pass[ \t]+(?:"([^"\n]*)"|([^\s}]+))'
+_PASSWORD = r'auth_pass[ \t]+(?:"([^"\n]*)"|([^\s}]+))'  # noqa: S105 - a pattern
 #: keywords of an instance for which the role's template writes lines of its own
 _DECLARED = (
     *("state", "interface", "virtual_router_id", "version", "priority", "advert_int", "nopreempt", "native_ipv6"),

@@ -14,9 +14,8 @@ from ....checkup.node import Node
 from ....checkup.rule import FoundCluster
 from ....checkup.types import Member
 from ....host import systemd
-from ....host.accounts import ROOT
 from ....host.files import read_text
-from ....host.process_table import Process, read_program
+from ....host.process_table import Process, describe_stopped_unit, read_program
 from ....host.scripts import find_missing_interpreter
 from ....host.trust import describe_unsafe_files, find_unsafe_part
 from ....pipeline.clients import list_web_sockets
@@ -54,7 +53,7 @@ def read_members(node: Node) -> list[Member[Details]]:
     """Return each running keepalived; or the one that is installed and has a configuration."""
     processes = node.find_root_processes("keepalived")
     if not processes and shutil.which("keepalived"):
-        processes = [Process(0, 0, "keepalived", [], "keepalived.service", is_in_container=False, account=ROOT)]
+        processes = [describe_stopped_unit("keepalived.service")]
     members = [_read_member(node, process) for process in processes]
     for member in members if len(members) > 1 else ():
         member.instance = member.files[0]

@@ -66,7 +66,7 @@ def parse_metadata(name: str, output: str) -> Agent:
     """Parse the output of ``crm_resource --show-metadata``. Raises ValidationError."""
     end_tag = "</resource-agent>"
     try:
-        root = fromstring(output[output.find("<resource-agent") : output.rfind(end_tag) + len(end_tag)])
+        root = fromstring(output[output.find("<resource-agent") : output.rfind(end_tag) + len(end_tag)])  # noqa: S314 - from Pacemaker's own tool
     except ParseError as error:
         raise ValidationError(f"cannot read the metadata of the agent {name}: {error}") from None
     parameters = {element.get("name", ""): _parse_parameter(element) for element in root.iter("parameter")}

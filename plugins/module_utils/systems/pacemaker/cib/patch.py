@@ -98,7 +98,7 @@ class CibPatcher:
             kept_secrets={owner: list(names) for owner, names in merged.kept_secrets.items()},
             moves=moves,
             checked_agents=sorted(self.agents),
-            patch=to_text(describe.hide_secrets(fromstring(patch), hidden)) if patch else "",
+            patch=to_text(describe.hide_secrets(fromstring(patch), hidden)) if patch else "",  # noqa: S314 - from Pacemaker's own tool
             diffs=_format_diffs(live, merged, moves, hidden) if merged.changes else [],
             attempts=0,
             not_started=[],

@@ -95,7 +95,7 @@ def _find_unsafe_paths(former: FoundInstance) -> Iterator[str]:
 
 def list_unit_settings(paths: Collection[str]) -> list[str]:
     """Return the lines without which the role's unit would hide one of these paths from the server."""
-    hidden = {"ProtectHome=false": ("/home/", "/root/"), "PrivateTmp=false": ("/tmp/", "/var/tmp/")}
+    hidden = {"ProtectHome=false": ("/home/", "/root/"), "PrivateTmp=false": ("/tmp/", "/var/tmp/")}  # noqa: S108 - only compared
     return [line for line, parents in hidden.items() if any(f"{path}/".startswith(parents) for path in paths)]
 
 

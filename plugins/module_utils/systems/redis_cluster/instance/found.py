@@ -312,7 +312,7 @@ def _inspect_process(node: Node, process: Process, command: Sequence[str]) -> Op
 
     def describe(config: Config) -> FoundInstance:
         port = _get_port(config) if _get_port(config) in ports else min(ports)
-        wildcards = {"*": "127.0.0.1", "0.0.0.0": "127.0.0.1", "::": "::1"}
+        wildcards = {"*": "127.0.0.1", "0.0.0.0": "127.0.0.1", "::": "::1"}  # noqa: S104 - compared, not bound
         addresses = [wildcards.get(entry["address"], entry["address"]) for entry in sockets if entry["port"] == port]
         address = min(addresses, key=lambda address: address not in wildcards.values())
         return FoundInstance(

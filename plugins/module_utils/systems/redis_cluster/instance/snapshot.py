@@ -39,7 +39,7 @@ class LoadError(TransferError):
 
 def get_scratch_dir() -> str:
     """Return where copies of the data are made. /tmp may be in memory."""
-    return os.environ.get("TMPDIR", "/var/tmp")  # noqa: S108 (the callers create names of their own there)
+    return os.environ.get("TMPDIR", "/var/tmp")  # noqa: S108 - for mkstemp and mkdtemp
 
 
 @contextlib.contextmanager
@@ -69,7 +69,7 @@ def run_server(
     write_atomically(f"{directory}/test.conf", config.encode("utf-8", "surrogateescape"), 0o600)
     give_tree(directory, account.uid)
     # The program may be the account's own, so it gets neither root's environment nor its terminal.
-    with subprocess.Popen(  # noqa: S603 (no shell, and see check_program)
+    with subprocess.Popen(  # noqa: S603 - see check_program
         [binary, f"{directory}/test.conf", *options],
         stdin=subprocess.DEVNULL,
         stdout=log,

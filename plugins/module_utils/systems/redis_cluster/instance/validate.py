@@ -248,7 +248,7 @@ def _inspect_member_restart(
     with local.connect() as client:
         lines = parse_nodes(client.call("CLUSTER", "NODES"))
     myself, validation = next(line for line in lines if line.is_myself), result.validation
-    if address in desired.bind_addresses and {address, "0.0.0.0", "::"}.isdisjoint(local.started.config.bind_addresses):
+    if address in desired.bind_addresses and {address, "0.0.0.0", "::"}.isdisjoint(local.started.config.bind_addresses):  # noqa: S104 - compared, not bound
         if _try_bind(myself.host, 0) == errno.EADDRNOTAVAIL:
             validation["action"], validation["reasons"] = "start", [f"its address {myself.host} is gone"]
             return

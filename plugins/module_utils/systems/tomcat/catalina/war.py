@@ -64,7 +64,7 @@ def _read_xml(archive: zipfile.ZipFile, name: str, tag: str) -> ElementTree.Elem
     if archive.getinfo(name).file_size > MAX_DESCRIPTOR:
         raise ValueError(f"{name} has {archive.getinfo(name).file_size} bytes, which is too large for a descriptor")
     try:
-        root = ElementTree.fromstring(archive.read(name))
+        root = ElementTree.fromstring(archive.read(name))  # noqa: S314 - bounded size; expat loads no external entity
     except ElementTree.ParseError as error:
         raise ValueError(f"{name} is not well-formed: {error}") from None
     if root.tag.rpartition("}")[2] != tag:

@@ -40,13 +40,13 @@ _DEFAULTS_OF_MOD_JK = {
     },
     "lb": {"recover_time": "60", "error_escalation_time": "30", "max_reply_timeouts": "0"},
 }
-_SECRET_ATTRIBUTE = (
+_HIDDEN_ATTRIBUTE = (
     r"""(?i)(?:secret|pass|password|pwd?|token|key|credentials?|shutdown)\s*=\s*(["'])(?!SHUTDOWN\1)((?:(?!\1).)+)"""
 )
 #: No name tells whether an application takes the value of an <Environment> or a <Parameter> for a secret.
 _APPLICATION_VALUE = r"""\b(?:value|connectionProperties)\s*=\s*(["'])(?!(?:.{0,3}|true|false)\1)((?:(?!\1)[\s\S])+)"""
 _PUBLIC_OPTION = re.compile(r"-X|--|-D(javax?|jdk|sun|com\.sun|file|user|org\.apache)\.")
-_SECRET_DIRECTIVE = r"(?im)^[\s#]*(?:SetEnv|JkEnvVar|RequestHeader[ \t]+\w+)[ \t]+\S*(?:auth|key|token)\S*[ \t]+(.+)"
+_HIDDEN_DIRECTIVE = r"(?im)^[\s#]*(?:SetEnv|JkEnvVar|RequestHeader[ \t]+\w+)[ \t]+\S*(?:auth|key|token)\S*[ \t]+(.+)"
 _PUBLIC_ENVIRONMENT = re.compile(r"JAVA_HOME|JRE_HOME|HOSTNAME|LANG|LC_\w+|TZ|LD_LIBRARY_PATH")
 _MEMBERSHIP_CONTEXT = '<Context path="/.steadfast" docBase="${catalina.base}/conf/membership">'
 _STATUS_SITE = """
@@ -305,7 +305,7 @@ def _convert_server_xml(adoption: Adoption, tomcat: _Tomcat) -> str:
         )
 
     template = edit_tags(
-        _to_template(adoption, text, _SECRET_ATTRIBUTE, _APPLICATION_VALUE), "Connector", edit_connector
+        _to_template(adoption, text, _HIDDEN_ATTRIBUTE, _APPLICATION_VALUE), "Connector", edit_connector
     )
     receiver = f'address="{"".join(tomcat.details["receiver"][:1])}"'
     template = edit_tags(
@@ -355,7 +355,7 @@ def _declare_apache(adoption: Adoption, host: str, export: ApacheExport) -> dict
             continue
         if os.path.relpath(directory, export["config_dir"]) in ("sites-available", "conf.d") and path.endswith(".conf"):
             name = re.sub(r"[^A-Za-z0-9.-]", "-", file_name.removesuffix(".conf"))
-            templates[name] = _to_template(adoption, text, _SECRET_DIRECTIVE)
+            templates[name] = _to_template(adoption, text, _HIDDEN_DIRECTIVE)
             sites.append(
                 {
                     "name": name,
@@ -372,7 +372,7 @@ def _declare_apache(adoption: Adoption, host: str, export: ApacheExport) -> dict
         "mount" in directives for directives in export["workers"].values()
     ):
         raise ValidationError(f"{host}: the role would lose mounts. Move them into the file of a <VirtualHost> first")
-    conf = _to_template(adoption, export["files"][export["conf_file"]], _SECRET_DIRECTIVE)
+    conf = _to_template(adoption, export["files"][export["conf_file"]], _HIDDEN_DIRECTIVE)
     conf = re.sub(r"(?im)^([ \t]*JkWorkersFile)[ \t].*", r"\1 {{ computed.workers_file }}", conf)
     for name in (name for name in PACKAGED_WORKERS if name not in export["listed"]):
         conf, count = re.subn(rf"(?im)^([ \t]*)(JkMount[ \t]+{name})$", r"\1# \2", conf)

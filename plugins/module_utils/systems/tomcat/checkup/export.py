@@ -131,11 +131,7 @@ def read_export(node: Node, member: Member[Details]) -> Export:
             return {"apache": export_apache(apache)}
     for tomcat in find_tomcats(node):
         if tomcat.pid == member.pid:
-            export = node.examine(tomcat.subject, functools.partial(export_tomcat, node, tomcat))
-            if export is None:
-                node.unread_servers.discard(tomcat.pid)  # It was read, and only cannot be adopted.
-                raise HostError(node.not_checked[tomcat.pid])
-            return {"tomcat": export}
+            return {"tomcat": node.examine_or_raise(tomcat.subject, functools.partial(export_tomcat, node, tomcat))}
     raise HostError(f"{member.program} has ended meanwhile")
 
 

@@ -14,9 +14,10 @@ import zipfile
 from dataclasses import replace
 from typing import Optional, TypedDict
 
+from ....checkup.grouping import limit_keys
 from ....checkup.node import Node, resolve_name
 from ....checkup.types import Member
-from ....host.accounts import Account, acting_as
+from ....host.accounts import acting_as
 from ....host.files import hash_file
 from ....host.includes import describe_unsafe_config
 from ....host.listeners import is_listening_at
@@ -112,7 +113,7 @@ def read_members(node: Node) -> list[Member[Details]]:
             members.append(member)
     if apache and (member := node.examine(apache.subject, functools.partial(describe_apache, node, apache))):
         if not node.is_started_by_root(apache.subject):
-            member.keys = _confine_keys(member.keys, apache.account)
+            member.keys = limit_keys(member.keys, apache.account.name, is_proven=False)
         members.append(member)
     return members
 
@@ -121,13 +122,8 @@ def _describe_as_account(node: Node, tomcat: FoundTomcat) -> Member[Details]:
     with acting_as(tomcat.account):
         member = describe_tomcat(node, tomcat)
     if not tomcat.is_started_by_root:
-        member.keys = [*_list_proven_keys(node, tomcat), *_confine_keys(member.keys, tomcat.account)]
+        member.keys = [*_list_proven_keys(node, tomcat), *limit_keys(member.keys, tomcat.account.name, is_proven=False)]
     return member
-
-
-def _confine_keys(keys: list[str], account: Account) -> list[str]:
-    """What the files of a user say joins only members of that user. Otherwise any user could join a cluster."""
-    return [f"{key} of {account.name}" for key in keys]
 
 
 def _list_proven_keys(node: Node, tomcat: FoundTomcat) -> list[str]:

@@ -11,12 +11,12 @@ import html
 import os
 import re
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from functools import cached_property
 
 from ....checkup.node import Node
 from ....host import systemd
-from ....host.accounts import ROOT, Account, acting_as, find_account
+from ....host.accounts import ROOT, Account, acting_as, find_unit_account
 from ....host.files import read_text
 from ....host.peers import is_unit_process
 from ....host.process import HostError
@@ -234,11 +234,9 @@ def _find_stopped(node: Node, *, has_running: bool) -> list[FoundTomcat]:
         variables.update({key: assignment.value for key, assignment in in_file.items()})
         home = variables.get("CATALINA_HOME", "")
         if base := variables.get("CATALINA_BASE", home):
-            tomcat = FoundTomcat(os.path.realpath(base), home, name, 0, parser.get_java_options(in_file).split())
-            with contextlib.suppress(KeyError):  # A user that does not exist controls no file.
-                user = unit.get("User") or "0"
-                tomcat = replace(tomcat, account=find_account(int(user) if user.isdecimal() else user))
-            tomcats.append(tomcat)
+            options = parser.get_java_options(in_file).split()
+            account = find_unit_account(unit.get("User", ""))
+            tomcats.append(FoundTomcat(os.path.realpath(base), home, name, 0, options, account=account))
     return tomcats
 
 

@@ -19,7 +19,7 @@ _WARNING_DAYS = 14
 
 def _run_openssl(pem: str, *arguments: str) -> str:
     command = ["openssl", "x509", "-noout", *arguments]
-    return subprocess.run(command, input=pem, capture_output=True, text=True, check=False).stdout
+    return subprocess.run(command, input=pem, capture_output=True, text=True, check=False).stdout  # noqa: S603 - no shell; our own arguments
 
 
 def _expires_within(pem: str, days: int) -> bool:
