@@ -308,3 +308,57 @@ releases:
         name: drill_pending
         namespace: null
     release_date: '2026-12-31'
+  2.0.0:
+    changes:
+      breaking_changes:
+      - A Redis or Elasticsearch that a user has started by hand gets the password
+        of the inventory only if ``redis_cluster_service_user`` or ``elasticsearch_service_user``
+        names that user.
+      - A new cluster of Redis, Elasticsearch or Tomcat gets nftables, and rules for
+        the ports that only members need. ``node_manage_firewall=false`` turns that
+        off. A cluster that exists keeps what it has.
+      - A role refuses a change if root would run or load a file that another user
+        can change, such as an included file of Apache or a script of heartbeat. Give
+        the path that it names to root.
+      - role redis_cluster - backup and restore need room for the snapshots of a node
+        in ``/var/tmp``.
+      release_summary: Not released yet. Safe to run as root on a machine that others
+        use.
+      security_fixes:
+      - A directory variable could name a shared directory, which then got another
+        owner and mode, or was emptied.
+      - checkup - a local user could make it hang or fill the memory, with a pipe
+        or a device in place of a file. Reads and time are bounded now.
+      - checkup, adopt - a local user could become root with a process that had the
+        name of Apache, and could append text to any file with one that had the name
+        of corosync. Root now runs a file, or hands it to a program, only if no other
+        user can change it.
+      - checkup, adopt, verify - a local user's fake server got the password of Redis
+        or Elasticsearch. It could also hide a real server, or join its cluster.
+      - heartbeat daemon - the log and the metrics file followed the links of other
+        accounts.
+      - role drill - a local user could prepare the directory of the probes in ``/var/tmp``.
+        Root now uses ``/var/lib/steadfast-drill``.
+      - role elasticsearch - root ran the keystore and plugin tools of a home that
+        the service account could change, also with ``--check``.
+      - role keepalived - a local user could forge the state of keepalived with a
+        file in ``/tmp``.
+      - role redis_cluster - the account of Redis could become the owner of any file.
+        In all roles, root now uses descriptors or the account's own rights in the
+        directories of service accounts.
+      - role tomcat, uninstall - a deployment and the uninstall emptied a file system
+        that was mounted below. The plan now refuses, and names the mount point.
+      - roles redis_cluster, elasticsearch, tomcat - whoever reached the Redis bus
+        could take all slots and get the password. A new cluster now has the bus,
+        Elasticsearch's transport, Tomcat's receiver and AJP closed to other hosts.
+        Plan and check-up report each port that needs no login.
+      - uninstall - purged a package that another application used, with its configuration
+        and data.
+    fragments:
+    - 2.0.0-security.yml
+    plugins:
+      filter:
+      - description: List further addresses that the packets of a node come from.
+        name: node_other_sources
+        namespace: null
+    release_date: '2027-01-01'

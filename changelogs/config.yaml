@@ -30,6 +30,6 @@ sections:
   - [breaking_changes, Breaking changes]
   - [deprecated_features, Deprecated features]
   - [removed_features, Removed features]
-  - [security_fixes, Security fixes]
+  - [security_fixes, Security Fixes]
   - [bugfixes, Bugfixes]
   - [known_issues, Known issues]

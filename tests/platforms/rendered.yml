@@ -8,16 +8,16 @@
 # `version` is what the distribution ships. For heartbeat it is that of our daemon, for Elasticsearch the major version
 # that the test asks for. "(source)" and "(archive)": the role has no package there, and the test sets the variable for it.
 # roles/*/vars name the sources. Without a source: keepalived on Ubuntu and EL 10, Tomcat on Ubuntu, Redis on Ubuntu 24.04.
-- {system: heartbeat, distribution: Debian 12, version: "1.0"}
-- {system: heartbeat, distribution: Debian 13, version: "1.0"}
-- {system: heartbeat, distribution: Ubuntu 22.04, version: "1.0"}
-- {system: heartbeat, distribution: Ubuntu 24.04, version: "1.0"}
-- {system: heartbeat, distribution: RHEL 9, version: "1.0"}
-- {system: heartbeat, distribution: Rocky 9, version: "1.0"}
-- {system: heartbeat, distribution: Alma 9, version: "1.0"}
-- {system: heartbeat, distribution: RHEL 10, version: "1.0"}
-- {system: heartbeat, distribution: Rocky 10, version: "1.0"}
-- {system: heartbeat, distribution: Alma 10, version: "1.0"}
+- {system: heartbeat, distribution: Debian 12, version: "2.0"}
+- {system: heartbeat, distribution: Debian 13, version: "2.0"}
+- {system: heartbeat, distribution: Ubuntu 22.04, version: "2.0"}
+- {system: heartbeat, distribution: Ubuntu 24.04, version: "2.0"}
+- {system: heartbeat, distribution: RHEL 9, version: "2.0"}
+- {system: heartbeat, distribution: Rocky 9, version: "2.0"}
+- {system: heartbeat, distribution: Alma 9, version: "2.0"}
+- {system: heartbeat, distribution: RHEL 10, version: "2.0"}
+- {system: heartbeat, distribution: Rocky 10, version: "2.0"}
+- {system: heartbeat, distribution: Alma 10, version: "2.0"}
 - {system: keepalived, distribution: Debian 12, version: "2.2"}
 - {system: keepalived, distribution: Debian 13, version: "2.3"}
 - {system: keepalived, distribution: Ubuntu 22.04, version: "2.2"}
