@@ -1,0 +1,40 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A port without a login is a finding, unless the firewall keeps strangers out."""
+
+from __future__ import annotations
+
+from types import SimpleNamespace
+
+import pytest
+from checkup_world import build_cluster
+from module_utils.checkup.exposure import judge_exposures
+from module_utils.checkup.rule import Evidence, NotChecked
+from module_utils.checkup.systems import CHECKUPS
+from module_utils.checkup.types import Member
+from module_utils.systems.redis_cluster.exposure import list_running_exposures
+from module_utils.systems.redis_cluster.parser import Config
+
+RULESET = "table inet mine {\n\tchain input {\n\t\ttype filter hook input priority 0;\n\t\t%s\n\t}\n}\n"
+
+
+@pytest.mark.parametrize(
+    ("settings", "firewall_rule", "outcomes"),
+    [
+        ({}, "", [Evidence]),
+        ({}, "tcp dport 17000 drop", []),
+        ({}, "ip saddr != 192.0.2.0/24 drop", [Evidence]),
+        ({"bind": "192.0.2.11 127.0.0.1"}, "ip saddr != 192.0.2.0/24 drop", []),
+        ({}, "tcp dport @private drop", [NotChecked]),
+        ({"bind": "127.0.0.1 -::1"}, "", []),
+        ({"tls-cluster": "yes"}, "", []),
+    ],
+)
+def test_the_bus_of_redis(settings: dict[str, str], firewall_rule: str, outcomes: list[type]) -> None:
+    config = Config().extend({"port": "7000", "cluster-enabled": "yes", **settings})
+    member = Member({}, [], host="db1", exposures=list_running_exposures(config, [], "8.0.2"))
+    node = SimpleNamespace(listeners=[], run=lambda _command: (0, RULESET % firewall_rule, ""))
+    cluster = build_cluster("redis_cluster", [member])
+    cluster.machines["db1"]["exposures"] = judge_exposures(node, [member])
+    (rule,) = (rule for rule in CHECKUPS["redis_cluster"].rules if rule.name == "bus-open")
+    assert list(map(type, rule.check(cluster))) == outcomes
