@@ -99,12 +99,16 @@ def find_unneeded(packages: Packages, candidates: Collection[str]) -> list[str]:
     return sorted(going)
 
 
-def list_files(run: Run, package: str) -> list[str]:
-    """Return the paths that a package has installed."""
+def list_files(run: Run, names: Collection[str]) -> dict[str, list[str]]:
+    """Return package -> the paths that it has installed."""
+    command = ["dpkg-query", "--show", "--showformat=${Package}\n${db-fsys:Files}\n"]
     if detect_os_family() == "RedHat":
-        return run(["rpm", "--query", "--list", package])[1].splitlines()
-    output = run(["dpkg-query", "--show", "--showformat=${db-fsys:Files}", package])[1]
-    return [line.strip() for line in output.splitlines()]
+        command = ["rpm", "--query", "--queryformat=%{NAME}\n[ %{FILENAMES}\n]"]
+    output = run_checked(run, [*command, *names]) if names else ""
+    files: dict[str, list[str]] = {name: [] for name in names}
+    for name, lines in re.findall(r"(?m)^(\S+)\n((?: .*\n?)*)", output):
+        files.setdefault(name, []).extend(line.strip() for line in lines.splitlines())
+    return files
 
 
 def list_edited(run: Run, names: Collection[str]) -> list[str]:

@@ -196,8 +196,7 @@ class Uninstall:
         edited = [path for path in packages.list_edited(self.run, candidates) if path not in of_role]
         protected = [*data, *self._list_used_package_data()]
         reasons = {}
-        for name in sorted(candidates):
-            files = packages.list_files(self.run, name)
+        for name, files in packages.list_files(self.run, sorted(candidates)).items():
             script = packages.read_removal_script(self.run, name)
             at_risk = [path for path in protected if packages.may_delete(script, path)]
             at_risk += [path for path in edited if path in files]

@@ -304,8 +304,8 @@ def test_a_package_stays_if_something_else_uses_it(machine: Machine, monkeypatch
     wanted = {"enabled": "db.service", "other unit": "shop.service"}.get(use, "none.service")
     machine.write({f"multi-user.target.wants/{wanted}": ""})
     answers = {
-        "${Package}": "db\t\t\t\tinstall installed",
-        "db-fsys": f" {root}/db.service\n {root}/db.conf\n {root}/server",
+        "${Provides}": "db\t\t\t\tinstall installed",
+        "db-fsys": f"db\n {root}/db.service\n {root}/db.conf\n {root}/server",
         "Conffiles": f" {root}/db.conf d41d8cd98f00b204e9800998ecf8427e",
         "postrm": f"rm -rf {root}/cache" if use == "mount" else f"rm -rf {root}/lib",
         "FragmentPath": (
