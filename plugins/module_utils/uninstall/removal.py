@@ -125,7 +125,9 @@ class Uninstall:
         shared = {directory.path: directory.foreign for directory in directories if directory.foreign}
         usage = Usage()
         if footprint.packages or footprint.users:
-            usage = read_usage(self.run, [*units, *footprint.package_units], self.list_staying_units())
+            usage = read_usage(
+                self.run, [*units, *footprint.package_units], self.list_staying_units(), footprint.idle_units
+            )
         going, staying, reasons = self._split_packages([*kept_data, *backups, *shared], usage)
         keeps_accounts = bool(kept_data or backups or shared or staying or self._list_used_package_data())
         users = set() if keeps_accounts else set(footprint.users).intersection(record.new_users)

@@ -33,6 +33,8 @@ class Footprint:
     shared_paths: Sequence[str] = ()
     #: Units that a dependency starts by itself. They do not keep their packages, and stop with them.
     package_units: Sequence[str] = ()
+    #: Units that a dependency enables by itself. They keep their packages only while they have a process.
+    idle_units: Sequence[str] = ()
     #: VIPs, which a crashed daemon leaves behind
     addresses: Sequence[str] = ()
     #: Files, and directories with all their content. Their new parents go if they are empty.

@@ -46,7 +46,7 @@ class Usage:
         return ""
 
 
-def read_usage(run: Run, units: Sequence[str], staying_units: Sequence[str]) -> Usage:
+def read_usage(run: Run, units: Sequence[str], staying_units: Sequence[str], idle_units: Sequence[str]) -> Usage:
     """Return what is in use outside of ``units``. Those that stay count, but not with what they have loaded."""
     usage = Usage()
     patterns = [*units, *(f"{unit}.service" for unit in units)]
@@ -58,7 +58,7 @@ def read_usage(run: Run, units: Sequence[str], staying_units: Sequence[str]) -> 
         link = shutil.which(os.path.basename(process.name), path=PATH) or ""
         usage.add_files([link, *_list_open_files(process.pid)], process.unit or "a process")
     for name, unit in _read_wanted_units(run).items():
-        if name in staying_units or not is_named(name, patterns):
+        if name in staying_units or not is_named(name, [*patterns, *idle_units]):
             programs = re.findall(r"/[^\s;:'\"]+", unit.get("ExecStart", ""))
             usage.add_files([unit.get("FragmentPath", ""), unit.get("SourcePath", ""), *programs], name)
             usage.users.add(unit.get("User", ""))

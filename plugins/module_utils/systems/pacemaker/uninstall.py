@@ -52,6 +52,8 @@ def describe_footprint(_variables: object, params: Params, _config: Optional[Con
         last_units=[*(services[name] for name in ("qdevice", "corosync", "pcsd")), "pcsd-ruby.service"],
         # of cluster-glue
         package_units=["logd.service"],
+        # of the fence agent for multipath
+        idle_units=["multipathd*"],
         addresses=[address for address in params["expected_resources"].values() if address],
         paths=[
             *files,
