@@ -12,6 +12,8 @@ from typing import Any
 from unittest import mock
 
 import pytest
+from module_utils.host.accounts import ROOT
+from module_utils.host.paths import open_regular_file
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.redis_cluster.instance.change import save_snapshot
 from module_utils.systems.redis_cluster.instance.data import read_stopped_data
@@ -51,6 +53,7 @@ def test_an_instance_without_persistence_restarts_from_its_snapshot(servers: Any
     servers.ask(address, "SET", "key", "value")
     files = mock.Mock(config=servers.read_config(address))
     local = mock.Mock(connect=lambda: servers.client(address), started=files, written=files, port=7000)
+    local.configure_mock(account=ROOT, open_file=open_regular_file)
     save_snapshot(local, str(servers.keep_dir))
     servers.kill(address)
     servers.start(address, more=standalone)
