@@ -79,6 +79,9 @@ def _parse_line(line: str) -> NodeLine:
         # host:port@busport[,hostname[,key=value...]]; the host may be an IPv6 address, or empty while unknown.
         host, _colon, ports = address.split(",", 1)[0].rpartition(":")
         port, _at, bus = ports.partition("@")
+        # The nodes.conf of Redis 8 has the port without TLS, also if that is off.
+        if port == "0" and (tls_port := re.search(r",tls-port=(\d+)", address)):
+            port = tls_port[1]
         slots, _bracket, marks = " ".join(rest).partition("[")
         return NodeLine(
             id=node_id,

@@ -14,6 +14,7 @@ from module_utils.host.accounts import ROOT
 from module_utils.systems.redis_cluster.acl import hash_password
 from module_utils.systems.redis_cluster.checkup import read
 from module_utils.systems.redis_cluster.parser import parse_config
+from module_utils.systems.redis_cluster.replies import parse_nodes
 
 
 def test_disabled_instances_of_a_template_are_asked_for(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -70,3 +71,8 @@ def test_a_start_needs_to_write_its_state(tmp_path: Path, monkeypatch: pytest.Mo
     assert not any(read.find_bad_state(str(path), "/none", os.getpid()))
     monkeypatch.setattr(f"{read.find_bad_state.__module__}.read_text", lambda _path: "Uid:\t54321")
     assert "may not write" in next(read.find_bad_state(str(path), "/none", os.getpid())).message
+
+
+def test_a_saved_member_without_a_plain_port_has_its_tls_port() -> None:
+    (line,) = parse_nodes("a 192.0.2.1:0@17100,,tls-port=7100,shard-id=b master - 0 0 1 connected")
+    assert line.address == "192.0.2.1:7100"
