@@ -20,7 +20,19 @@ security_fixes:
   - role drill - a local user could prepare the directory of the probes in ``/var/tmp``. Root now uses ``/var/lib/steadfast-drill``.
   - role keepalived - a local user could forge the state of keepalived with a file in ``/tmp``.
   - heartbeat daemon - the log and the metrics file followed the links of other accounts.
+  - role mod_jk - a local user of a balancer could redirect a worker, and so get the AJP secret and the requests of all users.
+  - adopt - a service account could become root by the paths in its configuration. A password in an option of Elasticsearch's Java was written in clear.
+  - role redis_cluster - the account of Redis could make a backup fetch any file.
+minor_changes:
+  - The first example of Elasticsearch has security on, and that of keepalived admits VRRP only from the members.
+bugfixes:
+  - Verify and backup work for a cluster of Redis 8 with TLS that the role did not make.
 breaking_changes:
+  - role mod_jk - on the balancer, only root may change a worker through the status worker. ``mod_jk_status.allow`` admits others.
+  - role tomcat - the unit changes, so the next run restarts the instances, one at a time.
+  - The modules for Redis need ``service_users`` in your own tasks, unless the account is ``redis`` or ``valkey``.
+  - node_files - takes only octal modes, and creates missing parents for root. A directory with foreign entries keeps its owner and mode.
+  - Sources are built in ``steadfast-build`` below ``mod_jk_build_dir``, and in ``/usr/local/src/steadfast-FLAVOUR-VERSION``.
   - A role refuses a change if root would run or load a file that another user can change, such as an included file of Apache or a script of heartbeat.
     Give the path that it names to root.
   - A new cluster of Redis, Elasticsearch or Tomcat gets nftables, and rules for the ports that only members need. ``node_manage_firewall=false`` turns

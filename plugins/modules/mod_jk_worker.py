@@ -11,7 +11,7 @@ module: mod_jk_worker
 short_description: Activate, disable or stop workers of a mod_jk balancer
 version_added: 0.1.0
 description:
-  - Runs on a balancer and changes its own Apache through the status worker.
+  - Runs on a balancer and changes its own Apache through the status worker. That of the role needs root for this.
   - A V(disabled) worker gets requests of its sessions only, a V(stopped) one none at all. Replicated sessions go on
     with another worker, others end.
   - A worker that is in several balancers is changed in each of them.

@@ -50,16 +50,40 @@ def describe_mount_point(path: str, mount_point: str) -> str:
 
 
 def _remove_entry(parent: int, name: str, path: str) -> None:
+    """Without recursion, and with one descriptor: another account can nest any number of directories."""
+    mount_id = read_mount_id(parent)
+    current = os.dup(parent)
+    # for each directory from ``parent`` down to the current one: its status, and the names that are left
+    levels = [(os.fstat(parent), [name])]
+    try:
+        while levels[0][1]:
+            names = levels[-1][1]
+            if not names:
+                levels.pop()
+                current = _enter(current, "..")
+                if not os.path.samestat(os.fstat(current), levels[-1][0]):
+                    raise UnsafePathError(f"a directory in {path} was moved while it was deleted. Run again")
+                os.rmdir(levels[-1][1].pop(), dir_fd=current)
+            elif _unlink_unless_directory(current, names[-1]):
+                names.pop()
+            else:
+                current = _enter(current, names[-1])
+                if read_mount_id(current) != mount_id:
+                    raise UnsafePathError(describe_mount_point(path, names[-1]))
+                levels.append((os.fstat(current), os.listdir(current)))
+    finally:
+        os.close(current)
+
+
+def _enter(directory: int, name: str) -> int:
+    entered = os.open(name, os.O_RDONLY | os.O_DIRECTORY | os.O_NOFOLLOW, dir_fd=directory)
+    os.close(directory)
+    return entered
+
+
+def _unlink_unless_directory(directory: int, name: str) -> bool:
     with contextlib.suppress(FileNotFoundError):  # Its program may delete it, too.
-        if not stat.S_ISDIR(os.lstat(name, dir_fd=parent).st_mode):
-            os.unlink(name, dir_fd=parent)
-            return
-        directory = os.open(name, os.O_RDONLY | os.O_DIRECTORY | os.O_NOFOLLOW, dir_fd=parent)
-        try:
-            if read_mount_id(directory) != read_mount_id(parent):
-                raise UnsafePathError(describe_mount_point(path, path))
-            for child in os.listdir(directory):
-                _remove_entry(directory, child, f"{path}/{child}")
-        finally:
-            os.close(directory)
-        os.rmdir(name, dir_fd=parent)
+        if stat.S_ISDIR(os.lstat(name, dir_fd=directory).st_mode):
+            return False
+        os.unlink(name, dir_fd=directory)
+    return True

@@ -16,6 +16,8 @@ from .paths import UnsafePathError, open_directory, open_parent
 
 #: the name or number of a user or group; None leaves it as it is
 Id = Union[str, int, None]
+#: No server nests its files deeper. An account can, and those keep their owner.
+_MAX_DEPTH = 64
 
 
 def look_up_ids(owner: Id, group: Id) -> tuple[int, int]:
@@ -63,7 +65,7 @@ def give_tree(path: str, owner: Id, group: Id = None, foreign: Collection[str] =
         _give_directory(directory, look_up_ids(owner, group), foreign)
 
 
-def _give_directory(directory: int, ids: tuple[int, int], foreign: Collection[str] = ()) -> None:
+def _give_directory(directory: int, ids: tuple[int, int], foreign: Collection[str] = (), depth: int = 0) -> None:
     for name in set(os.listdir(f"/proc/self/fd/{directory}")).difference(foreign):
         try:
             entry = os.open(name, os.O_PATH | os.O_NOFOLLOW, dir_fd=directory)
@@ -72,8 +74,8 @@ def _give_directory(directory: int, ids: tuple[int, int], foreign: Collection[st
         try:
             if read_mount_id(entry) != read_mount_id(directory):
                 continue
-            if stat.S_ISDIR(os.fstat(entry).st_mode):
-                _give_directory(entry, ids)
+            if stat.S_ISDIR(os.fstat(entry).st_mode) and depth < _MAX_DEPTH:
+                _give_directory(entry, ids, depth=depth + 1)
             elif _is_plain_file(entry, directory):
                 _change(entry, ids, None)
         finally:

@@ -23,6 +23,7 @@ _SHARED_UNIT = re.compile(
     r"(sshd?|dropbear|\w*cron[\w-]*|atd|rc-local|[\w-]*getty|cloud-final|supervisord?|runit|monit|jenkins)[.@]"
 )
 _LISTEN = "0A"
+_DISCARD_PORT = 9
 
 
 class UntrustedPeerError(OSError):
@@ -50,7 +51,8 @@ def check_local_peer(connection: socket.socket, uids: Collection[int]) -> None:
     Any user can take the port of a server that has stopped. Who listens on another machine cannot be seen from here.
     """
     address, port = connection.getpeername()[:2]
-    if address != connection.getsockname()[0] and not ipaddress.ip_address(address).is_loopback:
+    address = address.removeprefix("::ffff:")
+    if not is_local_address(address):
         return
     listening = list_listening_uids(address, port)
     if not listening:
@@ -60,6 +62,19 @@ def check_local_peer(connection: socket.socket, uids: Collection[int]) -> None:
             f"port {port} belongs to the user {find_account(min(strangers)).name}, so it gets no password. "
             f"To see the process: ss -ltnp sport = :{port}"
         )
+
+
+def is_local_address(address: str) -> bool:
+    """Return whether packets to an IP address stay on this node. Sends nothing."""
+    try:
+        with socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET, socket.SOCK_DGRAM) as probe:
+            # IPv4 would answer from the primary address. It routes from no foreign one, even with ip_nonlocal_bind.
+            if ":" not in address:
+                probe.bind((address, 0))
+            probe.connect((address, _DISCARD_PORT))
+            return bool(probe.getsockname()[0] == address)
+    except OSError:
+        return False
 
 
 def list_listening_uids(address: str, port: int) -> set[int]:

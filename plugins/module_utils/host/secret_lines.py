@@ -32,6 +32,7 @@ SECRET_AFTER_KEYWORD = re.compile(
     (?: (?<=")[^"\n]+(?=") | (?<=')[^'\n]+(?=') | [^\s"']+(?=@) | [^\s"']+ )
     """
 )
+_PUBLIC_OPTION = re.compile(r"-X|--|-D(javax?|jdk|sun|com\.sun|file|user|org\.apache)\.")
 #: a value too short to be a secret, a small number with its unit, a switch, an IP address, or a path in lower case
 _PLAIN_VALUE = re.compile(
     r".{0,3}|-?\d{1,6}[a-zA-Z]{0,3}|(?i:true|false)|(\d+(\.\d+){3}|[\da-f]*(:[\da-f]*){2,7})(/\d+)?|(/[a-z\d._-]+)+/?"
@@ -41,6 +42,13 @@ _PLAIN_VALUE = re.compile(
 def is_plain_value(value: str) -> bool:
     """Return whether a value has a form that secrets do not have."""
     return _PLAIN_VALUE.fullmatch(value) is not None
+
+
+def may_be_secret_option(option: str) -> bool:
+    """Return whether an option of Java may have a secret. The name of an application's property does not tell."""
+    if mask_after_keywords(option) != option or re.search(r"(?i)(key|token|credentials?|pass|authorization)=", option):
+        return True
+    return not _PUBLIC_OPTION.match(option) and not is_plain_value(option.partition("=")[2])
 
 
 def mask_after_keywords(text: str) -> str:

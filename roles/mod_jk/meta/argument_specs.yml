@@ -194,7 +194,7 @@ argument_specs:
       mod_jk_status:
         type: dict
         default: {}
-        description: Where the status worker answers. Every client that may use it can stop workers.
+        description: Where the status worker answers. Each user of the balancer may read it, and root may change workers.
         options:
           address:
             type: str
@@ -212,7 +212,7 @@ argument_specs:
             type: list
             elements: str
             default: []
-            description: Networks that may ask, besides the balancer itself.
+            description: Networks that may read and change workers. That also gives them the AJP secret.
       mod_jk_maintain_seconds:
         type: int
         default: 10

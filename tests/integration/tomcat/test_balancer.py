@@ -34,6 +34,13 @@ def read_activations(site: Any) -> dict[str, str]:
     return {member.name: member.activation for member in status.read_members(site.status_url)}
 
 
+@pytest.mark.parametrize("start", ["?cmd=update", "?cmd=list&cmd=update", "?%63md=update", ";a?cmd=update"])
+def test_only_root_changes_a_worker(site: Any, start: str) -> None:
+    url = f"{site.status_url}{start}&w=loadbalancer&sw=app1&vwa=2"
+    assert sessions.fetch(url, "", "").status == 403
+    assert set(read_activations(site).values()) == {"active"}
+
+
 def test_a_page_that_exceeds_reply_timeout_runs_once_and_puts_no_tomcat_out(site: Any, tmp_path: Path) -> None:
     site.apply(site.plan(mod_jk_worker_options={"reply_timeout": 10000}))
     starts = tmp_path / "starts"

@@ -16,10 +16,12 @@ from module_utils.daemon.cli.metrics import write_textfile
 from module_utils.daemon.host.paths import open_path
 from module_utils.host import files
 from module_utils.host.accounts import Account, acting_as, build_command_as
+from module_utils.host.claims import check_plain_paths, check_writable_directories
 from module_utils.host.deletion import remove_file, remove_tree
 from module_utils.host.includes import describe_unsafe_config
 from module_utils.host.ownership import give_tree, set_owner
 from module_utils.host.paths import UnsafePathError, make_directories
+from module_utils.host.process import HostError
 from module_utils.host.trust import find_unsafe_part
 from module_utils.systems.keepalived.config_test import describe_unsafe_includes
 
@@ -161,3 +163,24 @@ def test_a_command_of_an_account_has_nothing_of_root(monkeypatch: pytest.MonkeyP
     monkeypatch.setenv("PASSWORD", "secret")
     command = build_command_as(USER, ["sh", "-c", "id -ru; id -G; echo $PASSWORD"])
     assert subprocess.check_output(command, text=True).split() == ["61001", "61001"]
+
+
+def test_any_depth_of_directories_is_handled(top: Path) -> None:
+    subprocess.run(["mkdir", "-p", "a/" * 2500], cwd=top / "home", check=True)
+    give_tree(str(top / "home"), USER.uid)
+    remove_tree(str(top / "home"))
+    assert os.listdir(top) == ["etc"]
+
+
+@pytest.mark.parametrize("path", ["etc", "etc/new/a.service.d", "home/etc/new", "home/new/../../etc", "/tmp"])
+def test_an_adoption_gives_an_account_no_directory_that_it_has_only_named(top: Path, path: str) -> None:
+    check_writable_directories([f"{top}/home", f"{top}/home/new/data"], USER)
+    with pytest.raises(HostError, match="not a directory of the user"):
+        check_writable_directories([str(top / path)], USER)
+
+
+@pytest.mark.parametrize("path", ["+/opt/a", "/opt/a ; +/opt/b", "/opt/a\nUser=root", "/opt/a\\", "/opt/%h"])
+def test_an_adoption_writes_no_command_into_a_unit(path: str) -> None:
+    check_plain_paths(["/opt/jdk-21.0.2+13"])
+    with pytest.raises(HostError):
+        check_plain_paths([path])

@@ -8,6 +8,9 @@ import os
 import signal
 import socket
 import struct
+import subprocess
+import sys
+from pathlib import Path
 
 import pytest
 from module_utils.checkup import node as node_module
@@ -107,3 +110,17 @@ def test_the_ajp_secret_does_not_go_to_a_user_who_has_taken_the_port() -> None:
             ajp.get_status(*server.getsockname(), "/", "secret", 1, uid=61002)
         with server.accept()[0] as connection:
             assert connection.recv(100) == b""
+
+
+@pytest.mark.needs_root
+@pytest.mark.skipif(os.geteuid() != 0, reason="needs a network namespace")
+def test_a_secondary_address_is_local_and_one_that_can_only_be_bound_is_not(project: Path) -> None:
+    script = """
+        ip link set lo up; ip link add v0 up type veth peer v1; ip link set v1 up
+        ip address add 192.0.2.1/24 dev v0; ip address add 192.0.2.2/24 dev v0
+        echo 1 >/proc/sys/net/ipv4/ip_nonlocal_bind
+       "$0" -c 'import sys; from module_utils.host.peers import *; print(*filter(is_local_address, sys.argv[1:]))' "$@"
+    """
+    local = ["192.0.2.1", "192.0.2.2", "127.0.0.2", "::1"]
+    command = ["unshare", "--net", "sh", "-ec", script, sys.executable, *local, "192.0.2.3"]
+    assert subprocess.check_output(command, cwd=project / "plugins", text=True).split() == local

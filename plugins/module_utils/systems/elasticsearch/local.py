@@ -22,6 +22,7 @@ from ...host.accounts import ROOT, Account, acting_as, build_command_as, find_ac
 from ...host.files import read_text
 from ...host.listeners import Listener, is_listening_at, read_tcp_listeners
 from ...host.paths import open_regular_file
+from ...host.peers import is_local_address
 from ...host.trust import describe_unsafe_files
 from ...pipeline.errors import ValidationError
 from .api import ApiError, Client, Credentials, Unreachable, Untrusted
@@ -393,12 +394,8 @@ def choose_host(configured_hosts: Sequence[str], sockets: Sequence[Listener]) ->
 def _resolve_own_address(host: str) -> str:
     """Return the first address of a host that is an address of this machine, or ''."""
     with contextlib.suppress(OSError, UnicodeError):
-        for family, kind, _protocol, _name, address in socket.getaddrinfo(host, 0, type=socket.SOCK_DGRAM):
-            with contextlib.suppress(OSError), socket.socket(family, kind) as probe:
-                # The kernel chooses the destination as the source only if that is one of its own addresses.
-                probe.connect((address[0], 9))
-                if probe.getsockname()[0] == address[0] or str(address[0]).startswith("127."):
-                    return str(address[0])
+        addresses = [str(entry[4][0]) for entry in socket.getaddrinfo(host, 0, type=socket.SOCK_DGRAM)]
+        return next(filter(is_local_address, addresses), "")
     return ""
 
 

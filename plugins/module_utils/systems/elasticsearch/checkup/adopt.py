@@ -10,6 +10,7 @@ import re
 from collections.abc import Iterator, Mapping
 
 from ....checkup.adoption import Adoption, Value
+from ....host.secret_lines import may_be_secret_option
 from ....pipeline.errors import ValidationError, group_by_message, raise_errors
 from ..heap import OPTION
 from ..local import PACKAGE_HOME
@@ -115,7 +116,7 @@ def _declare_service(adoption: Adoption, node: Node, export: Export) -> dict[str
         "java_home": export["java_home"],
         "heap": export["heap"],
         "jvm_options": [
-            adoption.add_secret("option", word) if re.search(_SECRET, word.lower()) else word for word in options
+            adoption.add_secret("option", word) if may_be_secret_option(word) else word for word in options
         ],
         "service_name": node.units[0].removesuffix(".service") if node.units else "elasticsearch",
         "service_user": export["user"],
@@ -129,6 +130,8 @@ def _declare_service(adoption: Adoption, node: Node, export: Export) -> dict[str
 
 def _declare_settings(node: Node, settings: Settings) -> dict[str, Value]:
     name = str(settings["node.name"])
+    if not name.isprintable() or "\\" in name:
+        raise ValidationError(f"{node.host}: the node name {name!a} cannot be written into a unit. Choose another")
     address = node.details["view"]["transports"].get(name, "").rpartition(":")[0].strip("[]")
     return {
         "cluster_name": settings["cluster.name"],

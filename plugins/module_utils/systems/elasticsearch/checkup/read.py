@@ -9,6 +9,7 @@ import glob
 import grp
 import os
 import re
+import stat
 import time
 from collections.abc import Callable, Mapping
 from dataclasses import replace
@@ -23,6 +24,7 @@ from ....checkup.types import Member
 from ....host import systemd
 from ....host.accounts import run_as
 from ....host.certificates import WARNING_DAYS
+from ....host.claims import check_plain_paths, check_writable_directories
 from ....host.files import read_text
 from ....host.mounts import is_in_memory
 from ....host.process import HostError, read_arguments
@@ -340,6 +342,9 @@ def _read_export(host: Host, server: Server, member: Member[Details]) -> Export:
         if re.search(r"(?m)^\s*(ExecStart|Type)\s*=", read_text(path)):
             raise HostError(f"{path} would override how the role's unit starts it. Move that into the unit itself")
     text = node.read_file(node.config_file)
+    java_home = _read_java_home(server)
+    check_plain_paths(filter(None, [server.home, server.config_dir, java_home]))
+    _check_directories(server, {**parse_settings(text), **server.options})
     names = (
         "ES_JAVA_OPTS",
         "ES_KEYSTORE_PASSPHRASE_FILE",
@@ -351,7 +356,7 @@ def _read_export(host: Host, server: Server, member: Member[Details]) -> Export:
         options=dict(server.options),
         home=server.home,
         config_dir=server.config_dir,
-        java_home=_read_java_home(server),
+        java_home=java_home,
         heap=["", *(word[4:] for word in read_arguments(server.pid) if word.startswith("-Xmx"))][-1],
         environment={name: server.environment[name] for name in names if server.environment.get(name)},
         user=server.account.name,
@@ -359,3 +364,15 @@ def _read_export(host: Host, server: Server, member: Member[Details]) -> Export:
         unit=unit,
         password="" if member.details["view"]["error"] else node.password,
     )
+
+
+def _check_directories(server: Server, settings: Settings) -> None:
+    """The role gives these directories to the account that has named them. Raises HostError, OSError."""
+    named = [settings.get("path.data", "data"), settings.get("path.logs", "logs"), settings.get("path.repo")]
+    paths = [os.path.join(server.home, path) for value in named for path in to_list(value)]
+    check_plain_paths(paths)
+    # Root may have made the configuration for this account, without letting it write there.
+    is_given = server.is_proven or os.stat(server.config_dir).st_gid == server.account.gid
+    if not is_given or os.stat(server.config_dir).st_mode & stat.S_IWOTH:
+        paths.append(server.config_dir)
+    check_writable_directories(paths, server.account)

@@ -18,6 +18,7 @@ from ....checkup.node import Node
 from ....checkup.types import Member
 from ....host import systemd
 from ....host.accounts import Account, acting_as
+from ....host.claims import check_plain_paths
 from ....host.files import read_text
 from ....host.memory import read_memory_limit
 from ....host.mounts import is_in_memory
@@ -342,6 +343,7 @@ def read_export(node: Node, member: Member[Details]) -> Export:
 def _read_export(node: Node, instance: FoundInstance) -> Export:
     if not instance.is_foreign:
         raise HostError("the role redis_cluster manages this instance already")
+    check_plain_paths([instance.program])
     try:
         settings, password = read_former_settings(instance)
     except CommandError as error:

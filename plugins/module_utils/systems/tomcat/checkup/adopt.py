@@ -17,7 +17,7 @@ from urllib.parse import quote
 from ....checkup.adoption import Adoption, Value
 from ....checkup.rule import FoundCluster
 from ....host.process_table import BY_HAND_PREFIX
-from ....host.secret_lines import is_plain_value, mask_after_keywords
+from ....host.secret_lines import is_plain_value, may_be_secret_option
 from ....pipeline.errors import ValidationError
 from ..catalina.edit import add_children, edit_tags, set_attribute
 from ..discovery.apache import PACKAGED_WORKERS
@@ -45,7 +45,6 @@ _HIDDEN_ATTRIBUTE = (
 )
 #: No name tells whether an application takes the value of an <Environment> or a <Parameter> for a secret.
 _APPLICATION_VALUE = r"""\b(?:value|connectionProperties)\s*=\s*(["'])(?!(?:.{0,3}|true|false)\1)((?:(?!\1)[\s\S])+)"""
-_PUBLIC_OPTION = re.compile(r"-X|--|-D(javax?|jdk|sun|com\.sun|file|user|org\.apache)\.")
 _HIDDEN_DIRECTIVE = r"(?im)^[\s#]*(?:SetEnv|JkEnvVar|RequestHeader[ \t]+\w+)[ \t]+\S*(?:auth|key|token)\S*[ \t]+(.+)"
 _PUBLIC_ENVIRONMENT = re.compile(r"JAVA_HOME|JRE_HOME|HOSTNAME|LANG|LC_\w+|TZ|LD_LIBRARY_PATH")
 _MEMBERSHIP_CONTEXT = '<Context path="/.steadfast" docBase="${catalina.base}/conf/membership">'
@@ -55,8 +54,15 @@ Listen 127.0.0.1:{{ mod_jk_status.port | default(8019) }}
 <VirtualHost 127.0.0.1:{{ mod_jk_status.port | default(8019) }}>
     ServerName mod-jk-status
     JkMount /steadfast-status {{ computed.status_worker }}
-    <Location /steadfast-status>
-        Require local
+    <Location />
+        # Any local user may read. Only root, who alone can send from a port below 1024, may change a worker.
+        <RequireAll>
+            Require local
+            <RequireAny>
+                Require expr "%{REMOTE_PORT} -lt 1024"
+                Require expr "%{QUERY_STRING} =~ /^((cmd=(list|show|dump)|(mime|w|sw|opt|re)=[[:alnum:]_.-]*)(&|$))*$/"
+            </RequireAny>
+        </RequireAll>
     </Location>
 </VirtualHost>
 """
@@ -228,9 +234,7 @@ def _declare_host(adoption: Adoption, tomcats: Sequence[_Tomcat]) -> dict[str, V
 
 
 def _may_have_secret(options: str, route: str) -> bool:
-    values = [option.partition("=")[2] for option in shlex.split(options) if not _PUBLIC_OPTION.match(option)]
-    has_keyword = mask_after_keywords(options) != options or re.search(r"(?i)(key|token|credentials?|pass)=", options)
-    return bool(has_keyword) or not all(is_plain_value(value) or value == route for value in values)
+    return any(may_be_secret_option(option.removesuffix(f"={route}")) for option in shlex.split(options))
 
 
 def _leave_applications(tomcat: _Tomcat) -> _Tomcat:

@@ -22,6 +22,7 @@ from ....checkup.node import Node
 from ....checkup.types import Member
 from ....host import systemd
 from ....host.accounts import acting_as
+from ....host.claims import check_plain_paths
 from ....host.files import MAX_ARCHIVE_BYTES, hash_file, read_blocks, read_text
 from ....host.process import HostError, read_environment
 from ....host.process_table import read_program
@@ -161,6 +162,7 @@ def export_tomcat(node: Node, tomcat: FoundTomcat) -> TomcatExport:
     """Return all that an instance needs to take the place of a Tomcat. Raises HostError and OSError."""
     if read_text(f"/proc/{tomcat.pid}/comm").strip() == "jsvc":
         raise HostError("jsvc hides the user and the Java of this Tomcat. Start it with startup.sh first")
+    check_plain_paths([tomcat.home])
     try:
         with acting_as(tomcat.account):
             export = _export_files(tomcat)

@@ -4,7 +4,9 @@
 
 from __future__ import annotations
 
+import errno
 import http.client
+import os
 import re
 import urllib.error
 import urllib.request
@@ -17,6 +19,8 @@ from .. import ajp
 
 #: The role gives mod_jk this property. The status worker shows it, so the role sees which files Apache has loaded.
 REVISION_PROPERTY = "steadfast.revision"
+#: as in rresvport(3)
+_ROOT_PORTS = range(1023, 511, -1)
 _ACTIVATIONS: Mapping[str, str] = {"ACT": "active", "DIS": "disabled", "STP": "stopped"}
 _ACTIVATION_NUMBERS: Mapping[str, int] = {"active": 0, "disabled": 1, "stopped": 2}
 _LINE = re.compile(r"worker\.([A-Za-z0-9_-]+)\.([a-z_]+)=(.*)")
@@ -67,9 +71,29 @@ class Drain:
         return sorted(in_use)
 
 
+class _RootConnection(http.client.HTTPConnection):
+    """Comes from a port that only root can have. The role's status site takes changes from no other local port."""
+
+    def connect(self) -> None:
+        for port in _ROOT_PORTS:
+            self.source_address = ("", port)
+            try:
+                return super().connect()
+            except OSError as error:
+                if error.errno not in (errno.EADDRINUSE, errno.EADDRNOTAVAIL):
+                    raise
+        raise OSError("no port below 1024 is free. Try again in a minute")
+
+
+class _RootHandler(urllib.request.HTTPHandler):
+    def http_open(self, request: urllib.request.Request) -> http.client.HTTPResponse:
+        return self.do_open(_RootConnection, request)
+
+
 def send_command(url: str, command: str, **arguments: object) -> str:
     """Return the answer of a status worker. No proxy is used. Raises OSError."""
-    opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+    handlers = [_RootHandler] if command == "update" and os.geteuid() == 0 else []
+    opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), *handlers)
     try:
         with opener.open(f"{url}?{urlencode({'cmd': command, 'mime': 'prop', **arguments})}", timeout=10) as response:
             return str(response.read(ajp.MAX_BODY_BYTES).decode("utf-8", "replace"))

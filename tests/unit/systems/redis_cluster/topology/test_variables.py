@@ -74,6 +74,7 @@ def test_a_change_of_the_firewall(name: str, value: Any, expected: str) -> None:
             "openings": run.resolve_variable("n1", "redis_cluster_firewall_openings"),
             "sources": {host: [f"192.0.2.{host[1]}"] for host in HOSTS},
             "files": {}, "owners": {}, "systems": ["redis_cluster"], "ignored": [], "is_exclusive": True,
+            "closed": [], "is_closing_only": False,
         }  # fmt: skip
         state: Any = {"files": files, "daemons": [], "connection": None, "programs": ["nft"], "firewall": {}}
         return plan_firewall(desired, state, is_last=True)
