@@ -23,6 +23,7 @@ security_fixes:
   - role mod_jk - a local user of a balancer could redirect a worker, and so get the AJP secret and the requests of all users.
   - adopt - a service account could become root by the paths in its configuration. A password in an option of Elasticsearch's Java was written in clear.
   - role redis_cluster - the account of Redis could make a backup fetch any file.
+  - role pacemaker - a local user who had taken the port of a failed pcsd got the token of ``hacluster``.
 minor_changes:
   - The first example of Elasticsearch has security on, and that of keepalived admits VRRP only from the members.
 bugfixes:

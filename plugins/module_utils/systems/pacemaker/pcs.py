@@ -45,6 +45,8 @@ def check_pcs_setup(cli: Cli, config: Config) -> Optional[str]:
         return "its tokens are replaced" if password else "its tokens and its random password are replaced"
     tokens = "" if config["values"]["reset_reason"] else read_text(get_pcs_tokens_path(params["layout"]))
     is_set_up = pcsd["pid"] and pcsd["is_enabled"] and all(f'"{address}"' in tokens for address in hosts.values())
-    if is_set_up and cli.try_output("pcs", "pcsd", "status", *hosts).count(": Online") == len(hosts):
+    # pcs sends its token to whatever listens, and any user can take the port of a pcsd that is down.
+    may_ask = is_set_up and set(hosts) <= set(config["values"]["pcsd_nodes"])
+    if may_ask and cli.try_output("pcs", "pcsd", "status", *hosts).count(": Online") == len(hosts):
         return None
     return "pcs does not reach all nodes"

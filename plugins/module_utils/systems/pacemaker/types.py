@@ -351,6 +351,8 @@ class Values(TypedDict):
     present_nodes: list[str]
     #: those of them on which pcsd was not stopped by hand
     pcs_nodes: list[str]
+    #: the nodes on which pcsd runs now
+    pcsd_nodes: list[str]
     #: in base64
     authkey: str
     hacluster_password: str

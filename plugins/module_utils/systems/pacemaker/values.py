@@ -46,6 +46,7 @@ def compute_values(cluster: PacemakerCluster) -> dict[str, Values]:
             pcs_nodes=[
                 node["name"] for node in present if "pcsd" not in cluster.states[node["host"]]["stopped_helpers"]
             ],
+            pcsd_nodes=[node["name"] for node in present if cluster.states[node["host"]]["units"]["pcsd"]["pid"]],
             authkey=authkey,
             hacluster_password=password,
             reset_reason=identity.resets.get(host, ""),
