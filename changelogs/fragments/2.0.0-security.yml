@@ -24,6 +24,8 @@ security_fixes:
   - adopt - a service account could become root by the paths in its configuration. A password in an option of Elasticsearch's Java was written in clear.
   - role redis_cluster - the account of Redis could make a backup fetch any file.
   - role pacemaker - a local user who had taken the port of a failed pcsd got the token of ``hacluster``.
+  - adopt - secrets in the environment of Elasticsearch went into its unit, which all users can read.
+  - uninstall - deleted your files in ``conf`` and ``lib`` of a Tomcat instance without ``ha_delete_data``.
 minor_changes:
   - The first example of Elasticsearch has security on, and that of keepalived admits VRRP only from the members.
 bugfixes:

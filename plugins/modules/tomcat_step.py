@@ -25,7 +25,7 @@ options:
   step:
     description: The step to run.
     type: str
-    choices: [validate, load_apache, reload_apache, wait_members, restart, remove]
+    choices: [validate, store, load_apache, reload_apache, wait_members, restart, remove]
     default: validate
   config:
     description: The result of M(steadfast.ha.cluster_render). Steps other than V(validate) get only their part.
@@ -75,7 +75,11 @@ failure:
   returned: for the steps V(wait_members), V(restart) and V(remove)
 """
 
+from urllib.parse import unquote, urlsplit
+
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.host.copies import copy_known_file
+from ansible_collections.steadfast.ha.plugins.module_utils.host.files import hash_file
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.catalina import service
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.catalina.types import DEFAULT_SERVICE_NAME
@@ -87,6 +91,18 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.valida
 def validate_files(module: AnsibleModule) -> None:
     """Compare the node with the rendered files, and test those that differ."""
     module.exit_json(changed=False, validation=validate(module.run_command, module.params["config"]))
+
+
+def store_archive(module: AnsibleModule) -> None:
+    """Copy the archive of an application that is on this node already, perhaps in a directory of Tomcat's account."""
+    archive = module.params["config"]
+    try:
+        changed = hash_file(archive["path"]) != archive["sha256"]
+        if changed:
+            copy_known_file(unquote(urlsplit(archive["url"]).path), archive["path"], archive["sha256"])
+        module.exit_json(changed=changed)
+    except OSError as error:
+        module.fail_json(msg=f"tomcat_applications: {error}")
 
 
 def load_apache(module: AnsibleModule) -> None:
@@ -137,6 +153,7 @@ def remove_instances(module: AnsibleModule) -> None:
 
 STEPS = {
     "validate": validate_files,
+    "store": store_archive,
     "load_apache": load_apache,
     "reload_apache": reload_apache,
     "wait_members": wait_for_members,
@@ -160,6 +177,7 @@ def main() -> None:
         },
         required_if=[
             ("step", "validate", ["config"]),
+            ("step", "store", ["config"]),
             ("step", "load_apache", ["config"]),
             ("step", "reload_apache", ["config"]),
             ("step", "wait_members", ["peers"]),

@@ -73,6 +73,10 @@ def test_tomcat_leaves_a_share_in_an_application_and_the_site_of_another() -> No
         machine.shell(f"umount {uploads}")
         run_verb(machine, "", release=2)
         machine.shell("echo 'Listen 81' >/etc/apache2/sites-available/wiki.conf; a2ensite wiki")
+        key_store = "/var/lib/steadfast-tomcat/instances/main/conf/keystore.p12"
+        machine.shell(f"echo key >{key_store}")
+        run_verb(machine, "uninstall", ha_confirm=True)
+        machine.shell(f"test -s {key_store}")
         run_verb(machine, "uninstall", ha_confirm=True, ha_delete_data="tomcat")
         machine.shell("systemctl is-active apache2; systemctl is-enabled apache2; apache2ctl -t")
         machine.shell("test ! -e /var/lib/steadfast-tomcat; test ! -e /etc/apache2/steadfast")

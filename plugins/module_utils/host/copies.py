@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import contextlib
 import errno
+import hashlib
 import os
 import stat
 from collections.abc import Iterator
@@ -13,7 +14,7 @@ from typing import BinaryIO, Optional
 
 from .accounts import Account, acting_as
 from .deletion import remove_file
-from .files import MAX_TEXT_BYTES, replacing_file
+from .files import MAX_ARCHIVE_BYTES, MAX_TEXT_BYTES, read_blocks, replacing_file
 from .ownership import set_link_owner
 from .paths import UnsafePathError, make_directories, open_directory, open_parent, open_regular_file
 
@@ -63,6 +64,17 @@ def copy_file(source: str, target: str) -> None:
         status = os.fstat(file.fileno())
         with replacing_file(target, status.st_mode & 0o777, status.st_uid, status.st_gid) as copy:
             copy_content(file, copy)
+
+
+def copy_known_file(source: str, target: str, sha256: str) -> None:
+    """Give root a copy that all can read, if the file has this checksum. Raises as ``read_blocks``."""
+    digest = hashlib.sha256()
+    with replacing_file(target) as copy:
+        for block in read_blocks(source, MAX_ARCHIVE_BYTES):
+            digest.update(block)
+            copy.write(block)
+        if digest.hexdigest() != sha256:
+            raise UnsafePathError(f"{source} does not have the checksum {sha256}. Look who has changed it")
 
 
 def clone_file(source: str, target: str) -> None:

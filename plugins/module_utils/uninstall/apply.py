@@ -29,6 +29,7 @@ from .record import (
     has_account,
     is_directory,
     is_inside,
+    list_children,
     list_enabled,
     list_running,
     walk_files,
@@ -184,7 +185,9 @@ def finish_uninstall(uninstall: Uninstall) -> None:
     footprint = entry.footprint
     in_use = [path for other in uninstall.others for path in (*other.paths, *other.secrets, *other.directories)]
     for directory in reversed(expand(record.new_directories)):
-        if not any(is_inside(path, directory) for path in in_use):
+        is_unused = not any(is_inside(path, directory) for path in in_use) and not list_children(directory)
+        # A package that stays needs its directories.
+        if is_unused and not packages.is_as_delivered(run, directory):
             remove_if_empty(directory)
     systemd.systemctl(run, "daemon-reload")
     _resume_units(run, entry)

@@ -58,7 +58,14 @@
         checksum: sha256:{{ __tomcat_archive.sha256 }}
         mode: "0644"
       loop: "{{ __tomcat_validation.validation.applications }}"
-      when: __tomcat_archive.url | length > 0
+      when: __tomcat_archive.url | length > 0 and __tomcat_archive.url is not match('file:')
+
+    - name: Copy applications that are on the node
+      steadfast.ha.tomcat_step:
+        step: store
+        config: "{{ __tomcat_archive }}"
+      loop: "{{ __tomcat_validation.validation.applications }}"
+      when: __tomcat_archive.url is match('file:')
 
     - name: Convert applications from javax to jakarta
       ansible.builtin.command:

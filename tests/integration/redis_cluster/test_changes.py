@@ -127,7 +127,10 @@ class Machine:
             identity = self.call("CLUSTER", "MYID")
             if instance["tls_switch"]:
                 switch_tls(
-                    {"it": instance["tls_switch"]}, Credentials(password=PASSWORD, ca_file=f"{self.root}/one.pem")
+                    {"it": instance["tls_switch"]},
+                    Credentials(
+                        password=PASSWORD, ca_file=f"{self.root}/one.pem", server_uids=[self.local.account.uid]
+                    ),
                 )
             apply_action(self.run, config, self.port, instance["action"])
             if instance["action"] == "restart":
@@ -356,6 +359,7 @@ def test_verify_names_users_that_cannot_log_in(machine: Machine) -> None:
         **machine.layout,
         "ports": [machine.port],
         "nodes": [],
+        "service_users": ["nobody"],
         "absent": [],
         "write_test": True,
         "check_majority": False,
@@ -397,7 +401,7 @@ def test_an_instance_that_was_stopped_by_hand_gets_its_files_and_stays_stopped(m
         assert validate_node(machine.run, config)["instances"][str(machine.port)]["action"] == action
         apply_action(machine.run, config, machine.port, "reload")
     assert (machine.process, machine.local.written.config.get("cluster-node-timeout")) == (None, "3000")
-    arguments: Any = {**machine.layout, "nodes": [], "write_test": False}
+    arguments: Any = {**machine.layout, "nodes": [], "service_users": ["nobody"], "write_test": False}
     with mock.patch.object(LocalInstance, "is_stopped_by_hand", return_value=True):
         assert read_state(machine.run, {**arguments, "ports": [machine.port]})["problems"] == []
         assert "stopped by hand" in read_state(machine.run, {**arguments, "ports": None})["problems"][0]

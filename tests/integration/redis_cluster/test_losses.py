@@ -278,6 +278,7 @@ def test_a_full_disk_is_named_beside_other_problems_and_in_a_failover(servers: A
     resource.prlimit(servers.processes[master.address].pid, resource.RLIMIT_FSIZE, (aof.stat().st_size,) * 2)
     cluster.send("SET", find_key_in_slots(master.slots, "full"), "x")
     arguments: Any = {
+        "service_users": [],
         "nodes": servers.rows("aabbcc"), "masters": None, "replicas": 1, "anti_affinity": "required",
         "password": servers.credentials.password, "write_test": True, "check_majority": True, "ports": [],
         "service_name": "none", "unit_dir": "/nonexistent", "runtime_dir": "/nonexistent",

@@ -17,6 +17,7 @@ from module_utils.daemon.host.paths import open_path
 from module_utils.host import files
 from module_utils.host.accounts import Account, acting_as, build_command_as
 from module_utils.host.claims import check_plain_paths, check_writable_directories
+from module_utils.host.copies import copy_known_file
 from module_utils.host.deletion import remove_file, remove_tree
 from module_utils.host.includes import describe_unsafe_config
 from module_utils.host.ownership import give_tree, set_owner
@@ -184,3 +185,12 @@ def test_an_adoption_writes_no_command_into_a_unit(path: str) -> None:
     check_plain_paths(["/opt/jdk-21.0.2+13"])
     with pytest.raises(HostError):
         check_plain_paths([path])
+
+
+def test_an_archive_that_the_account_has_replaced_is_not_copied(top: Path) -> None:
+    checksum = files.hash_file(f"{top}/etc/public")
+    copy_known_file(f"{top}/home/etc/public", f"{top}/copy", checksum)
+    for source in (f"{top}/home/secret", "/dev/zero", __file__):
+        with pytest.raises(OSError, match=source):
+            copy_known_file(source, f"{top}/copy", checksum)
+    assert files.read_text(f"{top}/copy") == "public"

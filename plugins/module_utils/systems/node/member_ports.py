@@ -40,7 +40,11 @@ def keeps_closed_ports(params: Params, state: State) -> bool:
     """Return whether a host has closed ports of a system that is not in this play."""
     removed = set(params["ignored_systems"]) - set(members.list_running_systems(state))
     others = openings.find_other_systems_openings(members.read_openings(state), [], params["systems"], sorted(removed))
-    return params["manage_firewall"] is None and any(opening.get("is_closed") for opening in others)
+    # adopt sets node_manage_firewall to false for its own cluster. That is no reason to open the ports of another.
+    is_of_one_system = bool(params["systems"] and members.read_openings(state).get("is_closing_only"))
+    return (params["manage_firewall"] is None or is_of_one_system) and any(
+        opening.get("is_closed") for opening in others
+    )
 
 
 def _is_cluster_closed(cluster: NodeCluster, host: str, system: str) -> bool:

@@ -9,13 +9,23 @@ from typing import Optional, TypedDict
 
 from ...host.directories import DirectoryNeed, require_trusted
 from ...uninstall.types import Footprint
-from .catalina.types import ARCHIVES, RESTART_MARK
+from .catalina.types import ARCHIVES, MEMBERSHIP_CONTEXT, MEMBERSHIP_DIR, RESTART_MARK
 from .mod_jk.types import Layout
 from .types import Config, Params
 
 _RETURN_NOTE = "all sessions end. The former Tomcats start together, and may wait a minute for each application"
 _SECRET_FILES = ("conf/server.xml", "conf/environment", "conf/Catalina/localhost/*.xml", ".previous.json")
-_BASE_ENTRIES = ("conf", "lib", "logs", "temp", "watch", "webapps", "work", ".previous.json", RESTART_MARK)
+#: What else is in conf and lib is the operator's, such as a key store, and counts as data.
+_INSTANCE_FILES = (
+    "conf/logging.properties",
+    "conf/web.xml",
+    "conf/catalina.properties",
+    MEMBERSHIP_CONTEXT,
+    MEMBERSHIP_DIR,
+    "temp",
+    "work",
+)
+_BASE_ENTRIES = ("bin", "conf", "lib", "logs", "temp", "watch", "webapps", "work", ".previous.json", RESTART_MARK)
 _APACHE_ENTRIES = ("workers.properties", "uriworkermap.properties", ".previous.json", "*.certificate.pem", "*.key.pem")
 #: in mod_jk_build_dir; see roles/mod_jk/tasks/build.yml
 _BUILD = "steadfast-build"
@@ -42,8 +52,9 @@ def describe_footprint(variables: _Variables, params: Params, config: Optional[C
         f"{params['record_file']}.drained",
         f"{params['unit_dir']}/{params['service_name']}@.service",
     ]
-    paths += [f"{base}/{name}" for base in bases for name in ("conf", "lib", "temp", "work")]
+    paths += [f"{base}/{name}" for base in bases for name in _INSTANCE_FILES]
     if tomcat:
+        paths += [f"{variables['base_dir']}/{name}/{link}" for name, links in tomcat["links"].items() for link in links]
         paths += [path for archive in tomcat["archives"].values() for path in (archive["path"], archive["deployed"])]
         paths += [f"{base}/webapps/{name}" for base in bases for name in tomcat["archives"]]
         paths += [tomcat["home"] + end for end in ("", ".new", ".tar.gz") if tomcat["archive"]]

@@ -90,11 +90,11 @@ def test_each_form_of_a_watermark_is_read(watermark: str, reserve: int) -> None:
     assert compute_reserve(watermark, 4096) == reserve
 
 
-def adopt(text: str, **changes: Any) -> Adoption:
+def adopt(text: str, environment: dict[str, str] | None = None, **changes: Any) -> Adoption:
     limits = {"LimitNOFILE": "65535", "LimitNPROC": "infinity", "MemoryMax": "infinity"}
     export: Any = {
         "text": text, "options": {}, "home": "/opt/es", "config_dir": "/opt/es/config", "java_home": "", "heap": "1g",
-        "environment": {"ES_JAVA_OPTS": "-Xmx1g -Da=b"}, "user": "es", "group": "es", "password": "",
+        "environment": environment or {"ES_JAVA_OPTS": "-Xmx1g -Da=b"}, "user": "es", "group": "es", "password": "",
         "unit": {**limits, "DropInPaths": "", "UnitFileState": "enabled"},
     }  # fmt: skip
     return adopt_cluster(build(**changes), dict.fromkeys(HOSTS, export))
@@ -125,6 +125,14 @@ def test_a_file_with_secrets_becomes_a_template(masters: str) -> None:
     assert "keystore.password: {{ vault_elasticsearch_secret }}\n" in template
     assert 'path.logs: "/opt/es/logs"' in template
     assert "\ncluster.initial" not in template
+
+
+def test_secrets_of_the_environment_are_neither_in_clear_nor_in_the_unit() -> None:
+    environment = {"ES_JAVA_OPTS": "-Dapp.pw=Zq7xa", "LOGIN": 'Zq7x"b', "BIND": "localhost"}
+    adoption = adopt("a:\n  login: x${LOGIN}\nnetwork.host: ${BIND}\n", environment)
+    assert "Zq7x" not in str([adoption.variables, adoption.host_variables, adoption.files])
+    assert adoption.secrets["vault_elasticsearch_unit"] == 'Environment="BIND=localhost"'
+    assert adoption.secrets["vault_elasticsearch_secret"] == '"xZq7x\\"b"'
 
 
 def test_an_adoption_needs_all_nodes() -> None:

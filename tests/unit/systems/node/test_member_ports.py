@@ -102,6 +102,7 @@ def test_the_play_of_another_system_changes_nothing_and_the_uninstall_leaves_no_
     states = make_states()
     run_role(states)
     assert run_role(states, **HEARTBEAT)["a"]["changes"] == {}
+    assert run_role(states, **HEARTBEAT, manage_firewall=False)["a"]["changes"] == {}
     changes = uninstall.plan_undo(states["a"], "redis_cluster", Footprint(openings=["bus"]), {"heartbeat": Footprint()})
     assert changes[0]["files"] == dict.fromkeys(members.FIREWALL_FILES, "")
 

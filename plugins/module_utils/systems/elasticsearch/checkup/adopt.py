@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterator, Mapping
 
 from ....checkup.adoption import Adoption, Value
-from ....host.secret_lines import may_be_secret_option
+from ....host.secret_lines import is_plain_value, may_be_secret_option
 from ....pipeline.errors import ValidationError, group_by_message, raise_errors
 from ..heap import OPTION
 from ..local import PACKAGE_HOME
@@ -39,6 +39,7 @@ _DECLARED = (
 #: These have no effect on a cluster that exists, from version 7 on.
 _DROPPED = ("cluster.initial_master_nodes", "discovery.zen.minimum_master_nodes")
 _SECRET = r"[\w.-]*(?:password|passphrase|secret|token|_key|[Aa]uthorization)"  # noqa: S105 - a pattern
+_VARIABLE = re.compile(r"\$\{(\w+)(?::[^}]*)?\}")
 
 
 def adopt_cluster(cluster: Cluster, exports: Mapping[str, Export]) -> Adoption:
@@ -56,10 +57,12 @@ def adopt_cluster(cluster: Cluster, exports: Mapping[str, Export]) -> Adoption:
         export = exports[node.label]
         written = {**parse_settings(export["text"]), **export["options"]}
         settings = _complete_settings(node, export, written)
+        secrets = _select_secret_variables(export, settings)
+        public = {name: value for name, value in export["environment"].items() if name not in secrets}
         variables[node.host] = {
-            **_declare_service(adoption, node, export),
+            **_declare_service(adoption, node, {**export, "environment": public}),
             **_declare_settings(node, settings),
-            **_declare_rest(adoption, node, export, settings),
+            **_declare_rest(adoption, node, export, settings, secrets),
         }
         notes[node.host] = list(_list_notes(node, export, written))
     for name in variables[cluster.hosts[0]]:
@@ -94,6 +97,30 @@ def _complete_settings(node: Node, export: Export, written: Settings) -> Setting
         paths = [posixpath.join(export["home"], path) for path in to_list(settings.get(f"path.{kind}", kind))]
         settings[f"path.{kind}"] = paths if paths[1:] else paths[0]
     return settings
+
+
+def _select_secret_variables(export: Export, settings: Settings) -> dict[str, str]:
+    """Return what goes into elasticsearch.yml, because each local user can read the environment of a unit."""
+    used = set(_VARIABLE.findall(str(list(settings.values()))))
+    declared = _VARIABLE.findall(str([settings.get(name) for name in _DECLARED]))
+    return {
+        name: value
+        for name, value in export["environment"].items()
+        if name in used and name not in declared and not is_plain_value(value)
+    }
+
+
+def _expand_variables(settings: Settings, variables: Mapping[str, str]) -> Settings:
+    """Return the settings that have one of these variables, with its value in its place."""
+
+    def expand(text: str) -> str:
+        return _VARIABLE.sub(lambda match: variables.get(match[1], match[0]), text)
+
+    expanded: Settings = {}
+    for name, value in settings.items():
+        if not variables.keys().isdisjoint(_VARIABLE.findall(str(value))):
+            expanded[name] = expand(value) if isinstance(value, str) else list(map(expand, value))
+    return expanded
 
 
 def _declare_service(adoption: Adoption, node: Node, export: Export) -> dict[str, Value]:
@@ -164,8 +191,12 @@ def _needs_template(settings: Settings) -> list[str]:
     ]
 
 
-def _declare_rest(adoption: Adoption, node: Node, export: Export, settings: Settings) -> dict[str, Value]:
-    if not _needs_template(settings):
+def _declare_rest(
+    adoption: Adoption, node: Node, export: Export, settings: Settings, secrets: Mapping[str, str]
+) -> dict[str, Value]:
+    hidden = _expand_variables(settings, secrets)
+    settings = {**settings, **hidden}
+    if not hidden and not _needs_template(settings):
         return {
             "config": {name: value for name, value in settings.items() if name not in _DECLARED},
             "config_template": "elasticsearch.yml.j2",
@@ -174,7 +205,8 @@ def _declare_rest(adoption: Adoption, node: Node, export: Export, settings: Sett
     text += format_settings({name: value for name, value in settings.items() if name not in parse_settings(text)})
     # Comments and layout are kept, unless a value has to be written in another way.
     text = text if _parse_strictly(text) == settings else format_settings(settings)
-    secret_value = rf"(?m){_SECRET}[\"']?[ \t]*:[ \t]+(\S.*)$"
+    names = "|".join([_SECRET, *map(re.escape, hidden)])
+    secret_value = rf"(?m)(?:{names})[\"']?[ \t]*:[ \t]+(\S.*)$"
     return {
         "config": {},
         "config_template": adoption.add_template(f"{node.host}-elasticsearch.yml", text, secret_value),
