@@ -290,7 +290,8 @@ def test_a_certificate_is_checked_before_it_is_used_and_loaded_when_it_is_renewe
     assert machine.change() == "none"
     assert machine.change(tls_enabled=True) == "restart"
     assert machine.change(**certificate(first)) == "reload"
-    Client("127.0.0.1", machine.port, Credentials(password=PASSWORD, uses_tls=True, ca_file=str(first))).close()
+    login = Credentials(password=PASSWORD, uses_tls=True, ca_file=str(first), server_uids=[machine.local.account.uid])
+    Client("127.0.0.1", machine.port, login).close()
 
 
 def test_an_instance_starts_from_the_snapshot_for_a_rollback(machine: Machine) -> None:
