@@ -15,13 +15,15 @@ from .process import HostError
 
 #: In a unit, a line break or " ; " begins another command, and "+" before a command runs it as root.
 _PLAIN_PATH = re.compile(r"/[\w./@+:,=~-]*")
+#: Where these lead depends on a process.
+_OF_KERNEL = re.compile(r"/+(proc/|dev/(fd|std))")
 
 
 def check_plain_paths(paths: Iterable[str]) -> None:
     """Raise HostError for a path that would be more than a path in a systemd unit."""
     for path in paths:
-        if not _PLAIN_PATH.fullmatch(path):
-            raise HostError(f"{path!a} cannot be written into a unit. Use an absolute path without special characters")
+        if not _PLAIN_PATH.fullmatch(path) or _OF_KERNEL.match(os.path.normpath(path)):
+            raise HostError(f"{path!a} cannot be written into a unit. Use a plain, absolute path on a disk")
 
 
 def check_writable_directories(paths: Iterable[str], account: Account) -> None:

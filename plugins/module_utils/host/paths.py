@@ -10,12 +10,14 @@ from __future__ import annotations
 import contextlib
 import errno
 import os
+import re
 import stat
 from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import BinaryIO, Optional
 
-from .accounts import acting_as, find_account
+from .accounts import acting_as, find_account, find_unused_account
+from .process_table import read_process
 
 #: as in path_resolution(7)
 _MAX_LINKS = 40
@@ -36,6 +38,8 @@ class Step:
     parent: os.stat_result
     #: what a link leads to; None for anything else
     target: Optional[os.stat_result] = None
+    #: For a link in /proc/PID, the user of that process. The owner of the link does not tell: it can be made root.
+    process_uid: int = 0
 
     @property
     def link_authors(self) -> set[int]:
@@ -43,7 +47,7 @@ class Step:
         if self.target is None:
             return set()
         is_shared = self.parent.st_mode & (stat.S_IWGRP | stat.S_IWOTH)
-        return {self.parent.st_uid, self.status.st_uid if is_shared else 0} - {0}
+        return {self.parent.st_uid, self.status.st_uid if is_shared else 0, self.process_uid} - {0}
 
 
 class _Walk:
@@ -74,13 +78,24 @@ class _Walk:
             self._links += 1
             if self._links > _MAX_LINKS:
                 raise OSError(errno.ELOOP, os.strerror(errno.ELOOP))
+            process_uid = 0
             if step.status.st_dev == os.stat("/proc").st_dev:  # The text of such a link is not where it leads.
+                process_uid = _read_process_uid(current)
                 current = self.open_name(name, current, 0)
                 location = step.path
             else:
                 current, location = self.follow(os.readlink("", dir_fd=entry), current, location)
-            self._steps.append(Step(step.path, step.status, step.parent, os.fstat(current)))
+            self._steps.append(Step(step.path, step.status, step.parent, os.fstat(current), process_uid))
         return current, location
+
+
+def _read_process_uid(directory: int) -> int:
+    """Return the user of the process that a directory in /proc is about; 0 if it is about none."""
+    pid = re.search(r"/(\d+)(/|$)", os.readlink(f"/proc/self/fd/{directory}"))
+    if pid is None:
+        return 0
+    process = read_process(int(pid[1]))
+    return process.account.uid if process and not process.is_setuid else find_unused_account().uid
 
 
 @contextlib.contextmanager

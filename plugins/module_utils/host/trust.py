@@ -37,7 +37,7 @@ def find_unsafe_part(path: str) -> str:
             # In a sticky directory such as /tmp, others can add names, but cannot replace those of root.
             is_passed = step is not last and stat.S_ISDIR(step.status.st_mode) and step.status.st_mode & stat.S_ISVTX
             is_unsafe = step.status.st_uid != 0 or (not is_passed and _can_others_write(step))
-        if is_unsafe:
+        if is_unsafe or step.process_uid:
             return step.path
     return ""
 

@@ -7,6 +7,7 @@ from __future__ import annotations
 import os
 import struct
 import subprocess
+import sys
 import tempfile
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -180,7 +181,9 @@ def test_an_adoption_gives_an_account_no_directory_that_it_has_only_named(top: P
         check_writable_directories([str(top / path)], USER)
 
 
-@pytest.mark.parametrize("path", ["+/opt/a", "/opt/a ; +/opt/b", "/opt/a\nUser=root", "/opt/a\\", "/opt/%h"])
+@pytest.mark.parametrize(
+    "path", ["+/opt/a", "/opt/a ; +/opt/b", "/opt/a\nUser=root", "/opt/a\\", "/opt/%h", "/proc/7/cwd"]
+)
 def test_an_adoption_writes_no_command_into_a_unit(path: str) -> None:
     check_plain_paths(["/opt/jdk-21.0.2+13"])
     with pytest.raises(HostError):
@@ -194,3 +197,16 @@ def test_an_archive_that_the_account_has_replaced_is_not_copied(top: Path) -> No
         with pytest.raises(OSError, match=source):
             copy_known_file(source, f"{top}/copy", checksum)
     assert files.read_text(f"{top}/copy") == "public"
+
+
+def test_a_link_in_proc_is_that_of_the_user_of_its_process(top: Path) -> None:
+    # After setuid, /proc/PID/fd belongs to root.
+    script = f"import os; number = os.open('.', 0); os.setuid({USER.uid}); print(number); os.read(0, 1)"
+    command = [sys.executable, "-uc", script]
+    with subprocess.Popen(command, cwd=top / "etc", stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
+        link = f"/proc/{process.pid}/fd/{int(process.stdout.readline())}"
+        with pytest.raises(UnsafePathError):
+            make_directories(f"{link}/new")
+        with pytest.raises(PermissionError):
+            files.read_text(f"{link}/secret")
+    assert files.read_text(f"/proc/{os.getpid()}/root{top}/etc/secret") == "secret"
