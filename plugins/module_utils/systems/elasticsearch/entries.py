@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import glob
 import posixpath
+import re
 from collections.abc import Sequence
 
 from ...host.directories import name_children
@@ -52,6 +53,8 @@ _CONFIG_INPUTS = (
     "hunspell",
     "ingest-*",
 )
+#: The values of other settings may be secrets, and the entries show in the output of -vvv.
+_NAMES_A_FILE = re.compile(r"^path\.|\.files\.|(path|file|certificate(_authorities)?|\.(ssl|signing|encryption)\.key)$")
 
 
 def list_entries(
@@ -69,6 +72,7 @@ def list_entries(
 def list_config_entries(config: Config) -> list[str]:
     """Return what belongs to the server in the directory of its configuration, with all that a setting names."""
     directory = config["config_dir"]
-    named = [posixpath.join(directory, item) for value in config["settings"].values() for item in to_list(value)]
+    values = [value for name, value in config["settings"].items() if _NAMES_A_FILE.search(name)]
+    named = [posixpath.join(directory, item) for value in values for item in to_list(value)]
     children = map(glob.escape, name_children(directory, named))
     return [*CONFIG_FILES, *PACKAGE_FILES, *_CONFIG_INPUTS, *config["plugins"], *children]
