@@ -320,13 +320,33 @@ releases:
       - A role refuses a change if root would run or load a file that another user
         can change, such as an included file of Apache or a script of heartbeat. Give
         the path that it names to root.
+      - Sources are built in ``steadfast-build`` below ``mod_jk_build_dir``, and in
+        ``/usr/local/src/steadfast-FLAVOUR-VERSION``.
+      - The modules for Redis need ``service_users`` in your own tasks, unless the
+        account is ``redis`` or ``valkey``.
+      - node_files - takes only octal modes, and creates missing parents for root.
+        A directory with foreign entries keeps its owner and mode.
+      - role mod_jk - on the balancer, only root may change a worker through the status
+        worker. ``mod_jk_status.allow`` admits others.
       - role redis_cluster - backup and restore need room for the snapshots of a node
         in ``/var/tmp``.
+      - role tomcat - the unit changes, so the next run restarts the instances, one
+        at a time.
+      bugfixes:
+      - Verify and backup work for a cluster of Redis 8 with TLS that the role did
+        not make.
+      minor_changes:
+      - The first example of Elasticsearch has security on, and that of keepalived
+        admits VRRP only from the members.
       release_summary: Not released yet. Safe to run as root on a machine that others
         use.
       security_fixes:
       - A directory variable could name a shared directory, which then got another
         owner and mode, or was emptied.
+      - adopt - a service account could become root by the paths in its configuration.
+        A password in an option of Elasticsearch's Java was written in clear.
+      - adopt - secrets in the environment of Elasticsearch went into its unit, which
+        all users can read.
       - checkup - a local user could make it hang or fill the memory, with a pipe
         or a device in place of a file. Reads and time are bounded now.
       - checkup, adopt - a local user could become root with a process that had the
@@ -343,15 +363,22 @@ releases:
         the service account could change, also with ``--check``.
       - role keepalived - a local user could forge the state of keepalived with a
         file in ``/tmp``.
+      - role mod_jk - a local user of a balancer could redirect a worker, and so get
+        the AJP secret and the requests of all users.
+      - role pacemaker - a local user who had taken the port of a failed pcsd got
+        the token of ``hacluster``.
       - role redis_cluster - the account of Redis could become the owner of any file.
         In all roles, root now uses descriptors or the account's own rights in the
         directories of service accounts.
+      - role redis_cluster - the account of Redis could make a backup fetch any file.
       - role tomcat, uninstall - a deployment and the uninstall emptied a file system
         that was mounted below. The plan now refuses, and names the mount point.
       - roles redis_cluster, elasticsearch, tomcat - whoever reached the Redis bus
         could take all slots and get the password. A new cluster now has the bus,
         Elasticsearch's transport, Tomcat's receiver and AJP closed to other hosts.
         Plan and check-up report each port that needs no login.
+      - uninstall - deleted your files in ``conf`` and ``lib`` of a Tomcat instance
+        without ``ha_delete_data``.
       - uninstall - purged a package that another application used, with its configuration
         and data.
     fragments:
