@@ -41,6 +41,7 @@ build_ignore:
   - .*
   # tooling of this checkout
   - Makefile
+  - conftest.py
   - ansible.cfg
   - pyproject.toml
   - collection

@@ -6,9 +6,8 @@
 # tests_after/ and a molecule.yml that may be empty but for `---`. Its lab and inventory carry the scenario's name.
 #
 # STEADFAST_RELEASE=bookworm|trixie chooses the nodes' Debian release; without it lab.yml does.
-# STEADFAST_SIDE_EFFECTS names the playbooks that change and break a scenario: `side_effect.yml`, its core, or
-# `side_effect.yml full.yml`. collection/tools/scenarios says the latter for STEADFAST_FULL=1, which is what inventories
-# (`scenario_is_full`) and tests (`is_full`) ask for. Two playbooks, as one that is only passed over takes its time too.
+# `molecule test` runs the core of a scenario. Its long list is test_long_list.py, which runs each part as a side effect:
+# STEADFAST_PART names the playbook.
 
 prerun: false
 ansible:
@@ -51,7 +50,7 @@ ansible:
     prepare: ../lab/prepare.yml
     destroy: ../lab/destroy.yml
     converge: converge.yml
-    side_effect: side_effect.yml
+    side_effect: ${STEADFAST_PART:-side_effect.yml}
 scenario:
   # check comes before converge: the first run on bare nodes must work in check mode too. There is no step `idempotence`: each
   # scenario runs its playbook again after the drills, which is harder, and its tests want to see nothing changed.
@@ -62,7 +61,7 @@ scenario:
     - prepare
     - check
     - converge
-    - side_effect ${STEADFAST_SIDE_EFFECTS:-side_effect.yml}
+    - side_effect
     - verify ../lab/tests tests tests_after
     - destroy
   create_sequence: [create, prepare]

@@ -12,4 +12,3 @@ ansible:
   playbooks:
     prepare: prepare.yml
     # See full.yml.
-    converge: ${STEADFAST_PART:-converge.yml}

@@ -7,12 +7,22 @@ from __future__ import annotations
 import re
 from collections.abc import Collection
 
+from steadfast_lab import Lab
+from testinfra.host import Host
+
 #: What Ansible prints in place of the value of a ``no_log`` option, since 2.22 and before. Its banners end in stars.
 _PLACEHOLDER = re.compile(r"\$REDACTED\$|VALUE_SPECIFIED_IN_NO_LOG_PARAMETER|(?<![* ])\*{8}|(?<!\*)\*{8}(?=[^*\n])")
 #: ansible-core 2.16 gives this one warning for its own task that checks the arguments of any role.
 _DEPRECATION = re.compile(r"\[DEPRECATION WARNING\](?!: Using a mapping for `action` is deprecated. Use a string)")
 _PRIVATE_KEY = "PRIVATE KEY-----"
 _SHOWN_LINES = 10
+#: A command that prints the secrets of a node, and the pattern of each secret in its output.
+SECRETS = {
+    "cat /etc/ha.d/authkeys": r"^\d+ \w+ (\S+)",
+    "cat /etc/keepalived/keepalived.conf": r'auth_pass\s+"?([^"\s]+)',
+    "base64 /etc/corosync/authkey": r"^(\S{40})",
+    "cat /etc/steadfast-redis/password /etc/steadfast-tomcat/ajp-secret /root/*.password": r"^(\S+)",
+}
 
 
 def find_output_faults(output: str, secrets: Collection[str] = ()) -> list[str]:
@@ -28,3 +38,14 @@ def find_output_faults(output: str, secrets: Collection[str] = ()) -> list[str]:
         "deprecation": [line for line in lines if _DEPRECATION.search(line)],
     }
     return [f"{kind}: {line.strip()[:400]}" for kind, matches in faults.items() for line in matches[:_SHOWN_LINES]]
+
+
+def read_secrets(lab: Lab, hosts: dict[str, Host]) -> set[str]:
+    """Return the secrets of the machines that are on."""
+    return {
+        secret
+        for name, host in hosts.items()
+        if lab.state.nodes[name].power == "on"
+        for command, pattern in SECRETS.items()
+        for secret in re.findall(pattern, host.run(command).stdout, re.MULTILINE)
+    }

@@ -41,14 +41,14 @@ class Play:
 class Runs:
     """The runs of a scenario, the oldest first: (playbook, or playbook-check) and plays.
 
-    `playbooks`: those of its side effects, without `.yml`, in their order.
+    `playbook`: that of the side effects, without `.yml`.
     """
 
     runs: tuple[tuple[str, tuple[Play, ...]], ...]
-    playbooks: tuple[str, ...]
+    playbook: str = "side_effect"
 
     @classmethod
-    def read(cls, directory: Path, playbooks: tuple[str, ...] = ("side_effect",)) -> Runs:
+    def read(cls, directory: Path) -> Runs:
         """Read the records in `directory`. A missing record is an error only when it is requested."""
         runs = []
         for path in sorted(directory.glob("*.json")):
@@ -57,7 +57,7 @@ class Runs:
                 for play in json.loads(path.read_text())
             )
             runs.append((path.stem.split("-", 1)[1], tuple(plays)))
-        return cls(tuple(runs), playbooks)
+        return cls(tuple(runs))
 
     def first(self, name: str) -> tuple[Play, ...]:
         """Return the plays of the first run of this name. Raises LookupError if there is none."""
@@ -73,10 +73,10 @@ class Runs:
 
         Raises LookupError if a playbook has left no record, or if there is no such play.
         """
-        plays = tuple(play for playbook in self.playbooks for play in self.first(playbook))
+        plays = self.first(self.playbook)
         matches = tuple(play for play in plays if not names or play.name in names)
         if not matches:
-            raise LookupError(f"no play {' or '.join(names) or 'at all'} in {'.yml, '.join(self.playbooks)}.yml")
+            raise LookupError(f"no play {' or '.join(names) or 'at all'} in {self.playbook}.yml")
         return matches
 
     def behind(self, mark: str, name: str) -> Play:

@@ -11,7 +11,7 @@ Testinfra reaches the machines as Ansible does in scenarios, by entering them.
 * `client`: the first machine of the group `lab_clients`.
 * `proof`: the directory where the scenario's runs and drills leave their records.
 * `runs`: what each playbook run of the scenario changed, see `steadfast_runs.py`.
-* `drills`, `gameday`: the scenario's drills and those of its game day, by title, from their reports.
+* `drills`: the scenario's drills by title, from its report.
 * `is_full`: whether the scenario runs its full list of drills (`STEADFAST_FULL`), not only its core. A test that only
   makes sense then has the mark `@pytest.mark.full_list`. This is the only reason to skip a test of a scenario.
 
@@ -48,11 +48,6 @@ def lab_name() -> str:
 def runs_full_list() -> bool:
     """Return whether the scenario runs its full list: `STEADFAST_FULL`, read as Ansible reads a boolean."""
     return os.environ.get("STEADFAST_FULL", "").lower() in ("1", "true", "yes", "on", "y", "t")
-
-
-def side_effects() -> tuple[str, ...]:
-    """Return the playbooks of the side effects, without `.yml`: `STEADFAST_SIDE_EFFECTS`, read as Molecule does."""
-    return tuple(Path(name).stem for name in (os.environ.get("STEADFAST_SIDE_EFFECTS") or "side_effect.yml").split())
 
 
 def proof_directory() -> Path:
@@ -119,14 +114,15 @@ class LabBackend(BaseBackend):
         return self.result(code, self.encode(line), out, err)
 
 
-def _connect(lab: Lab, name: str) -> Host:
-    return Host(LabBackend(lab, name))
+def connect_hosts(lab: Lab) -> dict[str, Host]:
+    """Return all machines of a lab by name."""
+    return {node.name: Host(LabBackend(lab, node.name)) for node in lab.state.plan.nodes}
 
 
 @pytest.fixture(scope="session")
 def hosts(lab: Lab) -> dict[str, Host]:
     """Return all machines by name."""
-    return {node.name: _connect(lab, node.name) for node in lab.state.plan.nodes}
+    return connect_hosts(lab)
 
 
 @pytest.fixture(scope="session")
@@ -159,16 +155,10 @@ def is_full() -> bool:
 @pytest.fixture(scope="session")
 def runs(proof: Path) -> Runs:
     """Return what the playbook runs changed."""
-    return Runs.read(proof / "runs", side_effects())
+    return Runs.read(proof / "runs")
 
 
 @pytest.fixture(scope="session")
 def drills(proof: Path) -> Drills:
     """Return the drills of the scenario's report, by title."""
     return drills_of(proof / "report.json", "side_effect.yml")
-
-
-@pytest.fixture(scope="session")
-def gameday(proof: Path) -> Drills:
-    """Return the drills of the scenario's game day, by title."""
-    return drills_of(proof / "gameday" / "latest" / "report.json", "full.yml")

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Callback: writes down which tasks of a playbook run changed which host, in their order.
 
-Each run becomes one file in `$STEADFAST_RUNS`, `NN-PLAYBOOK[-check].json`; `create.yml` throws older ones away.
+Each run becomes one file in `$STEADFAST_RUNS`, `NNN-PLAYBOOK[-check].json`; `create.yml` throws older ones away.
 `steadfast_runs.py` beside this directory reads them.
 """
 
@@ -59,5 +59,5 @@ class CallbackModule(CallbackBase):
         self.directory.mkdir(parents=True, exist_ok=True)
         number = len(list(self.directory.glob("*.json"))) + 1
         mode = "-check" if context.CLIARGS.get("check") else ""
-        path = self.directory / f"{number:02}-{self.playbook}{mode}.json"
+        path = self.directory / f"{number:03}-{self.playbook}{mode}.json"
         path.write_text(json.dumps(self.plays, indent=1) + "\n")
