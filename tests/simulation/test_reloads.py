@@ -86,6 +86,9 @@ def run_with_reloads(seed: int) -> HostedWorld:
     return world
 
 
+DAEMON_PACKAGE = addresses.__name__.partition(".")[0]
+
+
 def find_stale_keys(thing: Any, gone: set[str], path: str = "", seen: set[int] | None = None) -> Iterator[str]:
     """Where something is kept by the key of a group that is gone."""
     seen = set() if seen is None else seen
@@ -102,7 +105,7 @@ def find_stale_keys(thing: Any, gone: set[str], path: str = "", seen: set[int] |
     elif isinstance(thing, (list, tuple, set, frozenset)):
         for value in thing:
             yield from find_stale_keys(value, gone, f"{path}[]", seen)
-    elif type(thing).__module__.startswith("heartbeat."):
+    elif type(thing).__module__.startswith(f"{DAEMON_PACKAGE}."):
         for name, value in vars(thing).items() if hasattr(thing, "__dict__") else ():
             if name not in ("world", "machine"):
                 yield from find_stale_keys(value, gone, f"{path}.{name}", seen)
@@ -123,6 +126,9 @@ def test_whatever_a_reload_meets_every_address_has_one_holder_and_old_groups_are
         host, gone = world.hosts[name], known - {group.key for group in machine.configuration.groups}
         parts = (machine.node, host.orders, host.groups, host.addresses, host.announcer)
         assert [place for part in parts for place in find_stale_keys(part, gone, type(part).__name__)] == []
+        # The same search finds the groups that are still there.
+        assert gone
+        assert [place for part in parts for place in find_stale_keys(part, known - gone)]
 
 
 BEFORE = "n1 IPaddr::10.0.0.8 db\n"
