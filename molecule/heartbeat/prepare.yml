@@ -32,6 +32,8 @@
         content: |
           import functools, http.server, os, socket
           handler = functools.partial(http.server.SimpleHTTPRequestHandler, directory="{{ lab_web_root }}")
+          # With the default of 5, a short delay on a busy machine drops connections, which looks like an outage.
+          http.server.ThreadingHTTPServer.request_queue_size = 256
           server = http.server.ThreadingHTTPServer(("", 8080), handler)
           with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as systemd:
               systemd.sendto(b"READY=1", os.environ["NOTIFY_SOCKET"])
