@@ -97,6 +97,11 @@ failback_groups:
   elements: str
   returned: when the daemon answers and its ha.cf can be parsed
   sample: ["IPaddr::192.0.2.10/24/eth0"]
+program_errors:
+  description: Why the daemon could not start again.
+  type: list
+  elements: str
+  returned: when the daemon answers
 service_errors:
   description: Why this node could not start a service of a group.
   type: list

@@ -89,6 +89,7 @@ def check_health(states: Mapping[str, State]) -> Health:
         for problem in _list_problems_without(state, stopped)
     ]
     problems += [f"{host}: {error}" for host, state in states.items() for error in state.get("service_errors", ())]
+    problems += [f"{host}: {error}" for host, state in states.items() for error in state.get("program_errors", ())]
     statuses = [state["status"] for state in states.values() if state["running"]]
     for key in dict.fromkeys(key for status in statuses for key in get_holders(status)):
         problems += _check_holder(key, statuses)

@@ -22,6 +22,7 @@ from .boot_units import find_boot_units
 from .config import MARK
 from .health import Expected, find_node_problems
 from .migration import linux_ha
+from .program import check_program
 from .status import (
     Ask,
     Status,
@@ -112,7 +113,8 @@ def read_state(
     if daemon["running"]:
         files = load_directory(installation.config_dir, daemon["node"])
         daemon["service_errors"] = _check_service_units(run, daemon["status"], installation.config_dir, files.groups)
-        unit = systemd.read_unit(run, f"{installation.service_name}.service", "UnitFileState")
+        unit = systemd.read_unit(run, f"{installation.service_name}.service", "UnitFileState", "ExecStart")
+        daemon["program_errors"] = check_program(systemd.parse_command(unit))
         daemon["is_disabled"] = unit.get("UnitFileState") == "disabled"
         daemon["is_linux_ha"] = bool(find_linux_ha_pid())
         if files.settings:

@@ -95,6 +95,8 @@ class RunningState(_NodeState, total=False):
     peers: dict[str, str]
     #: why this node could not start a service of a group
     service_errors: list[str]
+    #: why the daemon could not start again
+    program_errors: list[str]
     #: the interfaces and serial ports in its ha.cf; missing if that cannot be parsed
     link_devices: list[str]
     #: whether its unit is disabled at boot
