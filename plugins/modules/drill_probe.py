@@ -166,6 +166,9 @@ options:
       shards:
         description: V(elasticsearch) only. Shards of the index; each attempt writes to all. 1 unless set.
         type: int
+      wait_for_replicas:
+        description: V(elasticsearch) only. Start when the index has its replicas. A drill sets this before a fault.
+        type: bool
       replicas:
         description: V(elasticsearch) only. Copies of each shard besides the first. 1 unless set.
         type: int
@@ -298,6 +301,7 @@ PROBE_OPTIONS = {
     "seeds": {"type": "list", "elements": "str"},
     "shards": {"type": "int"},
     "replicas": {"type": "int"},
+    "wait_for_replicas": {"type": "bool"},
     "slot": {"type": "int"},
     "username": {"type": "str"},
     "password_file": {"type": "path", "no_log": False},

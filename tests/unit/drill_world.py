@@ -82,7 +82,8 @@ class World:
         if request.node is not None:
             addresses = [f"10.0.0.{host[1]}", "172.17.0.1", *[VIP] * (host == self.profile.holder)]
             files = dict.fromkeys(request.node.get("files", ()), "secret")
-            reply.node = {"addresses": addresses, "ports": [], "outputs": {}, "files": files}
+            outputs = {"boot": {"code": 0, "text": "first\n"}} if "boot" in request.node.get("commands", ()) else {}
+            reply.node = {"addresses": addresses, "ports": [], "outputs": outputs, "files": files}
         if probe := request.probe:
             self.probes = {probe["run_id"]} if probe["state"] == "started" else set()
             reply.probe = {"problems": self.unanswered.get(host, {}) if probe["state"] == "tried" else {}}

@@ -123,13 +123,20 @@ def request_probes(machine: Machine, host: str) -> Request:
         probe={
             "state": "started",
             "run_id": machine.current.id,
-            "probes": machine.probes,
+            "probes": [_require_replicas(machine, probe) for probe in machine.probes],
             "files": {name: machine.client_files.get(name, file.text) for name, file in files.items()},
             "max_seconds": 2 * _BASELINE_TIMEOUT_S + 2 * max(settings.timeout_seconds, _compute_timeout_s(machine)),
             "steady_ms": settings.baseline_ms,
             "timeout": min(settings.timeout_seconds, _BASELINE_TIMEOUT_S) + settings.baseline_ms / 1000,
         },
     )
+
+
+def _require_replicas(machine: Machine, probe: ProbeOptions) -> ProbeOptions:
+    """Let a probe's own index have its replicas before a fault. While a node is broken, they may have no place."""
+    if probe["kind"] != "elasticsearch":
+        return probe
+    return {"wait_for_replicas": not machine.faults, **probe}
 
 
 def handle_probe_start(machine: Machine, host: str, reply: Reply) -> None:

@@ -102,7 +102,7 @@ def request_healing(machine: Machine, _host: str) -> Request:
 def handle_healing(machine: Machine, host: str, reply: Reply) -> None:
     """Drop the newest fault from the list. Fail the series if it was not healed; its timer will try again."""
     fault = machine.faults.pop()
-    if reply.error and fault.deadline_ns:
+    if reply.error:
         machine.fail(
             f"'{fault.planned.title}' could not be healed on {host}: {reply.error.rstrip('.')}. "
             f"Look at {fault.planned.target}. If it was fenced and is off, switch it on"

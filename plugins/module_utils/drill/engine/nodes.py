@@ -4,6 +4,8 @@
 
 from __future__ import annotations
 
+import shlex
+
 from ..fault.record import IN_FORCE
 from ..fault.state_directory import ROOT_DIRECTORY
 from . import names
@@ -20,6 +22,8 @@ _JOURNAL = (
     'journalctl --unit "$UNIT" --since "@$SINCE" --lines 2000 --no-pager --quiet '
     "--output json --output-fields MESSAGE,_SOURCE_REALTIME_TIMESTAMP"
 )
+#: Prints something else after each boot. A container may share the kernel's id, so the start time of init is added.
+_BOOT = "echo $(cat /proc/sys/kernel/random/boot_id)-$(cut -d ' ' -f 22 /proc/1/stat)"
 #: succeeds while a fault of an earlier run is in force on this node
 _FAULTS = (
     f"""grep -hE '"state": "({"|".join(IN_FORCE)})"' {ROOT_DIRECTORY}/*.json"""
@@ -51,19 +55,32 @@ def list_intact_nodes(machine: Machine) -> list[str]:
 
 
 def list_settling_nodes(machine: Machine) -> list[str]:
-    """Return the nodes that have to settle while the probes run."""
+    """Return the nodes that have to settle while the probes run, in their order.
+
+    A reboot is a loss and a return. So the others settle twice, and the probes also see a failback.
+    """
     planned = machine.current.planned
     nodes = [node for node in list_intact_nodes(machine) if node != planned.target or planned.fault in RETURNS]
-    return [node for node in nodes if machine.settings.system or _get_settled_command(machine, node)]
+    nodes = [node for node in nodes if machine.settings.system or _get_settled_command(machine, node)]
+    return [*nodes, planned.target, *nodes] if planned.fault == "reboot" else nodes
 
 
 def request_settling(machine: Machine, node: str) -> Request:
     """Wait until a node has no problem of its own."""
     settings = machine.settings
-    timeout_s = _compute_remaining_timeout(machine, max(settings.timeout_seconds, 2 * machine.current.planned.watch_s))
-    arguments = _build_arguments(machine, node, _get_settled_command(machine, node), timeout_s)
-    absent = [other for other in settings.nodes if other not in list_settling_nodes(machine)]
     planned = machine.current.planned
+    timeout_s = _compute_remaining_timeout(machine, max(settings.timeout_seconds, 2 * planned.watch_s))
+    wait_command = _get_settled_command(machine, node)
+    absent = [other for other in settings.nodes if other not in list_settling_nodes(machine)]
+    if planned.fault == "reboot":
+        if node == planned.target:
+            last_boot = machine.cluster.facts[node]["outputs"]["boot"]["text"].strip()
+            wait_command = f'test "$({_BOOT})" != {shlex.quote(last_boot)} || ! echo "$NODE has not rebooted"'
+        elif planned.target in machine.round.facts:
+            wait_command = ""
+        else:
+            absent.append(planned.target)
+    arguments = _build_arguments(machine, node, wait_command, timeout_s)
     if node == planned.target and planned.cleanup_command and not machine.faults:
         # The service may move back now, and the probes have to see that.
         arguments["heal_command"] = planned.cleanup_command
@@ -85,6 +102,7 @@ def request_check(machine: Machine, node: str) -> Request:
     is_healed = measurement is not None and not machine.faults
     arguments = _build_arguments(machine, node, commands.healthy or commands.settled * is_healed, timeout_s)
     queries = {"holder": commands.holder, "about": "" if node in machine.about else commands.about}
+    queries["boot"] = _BOOT
     queries["faults"] = "" if measurement else _FAULTS
     options = [step.get("options", {}) for drill in machine.queue for step in drill["steps"]]
     queries[names.OUTPUT] = "" if measurement else names.build_name_check([{"unit": settings.service}, *options])

@@ -98,6 +98,8 @@ def plan_steps(
         own_units = [get_unit(settings, cluster, target), *(cluster.profile.other_units if cluster.profile else ())]
         effect = _classify_effect(step, options, own_units, previous)
         bound = _find_bound(cluster.profile, target, effect)
+        if bound and cluster.profile and step["fault"] == "reboot":
+            bound = _add_return(bound, cluster.profile.bounds.get(target, {}).get(Effect.RETURN))
         bound = bound and replace(bound, outage_ms=bound.outage_ms * settings.budget_factor)
         is_unwatched = effect is Effect.SERVICE and not _is_service_monitored(cluster.profile)
         budgets, is_derived = _merge_budgets(settings, cluster, step, probes, bound)
@@ -277,6 +279,11 @@ def _find_bound(profile: Optional[Profile], target: str, effect: Optional[Effect
         return NO_OUTAGE
     bounds = profile.bounds[target]
     return bounds.get(effect) or bounds.get(_SIMILAR_EFFECTS.get(effect, effect))
+
+
+def _add_return(loss: Bound, return_bound: Optional[Bound]) -> Bound:
+    """Return the bound of a step that measures both the loss of a node and its return."""
+    return replace(loss, outage_ms=loss.outage_ms + return_bound.outage_ms) if return_bound else loss
 
 
 def _compute_watch_s(profile: Optional[Profile], effect: Optional[Effect], bound: Optional[Bound]) -> float:

@@ -111,7 +111,7 @@ def start_fault(prepared: PreparedFault, state_dir: StateDirectory, payload: byt
             entry["switch"] = heal_timer.arm(state_dir, fault_id, seconds + prepared.delay_ms / 1000)
         except BaseException:
             entry["state"] = "healed"
-            _close_fault(state_dir, entry, by="never started", errors=[])
+            _close_fault(state_dir, entry, by="never started")
             raise
         with record.lock(state_dir, fault_id):
             record.save(state_dir, entry)
@@ -141,6 +141,8 @@ def inject_fault(state_dir: StateDirectory, fault_id: str) -> Record:
     entry = record.load(state_dir, fault_id)
     if entry is None or entry["state"] != "armed":
         raise FaultError(f"fault {fault_id} has no active auto-heal timer, so it is not started")
+    with open(state_dir.get_program_path(fault_id), "rb") as program:
+        payload = program.read()
     hook_time_ns: Optional[int] = None
     failure: Optional[BaseException] = None
     before = _read_clocks()
@@ -162,15 +164,32 @@ def inject_fault(state_dir: StateDirectory, fault_id: str) -> Record:
     if latest["state"] == "over":
         _remove_files(state_dir, latest)
     if failure or is_already_healed:
-        # The timer may have fired while the start steps ran. Heal again; that is harmless.
-        errors = _run_heal_steps(entry)
-        latest["state"] = "healed"
-        _close_fault(state_dir, latest, by="failure", errors=errors)
         if failure is None:
             failure = FaultError(f"the fault took longer to start than its max_seconds of {entry['max_seconds']:g}")
-        raise FaultError(f"{failure}; healed{' with errors: ' + '; '.join(errors) if errors else ''}") from failure
+        # The timer may have fired while the start steps ran. Heal again; that is harmless.
+        if errors := _run_heal_steps(entry):
+            if is_already_healed:
+                _arm_again(state_dir, entry, payload)
+            raise FaultError(
+                f"{failure}; not healed: {'; '.join(errors)}. The auto-heal timer tries again"
+            ) from failure
+        latest["state"] = "healed"
+        _close_fault(state_dir, latest, by="failure")
+        raise FaultError(f"{failure}; healed") from failure
     _close_undone_faults(state_dir, latest)
     return latest
+
+
+def _arm_again(state_dir: StateDirectory, entry: Record, payload: bytes) -> None:
+    """Put a fault back in force whose timer has fired before its start was complete. Raises FaultError."""
+    with record.lock(state_dir, entry["id"]):
+        with open(state_dir.get_program_path(entry["id"]), "wb") as program:
+            program.write(payload)
+        entry["state"] = "started"
+        entry["deadline_ns"] = time.monotonic_ns() + round(entry["max_seconds"] * 10**9)
+        record.save(state_dir, entry)
+        entry["switch"] = heal_timer.arm(state_dir, entry["id"], entry["max_seconds"])
+        record.save(state_dir, entry)
 
 
 def _estimate_start_time(
@@ -202,7 +221,7 @@ def _close_undone_faults(state_dir: StateDirectory, entry: Record) -> None:
             if other["kind"] == kind and other["state"] in IN_FORCE and is_match:
                 with record.lock(state_dir, other["id"]):
                     other["state"] = "healed"
-                    _close_fault(state_dir, other, by=entry["id"], errors=[])
+                    _close_fault(state_dir, other, by=entry["id"])
 
 
 def heal_fault(
@@ -232,7 +251,7 @@ def heal_fault(
             with contextlib.suppress(FaultError):
                 execute_step(step)
         entry["state"] = "healed"
-        _close_fault(state_dir, entry, by=by, errors=[])
+        _close_fault(state_dir, entry, by=by)
         return True, entry
 
 
@@ -248,9 +267,9 @@ def _run_heal_steps(entry: Record) -> list[str]:
     return errors
 
 
-def _close_fault(state_dir: StateDirectory, entry: Record, *, by: str, errors: list[str]) -> None:
+def _close_fault(state_dir: StateDirectory, entry: Record, *, by: str) -> None:
     """Store the end of a fault, remove its steps from the record, and disarm its auto-heal timer."""
-    entry.setdefault("healing", {"from": _read_clocks(), "to": _read_clocks(), "by": by, "errors": errors})
+    entry.setdefault("healing", {"from": _read_clocks(), "to": _read_clocks(), "by": by, "errors": []})
     # Hooks may contain secrets, and the steps are no longer needed.
     entry["start"], entry["heal"], entry["recovery"] = [], [], []
     record.save(state_dir, entry)

@@ -37,6 +37,8 @@ READ_TIMEOUT_SECONDS = 10.0
 """For requests that create, read or delete the index. After this time, the next node is tried."""
 HAS_MASTER = "/_cluster/health?master_timeout=1s&filter_path=status"
 """Checked first: a node without a master blocks the creation of an index, and may return outdated documents."""
+REPLICAS_SECONDS = 30.0
+"""How long the replicas of the new, empty index may take."""
 WORKERS = 16
 """More would only compete with the cluster for the processor. While all are busy, new attempts are queued."""
 PAGE_SIZE = 5000
@@ -111,6 +113,8 @@ class DocumentProber(WriteProber):
         self._closed = threading.Event()
         self._index = _format_index_name(self.spec, self.run_id)
         self._routings = self._create_index()
+        if self.spec.options.get("wait_for_replicas"):
+            self._wait_for_replicas()
         self._waiting: set[int] = set()
         """Attempts that may still be good; only the runner's own thread changes it."""
         self._last_errors: dict[int, str] = {}
@@ -155,6 +159,24 @@ class DocumentProber(WriteProber):
                 problem = str(error)
         _remove_index(self._servers, self._index)
         raise OSError(f"no node could create the index {self._index}: {problem}")
+
+    def _wait_for_replicas(self) -> None:
+        """Wait until the index is green, if there are enough data nodes. Otherwise remove it, and raise OSError."""
+        deadline = time.monotonic() + REPLICAS_SECONDS
+        replicas = self.spec.options.get("replicas", 1)
+        for server in itertools.cycle(self._servers):
+            with contextlib.suppress(OSError, ValueError):
+                health = send_request(server, "GET", f"/_cluster/health/{self._index}")
+                if health["status"] == "green" or health["number_of_data_nodes"] <= replicas:
+                    return
+            if time.monotonic() >= deadline:
+                break
+            time.sleep(RECHECK_SECONDS)
+        _remove_index(self._servers, self._index)
+        raise OSError(
+            f"a new index has shards with no replica after {REPLICAS_SECONDS:g} s, and would not survive the loss of a "
+            "node. Check whether disks are above the low watermark (GET _cat/allocation), and the allocation filters"
+        )
 
     def _recheck_server(self, server: Server) -> None:
         """Check a failed node at intervals, and use it again when it has a master. Runs in its own thread."""

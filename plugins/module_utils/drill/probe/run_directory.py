@@ -27,7 +27,8 @@ from .spec import RunOptions, RunSpec, parse_run
 PROGRAM = "probe.pyz"
 LOCK = "lock"
 LOG = "log"
-START_SECONDS = 15.0
+#: A probe of Elasticsearch first waits for the replicas of its index.
+START_SECONDS = 45.0
 POLL_SECONDS = 0.02
 
 

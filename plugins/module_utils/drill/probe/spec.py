@@ -67,6 +67,7 @@ class ProbeOptions(TypedDict, total=False):
     workers: int
     shards: int
     replicas: int
+    wait_for_replicas: bool
 
 
 class RunOptions(TypedDict, total=False):
@@ -153,7 +154,9 @@ KINDS: Mapping[str, KindRules] = {
     # A client repeats what has failed: the timeout is how long an application would let it.
     "redis": KindRules(100, 1000, True, REDIS_OPTIONS),
     # An application tries again, too.
-    "elasticsearch": KindRules(100, 5000, True, {**LOGIN_OPTIONS, "shards": int, "replicas": int}),
+    "elasticsearch": KindRules(
+        100, 5000, True, {**LOGIN_OPTIONS, "shards": int, "replicas": int, "wait_for_replicas": bool}
+    ),
     "elasticsearch_master": KindRules(100, 800, True, LOGIN_OPTIONS),
     "elasticsearch_health": KindRules(500, 2000, True, LOGIN_OPTIONS),
 }

@@ -324,3 +324,30 @@ def test_the_recovery_runs_unless_the_caller_heals_its_own_fault(
     ]
     assert actions.heal_faults({"id": fault_id}, state_dir, False)["healed"] == ["a"]
     assert (tmp_path / "done").exists() == expected
+
+
+@pytest.mark.parametrize("has_timer_fired", [False, True])
+def test_if_start_and_heal_both_fail_a_timer_tries_again(
+    state_dir: StateDirectory, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, has_timer_fired: bool
+) -> None:
+    can_heal = tmp_path / "can-heal"
+    can_heal.touch()
+    use_plan(monkeypatch, Plan("x", (build_run_step(["false"]),), (build_run_step(["test", "-e", str(can_heal)]),)))
+    execute_step = engine.execute_step
+
+    def execute_slowly(step: Any) -> Any:
+        if step["argv"] == ["false"]:
+            if has_timer_fired:
+                engine.heal_fault(state_dir, "a", by="switch")
+            can_heal.unlink()
+        return execute_step(step)
+
+    monkeypatch.setattr(engine, "execute_step", execute_slowly)
+    with pytest.raises(FaultError, match=r"not healed: run test .* timer tries again"):
+        actions.start_fault(build_arguments(), state_dir, False)
+    (fault,) = engine.list_faults(state_dir)
+    assert (fault["state"], fault["armed"]) == ("started", True)
+    with pytest.raises(FaultError):
+        engine.heal_fault(state_dir, "a", by="switch")
+    can_heal.touch()
+    assert engine.heal_fault(state_dir, "a", by="switch")[0]

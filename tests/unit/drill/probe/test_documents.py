@@ -30,13 +30,14 @@ class Index:
         self.shards = 1
         self.blocked_shard = -1
         self.write_count = 0
+        self.health = {"status": "green", "number_of_data_nodes": 3}
 
     def respond(self, request: HttpRequest) -> tuple[int, Any]:
         steps = request.path.strip("/").split("/")
         if steps[-1] == "_search_shards":
             return 200, {"shards": [[{"shard": self.find_shard(request)}]]}
         if request.method == "GET":
-            return (503, {"error": "no master"}) if self.refuses else (200, {"status": "green"})
+            return (503, {"error": "no master"}) if self.refuses else (200, self.health)
         if request.method == "DELETE":
             self.made.remove(steps[0])
             return 200, {"acknowledged": True}
@@ -221,3 +222,23 @@ def test_mistakes_are_named() -> None:
     assert "replicas is 11" in message
     assert "host:port, not 'y'" in message
     assert "did you mean 'shards'?" in message
+
+
+@pytest.mark.parametrize(
+    ("status", "data_nodes", "is_refused"), [("yellow", 3, True), ("green", 3, False), ("yellow", 1, False)]
+)
+def test_an_index_whose_replicas_find_no_place_is_refused_and_removed(
+    index: Index, monkeypatch: pytest.MonkeyPatch, status: str, data_nodes: int, is_refused: bool
+) -> None:
+    monkeypatch.setattr("drill.probe.documents.REPLICAS_SECONDS", 0)
+    index.health = {"status": status, "number_of_data_nodes": data_nodes}
+    runner = FakeRunner()
+    prober = DocumentProber(build_spec(index, wait_for_replicas=True), runner)
+    with runner.selector:
+        if is_refused:
+            with pytest.raises(OSError, match=r"no replica.*watermark"):
+                prober.open()
+        else:
+            prober.open()
+            prober.close()
+    assert bool(index.made) != is_refused
