@@ -12,17 +12,16 @@ MAKEFLAGS += --no-builtin-rules --no-print-directory
 TOOLS := collection/tools
 BIN := .venv/bin
 PYTHON_ENV := $(BIN)/python
+TIERS = $(PYTHON_ENV) $(TOOLS)/tiers.py $(if $(LIST),--list)
 # ANSIBLE=oldest|newest|2.18 runs plays and scenarios on another ansible-core. See collection/ansible-versions.txt.
 export STEADFAST_ANSIBLE := $(or $(ANSIBLE),$(STEADFAST_ANSIBLE))
-# A stage of test-all such as verbs@system=tomcat.
-SYSTEM ?= $(STEADFAST_SYSTEM)
-EXAMPLE ?= $(STEADFAST_SYSTEM)
-PYTEST = $(BIN)/python -m pytest -q
+export STEADFAST_RELEASE := $(or $(RELEASE),$(STEADFAST_RELEASE))
+export STEADFAST_IMAGE := $(or $(IMAGE),$(STEADFAST_IMAGE))
+PYTEST = $(BIN)/python -m pytest -q $(TESTS)
 # Only for tests that share nothing and measure nothing: one worker for each core.
 SPREAD := --numprocesses auto --dist worksteal
-# Everything that `make test` leaves out runs in `make test-all`, which sets MARKS to nothing, and STEADFAST_FULL for scenarios.
-MARKS ?= not slow
-LAB := molecule/lab/lab
+# For several stages the artefact is built once: a new build would remove it while a scenario uses it.
+BUILD := $(if $(STEADFAST_BUILT),,build)
 # For stages that need root. In CI, sudo cannot ask for a password.
 AS_ROOT := $(if $(filter 0,$(shell id -u)),,sudo $(if $(CI),--non-interactive) --preserve-env)
 
@@ -33,44 +32,62 @@ unexport ANSIBLE_CONFIG ANSIBLE_COLLECTIONS_PATH ANSIBLE_COLLECTIONS_PATHS ANSIB
 ##@ See it work
 .PHONY: help demo gameday
 help: ## List the targets
-	@awk -f $(TOOLS)/help.awk $(firstword $(MAKEFILE_LIST))
+	@awk -f $(TOOLS)/help.awk $(MAKEFILE_LIST)
 
-demo: prepare ## Two nodes, a VIP, three faults, a verdict: make demo [SYSTEM=heartbeat]
+demo: containers prepare ## Two nodes, a VIP, three faults, a verdict: make demo [SYSTEM=heartbeat]
 	@$(PYTHON_ENV) $(TOOLS)/demo.py demo $(or $(SYSTEM),heartbeat)
 
-gameday: prepare ## Every fault of a system, one after the other: make gameday [SYSTEM=heartbeat]
+gameday: containers prepare ## Every fault of a system, one after the other: make gameday [SYSTEM=heartbeat]
 	@$(PYTHON_ENV) $(TOOLS)/demo.py gameday $(or $(SYSTEM),heartbeat)
 
 ##@ Prepare
-.PHONY: prepare prerequisites setup
+.PHONY: prepare prerequisites setup venv containers lab
 prepare: prerequisites setup ## Install what a fresh Debian machine lacks (the other targets do this themselves)
 
 prerequisites: ## Install missing Debian packages (sudo when not root)
 	@$(TOOLS)/prerequisites $(PACKAGES)
 
 # These need no browser and no linter. So they also work on Ubuntu, which has other names for them.
-molecule: PACKAGES := --lab
+lab: PACKAGES := --lab
 demo gameday: PACKAGES := $(if $(filter elasticsearch tomcat,$(SYSTEM)),--lab,--base)
 
-setup: prerequisites ## Make .venv with the pinned tools, link the checkout as steadfast.ha
+setup: prerequisites venv ## Install the Debian packages and the pinned tools
+
+venv: ## Make .venv with the pinned tools, link the checkout as steadfast.ha
 	@$(TOOLS)/venv
 
-##@ Check
-.PHONY: test test-all records examples verbs estates security machines selinux matrix matrix-sample lint ansible-lint unit plays rendered simulation integration soak fuzz bench compare-runs role-times many-hosts workflows sanity molecule format
-include collection/stages.mk
-# With one of these, a stage would do less than its record says.
-NARROWING := ANSIBLE STEADFAST_ANSIBLE STEADFAST_IMAGE STEADFAST_RELEASE STEADFAST_SYSTEM EXAMPLE SYSTEM CELL WITHOUT PLAY PYTEST_ADDOPTS
-test: ## Run the checks that a change must pass, fastest first; CI=1 adds the rest of the scenarios, and checks that take long
-	@MINUTES=1 SEED=1 WITHOUT=lab python3 $(TOOLS)/stages.py $(if $(CI),$(EVERYTHING),$(QUICK))
+containers: ## Say whether the lab's containers can run on this machine
+	@$(TOOLS)/containers
 
-test-all: ## The same with the slow tests, all drills, releases and versions; goes on where it stopped: make test-all [STAGES=regex]
-	@env $(NARROWING:%=--unset=%) MINUTES=10 MARKS= STEADFAST_FULL=1 STEADFAST_RECORD=1 \
-		python3 $(TOOLS)/stages.py '--record=$(value STAGES)' $(RECORDED)
+lab: containers setup $(BUILD) ## Prepare all that tests on containers need
+	@mkdir -p build/log
 
-records: ## Show which stages of test-all have passed on this code
-	@python3 $(TOOLS)/records.py $(RECORDED)
+##@ Test
+.PHONY: check test test-changed gate rotation stages explain
+check: ## Lint and unit tests; needs neither root nor containers
+	@$(MAKE) stages STAGES="$(CHECK)" STEADFAST_LOG=$(or $(STEADFAST_LOG),failures)
 
-lint: setup ## Style, types, YAML, shell, changelog
+test: containers ## The same, and a cluster on real nodes; CI=1 adds integration tests and more clusters
+	@$(MAKE) stages STAGES="$(if $(CI),$(CI_TEST),$(TEST))" STEADFAST_LOG=$(or $(STEADFAST_LOG),failures)
+
+test-changed: venv ## What a change needs; LIST=1 only lists it: make test-changed [SINCE=REV] [LIST=1]
+	@$(TIERS) changed $(SINCE:%=--since='%')
+
+gate: venv ## What a release still waits for: make gate [LIST=1] [ANEW=1]
+	@$(TIERS) gate $(if $(ANEW),--anew)
+
+rotation: venv ## The other stages, the oldest first: make rotation [HOURS=4] [LIST=1]
+	@$(TIERS) rotation $(HOURS:%=--hours=%)
+
+stages: $(if $(filter-out lint unit,$(STAGES)),setup $(BUILD),venv) ## Run some stages and log their results: make stages STAGES="lint long-keepalived"
+	@STEADFAST_BUILT=1 $(TOOLS)/stages $(STAGES)
+
+explain: venv ## Write down why a test has failed: make explain TEST=NAME CAUSE="..." [REMOVED=1]
+	@$(TIERS) explain $(if $(REMOVED),--removed) -- "$${TEST:-}" "$${CAUSE:-}"
+
+##@ Single checks and measurements
+.PHONY: lint ansible-lint unit plays rendered simulation integration soak fuzz bench compare-runs role-times many-hosts workflows sanity format
+lint: venv ## Style, types, YAML, shell, changelog
 	@$(TOOLS)/lint
 
 ansible-lint: setup ## Roles and playbooks: ansible-lint, and their syntax
@@ -80,11 +97,11 @@ ansible-lint: setup ## Roles and playbooks: ansible-lint, and their syntax
 PLAYS := tests/unit/roles $(addprefix tests/unit/,systems/pacemaker/test_role_plays.py \
 	modules/test_mod_jk_worker.py)
 
-unit: setup ## Pure functions, recorded datagrams, the project's conventions
-	@$(PYTEST) $(SPREAD) -m "$(MARKS)" $(PLAYS:%=--ignore=%) tests/unit
+unit: venv ## Pure functions, recorded datagrams, the project's conventions
+	@$(PYTEST) $(SPREAD) -m "not slow" $(PLAYS:%=--ignore=%) tests/unit
 
 plays: setup ## Our roles, playbooks and modules, run by Ansible with stand-ins for what touches a machine: make plays [ANSIBLE=newest]
-	@venv=$$($(TOOLS)/other-ansible "$(STEADFAST_ANSIBLE)"); $$venv/bin/python -m pytest -q $(SPREAD) -m "$(MARKS)" $(PLAYS)
+	@venv=$$($(TOOLS)/other-ansible "$(STEADFAST_ANSIBLE)"); $$venv/bin/python -m pytest -q $(SPREAD) -m "not slow" $(PLAYS)
 
 rendered: setup ## Render each system for each distribution, on each version of ansible-core
 	@for version in $$(grep -o '^[0-9]*[.][0-9]*' collection/ansible-versions.txt); do \
@@ -92,13 +109,10 @@ rendered: setup ## Render each system for each distribution, on each version of 
 		$$venv/bin/python -m pytest -q tests/unit/distributions; done
 
 simulation: setup ## Whole clusters on a virtual clock under seeded faults
-	@$(PYTEST) $(SPREAD) -m "$(MARKS)" tests/simulation
+	@$(PYTEST) $(SPREAD) -m "not slow" tests/simulation
 
 integration: setup ## The real daemon in network namespaces (root)
-	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider --numprocesses 2 --durations=10 -m "$(MARKS)" tests/integration
-
-# In a run of all stages the artefact is built once: a new build would remove it while a scenario uses it.
-BUILD := $(if $(STEADFAST_BUILT),,build)
+	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider --numprocesses 2 --durations=10 -m "not slow" tests/integration
 
 soak: setup $(if $(findstring lab,$(WITHOUT))$(PLAY),,$(BUILD)) ## Random operations on live clusters, then in the lab (root): make soak [MINUTES=30] [SEED=n] [WITHOUT=flap,lab]
 	@$(AS_ROOT) $(PYTHON_ENV) tests/soak/soak.py --minutes $(or $(MINUTES),30) $(SEED:%=--seed %) $(WITHOUT:%=--without %) $(PLAY:%=--play %)
@@ -126,35 +140,7 @@ workflows: ## Check the GitHub workflows with actionlint
 sanity: $(BUILD) ## ansible-test sanity on the built artefact
 	@$(TOOLS)/sanity
 
-molecule: $(BUILD) ## Real systemd nodes, the built artefact: make molecule [SCENARIO=heartbeat] [RELEASE=trixie|all] [IMAGE=NAME] [ANSIBLE=newest] [RECORD=1]
-	@STEADFAST_RELEASE=$(RELEASE) STEADFAST_IMAGE=$(IMAGE) STEADFAST_RECORD=$(RECORD) $(TOOLS)/scenarios $(SCENARIO)
-
-examples: $(BUILD) ## The first example of each page, built from its text and drilled with one command (root): make examples [EXAMPLE=readme]
-	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider tests/examples $(EXAMPLE:%=-k %)
-
-verbs: $(BUILD) ## Each verb and a patch night on the same examples, while a client watches (root): make verbs [EXAMPLE=keepalived]
-	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider tests/verbs $(EXAMPLE:%=-k %)
-
-estates: $(BUILD) ## Check up and adopt clusters that shell scripts have built (root): make estates [EXAMPLE=keepalived]
-	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider tests/estates $(EXAMPLE:%=-k %)
-
-security: $(BUILD) ## The playbooks on machines with hostile users, and with other people's data (root): make security [EXAMPLE=local_user]
-	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider tests/security $(EXAMPLE:%=-k %)
-
-machines: $(BUILD) ## The same examples with the firewalls and network managers of EL and Ubuntu (root): make machines [EXAMPLE=keepalived]
-	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider tests/machines/test_delivered.py $(EXAMPLE:%=-k %)
-
-selinux: $(BUILD) ## The confined daemons in an emulated machine with SELinux enforcing (root)
-	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider tests/machines/test_selinux.py
-
-MATRIX := env PYTHONPATH=molecule/lab:plugins:$(TOOLS) $(PYTHON_ENV) -m steadfast_matrix
-matrix: $(BUILD) ## Every fault on every system; goes on where it stopped (root): make matrix [SYSTEM=keepalived] [CELL=power/serving] [JOBS=2]
-	@$(AS_ROOT) $(MATRIX) $(SYSTEM:%=--system %) $(CELL:%=--cell '%') $(JOBS:%=--jobs %) $(if $(AGAIN),--again)
-
-matrix-sample: $(BUILD) ## Two cells of the matrix, for CI; changes no record (root)
-	@$(AS_ROOT) $(MATRIX) --no-record --system keepalived --cell service-kill/serving --cell cable-eth0/serving
-
-format: setup ## Format the Python files with ruff
+format: venv ## Format the Python files with ruff
 	@$(BIN)/ruff format --quiet . && $(BIN)/ruff check --quiet --fix . && $(BIN)/ruff format --quiet .
 
 ##@ Ship
@@ -178,7 +164,7 @@ docs: setup ## Write docs/reference and the other generated pages
 	@PYTHONPATH=plugins/module_utils $(PYTHON_ENV) $(TOOLS)/daemon_reference.py
 	@$(PYTHON_ENV) $(TOOLS)/node_platforms.py
 	@$(PYTHON_ENV) $(TOOLS)/tested.py
-	@$(MATRIX) --page
+	@PYTHONPATH=molecule/lab:plugins $(PYTHON_ENV) -m steadfast_matrix.page
 
 changelog: setup ## Write CHANGELOG.md from changelogs/fragments
 	@$(TOOLS)/changelog
@@ -190,3 +176,5 @@ release: ## Check and build a release, without publishing it
 .PHONY: clean
 clean: ## Remove lab, build/, .venv and caches; list the Debian packages that stay
 	@$(TOOLS)/clean
+
+include collection/stages.mk

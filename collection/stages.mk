@@ -1,26 +1,114 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# The stages of `make test` and `make test-all`. Apart from the Makefile, so that another order outdates no record.
+# The stages, and the tiers that they form. A stage is a target of make: `make core-keepalived` runs one by itself.
+# collection/what-to-test.txt says which of them a change needs.
 
-# QUICK is `make test`, fastest first. EVERYTHING is for CI. `~`: in the background, with idle processor time.
-# `=`: two at a time, the longest first. Redis and Elasticsearch run alone: on a busy machine their probes see false outages.
-QUICK := setup build lint+unit ~ansible-lint ~simulation =scenario:heartbeat
-REST := $(addprefix =scenario:,tomcat_mod_jk pacemaker keepalived heartbeat_interop) \
-	=matrix-sample scenario:elasticsearch@ansible=newest scenario:redis_cluster
-# What needs only processor time, and has no timeout, fills the gaps of the stages that wait.
-BACKGROUND := ~ansible-lint ~plays@ansible=newest ~simulation
-EVERYTHING := setup build lint+unit $(BACKGROUND) integration soak+fuzz =scenario:heartbeat $(REST)
-# Only in test-all.
-SYSTEMS := heartbeat keepalived pacemaker elasticsearch tomcat_mod_jk redis_cluster
-VERSIONS := plays plays@ansible=oldest rendered \
-	$(foreach line,oldest newest,$(SYSTEMS:%=scenario:%@ansible=$(line)@full=0)) \
-	$(foreach major,7 8,scenario:elasticsearch@elasticsearch=$(major)@full=0)
-by_system = $(addprefix =$(1)@system=,tomcat pacemaker keepalived heartbeat) $(addprefix $(1)@system=,redis_cluster elasticsearch)
-SELDOM := scenario:redis_single_host workflows sanity site =scenario:tomcat_single_host \
-	=scenario:pacemaker_pair =scenario:heartbeat_devices =scenario:node =scenario:tutorials $(VERSIONS) \
-	$(foreach target,examples verbs estates machines matrix,$(call by_system,$(target))) examples@system=readme security selinux
-# Each full list has a record for each release: one can take more than an hour.
-LISTS := $(filter-out $(VERSIONS),$(filter scenario:% =scenario:%,$(EVERYTHING) $(SELDOM)))
-RECORDED := $(filter-out $(LISTS),$(EVERYTHING)) $(foreach release,bookworm trixie,$(LISTS:%=%@release=$(release))) \
-	$(filter-out $(LISTS),$(SELDOM))
+SYSTEMS := heartbeat keepalived pacemaker redis_cluster elasticsearch tomcat
+MAIN_SCENARIOS := $(SYSTEMS:tomcat=tomcat_mod_jk)
+SIDE_SCENARIOS := heartbeat_interop heartbeat_devices pacemaker_pair redis_single_host tomcat_single_host
+
+CORES := $(MAIN_SCENARIOS:%=core-%)
+
+# The tiers.
+CHECK := lint unit
+TEST := $(CHECK) ansible-lint core-heartbeat
+INTEGRATION := $(addprefix integration-,daemon redis_cluster drill lab tomcat fault elasticsearch packages)
+DAEMON := simulation short-fuzz short-soak integration-daemon
+CI_TEST := $(TEST) plays-newest $(DAEMON) $(INTEGRATION) $(addprefix core-,tomcat_mod_jk pacemaker keepalived redis_cluster)
+CONTROLLER := ansible-lint plays-oldest plays-newest rendered sanity site
+GATE := $(CHECK) $(CONTROLLER) workflows $(DAEMON) $(INTEGRATION) $(addprefix example-,readme $(SYSTEMS)) \
+	$(MAIN_SCENARIOS:%=oldest-%) $(MAIN_SCENARIOS:%=newest-%) core-heartbeat_interop matrix-sample
+LONG_LISTS := $(addprefix long-,$(filter-out heartbeat_devices,$(MAIN_SCENARIOS) $(SIDE_SCENARIOS)))
+ROTATION := $(LONG_LISTS) $(LONG_LISTS:long-%=other-debian-%) \
+	$(addprefix core-,$(filter-out heartbeat_interop,$(SIDE_SCENARIOS)) node tutorials) \
+	$(addprefix newest-,$(SIDE_SCENARIOS) node) oldest-tutorials \
+	$(foreach kind,verbs estates machines matrix,$(SYSTEMS:%=$(kind)-%)) elasticsearch-7 elasticsearch-8 security selinux \
+	$(addprefix slow-,unit simulation integration soak fuzz)
+
+# Stages run two at a time, in three rounds. First those that keep a processor busy, so that they delay no cluster.
+BUSY := $(CHECK) $(CONTROLLER) workflows simulation short-fuzz slow-unit slow-simulation slow-fuzz
+# Last, and alone, those whose probes see false outages on a busy machine.
+ALONE := $(foreach kind,core oldest newest,$(kind)-heartbeat) elasticsearch-% security selinux slow-integration \
+	$(foreach kind,core oldest newest long other-debian example verbs estates machines matrix,$(kind)-redis_% $(kind)-elasticsearch)
+
+# One stage, with its output in a file, its progress on the screen, and its result in the log.
+stage/%:
+	@$(PYTHON_ENV) -u $(TOOLS)/stage.py $*
+
+round-1: $(addprefix stage/,$(filter $(BUSY),$(STAGES))) ; @:
+round-2: $(addprefix stage/,$(filter-out $(BUSY) $(ALONE),$(STAGES))) ; @:
+round-3: $(addprefix stage/,$(filter $(ALONE),$(STAGES))) ; @:
+
+# For the tools.
+print-groups:
+	@$(foreach group,CHECK CORES CI_TEST CONTROLLER DAEMON GATE LONG_LISTS ROTATION BUSY ALONE,echo $(group) $($(group));)
+
+# The stages of one scenario or example use the same lab, so they take turns.
+in_lab = flock --close build/$(1).lab-lock
+LAB_PYTEST = $(AS_ROOT) $(PYTHON_ENV) -m pytest --verbose --durations=10 $(TESTS)
+# Each lab.yml names one Debian release.
+other_release = $(if $(shell grep '^release: trixie' molecule/$(1)/lab.yml),bookworm,trixie)
+
+##@ Single stages. Most take options of pytest: TESTS="-k drain" or TESTS=--last-failed
+integration-%: setup ## Real programs of one directory of tests/integration (root)
+	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider --durations=10 -m "not slow" tests/integration/$*
+
+core-%: lab ## The core of a Molecule scenario: make core-keepalived [RELEASE=trixie] [IMAGE=NAME] [ANSIBLE=newest]
+	@$(call in_lab,$*) $(TOOLS)/scenario $*
+
+oldest-%: ## The same with the oldest ansible-core, on Debian 12
+	@$(MAKE) core-$* ANSIBLE=oldest RELEASE=bookworm
+
+newest-%: ## The same with the newest ansible-core, on Debian 13
+	@$(MAKE) core-$* ANSIBLE=newest RELEASE=trixie
+
+long-%: lab ## The long list of a scenario
+	@$(call in_lab,$*) $(LAB_PYTEST) molecule/$*/test_long_list.py
+
+other-debian-%: ## The same on the Debian release that its lab.yml does not name
+	@$(MAKE) long-$* RELEASE=$(call other_release,$*)
+
+example-%: lab ## The first example of a system's page, or of the readme, as a user runs it
+	@$(call in_lab,example-$*) $(LAB_PYTEST) tests/examples --example $* -m "not verbs"
+
+verbs-%: lab ## The same with each verb and a patch night, while a client watches
+	@$(call in_lab,example-$*) $(LAB_PYTEST) tests/examples --example $*
+
+estates-%: lab ## Check up and adopt clusters of a system that shell scripts have built
+	@$(LAB_PYTEST) tests/estates --system $*
+
+machines-%: lab ## The first example of a system with the firewalls and network managers of EL and Ubuntu
+	@$(LAB_PYTEST) tests/machines/test_delivered.py --system $*
+
+matrix-%: lab ## Every fault on a system: make matrix-keepalived [TESTS="-k power/serving"]
+	@$(call in_lab,matrix-$*) $(LAB_PYTEST) tests/matrix --system $*
+
+matrix-sample: ## Two cells of the matrix
+	@$(MAKE) matrix-keepalived TESTS="-k 'service-kill/serving or cable-eth0/serving'"
+
+security: lab ## The playbooks on machines with hostile users, and with other people's data
+	@$(LAB_PYTEST) tests/security
+
+selinux: lab ## The confined daemons in an emulated machine with SELinux enforcing
+	@$(LAB_PYTEST) tests/machines/test_selinux.py
+
+# Variants of other targets.
+plays-oldest plays-newest:
+	@$(MAKE) plays ANSIBLE=$(@:plays-%=%)
+
+elasticsearch-7 elasticsearch-8:
+	@STEADFAST_ELASTICSEARCH=$(@:elasticsearch-%=%) $(MAKE) core-elasticsearch
+
+# Its parts are tests of Molecule's verifier.
+long-heartbeat_interop:
+	@STEADFAST_FULL=1 PYTEST_ADDOPTS="$(TESTS)" $(MAKE) core-heartbeat_interop
+
+short-soak short-fuzz:
+	@$(MAKE) $(@:short-%=%) MINUTES=1 SEED=1 WITHOUT=lab
+
+slow-soak slow-fuzz:
+	@$(MAKE) $(@:slow-%=%) MINUTES=10
+
+slow-unit slow-simulation slow-integration: setup
+	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider --numprocesses 2 -m slow tests/$(@:slow-%=%)

@@ -10,6 +10,10 @@
 # STEADFAST_PART names the playbook.
 
 prerun: false
+# Builds and installs the artefact, so that what users get is what is tested.
+dependency:
+  name: shell
+  command: make --directory=${MOLECULE_PROJECT_DIRECTORY} lab
 ansible:
   executor:
     backend: ansible-playbook
@@ -56,6 +60,7 @@ scenario:
   # scenario runs its playbook again after the drills, which is harder, and its tests want to see nothing changed.
   # tests/ looks at the cluster, tests_after/ at the results of the side effects. lab/tests/ applies to all.
   test_sequence:
+    - dependency
     - destroy
     - create
     - prepare

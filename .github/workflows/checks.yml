@@ -36,4 +36,4 @@ jobs:
       - name: Run the check
         run: |
           git config --global safe.directory "$PWD"
-          make ${{ matrix.target }}
+          make prerequisites ${{ matrix.target }}

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Builds and breaks each system on each distribution. A job that passes shows its row for tests/platforms/run.yml.
+# Builds and breaks each system on each distribution. A job that passes shows its line for tests/results.jsonl.
 
 name: Systems
 
@@ -57,10 +57,10 @@ jobs:
         run: docker pull "$IMAGE" && docker save "$IMAGE" | sudo podman load
 
       - name: Run the scenario
-        run: make molecule SCENARIO="$SCENARIO" IMAGE="$IMAGE" ANSIBLE=newest RECORD=1
+        run: make stages STAGES="core-$SCENARIO" IMAGE="$IMAGE" ANSIBLE=newest PACKAGES=--lab
 
-      - name: Show the record
-        run: git diff --unified=0 tests/platforms/run.yml | sed -n 's/^+- /    - /p' >> "$GITHUB_STEP_SUMMARY"
+      - name: Show the result
+        run: git diff --unified=0 tests/results.jsonl | sed -n 's/^+{/    {/p' >> "$GITHUB_STEP_SUMMARY"
 
       - name: Keep the output and the reports of drills
         if: always()

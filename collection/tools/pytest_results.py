@@ -4,8 +4,11 @@
 
 from __future__ import annotations
 
+import os
+
 import pytest
-from results import add_result, find_commit
+from gate import Gate
+from results import add_result, find_commit, name_variant, read_results
 
 
 class ResultLogger:
@@ -25,9 +28,9 @@ class ResultLogger:
         seconds = sum(step.duration for step in self._reports)
         details = {name: str(value) for name, value in report.user_properties}
         if any(step.failed for step in self._reports):
-            add_result(self._commit, report.nodeid, "failed", seconds, **details)
+            add_result(self._commit, name_variant(report.nodeid), "failed", seconds, **details)
         elif any(step.when == "call" and step.passed for step in self._reports):
-            add_result(self._commit, report.nodeid, "passed", seconds, **details)
+            add_result(self._commit, name_variant(report.nodeid), "passed", seconds, **details)
 
 
 def pytest_report_collectionfinish(config: pytest.Config, items: list[pytest.Item]) -> list[str]:
@@ -39,3 +42,24 @@ def pytest_report_collectionfinish(config: pytest.Config, items: list[pytest.Ite
         return ["The checkout has changes that are not committed, so the results are not logged."]
     config.pluginmanager.register(ResultLogger(commit))
     return []
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    """Add an option that leaves ``-k`` to the caller."""
+    parser.addoption("--system", help="run only the tests whose id names this system")
+
+
+@pytest.hookimpl(trylast=True)
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    """Leave out the tests of other systems. For `make gate`, skip those whose pass in the log still counts."""
+    if system := config.getoption("--system"):
+        config.hook.pytest_deselected(items=[item for item in items if system not in item.nodeid.lower()])
+        items[:] = [item for item in items if system in item.nodeid.lower()]
+    logged = [item for item in items if item.get_closest_marker("logged")]
+    if logged and os.environ.get("STEADFAST_RESUME"):
+        gate = Gate(read_results())
+        failed = {failure.test for failure in gate.list_open_failures()}
+        for item in logged:
+            test = name_variant(item.nodeid)
+            if test not in failed and gate.has_passed(test, os.environ["STEADFAST_STAGE"]):
+                item.add_marker(pytest.mark.skip(reason="has passed: see tests/results.jsonl"))

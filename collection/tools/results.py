@@ -14,8 +14,15 @@ from collections.abc import Mapping
 from pathlib import Path
 
 LOG = Path("tests/results.jsonl")
-#: What test runs write. A change of these files is no change of the code.
-OUTPUTS = (str(LOG), "tests/matrix/*.json", "docs/tested.md", "docs/drills/matrix.md")
+#: What test runs and `make release` write. A change of these files is no change of the code.
+OUTPUTS = (
+    str(LOG),
+    "tests/matrix/*.json",
+    "docs/tested.md",
+    "docs/drills/matrix.md",
+    "CHANGELOG.md",
+    "changelogs/changelog.yaml",
+)
 
 
 @dataclasses.dataclass(frozen=True)
@@ -25,7 +32,7 @@ class Result:
     commit: str
     #: a stage, which is a target of make, or the id of a pytest test
     test: str
-    #: "passed" or "failed"; "explained" for the cause of a failure; "begun" for the first gate of a version
+    #: "passed" or "failed"; "explained" or "removed" with the cause of a failure; "begun" for a release
     verdict: str
     seconds: int = 0
     #: UTC, ISO 8601
@@ -50,11 +57,24 @@ def find_commit() -> str | None:
         return None
 
 
+def read_version() -> str:
+    """Return the version of the collection."""
+    return Path("galaxy.yml").read_text(encoding="utf-8").partition("\nversion:")[2].split()[0]
+
+
+def name_variant(test: str) -> str:
+    """Return the name of a test in the log. On a chosen release, image or version, it has its own."""
+    choices = [os.environ.get(f"STEADFAST_{name}") for name in ("RELEASE", "IMAGE", "ANSIBLE", "ELASTICSEARCH")]
+    return test + "".join(f" ({choice})" for choice in choices if choice)
+
+
 def add_result(commit: str, test: str, verdict: str, seconds: float = 0, **details: str) -> None:
     """Add a line, with the present time and this machine."""
     machine = f"{os.cpu_count()} cores, {platform.machine()}"
     now = time.strftime("%FT%TZ", time.gmtime())
-    result = Result(commit, test, verdict, round(seconds), now, {"machine": machine, **details})
+    result = Result(
+        commit, test, verdict, round(seconds), now, {"collection": read_version(), "machine": machine, **details}
+    )
     with LOG.open("a", encoding="utf-8") as log:
         log.write(json.dumps(dataclasses.asdict(result)) + "\n")
 

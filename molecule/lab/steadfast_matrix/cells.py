@@ -36,8 +36,6 @@ class System:
     faults: Sequence[Fault]
     #: the unit that must never run on two nodes
     single_unit: str = ""
-    #: If the service moves back to a node that returns: a shell command that then succeeds on the other node.
-    failback_command: str = ""
 
 
 @dataclass(frozen=True)
@@ -90,7 +88,6 @@ SYSTEMS: Mapping[str, System] = {
             "heartbeat",
             [*_list_process_faults("daemon", "heartbeat"), *_SINGLE_NGINX, *_MACHINE],
             "nginx.service",
-            'journalctl --unit "$UNIT" --since "@$SINCE" | grep -q event=handed-over',
         ),
         System(
             "keepalived",

@@ -5,11 +5,9 @@
 from __future__ import annotations
 
 from steadfast_examples import HERE, Example
-from steadfast_lab import LabError
 
 from .cells import Cell
 from .limits import find_drilled_system, find_limit
-from .records import compute_checksum
 
 
 def make_example(cell: Cell) -> Example:
@@ -18,23 +16,29 @@ def make_example(cell: Cell) -> Example:
     return Example(cell.system.name, f"mx{'-' if limit else ''}{cell.remedy}", limit.variables if limit else {})
 
 
-def is_usable(example: Example) -> bool:
-    """Return whether the cluster is up, has the present code, and was healthy after its last cell."""
-    try:
-        example.lab.status()
-    except LabError:
-        return False
-    marker = example.directory / "healthy"
-    return marker.exists() and marker.read_text(encoding="utf-8") == compute_checksum(example.name)
+class SharedCluster:
+    """The cluster of the last cell."""
 
+    def __init__(self) -> None:
+        self._example: Example | None = None
+        #: set by whoever has taken it
+        self.is_healthy = False
 
-def mark_healthy(example: Example, is_healthy: bool) -> None:
-    """Take note for ``is_usable``, which may be asked by a later run."""
-    marker = example.directory / "healthy"
-    if is_healthy:
-        marker.write_text(compute_checksum(example.name), encoding="utf-8")
-    else:
-        marker.unlink(missing_ok=True)
+    def take(self, cell: Cell) -> Example:
+        """Return the last cluster if it fits the cell and is healthy, else a new one. Raises RuntimeError."""
+        example = make_example(cell)
+        is_usable = self.is_healthy and example == self._example
+        self.is_healthy = False
+        if not is_usable:
+            self.remove()
+            self._example = example
+            build_cluster(example, cell)
+        return example
+
+    def remove(self) -> None:
+        """Remove the lab, if there is one."""
+        if self._example:
+            self._example.remove()
 
 
 def build_cluster(example: Example, cell: Cell) -> None:

@@ -28,8 +28,6 @@ class Limit:
     other_group: str = ""
     #: a playbook in ``molecule/lab`` that brings what the operator would have to bring
     preparation: str = ""
-    #: false if the harm needs a race: the drill then waits its full time for a recovery
-    is_certain: bool = True
 
 
 _ROUTER = "{{ lab_networks.service.router }}"
@@ -113,7 +111,6 @@ LIMITS: Sequence[Limit] = (
         "Put `elasticsearch_data_dir` on a file system of its own, which logs and other programs cannot fill. "
         "In the second run, /var/lib and /var/log are full, and that file system is not.",
         {"elasticsearch_data_dir": "/srv/elasticsearch"},
-        is_certain=False,
     ),
     _HANG,
     replace(_HANG, system="pacemaker"),

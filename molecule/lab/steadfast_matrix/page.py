@@ -86,3 +86,7 @@ def _describe_table(system: System, records: Mapping[str, Record]) -> dict[str, 
             for failure in list_failures(cell, records[name])
         ],
     }
+
+
+if __name__ == "__main__":
+    write_page()

@@ -13,12 +13,13 @@ import signal
 import time
 from pathlib import Path
 
+from module_utils.drill.engine.client import HEALED_BY_TIMER
 from module_utils.drill.report.types import Run
 from steadfast_examples import HERE, Example
 
 from .cells import SERVING, Cell
-from .limits import find_drilled_system, find_limit
-from .records import Record, Step, Verification, compute_checksum
+from .limits import find_drilled_system
+from .records import Record, Step, Verification
 from .watch import watch_holders
 
 #: a kind of fault -> the step that ends it. The others end by themselves.
@@ -29,8 +30,6 @@ _ENDS = {
 }
 #: seconds in which verify has to become green, after a fault that the drill has not healed itself
 _RECOVERY_S = 60
-#: seconds that the drill waits for a cluster which is known not to recover
-_LIMITED_TIMEOUT_S = 40
 
 
 def play_cell(example: Example, cell: Cell) -> Record:
@@ -52,7 +51,6 @@ def play_cell(example: Example, cell: Cell) -> Record:
         verify_after = _wait_until_green(example, cell, _RECOVERY_S)
     error = find_error(output) if code else ""
     return {
-        "checksum": compute_checksum(cell.system.name),
         "date": time.strftime("%Y-%m-%d"),
         "machine": f"{os.cpu_count()} cores, {platform.machine()}, Linux {platform.release().split('-')[0]}",
         "target": target,
@@ -68,11 +66,14 @@ def summarize_run(run: Run) -> Step:
     """Return what the matrix keeps of one run in the report of a drill."""
     outages = [row for row in run["verdicts"] if row["measure"] == "outage_us"]
     longest = max(outages, key=lambda row: row["value"] or 0)
+    has_ended = all(outage["recovered"] for probe in run["probes"] for outage in probe["outages"])
+    # That is no recovery by the cluster.
+    is_ended_by_timer = HEALED_BY_TIMER in run["notes"] and longest["result"] != "pass"
     return {
         "verdict": run["verdict"],
         "outage_ms": round((longest["value"] or 0) / 1000),
         "budget_ms": None if longest["budget"] is None else round(longest["budget"] / 1000),
-        "has_recovered": all(outage["recovered"] for probe in run["probes"] for outage in probe["outages"]),
+        "has_recovered": has_ended and not is_ended_by_timer,
         "reasons": [
             f"{row['probe']}: {row['reason']}" for row in run["verdicts"] if row["result"] in ("fail", "inconclusive")
         ],
@@ -89,7 +90,8 @@ def find_error(output: str) -> str:
 def _verify_during_fault(example: Example, cell: Cell, reports: Path, first: Step) -> tuple[str, Verification | None]:
     """Hold the drill again, and pause it while its fault is in force. Returns the broken host, and what verify said."""
     verification = None
-    with example.start_playbook(*_list_arguments(example, cell, reports)) as drill:
+    # This run measures nothing. It only keeps the fault in force for as long as verify takes.
+    with example.start_playbook(*_list_arguments(example, cell, reports), "-e", "drill_max_downtime=300") as drill:
         for line in drill.stdout or ():
             if "Wait until the nodes have settled" in line and verification is None:
                 os.killpg(drill.pid, signal.SIGSTOP)
@@ -103,6 +105,7 @@ def _verify_during_fault(example: Example, cell: Cell, reports: Path, first: Ste
 
 
 def _list_arguments(example: Example, cell: Cell, reports: Path) -> list[str]:
+    """Name the fault, how the lab switches power, and the consent. All else is as in any user's drill."""
     system, arguments = find_drilled_system(cell)
     fault, is_serving = cell.fault, cell.node == SERVING
     hosts = fault.hosts if fault.hosts and system == cell.system.name else ("holder", "other")
@@ -111,13 +114,8 @@ def _list_arguments(example: Example, cell: Cell, reports: Path) -> list[str]:
         "fault": fault.kind,
         "target": hosts[0 if is_serving else 1],
         "options": _build_options(example, cell),
-        # The auto-heal timer must not end an outage that would last.
-        "max_seconds": 300,
         "from": ["others"] if fault.kind == "cut" and "peers" not in fault.options else [],
     }
-    if fault.kind == "reboot" and is_serving and cell.system.failback_command:
-        # A container is back within seconds. Without this, the probes can stop in the middle of the failback.
-        step["settled_command"] = cell.system.failback_command
     end = [{"title": "Its end", "fault": _ENDS[fault.kind], "target": "last"}] if fault.kind in _ENDS else []
     variables = {
         "ha_system": system,
@@ -128,8 +126,6 @@ def _list_arguments(example: Example, cell: Cell, reports: Path) -> list[str]:
         "drill_power_off_command": _format_lab_command(example, "power off $NODE"),
         "drill_power_on_command": _format_lab_command(example, "power on $NODE"),
     }
-    if (limit := find_limit(cell)) and limit.is_certain and not cell.remedy:
-        variables["drill_timeout_seconds"] = _LIMITED_TIMEOUT_S
     return ["steadfast.ha.drill", "-e", json.dumps(variables), *arguments]
 
 

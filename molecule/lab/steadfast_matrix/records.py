@@ -1,17 +1,14 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The results of cells. They are committed, one file for each system, so that a run can be continued."""
+"""The last measurement of each cell, for the page. The verdicts of all runs are in the log of results."""
 
 from __future__ import annotations
 
-import functools
-import hashlib
 import json
 from pathlib import Path
 from typing import TypedDict
 
-from records import compute_checksum as compute_stage_checksum
-from steadfast_examples import ROOT, read_example
+from steadfast_examples import ROOT
 
 from .cells import Cell
 
@@ -43,7 +40,6 @@ class Verification(TypedDict):
 class Record(TypedDict):
     """What was seen in one cell."""
 
-    checksum: str
     date: str
     machine: str
     #: the host that was broken
@@ -57,13 +53,6 @@ class Record(TypedDict):
     #: only if the outage has lasted
     verify_during: Verification | None
     verify_after: Verification
-
-
-@functools.cache
-def compute_checksum(system: str) -> str:
-    """Return a checksum of a system's example, and of the files that its stage uses, as they were at the first call."""
-    text = repr((read_example(system), compute_stage_checksum(f"matrix@system={system}")))
-    return hashlib.sha256(text.encode()).hexdigest()[:16]
 
 
 def load_records(directory: Path, system: str) -> dict[str, Record]:

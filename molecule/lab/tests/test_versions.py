@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import importlib.metadata
 import json
+import os
 import re
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -47,4 +48,4 @@ def test_the_version_under_test_is_known(lab: Lab, hosts: dict[str, Host], proof
         match = re.search(pattern, output)
         assert match, output
         run.update(system=system, version=" ".join(filter(None, match.groups())))
-    (proof / "versions.json").write_text(json.dumps(run))
+    Path(os.environ.get("STEADFAST_VERSIONS") or proof / "versions.json").write_text(json.dumps(run))

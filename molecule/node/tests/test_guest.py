@@ -14,7 +14,6 @@ from pathlib import Path
 import pytest
 from testinfra.host import Host
 
-pytestmark = pytest.mark.full_list
 Call = Callable[..., str]
 
 GUEST, ON_BOND = "192.0.2.2", "198.51.100.2"

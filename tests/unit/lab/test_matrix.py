@@ -4,18 +4,19 @@
 
 from __future__ import annotations
 
+import json
 import os
-import subprocess
 from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from steadfast_matrix import __main__ as program
 from steadfast_matrix.cells import IDLE, SYSTEMS, list_cells
+from steadfast_matrix.cluster import SharedCluster, make_example
 from steadfast_matrix.judge import list_failures
 from steadfast_matrix.limits import LIMITS, find_limit, list_all_cells
 from steadfast_matrix.page import PAGE, format_result, render_page
-from steadfast_matrix.records import RECORDS, Record, Step, compute_checksum, load_records, save_record
+from steadfast_matrix.play import _list_arguments
+from steadfast_matrix.records import RECORDS, Record, Step, load_records, save_record
 from steadfast_matrix.watch import read_holdings
 
 CELLS = {cell.name: cell for cell in list_cells(SYSTEMS["keepalived"])}
@@ -33,7 +34,7 @@ RED = {"is_green": False, "message": "web1 does not answer at port 80. Check its
 
 
 def make_record(**changes: object) -> Record:
-    record = {"checksum": "", "date": "", "machine": "", "target": "web1", "steps": [GOOD], "error": "", "twice_ms": {}}
+    record = {"date": "", "machine": "", "target": "web1", "steps": [GOOD], "error": "", "twice_ms": {}}
     return {**record, "verify_during": None, "verify_after": {"is_green": True, "message": ""}, **changes}
 
 
@@ -77,26 +78,6 @@ def test_each_limit_names_cells_that_exist() -> None:
         assert set(limit.cells) <= {cell.name for cell in list_cells(SYSTEMS[limit.system])}
 
 
-@pytest.mark.parametrize(
-    ("path", "outdated"),
-    [
-        ("playbooks/redis_cluster.yml", {"redis_cluster"}),
-        ("playbooks/drill.yml", set(SYSTEMS)),
-        ("molecule/lab/steadfast_matrix/judge.py", set(SYSTEMS)),
-        ("docs/drills/matrix.md", set()),
-    ],
-)
-def test_which_cells_a_change_outdates(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, path: str, outdated: set[str]
-) -> None:
-    monkeypatch.chdir(tmp_path)
-    subprocess.run(["git", "init", "--quiet"], check=True)
-    before = {system: compute_checksum.__wrapped__(system) for system in SYSTEMS}
-    Path(path).parent.mkdir(parents=True)
-    Path(path).touch()
-    assert {system for system in SYSTEMS if compute_checksum.__wrapped__(system) != before[system]} == outdated
-
-
 def test_a_run_adds_to_the_records_of_the_one_before(tmp_path: Path) -> None:
     save_record(tmp_path, POWER, make_record())
     save_record(tmp_path, replace(POWER, node=IDLE), make_record(target="web2"))
@@ -119,14 +100,26 @@ def test_the_page_is_what_the_records_say() -> None:
     assert PAGE.read_text(encoding="utf-8") == render_page(), "run make docs"
 
 
-def test_an_old_record_does_not_count_for_a_cell_that_could_not_be_played(monkeypatch: pytest.MonkeyPatch) -> None:
-    def fail_to_build(*_arguments: object) -> None:
-        raise RuntimeError("no machines")
+def test_the_matrix_only_names_its_faults_and_tunes_no_drill(tmp_path: Path) -> None:
+    names = set()
+    for system in SYSTEMS.values():
+        for cell in list_all_cells(system):
+            variables = json.loads(_list_arguments(make_example(cell), cell, tmp_path)[2])
+            names.update(variables, *variables["drill_series"])
+    assert names == {
+        *("ha_system", "drill_confirm", "drill_allow_data_loss", "drill_report_dir"),
+        *("drill_power_off_command", "drill_power_on_command"),
+        *("drill_series", "title", "fault", "target", "options", "from"),
+    }
 
-    monkeypatch.setattr("sys.argv", ["matrix", "--again", "--keep", "--system=keepalived", "--cell=power/serving"])
-    monkeypatch.setattr(program, "is_done", lambda *_arguments: True)
-    monkeypatch.setattr(program, "is_usable", lambda *_arguments: False)
-    monkeypatch.setattr(program, "build_cluster", fail_to_build)
-    monkeypatch.setattr(program, "write_page", lambda: None)
-    monkeypatch.setattr("signal.signal", lambda *_arguments: None)
-    assert program.main() == 1
+
+def test_a_cluster_is_shared_only_while_it_is_healthy(monkeypatch: pytest.MonkeyPatch) -> None:
+    built = []
+    monkeypatch.setattr("steadfast_matrix.cluster.build_cluster", lambda _example, cell: built.append(cell))
+    monkeypatch.setattr("steadfast_examples.Example.remove", lambda _example: None)
+    shared = SharedCluster()
+    shared.take(POWER)
+    shared.is_healthy = True
+    shared.take(POWER)
+    shared.take(LIMITED)
+    assert built == [POWER, LIMITED]

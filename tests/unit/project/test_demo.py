@@ -38,10 +38,9 @@ def test_usual_times_are_of_steps_that_exist(project: Path, monkeypatch: pytest.
         for step in demo.find_demo(kind, name).list_steps()
     }
     scripts = "".join((project / "collection" / "tools" / name).read_text() for name in ("prerequisites", "venv"))
-    stages = json.loads((project / "collection" / "test-times.json").read_text())
     known = json.loads(progress.DEFAULT_DURATIONS.read_text())
-    assert [title for title in known if title not in {*titles, *stages} and f'"{title}"' not in scripts] == []
-    assert stages.keys() <= known.keys()
+    assert [title for title in known if title not in titles and f'"{title}"' not in scripts] == []
+    assert titles & known.keys()
 
 
 def test_an_unknown_system_is_refused_with_those_there_are(capsys: pytest.CaptureFixture[str]) -> None:

@@ -4,17 +4,19 @@
 
 from __future__ import annotations
 
-import json
+import os
 import re
 import subprocess
 import sys
 from pathlib import Path
 
-RULE = re.compile(r"^(?P<target>[A-Za-z][\w./-]*):(?!=)(?P<rest>.*)$", re.MULTILINE)
+import changes
+
+RULE = re.compile(r"^(?P<target>[A-Za-z][\w./%-]*):(?!=)(?P<rest>.*)$", re.MULTILINE)
 PHONY = re.compile(r"^\.PHONY: (.*)$", re.MULTILINE)
 #: in code only: prose may say "make sure"
 CODE = re.compile(r"```.*?```|`[^`\n]*`", re.DOTALL)
-COMMAND = re.compile(r"(?:^|[\s`])make((?: +[a-z][a-z-]*)+)", re.MULTILINE)
+COMMAND = re.compile(r"(?:^|[\s`])make((?: +[a-z][a-z_-]*(?:NAME)?)+)", re.MULTILINE)
 
 
 def read_targets(project: Path) -> dict[str, str]:
@@ -23,10 +25,9 @@ def read_targets(project: Path) -> dict[str, str]:
     return {match["target"]: match["rest"] for match in RULE.finditer(text)}
 
 
-def list_all_stages(project: Path) -> list[str]:
-    """Return the stages of make test-all, as the Makefile hands them to stages.py."""
-    command = ["make", "--silent", "--eval=everything: ; @echo $(RECORDED)", "everything"]
-    return subprocess.run(command, cwd=project, check=True, capture_output=True, text=True).stdout.split()
+def list_shown_targets(project: Path) -> set[str]:
+    output = subprocess.run(["make", "help"], cwd=project, check=True, capture_output=True, text=True).stdout
+    return set(re.findall(r"^  make ([\w-]+)", output, re.MULTILINE))
 
 
 def find_named_targets(text: str) -> set[str]:
@@ -49,25 +50,48 @@ def test_every_target_has_a_help_text_and_is_phony(project: Path) -> None:
 
 
 def test_help_prints_every_target(project: Path) -> None:
-    output = subprocess.run(["make", "help"], cwd=project, check=True, capture_output=True, text=True).stdout
-    assert set(re.findall(r"^  make ([\w-]+)", output, re.MULTILINE)) == set(read_targets(project))
+    assert list_shown_targets(project) >= {*read_targets(project), "long-NAME"}
 
 
 def test_documents_name_only_targets_that_exist(project: Path) -> None:
     pages = [project / "README.md", project / "CONTRIBUTING.md", *sorted((project / "docs").rglob("*.md"))]
     named = {str(page.relative_to(project)): find_named_targets(page.read_text()) for page in pages}
     assert {"demo", "test"} <= named["README.md"]
-    unknown = {page: sorted(names - set(read_targets(project))) for page, names in named.items()}
+    known = {*list_shown_targets(project), *changes.list_stages(), *changes.read_groups()["CORES"]}
+    unknown = {page: sorted(names - known) for page, names in named.items()}
     assert {page: names for page, names in unknown.items() if names} == {}
 
 
-def test_the_stages_of_make_test_exist(project: Path) -> None:
-    stages = {stage.partition("@")[0] for word in list_all_stages(project) for stage in word.lstrip("~=").split("+")}
-    scenarios = {f"scenario:{path.parent.name}" for path in (project / "molecule").glob("*/molecule.yml")}
-    assert stages & scenarios == scenarios
-    assert stages - scenarios <= set(read_targets(project))
-    # Each stage has a time budget.
-    assert stages == set(json.loads((project / "collection" / "test-times.json").read_text()))
+def test_each_stage_runs_something_that_exists_and_each_test_has_a_stage(project: Path) -> None:
+    command = ["make", "--dry-run", *changes.list_stages()]
+    commands = subprocess.check_output(command, cwd=project, env={"PATH": os.environ["PATH"]}, text=True)
+    scenarios = {path.parent.name for path in project.glob("molecule/*/molecule.yml")}
+    assert set(re.findall(r"tools/scenario (\w+)", commands)) == scenarios
+    # These name all of tests/integration, but run only its slow tests.
+    named = set(re.findall(r" ((?:tests|molecule)/[\w./]+)", commands)) - {"tests/integration"}
+    assert [path for path in named if not (project / path).exists()] == []
+    files = [*project.glob("tests/*/**/test_*.py"), *project.glob("molecule/*/test_*.py")]
+    paths = [str(path.relative_to(project)) for path in files]
+    assert len(paths) > 300
+    assert [path for path in paths if not path.startswith((*named, "tests/bench/"))] == []
+
+
+def test_without_containers_demo_and_test_say_so_first_and_check_asks_for_nothing(
+    project: Path, tmp_path: Path
+) -> None:
+    for name in ("unshare", "sudo"):
+        (tmp_path / name).symlink_to("/bin/false")
+    environment = {"PATH": f"{tmp_path}:{os.environ['PATH']}"}
+    for target in ("demo", "test"):
+        result = subprocess.run(
+            ["make", target], cwd=project, env=environment, capture_output=True, text=True, check=False
+        )
+        assert (result.returncode, result.stdout) == (2, "")
+        assert result.stderr.startswith("Containers cannot run here")
+        assert "make check" in result.stderr
+    commands = subprocess.check_output(["make", "-n", "check", "lint", "unit"], cwd=project, env=environment, text=True)
+    assert "tests/unit" in commands
+    assert re.findall("sudo|prerequisites|containers", commands) == []
 
 
 def test_ci_runs_make_test_and_nothing_else(project: Path) -> None:
@@ -85,11 +109,11 @@ def test_commands_are_read_from_code_only() -> None:
 
 
 def test_each_test_that_is_split_by_system_is_in_one_stage(project: Path) -> None:
-    paths = ["tests/examples", "tests/verbs", "tests/estates", "tests/machines/test_delivered.py"]
+    paths = ["tests/matrix", "tests/estates", "tests/machines/test_delivered.py"]
     output = subprocess.check_output(
         [sys.executable, "-m", "pytest", "-q", "--collect-only", *paths], cwd=project, text=True
     )
-    stages = re.findall(r"(\w+)@system=(\w+)", " ".join(list_all_stages(project)))
+    stages = re.findall(r"(\w+)-(\w+)", " ".join(changes.list_stages()))
     counts = {
         test: sum(test.startswith(f"tests/{target}/") and system in test.lower() for target, system in stages)
         for test in output.splitlines()

@@ -9,18 +9,31 @@ from pathlib import Path
 
 import tested
 import yaml
+from results import Result, read_results
 from tested import Platform, Run
 
+#: Whatever has failed since, these have run.
+RUNS = tested.list_runs([result for result in read_results() if result.verdict == "passed"])
 
-def test_the_page_equals_the_records() -> None:
-    assert tested.PAGE.read_text(encoding="utf-8") == tested.render_page(), "run: make docs"
+
+def test_the_page_begins_with_the_last_result_of_each_kind() -> None:
+    lines = [
+        ("long-tomcat_mod_jk", "failed", "1.0.0"),
+        ("long-tomcat_mod_jk", "passed", "1.1.0"),
+        ("matrix-tomcat", "passed", "1.1.0"),
+        ("matrix-tomcat", "failed", "1.2.0"),
+    ]
+    page = tested.render_page(
+        [Result("c", test, verdict, details={"collection": ours}) for test, verdict, ours in lines]
+    )
+    assert "| Tomcat with mod_jk | never | never | 1.1.0 | never | **failed** | never |" in page.partition("\n## ")[0]
 
 
 def test_a_run_fills_one_cell_only() -> None:
     rendered = [Platform("tomcat", version, name) for version, name in (("1", "Debian 12"), ("10", "Debian 12"))]
     rendered.append(Platform("tomcat", "10", "Rocky 10"))
     runs = [
-        Run("tomcat", name, version, "2.22.0", "tomcat_mod_jk", "core", "2026-01-01")
+        Run("tomcat", name, version, "2.22.0", "core-tomcat_mod_jk", "1.0.0", "2026-01-01")
         for name, version in (("Debian 12", "10.1.6"), ("Debian 13", "11.0.2"))
     ]
     table = tested.format_tables(runs, rendered, ["2.2", "2.22"]).partition("## Tomcat")[2].partition("\n\n## ")[0]
@@ -33,13 +46,12 @@ def test_a_run_fills_one_cell_only() -> None:
 
 
 def test_a_role_names_only_distributions_that_have_run(project: Path) -> None:
-    runs = tested.read_runs()
     paths = sorted(project.glob("roles/*/meta/main.yml"))
     assert len(paths) >= len(tested.SYSTEMS)
     for path in paths:
         role = path.parents[1].name.replace("mod_jk", "tomcat")
         # The other roles take part in the scenarios of all systems.
-        own_runs = [run for run in runs if run.system == role or role not in tested.SYSTEMS]
+        own_runs = [run for run in RUNS if run.system == role or role not in tested.SYSTEMS]
         platforms = yaml.safe_load(path.read_text())["galaxy_info"]["platforms"]
         assert {platform["name"] for platform in platforms} == {"Debian"}, path
         releases = {tested.DISTRIBUTIONS[version] for platform in platforms for version in platform["versions"]}
@@ -52,9 +64,9 @@ def test_each_system_has_run_on_the_oldest_and_the_newest_ansible() -> None:
         (system, line)
         for system in tested.SYSTEMS
         for line in (oldest, newest)
-        if not any(run.system == system and tested.is_within(run.ansible_core, line) for run in tested.read_runs())
+        if not any(run.system == system and tested.is_within(run.ansible_core, line) for run in RUNS)
     ]
-    assert missing == [], "run: make molecule SCENARIO=NAME ANSIBLE=oldest|newest RECORD=1"
+    assert missing == [], "run: make gate"
 
 
 def test_a_page_that_names_another_distribution_links_to_what_was_tested(project: Path) -> None:

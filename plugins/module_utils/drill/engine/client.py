@@ -10,6 +10,7 @@ from ..probe.spec import ProbeOptions, SpecError, parse_run
 from .state import Machine, Phase
 from .types import CONTROLLER, Assess, DrillError, Reply, Request
 
+HEALED_BY_TIMER = "The auto-heal timer healed the fault while it was being measured."
 #: to find out whether a host reaches the service
 _TRY_STEADY_MS, _TRY_TIMEOUT_S = 300, 4
 #: seconds to wait for a steady service before a fault
@@ -181,7 +182,7 @@ def handle_samples(machine: Machine, host: str, reply: Reply) -> None:
     if reply.error:
         machine.fail(f"The samples of '{measurement.planned.title}' are lost. On {host}: {reply.error}")
     if any(0 < fault.deadline_ns < reply.done_ns for fault in machine.faults):
-        measurement.notes.append("The auto-heal timer healed the fault while it was being measured.")
+        measurement.notes.append(HEALED_BY_TIMER)
     if problems := reply.probe.get("problems"):
         measurement.notes.append(f"The service was not steady again. {_format_problems(problems)}.")
 
