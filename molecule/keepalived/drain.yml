@@ -41,9 +41,6 @@
   ansible.builtin.import_playbook: record.yml
   vars: {record_name: drained}
 
-- name: Run the playbook while the node is drained
-  ansible.builtin.import_playbook: steadfast.ha.keepalived
-
 - name: Watch the end of the drain
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
   vars:

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Saves the state of each node for tests_after/test_states.py. Variable: record_name.
+# Saves the state of each node for the tests. Variable: record_name.
 - name: "Record the state: {{ record_name | default('') }}"
   hosts: keepalived
   gather_facts: false

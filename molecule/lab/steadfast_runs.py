@@ -102,6 +102,13 @@ def drills_of(report: Path, playbook: str) -> Drills:
     return drills
 
 
+def get_measure(drill: dict[str, Any], probe: str, name: str) -> int:
+    """Return what one probe has measured in a drill, such as `moves` or `outage_us`."""
+    (result,) = [entry for entry in drill["probes"] if entry["name"] == probe]
+    value: int = result["measures"][name]
+    return value
+
+
 def _count_changes(plays: tuple[Play, ...]) -> Counter[Change]:
     """Count how often each task changed a host. All tasks of the roles that make a plan count as one."""
     planned = {

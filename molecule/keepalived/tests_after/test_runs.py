@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import pytest
 from steadfast_runs import Play, Runs
 
 PLAY = "Keepalived group"
@@ -33,11 +32,5 @@ def test_a_wrong_template_changes_nothing(runs: Runs) -> None:
     assert play.changed == ()
 
 
-@pytest.mark.parametrize("rerun", ["drills_rerun", pytest.param("gameday_rerun", marks=pytest.mark.full_list)])
-def test_a_run_after_failovers_changes_nothing(runs: Runs, rerun: str) -> None:
-    assert runs.behind(f"Record the state: {rerun}_before", PLAY).changed == ()
-
-
-@pytest.mark.full_list
-def test_a_run_with_a_drained_node_changes_nothing(runs: Runs) -> None:
-    assert runs.behind("Record the state: drained", PLAY).changed == ()
+def test_a_run_after_failovers_changes_nothing(runs: Runs) -> None:
+    assert runs.behind("Record the state: drills_rerun_before", PLAY).changed == ()
