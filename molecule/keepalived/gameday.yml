@@ -9,7 +9,7 @@
     drill_confirm: true
     drill_resume_enabled: false
     drill_seed: 1
-    drill_report_dir: "{{ scenario_proof }}"
+    drill_report_dir: "{{ scenario_proof }}/gameday"
 
 - name: Run the playbook again
   ansible.builtin.import_playbook: again.yml

@@ -8,7 +8,7 @@ import re
 
 import pytest
 from steadfast_lists import Cluster
-from steadfast_runs import get_measure
+from steadfast_runs import drills_of, get_measure
 
 pytestmark = pytest.mark.logged
 
@@ -99,7 +99,8 @@ def test_a_vip_with_preemption_fails_over_and_returns_to_its_preferred_node(clus
 
 def test_a_game_day_passes_and_a_run_after_it_changes_nothing(cluster: Cluster) -> None:
     part = cluster.play("gameday.yml")
-    drills = part.drills
+    drills = drills_of(cluster.proof / "gameday" / "latest" / "report.json", "gameday.yml")
+    assert {drill["verdict"] for drill in drills.values()} == {"pass"}
     assert len(drills) == 15
 
     # A restarted service keeps the address, and a broken one loses it.
