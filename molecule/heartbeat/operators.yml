@@ -12,11 +12,10 @@
       vars:
         on_all: for node in node1 node2; do env STEADFAST_LAB={{ hostvars.node1.lab_name }} {{ hostvars.node1.lab_driver }} exec $node -- sh -ec
       loop:
-        - name: Use the role's template, and a longer dead time
+        - name: Remove an address, enable failback, and use a longer dead time
           playbook: heartbeat
           with: &running
             scenario_has_third_address: false
-            heartbeat_unit_extra: Environment=STEADFAST_SCENARIO=changed
             heartbeat_auto_failback: true
             heartbeat_deadtime: "5"
         - name: Verify one node of a group with another name
@@ -158,3 +157,6 @@
             sed -n '/Left to do/,$p' output | grep 'resource.d/floatip is a script'
             grep ocf:heartbeat:LVM output
             if grep 'has no counterpart' output | grep -E 'LVM|Filesystem'; then exit 1; fi
+
+        - {name: Remove the broken service, shell: "{{ on_all }} 'rm /etc/systemd/system/broken.service; systemctl daemon-reload'; done"}
+        - {name: Declare the cluster of the inventory, playbook: heartbeat}

@@ -75,10 +75,6 @@
         heal: true
         budgets: {ping: 150, service: 5000}
 
-- name: Run the game day
-  ansible.builtin.import_playbook: ../lab/gameday.yml
-  when: scenario_is_full | bool
-
 - name: Try a template that gives node2 another deadtime
   hosts: heartbeat
   gather_facts: false

@@ -2,6 +2,10 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
+- name: Move the service to the node whose addresses will change
+  ansible.builtin.import_playbook: steadfast.ha.pacemaker_move
+  vars: {ha_resource: web, ha_node: node2}
+
 - name: Give a member other addresses
   ansible.builtin.import_playbook: steps.yml
   vars:

@@ -16,6 +16,15 @@
       loop_control:
         loop_var: daemon
 
+    - name: Wait until the fenced node has joined again
+      steadfast.ha.pacemaker_info:
+        expected_nodes: "{{ groups.pacemaker }}"
+        wait: 120
+      register: daemons_health
+      failed_when: daemons_health.problems | length > 0
+      delegate_to: "{{ item }}"
+      loop: "{{ groups.pacemaker }}"
+
     - name: Read the package versions
       ansible.builtin.shell:
         cmd: >-

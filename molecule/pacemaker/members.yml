@@ -2,25 +2,11 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Day-two operations: a planned move, maintenance mode, and the removal, return and replacement of a node.
-
-- name: Watch a planned move
-  ansible.builtin.import_playbook: ../lab/watch_begin.yml
-  vars:
-    watch_id: move
+# Day-two operations: maintenance mode, and the removal, return and replacement of a node.
 
 - name: Move the service to the first node
   ansible.builtin.import_playbook: steadfast.ha.pacemaker_move
   vars: {ha_resource: web, ha_node: node1}
-
-- name: Evaluate the change like a drill
-  ansible.builtin.import_playbook: ../lab/watch_end.yml
-  vars:
-    watch_id: move
-    watch_title: A planned move
-    watch_text: The service was asked to go to node1
-    # a stop and a start; none if it is there already
-    watch_budgets: "{{ drill_allowed.moved }}"
 
 - name: Watch nodes come and go
   ansible.builtin.import_playbook: ../lab/watch_begin.yml

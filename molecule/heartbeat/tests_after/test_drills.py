@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 TOLERANCE = 3
 
 
-def test_every_kind_of_failure_was_measured(drills: Drills, is_full: bool) -> None:
+def test_every_kind_of_failure_was_measured(drills: Drills) -> None:
     assert {(run["fault"]["kind"], run["verdict"]) for run in drills.values()} == {
         ("config_change", "pass"),
         ("service_stop", "pass"),
@@ -25,8 +25,7 @@ def test_every_kind_of_failure_was_measured(drills: Drills, is_full: bool) -> No
         ("power_on", "pass"),
         ("icmp_drop", "pass"),
     }
-    # the full list adds the change of members, addresses and keys
-    assert len(drills) == 8 + is_full
+    assert len(drills) == 8
 
 
 def test_the_outage_of_a_service_is_close_to_its_stop_and_start_time(drills: Drills, hosts: dict[str, Host]) -> None:

@@ -7,7 +7,6 @@ from __future__ import annotations
 import json
 from pathlib import Path
 
-import pytest
 from steadfast_runs import Runs
 
 PLAY = "Heartbeat cluster"
@@ -52,8 +51,3 @@ def test_a_run_after_failovers_moves_no_group_and_restarts_no_daemon(proof: Path
     for before, after in states:
         assert after["holders"] == before["holders"]
         assert after["status"]["pid"] == before["status"]["pid"]
-
-
-@pytest.mark.full_list
-def test_a_run_after_changes_of_shared_settings_changes_nothing(runs: Runs) -> None:
-    assert runs.side_effects(PLAY)[-1].changed == ()

@@ -11,50 +11,18 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from steadfast_runs import Drills
+from steadfast_runs import Drills, get_measure
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "plugins" / "module_utils"))
 from systems.pacemaker.corosync import timers
 
-#: The allowed outcomes for each killed daemon. The controller exits and restarts with pacemaker-based. Half a second
-#: later the DC schedules. Whether the controller is back by then is a race, so both outcomes occur.
-DAEMONS = {
-    "pacemaker-attrd": {"respawned"},
-    "pacemaker-schedulerd": {"respawned"},
-    "pacemaker-fenced": {"respawned"},
-    "pacemaker-execd": {"respawned"},
-    "pacemaker-based": {"respawned", "node fenced"},
-    "pacemaker-controld": {"respawned"},
-    "pacemakerd": {"respawned"},
-    "corosync": {"node fenced"},
-}
-CORE = {
+FAULTS = {
     "Clean stop of the serving node": "service_stop",
     "Start of the stopped node": "service_start",
     "Power loss of the serving node": "power_off",
     "Return of the lost node": "power_on",
     "Partition, the serving node alone": "power_off",
     "Return of the fenced node": "power_on",
-}
-FULL = {
-    "A change of corosync.conf, by reload": "config_change",
-    "A resource made by hand, in each scope": "config_change",
-    "One CIB object of each kind": "config_change",
-    "Standby of the serving node": "config_change",
-    "End of the standby": "config_change",
-    "A new key, corosync restarted on all nodes": "config_change",
-    "Another name and transport, corosync restarted on all nodes": "config_change",
-    "Restarts of pacemaker, one node at a time": "config_change",
-    "Newer packages, one node at a time": "config_change",
-    "The serving host is renamed": "config_change",
-    "Other addresses and links": "config_change",
-    "Machines with leftovers join": "config_change",
-    "Runs after manual changes and an interrupted run": "config_change",
-    "A node that was stopped by hand, and a ban": "config_change",
-    "A planned move": "config_change",
-    "A node is removed, added and replaced": "config_change",
-    "A service that fails twice": "config_change",
-    **dict.fromkeys((f"{daemon} killed on the serving node" for daemon in DAEMONS), "process_kill"),
 }
 #: the scenario's timers
 TOTEM = {"token": 1500, "token_coefficient": 500}
@@ -77,15 +45,9 @@ def fencings(proof: Path, drills: Drills) -> list[int]:
     return [span // 1000 for span in durations if span is not None]
 
 
-def get_measure(run: dict[str, Any], probe: str, name: str) -> int:
-    (result,) = [entry for entry in run["probes"] if entry["name"] == probe]
-    value: int = result["measures"][name]
-    return value
-
-
-def test_every_kind_of_failure_was_measured(drills: Drills, is_full: bool) -> None:
+def test_every_kind_of_failure_was_measured(drills: Drills) -> None:
     assert {run["verdict"] for run in drills.values()} == {"pass"}
-    assert {title: run["fault"]["kind"] for title, run in drills.items()} == {**CORE, **(FULL if is_full else {})}
+    assert {title: run["fault"]["kind"] for title, run in drills.items()} == FAULTS
 
 
 def test_a_lost_node_and_a_cut_off_one_were_fenced(fencings: list[int]) -> None:
@@ -117,25 +79,3 @@ def test_the_vip_was_never_on_two_nodes(drills: Drills) -> None:
     assert get_measure(run, "page", "moves") == 1
     off = find_first_event_us(run, rf"Operation 'off' targeting {run['fault']['target']} by .*: OK")
     assert off < find_first_event_us(run, r"start operation (for web-vip|web-vip_start_0) ")
-
-
-@pytest.mark.full_list
-def test_each_killed_daemon_has_the_expected_outcome(drills: Drills) -> None:
-    for daemon, outcomes in DAEMONS.items():
-        run = drills[f"{daemon} killed on the serving node"]
-        outcome = run["fault"]["text"].rpartition("; ")[2]
-        assert outcome in outcomes, daemon
-        assert get_measure(run, "page", "moves") == (outcome == "node fenced"), daemon
-        # Other daemons exit with pacemaker-based. Whether pacemakerd then considers corosync lost is a race.
-        assert "given up" not in run["fault"]["text"] or daemon == "pacemaker-based"
-
-
-@pytest.mark.full_list
-def test_a_service_moves_only_when_it_has_failed_twice(drills: Drills) -> None:
-    assert get_measure(drills["A service that fails twice"], "page", "moves") == 1
-
-
-@pytest.mark.full_list
-def test_the_game_day_was_complete(gameday: Drills) -> None:
-    assert {run["verdict"] for run in gameday.values()} == {"pass"}
-    assert len(gameday) == 9

@@ -8,7 +8,7 @@
 #     -e @molecule/lab/drills/pacemaker/gameday.yml -e drill_confirm=yes
 #
 # The budgets are those of the demo. pacemakerd restarts a killed daemon, and no resource is affected. pacemaker-based is left out: other
-# daemons exit with it, and pacemakerd may not restart them. Then the node cannot stop cleanly. The scenario's full list covers it.
+# daemons exit with it, and pacemakerd may not restart them. Then the node cannot stop cleanly. The scenario's long list covers it.
 
 drill_gameday:
   - name: resource-killed

@@ -10,5 +10,4 @@ drill_steady_ms: 1500
 scenario_proof: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}/build/molecule/{{ lab_name }}"
 # The side effects remove one address of the first group.
 scenario_has_third_address: true
-scenario_is_full: "{{ lookup('ansible.builtin.env', 'STEADFAST_FULL') | default(false, true) | bool }}"
 scenario_system: heartbeat

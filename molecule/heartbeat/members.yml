@@ -2,11 +2,15 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Run the playbooks after manual changes
-  ansible.builtin.import_playbook: operators.yml
+# Changes shared settings and the members of a running cluster. The client keeps probing, and each node logs its addresses.
 
-# The parts that `make test` leaves out: changes of shared settings and of the members, on a running cluster. The client keeps probing, and
-# each node logs its addresses. tests_after/test_holders.py checks these logs.
+# A node that is busy with Ansible must not be declared dead.
+- name: Use a longer dead time, and enable failback
+  ansible.builtin.import_playbook: steadfast.ha.heartbeat
+  vars:
+    scenario_has_third_address: false
+    heartbeat_auto_failback: true
+    heartbeat_deadtime: "5"
 
 - name: Watch the client
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
@@ -26,12 +30,10 @@
       ansible.builtin.set_fact:
         scenario_since: "{{ now(utc=true).strftime('%Y-%m-%d %H:%M:%S UTC') }}"
 
-# The dead time gets longer first, so that a node that is busy with Ansible is not declared dead.
 - name: Change mask, order, number and device of addresses
   ansible.builtin.import_playbook: steadfast.ha.heartbeat
   vars:
     scenario_has_third_address: false
-    heartbeat_unit_extra: Environment=STEADFAST_SCENARIO=changed
     heartbeat_auto_failback: true
     heartbeat_deadtime: "5"
     heartbeat_vip_groups:
@@ -48,7 +50,6 @@
   ansible.builtin.import_playbook: steadfast.ha.heartbeat
   vars:
     scenario_has_third_address: false
-    heartbeat_unit_extra: Environment=STEADFAST_SCENARIO=changed
     heartbeat_auto_failback: true
     heartbeat_deadtime: "5"
     scenario_preferred_nodes: [node2, node1]
@@ -57,7 +58,6 @@
   ansible.builtin.import_playbook: steadfast.ha.heartbeat
   vars:
     scenario_has_third_address: false
-    heartbeat_unit_extra: Environment=STEADFAST_SCENARIO=changed
     heartbeat_auto_failback: true
     heartbeat_deadtime: "5"
     target: heartbeat:heartbeat_spare
@@ -150,15 +150,13 @@
       register: scenario_daemon_log
       changed_when: false
 
-    - name: Save both logs for the tests
-      ansible.builtin.copy:
-        content: "{{ item.value }}\n"
-        dest: "{{ scenario_proof }}/{{ inventory_hostname }}.{{ item.key }}"
-        mode: "0644"
-      loop: "{{ {'addresses': scenario_address_log.stdout, 'events': scenario_daemon_log.stdout} | dict2items }}"
-      loop_control:
-        label: "{{ item.key }}"
-      delegate_to: localhost
+    - name: Save both logs for the test
+      ansible.builtin.import_tasks: ../lab/tasks/record.yml
+      vars:
+        record_name: logs
+        record_data:
+          addresses: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['scenario_address_log', 'stdout']))) }}"
+          events: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['scenario_daemon_log', 'stdout']))) }}"
 
 - name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
