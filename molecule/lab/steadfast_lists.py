@@ -71,6 +71,7 @@ class Cluster:
 
     def play(self, playbook: str) -> Part:
         """Run a playbook of the scenario. The test fails if it or a drill fails, or if its output shows a secret."""
+        earlier_runs = Runs.read(self.proof / "runs").runs
         earlier_drills = self._read_drills()
         secrets = read_secrets(self.lab, self.hosts)
         output = self.run_molecule("side-effect", STEADFAST_PART=playbook)
@@ -78,8 +79,10 @@ class Cluster:
         assert find_output_faults(output, {*secrets, self.lab.state.power_token}) == []
         drills = [run for run in self._read_drills() if run not in earlier_drills]
         assert [run["title"] for run in drills if run["verdict"] != "pass"] == []
-        last_run = Runs.read(self.proof / "runs").runs[-1]
-        return Part(Runs((last_run,), Path(playbook).stem), {run["title"]: run for run in drills})
+        runs = Runs(Runs.read(self.proof / "runs").runs[len(earlier_runs) :], Path(playbook).stem)
+        # Molecule only warns of a playbook that does not exist.
+        assert runs.runs, f"{playbook} has not run"
+        return Part(runs, {run["title"]: run for run in drills})
 
     def read_record(self, name: str) -> Any:
         """Return what a playbook of this test has saved with ``lab/tasks/record.yml``."""
@@ -104,10 +107,10 @@ class Cluster:
     def is_at_baseline(self) -> bool:
         """Return whether the next part can use these machines."""
         try:
-            self.lab.status()
+            nodes = self.lab.status()["nodes"]
         except LabError:
             return False
-        return self.baseline_marker.exists()
+        return self.baseline_marker.exists() and {node["power"] for node in nodes.values()} == {"on"}
 
     def build(self) -> None:
         """Build the cluster on new machines."""

@@ -12,8 +12,9 @@ Testinfra reaches the machines as Ansible does in scenarios, by entering them.
 * `proof`: the directory where the scenario's runs and drills leave their records.
 * `runs`: what each playbook run of the scenario changed, see `steadfast_runs.py`.
 * `drills`: the scenario's drills by title, from its report.
-* `is_full`: whether the scenario runs its full list of drills (`STEADFAST_FULL`), not only its core. A test that only
-  makes sense then has the mark `@pytest.mark.full_list`. This is the only reason to skip a test of a scenario.
+
+A scenario whose tests break the cluster themselves has no `test_long_list.py`. Its long tests have the mark
+`@pytest.mark.full_list`, and run only with `STEADFAST_FULL=1`. This is the only reason to skip a test of a scenario.
 
 A record that is missing is a failure. Tests of what the side effects have left are in `tests_after/`, which Molecule's
 sequence runs after them and not before.
@@ -144,12 +145,6 @@ def client(lab: Lab, hosts: dict[str, Host]) -> Host:
 def proof() -> Path:
     """Return the directory of the scenario's records."""
     return proof_directory()
-
-
-@pytest.fixture(scope="session")
-def is_full() -> bool:
-    """Return whether the scenario runs its full list."""
-    return runs_full_list()
 
 
 @pytest.fixture(scope="session")

@@ -50,27 +50,27 @@ def test_the_first_run_of_a_name_counts(tmp_path: Path) -> None:
 
 
 def record_runs(directory: Path, *plays: tuple[str, str, str]) -> Runs:
-    """Write and read back runs of one play each: (record, play, task). The side effects include `full`."""
+    """Write and read back runs of one play each: (record, play, task)."""
     for record, name, task in plays:
         (directory / f"{record}.json").write_text(json.dumps([{"play": name, "changed": [["a", task]]}]))
-    return Runs.read(directory, ("side_effect", "full"))
+    return Runs.read(directory)
 
 
-def test_the_full_list_follows_the_core(tmp_path: Path) -> None:
-    plays = [("01-converge", "Cluster", "c"), ("02-side_effect", "Cluster", "x"), ("03-full", "Other", "y")]
+def test_the_side_effects_are_the_plays_of_one_playbook(tmp_path: Path) -> None:
+    plays = [("01-converge", "Cluster", "c"), ("02-side_effect", "Cluster", "x"), ("03-drain", "Other", "y")]
     runs = record_runs(tmp_path, *plays)
-    assert runs.side_effects() == (Play("Cluster", (("a", "x"),)), Play("Other", (("a", "y"),)))
-    assert runs.side_effects("Other", "Another") == (Play("Other", (("a", "y"),)),)
-    with pytest.raises(LookupError, match=r"no play Missing in side_effect.yml, full.yml"):
-        runs.side_effects("Missing")
+    assert runs.side_effects() == (Play("Cluster", (("a", "x"),)),)
+    assert Runs(runs.runs, "drain").side_effects("Other", "Another") == (Play("Other", (("a", "y"),)),)
+    with pytest.raises(LookupError, match=r"no play Other in side_effect.yml"):
+        runs.side_effects("Other")
 
 
 def test_the_error_for_a_missing_record_names_the_playbook(tmp_path: Path) -> None:
     runs = record_runs(tmp_path, ("01-converge", "Cluster", "c"), ("02-side_effect", "Cluster", "x"))
     with pytest.raises(
-        LookupError, match=r"^full.yml has left no record of its run. On record: converge, side_effect$"
+        LookupError, match=r"^drain.yml has left no record of its run. On record: converge, side_effect$"
     ):
-        runs.side_effects()
+        Runs(runs.runs, "drain").side_effects()
     with pytest.raises(LookupError, match=r"^converge.yml in check mode has left no record"):
         runs.first("converge-check")
     with pytest.raises(LookupError, match=r"^side_effect.yml has left no record of its run. On record: nothing$"):

@@ -27,8 +27,8 @@ def test_drills(drills):
     assert drills
 
 @pytest.mark.full_list
-def test_gameday(gameday):
-    assert gameday
+def test_long(drills):
+    assert drills
 """
 
 
@@ -37,8 +37,7 @@ def scenario(pytester: pytest.Pytester, monkeypatch: pytest.MonkeyPatch) -> pyte
     """Return a scenario whose sequence is through, without any record."""
     pytester.makepyfile(TESTS)
     monkeypatch.setenv("STEADFAST_PROOF", str(pytester.path / "proof"))
-    for name in ("STEADFAST_FULL", "STEADFAST_SIDE_EFFECTS"):
-        monkeypatch.delenv(name, raising=False)
+    monkeypatch.delenv("STEADFAST_FULL", raising=False)
     return pytester
 
 
@@ -46,16 +45,12 @@ def run_tests(scenario: pytest.Pytester) -> pytest.RunResult:
     return scenario.runpytest_inprocess("-p", "steadfast_testing", "-p", "no:cacheprovider", "-rs")
 
 
-def write_records(scenario: pytest.Pytester, *playbooks: str) -> None:
-    """Write the records that these playbooks would write."""
+def write_records(scenario: pytest.Pytester) -> None:
+    """Write the records that side_effect.yml would write."""
     proof = scenario.path / "proof"
-    report = json.dumps({"runs": [{"title": "Power loss"}]})
-    for directory in ("runs", "gameday/latest"):
-        (proof / directory).mkdir(parents=True, exist_ok=True)
-    for number, playbook in enumerate(playbooks, 1):
-        plays = json.dumps([{"play": "Cluster", "changed": []}])
-        (proof / "runs" / f"{number:02}-{playbook}.json").write_text(plays)
-        (proof / {"side_effect": "report.json", "full": "gameday/latest/report.json"}[playbook]).write_text(report)
+    (proof / "runs").mkdir(parents=True)
+    (proof / "runs" / "001-side_effect.json").write_text(json.dumps([{"play": "Cluster", "changed": []}]))
+    (proof / "report.json").write_text(json.dumps({"runs": [{"title": "Power loss"}]}))
 
 
 def test_a_missing_record_fails_and_names_the_playbook(scenario: pytest.Pytester) -> None:
@@ -70,22 +65,15 @@ def test_a_missing_record_fails_and_names_the_playbook(scenario: pytest.Pytester
     )
 
 
-def test_a_missing_record_of_the_full_list_fails_where_it_is_run(
-    scenario: pytest.Pytester, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    write_records(scenario, "side_effect")
+def test_a_test_of_the_full_list_runs_on_request(scenario: pytest.Pytester, monkeypatch: pytest.MonkeyPatch) -> None:
+    write_records(scenario)
     run_tests(scenario).assert_outcomes(passed=2, skipped=1)
     monkeypatch.setenv("STEADFAST_FULL", "True")
-    monkeypatch.setenv("STEADFAST_SIDE_EFFECTS", "side_effect.yml full.yml")
-    result = run_tests(scenario)
-    result.assert_outcomes(passed=1, failed=1, errors=1)
-    result.stdout.fnmatch_lines(["*full.yml has left no record*"])
-    write_records(scenario, "side_effect", "full")
     run_tests(scenario).assert_outcomes(passed=3)
 
 
 def test_a_report_without_drills_is_an_error(scenario: pytest.Pytester) -> None:
-    write_records(scenario, "side_effect")
+    write_records(scenario)
     (scenario.path / "proof" / "report.json").write_text('{"runs": []}')
     run_tests(scenario).assert_outcomes(passed=1, errors=1, skipped=1)
 
@@ -135,3 +123,55 @@ def test_no_test_of_a_scenario_skips_itself(project: Path) -> None:
             used = {node.attr for node in ast.walk(tree) if isinstance(node, ast.Attribute)}
             used |= {alias.name for node in ast.walk(tree) if isinstance(node, ast.ImportFrom) for alias in node.names}
             assert not used & words, path
+
+
+def test_a_scenario_with_a_long_list_has_all_its_long_tests_there(project: Path) -> None:
+    """Its core never runs with STEADFAST_FULL, so a test with the mark would always be skipped."""
+    lists = list(project.glob("molecule/*/test_long_list.py"))
+    assert lists
+    for long_list in lists:
+        assert "\npytestmark = pytest.mark.logged\n" in long_list.read_text(), long_list
+        assert [path for path in long_list.parent.rglob("test_*.py") if "full_list" in path.read_text()] == []
+
+
+def list_named_playbooks(path: Path) -> set[str]:
+    """Return the strings of a Python or YAML file that end in `.yml`. A comment does not count."""
+    if path.suffix == ".py":
+        values = [node.value for node in ast.walk(ast.parse(path.read_text())) if isinstance(node, ast.Constant)]
+    else:
+        events = yaml.parse(path.read_text(), Loader=yaml.CSafeLoader)
+        values = [event.value for event in events if isinstance(event, yaml.ScalarEvent)]
+    return {value for value in values if isinstance(value, str) and value.endswith(".yml")}
+
+
+def find_unused_playbooks(scenario: Path) -> set[str]:
+    """Return the playbooks that neither Molecule nor a test runs, itself or through other playbooks."""
+    unused = {path.name for path in scenario.glob("*.yml")}
+    used = {"molecule.yml", "lab.yml", "converge.yml", "side_effect.yml"}
+    if (scenario / "test_long_list.py").exists():
+        used.add("baseline.yml")
+    for path in scenario.rglob("*.py"):
+        used |= list_named_playbooks(path)
+    while reached := used & unused:
+        unused -= reached
+        for name in reached:
+            used |= list_named_playbooks(scenario / name)
+    return unused
+
+
+def test_a_playbook_that_only_a_comment_or_an_unused_playbook_names_is_unused(tmp_path: Path) -> None:
+    files = {
+        "test_long_list.py": 'cluster.play("drain.yml")  # dropped.yml',
+        "drain.yml": "- import_playbook: record.yml  # dropped.yml",
+        "record.yml": "[]",
+        "dropped.yml": "- import_playbook: steps.yml",
+        "steps.yml": "[]",
+    }
+    for name, text in files.items():
+        (tmp_path / name).write_text(text)
+    assert find_unused_playbooks(tmp_path) == {"dropped.yml", "steps.yml"}
+
+
+def test_each_playbook_of_a_scenario_is_used(project: Path) -> None:
+    scenarios = list_scenarios(project)
+    assert [f"{scenario.name}/{name}" for scenario in scenarios for name in find_unused_playbooks(scenario)] == []
