@@ -2,41 +2,10 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Tomcat 9, as in the tutorial, from the upstream archive. No current Debian packages it. It has the javax servlet API, so the application
-# is built again.
+# Tomcat 9, as in the tutorial, from the upstream archive. No current Debian packages it.
 
-- name: Fetch Tomcat 9
-  hosts: localhost
-  gather_facts: false
-  tasks:
-    - name: Download the archive unless it is cached
-      ansible.builtin.command:
-        argv: ["{{ lab_driver }}", archive, tomcat]
-      register: scenario_fetched
-      changed_when: false
-
-- name: Copy the servlet API to the build host
-  hosts: lab_clients
-  gather_facts: false
-  tasks:
-    - name: Create a directory
-      ansible.builtin.file:
-        path: /var/tmp/tomcat-9
-        state: directory
-        mode: "0755"
-
-    - name: Unpack Tomcat 9
-      ansible.builtin.unarchive:
-        src: "{{ scenario_archive.path }}"
-        dest: /var/tmp/tomcat-9
-        extra_opts: [--strip-components=1]
-
-- name: Build the application for Tomcat 9
-  ansible.builtin.import_playbook: ../../examples/tomcat_demo/build.yml
-  vars:
-    demo_builder: client
-    demo_jar: /var/tmp/tomcat-9/lib/servlet-api.jar
-    demo_dir: "{{ scenario_javax_dir }}"
+- name: Find the archive of Tomcat 9
+  ansible.builtin.import_playbook: fetch_archive.yml
 
 - name: Run both instances from the archive
   ansible.builtin.import_playbook: steadfast.ha.tomcat

@@ -5,6 +5,9 @@
 # Options beyond the tutorial: downloads by URL, a thread pool, valves, more mounts and an unmount, distances, a request log, and a status
 # page for other hosts.
 
+- name: Find the archive of Tomcat 9
+  ansible.builtin.import_playbook: fetch_archive.yml
+
 - name: Offer files by HTTP
   hosts: node1
   gather_facts: false

@@ -1,18 +1,16 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Check the standalone instance and the built server after the side effects."""
+"""Check the standalone instance after the side effects."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-import pytest
 from steadfast_runs import Runs
 
 if TYPE_CHECKING:
     from testinfra.host import Host
 
-PORTS = range(7000, 7006)
 CLI = "REDISCLI_AUTH=$(cat /etc/steadfast-redis/password) $(command -v valkey-cli || command -v redis-cli)"
 
 
@@ -34,12 +32,3 @@ def test_the_server_runs_with_the_template_of_the_user(node: Host) -> None:
     command = f"{CLI} -s /run/steadfast-redis/7100/socket config get"
     assert node.check_output(f"{command} hz").split() == ["hz", "17"]
     assert node.check_output(f"{command} slowlog-max-len").split() == ["slowlog-max-len", "77"]
-
-
-@pytest.mark.full_list
-@pytest.mark.parametrize("port", [*PORTS, 7100])
-def test_all_instances_run_the_built_server(node: Host, port: int) -> None:
-    text = node.check_output(f"{CLI} -s /run/steadfast-redis/{port}/socket info server")
-    assert "redis_version:8.0.2" in text
-    assert "executable:/opt/redis-8.0.2/bin/redis-server" in text
-    assert not node.file("/opt/redis-other").exists

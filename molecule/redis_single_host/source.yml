@@ -2,11 +2,11 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# The parts that `make test` leaves out. While a client writes, the cluster changes from the package to a server built from source, as in
-# the tutorial. On Debian 12 this is an upgrade from Redis 7 to Redis 8.
+# While a client writes, the cluster changes from the package to a server built from source, as in the tutorial.
+# On Debian 12 this is an upgrade from Redis 7 to Redis 8, so there is no way back.
 
-- name: Restart an instance without persistence
-  ansible.builtin.import_playbook: volatile.yml
+- name: Add a standalone instance
+  ansible.builtin.import_playbook: standalone.yml
 
 - name: Refuse an archive with a wrong checksum
   hosts: redis_cluster
