@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # Gives the client the CA that node1 names, and the password. Then checks from there what a secured cluster allows and refuses.
-# Variable: scenario_record, the name under which the results are saved for tests_after/test_security.py.
+# Variable: scenario_record, the name under which the results are saved for test_long_list.py.
 - name: Use the secured cluster as a client
   hosts: lab_clients
   gather_facts: false
@@ -28,7 +28,7 @@
         dest: /root/ca.crt
         mode: "0644"
 
-    # lab/tests/test_output.py searches the output for the contents of these files.
+    # lab/steadfast_output.py searches the output for the contents of these files.
     - name: Write the passwords
       ansible.builtin.copy:
         content: "{{ item.password }}"

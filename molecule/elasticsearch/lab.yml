@@ -11,6 +11,6 @@ nodes:
   node1: {groups: [elasticsearch], networks: [service]}
   node2: {groups: [elasticsearch], networks: [service]}
   node3: {groups: [elasticsearch], networks: [service]}
-  # joins, and leaves again, in the full list
+  # joins, and leaves again, in the long list
   node4: {groups: [elasticsearch_spare], networks: [service]}
   client: {groups: [lab_clients], networks: [service]}

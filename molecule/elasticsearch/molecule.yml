@@ -11,4 +11,3 @@ ansible:
         - --inventory=${MOLECULE_SCENARIO_DIRECTORY}/inventory
   playbooks:
     prepare: prepare.yml
-    # See full.yml.

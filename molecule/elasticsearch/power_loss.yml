@@ -3,7 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # The drill as an operator runs it on a secured cluster: it finds the CA, the login and the budgets by itself.
-# Variable: scenario_record, the directory of the report.
 - name: Give the nodes the password, as an inventory does
   hosts: elasticsearch
   gather_facts: false
@@ -16,7 +15,7 @@
   ansible.builtin.import_playbook: steadfast.ha.drill
   vars:
     drill_confirm: true
-    drill_report_dir: "{{ scenario_proof }}/{{ scenario_record }}"
+    drill_report_dir: "{{ scenario_proof }}"
     drill_probes: []
     drill_budget_factor: "{{ drill_room }}"
     drill_series:

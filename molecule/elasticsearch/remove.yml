@@ -6,25 +6,16 @@
   hosts: elasticsearch
   gather_facts: false
   tasks:
-    - name: Stop the node, if there is one
+    - name: Stop the node
       ansible.builtin.systemd_service:
         name: elasticsearch.service
         state: stopped
-      register: scenario_stop
-      failed_when: scenario_stop is failed and 'Could not find' not in scenario_stop.msg
-
-    - name: Remove the package
-      ansible.builtin.apt:
-        name: elasticsearch
-        state: absent
-        purge: true
 
     - name: Remove its files
       ansible.builtin.file:
         path: "{{ item }}"
         state: absent
       loop:
-        - /etc/apt/sources.list.d/steadfast-elasticsearch.sources
         - /etc/elasticsearch
         - /etc/systemd/system/elasticsearch.service
         - /srv/d1

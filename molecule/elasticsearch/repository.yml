@@ -104,7 +104,7 @@
 
 - name: Log in to the packaged cluster
   ansible.builtin.import_playbook: client_login.yml
-  vars: {scenario_record: before-package-upgrade}
+  vars: {scenario_record: before-upgrade}
 
 - name: Watch an upgrade by apt
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
@@ -124,11 +124,10 @@
 
 - name: Lose the elected master
   ansible.builtin.import_playbook: power_loss.yml
-  vars: {scenario_record: packaged-power-loss}
 
 - name: Log in after the upgrade by apt
   ansible.builtin.import_playbook: client_login.yml
-  vars: {scenario_record: after-package-upgrade}
+  vars: {scenario_record: after-upgrade}
 
 - name: Check the packaged nodes
   hosts: elasticsearch

@@ -37,3 +37,7 @@
             - {path: alone/_doc/1, pattern: kept}
             - {method: DELETE, path: alone}
             - {method: POST, path: _analyze, body: {tokenizer: standard, filter: [lab_reverse], text: live}, pattern: evil}
+
+- name: Restore the data directory and the plugins of the inventory
+  ansible.builtin.import_playbook: steadfast.ha.elasticsearch
+  vars: {elasticsearch_allow_unsafe_change: true}

@@ -3,6 +3,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # Changes a setting, and adds and removes nodes, under writes.
+
+# So the change of settings also has to move the data of a node from two directories into one.
+- name: Give node1 a user's template
+  ansible.builtin.import_playbook: steadfast.ha.elasticsearch
+  vars:
+    elasticsearch_config_template: "{{ 'my-' if inventory_hostname == 'node1' else '' }}elasticsearch.yml.j2"
+
 - name: Watch a change of settings
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
   vars: {watch_id: settings}

@@ -10,9 +10,8 @@
   vars:
     drill_confirm: true
     drill_report_dir: "{{ scenario_proof }}"
-    # Each start of a node takes long. So only the full list kills and stops the master, too.
-    drill_series: >-
-      {{ hostvars.client.drill_series | rejectattr('fault', 'in', [] if scenario_is_full | bool else ['process_kill', 'service_stop']) | list }}
+    # Each start of a node takes long. So the master is killed and stopped only in the long list, by process_faults.yml.
+    drill_series: "{{ hostvars.client.drill_series | rejectattr('fault', 'in', ['process_kill', 'service_stop']) | list }}"
 
 - name: Check that a minority refuses writes
   ansible.builtin.import_playbook: minority.yml

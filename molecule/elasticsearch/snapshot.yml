@@ -14,11 +14,7 @@
 
 - name: Take a snapshot
   ansible.builtin.import_playbook: steadfast.ha.elasticsearch_backup
-  vars: &disk {ha_backup: disk}
-
-- name: Run the restore drill
-  ansible.builtin.import_playbook: steadfast.ha.elasticsearch_restore_drill
-  vars: *disk
+  vars: {ha_backup: disk}
 
 - name: Record the result of a test restore
   hosts: node1

@@ -77,7 +77,6 @@
 
 - name: Lose the elected master
   ansible.builtin.import_playbook: power_loss.yml
-  vars: {scenario_record: secured-power-loss}
 
 - name: Log in after the upgrade
   ansible.builtin.import_playbook: client_login.yml

@@ -15,7 +15,7 @@
     - name: Record the old and the new password
       ansible.builtin.set_fact:
         scenario_old_password: "{{ scenario_password_file.content | b64decode | trim }}"
-        scenario_new_password: "{{ lab_name | hash('sha256') }}"
+        scenario_new_password: "{{ scenario_password_file.content | hash('sha256') }}"
 
 - name: Accept both passwords
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster

@@ -107,6 +107,13 @@
            + (['/etc/steadfast-redis/'] | product(scenario_second | map(attribute='port'), ['.conf', '.acl']) | map('join') | list)
            + (['/var/lib/steadfast-redis/'] | product(scenario_second | map(attribute='port')) | map('join') | list) }}
 
+    - name: Remove the backup
+      ansible.builtin.file:
+        path: "{{ scenario_proof }}/backup"
+        state: absent
+      delegate_to: localhost
+      run_once: true
+
 - name: Watch the change to TLS with a plain-text client
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
   vars: {watch_id: tls}

@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# A run after failures must change nothing and restart nothing. The tests find it by `rerun_id`.
-- name: "Read the process ids: {{ rerun_id | default('') }}"
+# A run after failures must change nothing and restart nothing.
+- name: Read the process ids before the run
   hosts: tomcat:mod_jk
   gather_facts: false
   tasks:
@@ -33,7 +33,7 @@
     - name: Record the process ids before and after the run
       ansible.builtin.include_tasks: ../lab/tasks/record.yml
       vars:
-        record_name: "{{ rerun_id }}"
+        record_name: rerun
         record_data:
           before: "{{ dict(ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars, ['before', 'stdout']))) }}"
           after: "{{ dict(ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars, ['after', 'stdout']))) }}"

@@ -10,12 +10,12 @@
     tomcat_send_options: 8
     tomcat_allow_unsafe_change: true
 
-# Lost writes are counted, but have no budget.
+# Lost writes are counted, but have no budget. Such a drill cannot pass, so it has a report of its own.
 - name: Kill a Tomcat with asynchronous replication
   ansible.builtin.import_playbook: steadfast.ha.drill
   vars:
     drill_confirm: true
-    drill_report_dir: "{{ scenario_proof }}"
+    drill_report_dir: "{{ scenario_proof }}/asynchronous"
     drill_series:
       - {title: Tomcat of the user killed while it replicates asynchronously, fault: process_kill, target: app1}
 

@@ -10,17 +10,22 @@
 - name: Change the secret half-way
   hosts: tomcat:mod_jk
   tasks:
+    - name: Choose a secret
+      ansible.builtin.set_fact:
+        scenario_secret: "{{ lookup('ansible.builtin.password', '/dev/null', length=48, chars=['ascii_letters']) }}"
+      run_once: true
+
     - name: Expect a failure
       block:
         - name: Run the role with an archive that the second worker cannot start
           ansible.builtin.include_role:
             name: steadfast.ha.tomcat
           vars:
-            tomcat_ajp_secret: &secret "{{ 'new' * 16 }}"
+            tomcat_ajp_secret: &secret "{{ hostvars.app1.scenario_secret }}"
             tomcat_application_files: "{{ {'local': demo_dir ~ '/broken.war'} if inventory_hostname == 'app2' else {} }}"
       rescue:
         - name: Search for the new secret
-          ansible.builtin.command: grep --recursive --quiet newnewnew /etc/steadfast-tomcat /etc/apache2/steadfast
+          ansible.builtin.command: grep --recursive --quiet {{ scenario_secret }} /etc/steadfast-tomcat /etc/apache2/steadfast
           register: scenario_search
           changed_when: false
           failed_when: false

@@ -16,4 +16,3 @@
 
 - name: Run the playbooks again
   ansible.builtin.import_playbook: again.yml
-  vars: {rerun_id: drills_rerun}

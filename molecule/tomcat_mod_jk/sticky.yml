@@ -149,3 +149,16 @@
 
 - name: Verify the cluster
   ansible.builtin.import_playbook: steadfast.ha.tomcat_verify
+
+# Its peers have dropped it. Until it has restarted, a rolling change may be refused.
+- name: Restart the worker that was frozen
+  hosts: app1
+  gather_facts: false
+  tasks:
+    - name: Restart Tomcat
+      ansible.builtin.systemd_service:
+        name: steadfast-tomcat@main.service
+        state: restarted
+
+- name: Wait until the cluster is healthy
+  ansible.builtin.import_playbook: steadfast.ha.tomcat_verify

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 from typing import Any
 
-import pytest
 from steadfast_runs import Drills
 
 
@@ -14,10 +13,9 @@ def get_measures(drill: dict[str, Any]) -> dict[str, dict[str, Any]]:
     return {probe["name"]: probe["measures"] for probe in drill["probes"]}
 
 
-def test_every_kind_of_failure_was_measured(drills: Drills, is_full: bool) -> None:
+def test_every_kind_of_failure_was_measured(drills: Drills) -> None:
     results = {(run["fault"]["kind"], run["verdict"]) for run in drills.values()}
     expected = {"power_off", "power_on", "cut", "heal"}
-    expected |= {"process_kill", "service_stop", "config_change"} if is_full else set()
     assert {kind for kind, _verdict in results} == expected
     assert {verdict for _kind, verdict in results} == {"pass"}
 
@@ -36,16 +34,8 @@ def test_the_cluster_is_never_red(drills: Drills) -> None:
         assert next(probe["ok"] for probe in drill["probes"] if probe["name"] == "health") > 0, title
 
 
-@pytest.mark.parametrize(
-    "title",
-    [
-        "Power loss of the elected master",
-        pytest.param("The elected master killed", marks=pytest.mark.full_list),
-        pytest.param("The elected master stopped in order", marks=pytest.mark.full_list),
-    ],
-)
-def test_a_lost_master_is_replaced(drills: Drills, title: str) -> None:
-    assert get_measures(drills[title])["master"]["moves"] == 1, title
+def test_a_lost_master_is_replaced(drills: Drills) -> None:
+    assert get_measures(drills["Power loss of the elected master"])["master"]["moves"] == 1
 
 
 def test_power_loss_of_the_master_causes_an_outage(drills: Drills) -> None:

@@ -7,7 +7,6 @@ from __future__ import annotations
 import json
 from pathlib import Path
 
-import pytest
 from steadfast_runs import Runs
 
 PLAY = "Elasticsearch cluster"
@@ -31,18 +30,3 @@ def test_a_wrong_template_changes_nothing(runs: Runs) -> None:
 
 def test_a_change_of_one_node_touches_no_other(runs: Runs) -> None:
     assert {host for host, _task in runs.behind(WRONG_TEMPLATE, PLAY).changed} == {"node1"}
-
-
-@pytest.mark.full_list
-def test_a_restore_drill_finds_all_documents_and_leaves_no_index(proof: Path) -> None:
-    restore = json.loads((proof / "restore.record.json").read_text())
-    assert restore["documents"]["logs-scenario"] == {"restored": 100, "living": 100}
-    # The index template sets three shards and one replica.
-    assert "logs-scenario 3 1" in restore["indices"]
-    assert "restore-drill" not in restore["indices"]
-
-
-@pytest.mark.full_list
-def test_a_rolling_restart_takes_every_node_once(runs: Runs) -> None:
-    changes = runs.behind("Start watching: restart", "Restart the Elasticsearch cluster, one node at a time").changed
-    assert sorted(host for host, task in changes if task.endswith(": Restart the node")) == ["node1", "node2", "node3"]

@@ -16,10 +16,10 @@ def get_measures(drill: dict[str, Any]) -> dict[str, dict[str, Any]]:
     return {probe["name"]: probe["measures"] for probe in drill["probes"]}
 
 
-def test_every_kind_of_failure_was_measured(drills: Drills, is_full: bool) -> None:
+def test_every_kind_of_failure_was_measured(drills: Drills) -> None:
     results = {(run["fault"]["kind"], run["verdict"]) for run in drills.values()}
     expected = {"process_kill", "service_stop", "power_off", "power_on", "cut", "heal"}
-    assert {kind for kind, _verdict in results} == expected | ({"config_change"} if is_full else set())
+    assert {kind for kind, _verdict in results} == expected
     assert {verdict for _kind, verdict in results} == {"pass"}
 
 

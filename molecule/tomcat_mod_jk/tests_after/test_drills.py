@@ -46,10 +46,10 @@ def test_nothing_that_was_confirmed_is_lost(drills: Drills) -> None:
             assert (result["lost_writes"], result["lost_sessions"], result["wrong"]) == (0, 0, 0), (title, name)
 
 
-def test_a_planned_change_costs_no_answer(drills: Drills, is_full: bool) -> None:
+def test_a_planned_change_costs_no_answer(drills: Drills) -> None:
     """A request that is due while the previous one is in progress is allowed. A 503 is not."""
     planned = [drill for drill in drills.values() if drill["fault"]["kind"] == "config_change"]
-    assert len(planned) == (6 if is_full else 1)
+    assert len(planned) == 1
     for drill in planned:
         for name in ("user", "other"):
             (result,) = [probe for probe in drill["probes"] if probe["name"] == name]

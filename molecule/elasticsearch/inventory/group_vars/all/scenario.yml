@@ -14,11 +14,9 @@ scenario_url: http://127.0.0.1:9200
 scenario_fingerprint: |
   stat --format '%n %Y %s' /etc/elasticsearch/* /etc/systemd/system/elasticsearch.service /opt/elasticsearch-*
   systemctl show --property=Id,MainPID elasticsearch.service
-# `make test-all` runs everything, `make test` the core of it.
-scenario_is_full: "{{ lookup('ansible.builtin.env', 'STEADFAST_FULL') | default(false, true) | bool }}"
-# The major version: 7, 8 or 9. The full list needs 8 or 9, because it upgrades from the version before.
+# The major version: 7, 8 or 9. The long list needs 8 or 9, because it upgrades from the version before.
 scenario_major: "{{ lookup('ansible.builtin.env', 'STEADFAST_ELASTICSEARCH') | default('8' if lab_release == 'bookworm' else '9', true) }}"
-# The archives that prepare.yml has built.
+# The archives that prepare.yml and baseline.yml have built.
 scenario_dir: "{{ lab_driver | dirname | dirname | dirname }}/build/lab/{{ lab_name }}"
 scenario_archive: "{{ lookup('ansible.builtin.file', scenario_dir ~ '/elasticsearch-' ~ scenario_major ~ '.json') | from_json }}"
 scenario_previous: "{{ lookup('ansible.builtin.file', scenario_dir ~ '/elasticsearch-' ~ (scenario_major | int - 1) ~ '.json') | from_json }}"
@@ -26,7 +24,7 @@ scenario_source:
   file: "{{ scenario_archive.path }}"
   checksum: "{{ scenario_archive.checksum }}"
 
-# The plugin from the archive of the requested version. prepare.yml unpacks it.
+# The plugin from the archive of the requested version. baseline.yml unpacks it.
 scenario_plugin: "{{ scenario_dir }}/elasticsearch-{{ elasticsearch_version }}/lab-plugin.zip"
 scenario_plugins:
   - name: lab-plugin

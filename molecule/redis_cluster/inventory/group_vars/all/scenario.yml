@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# The other files here link to molecule/lab/drills.
+# drills.yml links to molecule/lab/drills.
 drill_baseline_ms: 1000
 drill_steady_ms: 1500
 
@@ -21,7 +21,7 @@ scenario_probe_password: >-
   {{ lookup('ansible.builtin.password', (lab_driver | dirname | dirname | dirname) ~ '/build/lab/' ~ lab_name ~ '/probe.password', length=24) }}
 # What a planned change may cost a client.
 scenario_planned: {"*": 1500, keys: {outage_ms: 1500, errors: 0, blind_ms: 1000, lost_writes: 0, lost_protected_writes: 0}}
-# full.yml sets this to add a shard.
+# reshape.yml sets this to add a shard.
 scenario_is_grown: false
 # Writes or reads a thousand keys with redis-py. Arguments: write|read PORT CA_FILE. CA_FILE is empty without TLS.
 scenario_keys: |

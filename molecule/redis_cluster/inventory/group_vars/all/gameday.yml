@@ -1,1 +1,0 @@
-../../../../lab/drills/redis_cluster/gameday.yml
