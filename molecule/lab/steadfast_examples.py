@@ -4,7 +4,8 @@
 
 Only addresses, fence devices, sources of packages and applications, and limits of the lab are replaced. No timer is.
 Ansible runs with its default settings, in the network of the lab's client: so the controller reaches the service.
-The lab only saves it from compiling the same code again and again.
+The lab connects as root, and saves Ansible from compiling the same code again and again. For a run without that help,
+see ``steadfast_user.py``.
 """
 
 from __future__ import annotations
@@ -86,6 +87,11 @@ class Example:
         """All machines but the client."""
         return [host for hosts in self.groups.values() for host in hosts]
 
+    @property
+    def uses_ssh(self) -> bool:
+        """Whether the operator reaches the nodes by SSH, as the user ``admin`` with sudo."""
+        return self.name == "readme"
+
     def build(self) -> None:
         """Boot the machines, and run the playbook of the system. Raises RuntimeError."""
         self.boot()
@@ -110,14 +116,19 @@ class Example:
             [sys.executable, HERE / "lab", "up", self.directory / "lab.yml"], check=True, capture_output=True
         )
         self.write_inventory()
-        if self.name == "readme":
+        if self.uses_ssh:
             subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", self.directory / "key"], check=True)
         if self.system == "elasticsearch":
             (self.directory / "elasticsearch.json").write_bytes(
                 subprocess.check_output([HERE / "lab", "archive", self.system])
             )
-        variables = json.dumps({"example": self.name, "example_dir": str(self.directory), "ansible_pipelining": True})
-        self.check_playbook(str(HERE / "examples" / "prepare.yml"), "-e", variables, by_lab=True)
+        variables = {
+            "example": self.name,
+            "example_dir": str(self.directory),
+            "example_uses_ssh": self.uses_ssh,
+            "ansible_pipelining": True,
+        }
+        self.check_playbook(str(HERE / "examples" / "prepare.yml"), "-e", json.dumps(variables), by_lab=True)
 
     def remove(self) -> None:
         """Remove the lab, if there is one."""
@@ -133,36 +144,40 @@ class Example:
         inventories = [str(self._lab_inventory)] if by_lab else ["inventory.yml", "lab-inventory.yml"]
         network = [] if by_lab else ["nsenter", "--net", f"--target={self.lab.state.nodes['client'].pid}"]
         options = ["-e", "ansible_connection=steadfast_lab ansible_user=root"] if by_lab else self.list_options()
-        environment = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}
-        environment.update(
-            ANSIBLE_COLLECTIONS_PATH=str(self.directory / "collections"),
-            ANSIBLE_CALLBACK_PLUGINS=str(HERE / "callback"),
-            ANSIBLE_CONNECTION_PLUGINS=str(HERE / "connection"),
-            ANSIBLE_SSH_CONTROL_PATH_DIR=f"/tmp/steadfast-ssh-{os.getpid()}",
-            PYTHONPATH=f"{HERE}:{HERE / 'inside'}",
-            LAB_BYTECODE=str(ROOT / "build" / "bytecode"),
-        )
         program = Path(sys.executable).with_name("ansible-playbook")
         return subprocess.Popen(
-            # The controller shares its processors with the machines, and must not delay them.
             # A shell lets its background jobs ignore Ctrl-C.
             [
-                *("nice", "-n", "15"),
                 *("env", "--default-signal=INT"),
                 *network,
+                *self._list_wrappers(by_lab),
                 str(program),
                 *(f"--inventory={path}" for path in inventories),
                 *arguments,
                 *options,
             ],
             cwd=self.directory,
-            env=environment,
+            env={name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")},
             stdin=subprocess.DEVNULL,
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
             text=True,
             start_new_session=True,
         )
+
+    def _list_wrappers(self, by_lab: bool) -> list[str]:
+        """Return the commands that come before ansible-playbook, and set its environment."""
+        return [
+            # The controller shares its processors with the machines, and must not delay them.
+            *("nice", "-n", "15"),
+            "env",
+            f"ANSIBLE_COLLECTIONS_PATH={self.directory / 'collections'}",
+            f"ANSIBLE_CALLBACK_PLUGINS={HERE / 'callback'}",
+            f"ANSIBLE_CONNECTION_PLUGINS={HERE / 'connection'}",
+            f"ANSIBLE_SSH_CONTROL_PATH_DIR=/tmp/steadfast-ssh-{os.getpid()}",
+            f"PYTHONPATH={HERE}:{HERE / 'inside'}",
+            f"LAB_BYTECODE={ROOT / 'build' / 'bytecode'}",
+        ]
 
     def run_playbook(self, *arguments: str, by_lab: bool = False) -> tuple[int, str]:
         """Return the exit code and the output, which is also added to the file ``log``."""
@@ -192,24 +207,31 @@ class Example:
             example = {"all": {"children": {self.system: {"hosts": hosts, "vars": example}}}}
         (self.directory / "variables.yml").write_text(yaml.safe_dump(dict(self.variables)), encoding="utf-8")
         (self.directory / "inventory.yml").write_text(yaml.safe_dump(example, sort_keys=False), encoding="utf-8")
-        # How the machines are reached. The README names their addresses, and is played over SSH with sudo.
-        variables = {**lab["vars"], "ansible_connection": "steadfast_lab", "ansible_pipelining": True}
-        variables["ansible_become"] = False  # The lab connects as root.
-        hosts = {
-            name: {key: host_vars[key] for key in ("ansible_host", "lab_addresses")}
-            for name, host_vars in lab["hosts"].items()
-            if name != "client"
-        }
-        if self.name == "readme":
-            hosts, variables = (
-                {},
-                {
-                    "ansible_user": "admin",
-                    "ansible_ssh_private_key_file": str(self.directory / "key"),
-                    "ansible_ssh_common_args": "-q -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null",
-                },
+        self._write_connections(lab)
+
+    def _write_connections(self, lab: Any) -> None:
+        """Write the inventory that says how the machines are reached."""
+        variables: dict[str, object] = {"example_dir": str(self.directory)}
+        hosts = {}
+        # The README has all that it needs, also the addresses of its machines.
+        if self.name != "readme":
+            variables.update(lab["vars"], ansible_pipelining=True)
+            for name in self.nodes:
+                addresses = lab["hosts"][name]["lab_addresses"]
+                target = addresses["service"] if self.uses_ssh else lab["hosts"][name]["ansible_host"]
+                hosts[name] = {"ansible_host": target, "lab_addresses": addresses}
+        if self.uses_ssh:
+            variables.pop("ansible_connection", None)
+            variables.pop("ansible_python_interpreter", None)
+            variables.update(
+                ansible_user="admin",
+                ansible_ssh_private_key_file=str(self.directory / "key"),
+                ansible_ssh_common_args="-q -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null",
             )
-        text = json.dumps({"all": {"hosts": hosts, "vars": {**variables, "example_dir": str(self.directory)}}})
+        else:
+            # The lab connects as root.
+            variables.update(ansible_connection="steadfast_lab", ansible_become=False)
+        text = json.dumps({"all": {"hosts": hosts, "vars": variables}})
         (self.directory / "lab-inventory.yml").write_text(text, encoding="utf-8")
 
 
@@ -219,10 +241,14 @@ def read_example(name: str) -> str:
     return str(re.findall(r"(?s)```yaml\n(.*?)```", page)[0])
 
 
+def read_elasticsearch_password() -> str:
+    """Return the password of the user elastic in the example."""
+    return str(yaml.safe_load((HERE / "examples" / "elasticsearch.yml").read_text(encoding="utf-8"))["vault_elastic"])
+
+
 def format_elasticsearch_request(path: str, body: str = "") -> str:
     """Return a shell command by which a node of the example asks its Elasticsearch, and prints the answer."""
-    password = yaml.safe_load((HERE / "examples" / "elasticsearch.yml").read_text(encoding="utf-8"))["vault_elastic"]
-    login = base64.b64encode(f"elastic:{password}".encode()).decode()
+    login = base64.b64encode(f"elastic:{read_elasticsearch_password()}".encode()).decode()
     headers = {"Authorization": f"Basic {login}", "Content-Type": "application/json"}
     script = (
         "import ssl, urllib.request as web\n"

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs the verbs on the first example of a system, while a client watches. For the tests in ``tests/verbs``."""
+"""Runs the verbs on the first example of a system, while a client watches."""
 
 from __future__ import annotations
 

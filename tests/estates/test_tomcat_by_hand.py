@@ -21,7 +21,7 @@ USER = {
     "interval_ms": 200,
     "timeout_ms": 20000,
 }
-#: that of a restart in tests/verbs
+#: that of a restart in tests/examples
 BUDGET = {"longest_outage_ms": 2500, "wrong": 0, "lost_writes": 0, "lost_sessions": 0, "blind_ms": 5000}
 DRILL = "ha_system=tomcat target=app1 drill_confirm=yes"
 

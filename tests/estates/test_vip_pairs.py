@@ -13,7 +13,7 @@ from steadfast_verbs import has_changed, open_example, run_verb, watch_clients
 
 VIP = "{{ lab_networks.service.vips[0] }}"
 PROBES = [{"name": "page", "kind": "http", "target": VIP, "port": 80, "interval_ms": 50, "timeout_ms": 1000}]
-#: a planned move: as in tests/verbs, and the bound of a drill on this pair of Linux-HA
+#: a planned move: as in tests/examples, and the bound of a drill on this pair of Linux-HA
 MOVE_MS = {"keepalived": 2000, "heartbeat": 10_000}
 TRUE_FINDINGS = {"keepalived": {"arp-not-repeated", "vrrp-open"}, "heartbeat": {"service-not-checked"}}
 #: each fault of plant.sh -> the rule that finds it, and its evidence

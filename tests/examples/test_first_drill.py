@@ -10,75 +10,60 @@ import re
 import signal
 import subprocess
 import time
-from collections.abc import Iterator
-from pathlib import Path
 
 import pytest
-from steadfast_examples import EXAMPLES, ROOT, Example
+from steadfast_examples import ROOT
+from steadfast_user import OPERATOR_UID, UserExample
+from steadfast_verbs import has_changed
+
+pytestmark = pytest.mark.logged
 
 COMMAND = ("steadfast.ha.drill", "-e", "drill_confirm=yes")
 LEFTOVERS = "ls -d /run/steadfast-fault /var/lib/steadfast-drill 2>/dev/null; nft list tables | grep steadfast_fault"
 
 
-@pytest.fixture(scope="module", params=EXAMPLES)
-def example(request: pytest.FixtureRequest) -> Iterator[Example]:
-    built = Example(request.param)
-    try:
-        built.build()
-        yield built
-    finally:
-        built.remove()
-
-
-def list_leftovers(example: Example) -> list[str]:
+def list_leftovers(example: UserExample) -> list[str]:
     lab = example.lab
     on_nodes = [line for node in lab.state.nodes for line in lab.execute(node, "sh", "-c", LEFTOVERS)[1].splitlines()]
-    on_controller = Path("/var/lib/steadfast-drill").glob("*")
-    return [*on_nodes, *(str(path) for path in on_controller if not is_of_another_lab(path, example))]
+    return [*on_nodes, *list_files_on_controller(example)]
 
 
-def is_of_another_lab(run: Path, example: Example) -> bool:
-    """All controllers on this machine share that directory."""
-    try:
-        targets = re.findall(r'"target": "([\d.]+)\.\d+"', "".join(path.read_text() for path in run.glob("*.json")))
-    except FileNotFoundError:
-        return True
-    inventories = "".join(path.read_text() for path in example.directory.glob("*inventory.yml"))
-    return bool(targets) and targets[0] not in inventories
+def list_files_on_controller(example: UserExample) -> list[str]:
+    return [str(path) for path in example.directory.glob(f"var-tmp/steadfast-drill-{OPERATOR_UID}/*")]
 
 
-def test_the_drill_passes(example: Example) -> None:
+def test_the_drill_passes(example: UserExample) -> None:
     assert " ".join(COMMAND) in (ROOT / "README.md").read_text(encoding="utf-8")
     output = example.check_playbook(*COMMAND)
     report = json.loads((example.directory / "build/drill/report.json").read_text(encoding="utf-8"))
     assert [run["verdict"] for run in report["runs"]] == ["pass"] * 5
     assert len(output.splitlines()) <= 60 * len(re.findall(r"(?m)^[A-Z]+  .*: ", output.partition("Run each drill")[2]))
     assert list_leftovers(example) == []
-    assert "changed=0" in example.check_playbook(f"steadfast.ha.{example.system}_verify")
+    assert not has_changed(example.check_playbook(f"steadfast.ha.{example.system}_verify"))
 
     (loss,) = [run for run in report["runs"] if run["fault"]["kind"] == "isolate"]
     longest = max((row for row in loss["verdicts"] if row["measure"] == "outage_us"), key=lambda row: row["value"])
     assert 2 * longest["value"] > longest["budget"], "a failover that takes twice as long has to fail"
 
 
-@pytest.mark.parametrize("example", ["readme"], indirect=True)
+@pytest.mark.only_for("readme")
 @pytest.mark.parametrize(
     ("slip", "message"),
     [
         pytest.param("--limit=heartbeat", "Remove --limit", id="limit"),
-        ("--extra-vars=dril_fault=reboot", "did you mean drill_fault"),
-        ("--extra-vars=drill_target=web2", "no effect without drill_fault"),
-        ("--extra-vars=ha_client_ports=80", '"msg": "ha_client_ports'),
+        pytest.param("--extra-vars=dril_fault=reboot", "did you mean drill_fault", id="misspelt"),
+        pytest.param("--extra-vars=drill_target=web2", "no effect without drill_fault", id="no_fault"),
+        pytest.param("--extra-vars=ha_client_ports=80", '"msg": "ha_client_ports', id="no_list"),
     ],
 )
-def test_a_slip_is_refused(example: Example, slip: str, message: str) -> None:
+def test_a_slip_is_refused(example: UserExample, slip: str, message: str) -> None:
     code, output = example.run_playbook(*COMMAND, slip)
     assert code
     assert message in output
 
 
-@pytest.mark.parametrize("example", ["readme"], indirect=True)
-def test_a_standby_without_its_web_server_is_refused(example: Example) -> None:
+@pytest.mark.only_for("readme")
+def test_a_standby_without_its_web_server_is_refused(example: UserExample) -> None:
     example.lab.execute("web2", "systemctl", "stop", "nginx")
     try:
         assert "Port 80 is open on web1, but not on web2" in example.run_playbook(*COMMAND)[1]
@@ -86,16 +71,16 @@ def test_a_standby_without_its_web_server_is_refused(example: Example) -> None:
         example.lab.execute("web2", "systemctl", "start", "nginx")
 
 
-@pytest.mark.parametrize("example", ["readme"], indirect=True)
-def test_a_killed_web_server_is_started_again(example: Example) -> None:
+@pytest.mark.only_for("readme")
+def test_a_killed_web_server_is_started_again(example: UserExample) -> None:
     series = [{"fault": "process_kill", "options": {"unit": "nginx.service", "processes": "all"}}]
     variables = {"drill_series": series, "drill_report_dir": "build/killed"}
     assert "The drill started it" in example.run_playbook(*COMMAND, "-e", json.dumps(variables))[1]
     assert example.lab.execute("web1", "systemctl", "is-active", "nginx")[0] == 0
 
 
-@pytest.mark.parametrize("example", ["heartbeat", "pacemaker"], indirect=True)
-def test_a_service_that_cannot_start_moves_and_the_cluster_forgets_that(example: Example) -> None:
+@pytest.mark.only_for("heartbeat", "pacemaker")
+def test_a_service_that_cannot_start_moves_and_the_cluster_forgets_that(example: UserExample) -> None:
     broken = {"fault": "service_stop", "options": {"unit": "nginx.service", "broken": True}}
     # A start that fails takes longer than the restart for which the budget is derived.
     series = [{**broken, "budgets": {"*": 60000}}, {"fault": "heal", "target": "last"}]
@@ -104,8 +89,8 @@ def test_a_service_that_cannot_start_moves_and_the_cluster_forgets_that(example:
     example.check_playbook(f"steadfast.ha.{example.system}_verify")
 
 
-@pytest.mark.parametrize("example", ["pacemaker"], indirect=True)
-def test_a_service_that_the_cluster_does_not_restart_is_started_by_the_drill(example: Example) -> None:
+@pytest.mark.only_for("pacemaker")
+def test_a_service_that_the_cluster_does_not_restart_is_started_by_the_drill(example: UserExample) -> None:
     manage = ("web1", "crm_resource", "--resource=web-server", "--meta", "--set-parameter=is-managed", "-v")
     assert example.lab.execute(*manage, "false")[0] == 0
     try:
@@ -120,8 +105,8 @@ def test_a_service_that_the_cluster_does_not_restart_is_started_by_the_drill(exa
         example.check_playbook("steadfast.ha.pacemaker_cleanup")
 
 
-@pytest.mark.parametrize("example", ["heartbeat", "pacemaker"], indirect=True)
-def test_verify_finds_that_no_standby_could_start_the_service(example: Example) -> None:
+@pytest.mark.only_for("heartbeat", "pacemaker")
+def test_verify_finds_that_no_standby_could_start_the_service(example: UserExample) -> None:
     path = "/etc/nginx/conf.d/broken.conf"
     try:
         for node in example.nodes:
@@ -134,8 +119,8 @@ def test_verify_finds_that_no_standby_could_start_the_service(example: Example) 
     assert re.search(r"nginx would not start in a takeover.*garbage", output)
 
 
-@pytest.mark.parametrize("example", ["heartbeat", "pacemaker"], indirect=True)
-def test_verify_finds_that_another_program_has_the_port_on_each_standby(example: Example) -> None:
+@pytest.mark.only_for("heartbeat", "pacemaker")
+def test_verify_finds_that_another_program_has_the_port_on_each_standby(example: UserExample) -> None:
     standbys = [node for node in example.nodes if example.lab.execute(node, "systemctl", "is-active", "nginx")[0]]
     try:
         for node in standbys:
@@ -148,9 +133,11 @@ def test_verify_finds_that_another_program_has_the_port_on_each_standby(example:
     assert "because other listens on port 80" in output
 
 
-@pytest.mark.parametrize("example", ["redis_cluster"], indirect=True)
-@pytest.mark.parametrize(("port", "message"), [(17000, "no new connection reaches"), (7000, "its peers reach it")])
-def test_verify_finds_a_firewall_that_keeps_only_old_connections(example: Example, port: int, message: str) -> None:
+@pytest.mark.only_for("redis_cluster")
+@pytest.mark.parametrize(
+    ("port", "message"), [(17000, "no new connection reaches"), (7000, "its peers reach it")], ids=["bus", "clients"]
+)
+def test_verify_finds_a_firewall_that_keeps_only_old_connections(example: UserExample, port: int, message: str) -> None:
     rules = (
         "add table inet new_only; add chain inet new_only early { type filter hook prerouting priority 0; }; "
         f"add rule inet new_only early iifname != lo tcp dport {port}-{port + 1} tcp flags syn / syn,ack drop"
@@ -164,8 +151,8 @@ def test_verify_finds_a_firewall_that_keeps_only_old_connections(example: Exampl
     assert re.search(f"{message}.*firewall of db1", output)
 
 
-@pytest.mark.parametrize("example", ["redis_cluster"], indirect=True)
-def test_verify_finds_an_aof_that_was_switched_off_and_its_advice_helps(example: Example) -> None:
+@pytest.mark.only_for("redis_cluster")
+def test_verify_finds_an_aof_that_was_switched_off_and_its_advice_helps(example: UserExample) -> None:
     client = "REDISCLI_AUTH=$(cat /etc/steadfast-redis/password) redis-cli -s /run/steadfast-redis/7000/socket"
     example.lab.execute("db1", "sh", "-c", f"{client} config set appendonly no")
     code, output = example.run_playbook("steadfast.ha.redis_cluster_verify")
@@ -175,7 +162,7 @@ def test_verify_finds_an_aof_that_was_switched_off_and_its_advice_helps(example:
     assert "yes" in example.lab.execute("db1", "sh", "-c", f"{client} config get appendonly")[1]
 
 
-def interrupt_drill(example: Example, variables: dict[str, object], words: str) -> None:
+def interrupt_drill(example: UserExample, variables: dict[str, object], words: str) -> None:
     """Press Ctrl-C when the drill has printed these words."""
     with example.start_playbook(*COMMAND, "-e", json.dumps(variables)) as process:
         assert process.stdout
@@ -186,10 +173,10 @@ def interrupt_drill(example: Example, variables: dict[str, object], words: str) 
         except subprocess.TimeoutExpired:
             # ansible-core 2.19 can hang if the signal comes while a worker prints.
             os.killpg(process.pid, signal.SIGKILL)
-    assert list_leftovers(example)
+    assert list_files_on_controller(example)
 
 
-def wait_until_healed(example: Example) -> None:
+def wait_until_healed(example: UserExample) -> None:
     deadline = time.monotonic() + 600
     while list_leftovers(example):
         assert time.monotonic() < deadline
@@ -197,15 +184,15 @@ def wait_until_healed(example: Example) -> None:
     example.check_playbook(f"steadfast.ha.{example.system}_verify")
 
 
-@pytest.mark.parametrize("example", ["readme"], indirect=True)
-def test_an_interrupted_drill_heals_the_cluster_and_leaves_no_files(example: Example) -> None:
+@pytest.mark.only_for("readme")
+def test_an_interrupted_drill_heals_the_cluster_and_leaves_no_files(example: UserExample) -> None:
     interrupt_drill(example, {"drill_fault": "isolate", "drill_timeout_seconds": 10}, "cuts the node off")
     assert "an earlier drill is in force on web1" in example.run_playbook(*COMMAND)[1]
     wait_until_healed(example)
 
 
-@pytest.mark.parametrize("example", ["heartbeat", "pacemaker"], indirect=True)
-def test_after_an_interrupted_drill_the_cluster_forgets_the_failure_of_its_service(example: Example) -> None:
+@pytest.mark.only_for("heartbeat", "pacemaker")
+def test_after_an_interrupted_drill_the_cluster_forgets_the_failure_of_its_service(example: UserExample) -> None:
     series = [{"fault": "service_stop", "options": {"unit": "nginx.service", "broken": True}}]
     interrupt_drill(example, {"drill_series": series, "drill_timeout_seconds": 10}, "stops nginx.service")
     wait_until_healed(example)

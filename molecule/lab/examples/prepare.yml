@@ -37,7 +37,7 @@
       when: example in ['readme', 'heartbeat', 'keepalived', 'pacemaker']
 
     - name: Let an administrator log in by SSH, and use sudo
-      when: example == 'readme'
+      when: example_uses_ssh
       block:
         - name: Install sshd and sudo
           ansible.builtin.apt:

@@ -4,35 +4,36 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from contextlib import AbstractContextManager
 
 import pytest
-from steadfast_examples import Example
-from steadfast_verbs import has_changed, interrupt_verb, open_example, run_verb, watch_clients
+from steadfast_user import UserExample
+from steadfast_verbs import has_changed, interrupt_verb, run_verb, watch_clients
+
+pytestmark = [pytest.mark.logged, pytest.mark.verbs, pytest.mark.only_for("redis_cluster")]
 
 
-@pytest.fixture(scope="module")
-def example() -> Iterator[Example]:
-    with open_example(Example("redis_cluster", purpose="verbs")) as opened:
-        yield opened
+@pytest.fixture
+def one_master_on_each_node(example: UserExample) -> None:
+    """A drill leaves the masters where they have failed over to."""
+    run_verb(example, "spread")
 
 
-def shell(example: Example, node: str, command: str) -> str:
+def shell(example: UserExample, node: str, command: str) -> str:
     return example.lab.execute(node, "sh", "-c", command)[1].strip()
 
 
-def read_password(example: Example) -> str:
+def read_password(example: UserExample) -> str:
     return shell(example, "db1", "cat /etc/steadfast-redis/password")
 
 
-def ask(example: Example, node: str, command: str, password: str = "") -> str:
+def ask(example: UserExample, node: str, command: str, password: str = "") -> str:
     """Return the replies of both instances of a node."""
     login = f"REDISCLI_AUTH={password or read_password(example)}"
     return shell(example, node, f"for port in 7000 7001; do {login} redis-cli -c -p $port {command} 2>&1; done")
 
 
-def watch(example: Example, title: str) -> AbstractContextManager[None]:
+def watch(example: UserExample, title: str) -> AbstractContextManager[None]:
     shell(example, "client", f"umask 077; echo {read_password(example)} > /root/probe.password")
     address, *others = (f"{{{{ hostvars.{node}.lab_addresses.service }}}}" for node in example.nodes)
     probe = {
@@ -50,7 +51,8 @@ def watch(example: Example, title: str) -> AbstractContextManager[None]:
     )
 
 
-def test_a_drain_outlasts_a_power_loss_and_the_main_playbook(example: Example) -> None:
+@pytest.mark.usefixtures("one_master_on_each_node")
+def test_a_drain_outlasts_a_power_loss_and_the_main_playbook(example: UserExample) -> None:
     with watch(example, "Drain, undrain"):
         run_verb(example, "drain", ha_node="db1")
         example.lab.power_off("db1")
@@ -63,7 +65,8 @@ def test_a_drain_outlasts_a_power_loss_and_the_main_playbook(example: Example) -
     assert "nofailover" not in ask(example, "db1", "cluster nodes | grep myself")
 
 
-def test_moved_masters_stay_after_a_restart(example: Example) -> None:
+@pytest.mark.usefixtures("one_master_on_each_node")
+def test_moved_masters_stay_after_a_restart(example: UserExample) -> None:
     before = {node: set(ask(example, node, "info server | grep run_id").split()) for node in example.nodes}
     with watch(example, "Move, restart"):
         run_verb(example, "move", ha_node="db2")
@@ -74,7 +77,7 @@ def test_moved_masters_stay_after_a_restart(example: Example) -> None:
     assert kept == {"db1": 2, "db2": 0, "db3": 2}
 
 
-def test_an_interrupted_rotation_keeps_the_former_password_until_it_is_revoked(example: Example) -> None:
+def test_an_interrupted_rotation_keeps_the_former_password_until_it_is_revoked(example: UserExample) -> None:
     former = read_password(example)
     with watch(example, "Rotate"):
         interrupt_verb(example, "rotate", "Write the password file")
@@ -89,7 +92,7 @@ def test_an_interrupted_rotation_keeps_the_former_password_until_it_is_revoked(e
     assert not shell(example, "db2", f"grep -rlF -e {former} /etc/steadfast-redis")
 
 
-def test_a_restore_brings_back_deleted_keys_and_keeps_newer_values(example: Example) -> None:
+def test_a_restore_brings_back_deleted_keys_and_keeps_newer_values(example: UserExample) -> None:
     for command in ("set deleted old", "set changed old"):
         ask(example, "db1", command)
     run_verb(example, "backup", ha_backup="backup")
@@ -100,7 +103,8 @@ def test_a_restore_brings_back_deleted_keys_and_keeps_newer_values(example: Exam
     assert [ask(example, "db1", f"get {key}").split()[0] for key in ("deleted", "changed")] == ["old", "new"]
 
 
-def test_maintain_reboots_each_node_and_loses_no_write(example: Example) -> None:
+@pytest.mark.usefixtures("one_master_on_each_node")
+def test_maintain_reboots_each_node_and_loses_no_write(example: UserExample) -> None:
     with watch(example, "Maintain"):
         run_verb(example, "maintain", maintain_reboot=True)
     assert all(ask(example, node, "cluster nodes").count("myself,master ") == 1 for node in example.nodes)

@@ -5,24 +5,18 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator
+import secrets
 from contextlib import AbstractContextManager
 from typing import Any
 
 import pytest
-from steadfast_examples import Example
-from steadfast_verbs import has_changed, open_example, run_verb, watch_clients
+from steadfast_examples import read_elasticsearch_password
+from steadfast_user import UserExample
+from steadfast_verbs import has_changed, run_verb, watch_clients
 
-PASSWORD, NEW_PASSWORD = "hidden-first-1", "hidden-second-2"
-VARIABLES = {
-    "elasticsearch_security_enabled": True,
-    "elasticsearch_password": f"{{{{ test_password | default('{PASSWORD}') }}}}",
-    "elasticsearch_keystore": {"bootstrap.password": "{{ elasticsearch_password }}"},
-    "elasticsearch_ca_dir": "{{ example_dir }}/authority",
-    "elasticsearch_repository_paths": ["/srv/shared/snapshots"],
-    "elasticsearch_snapshot_repositories": {"disk": {"type": "fs", "settings": {"location": "/srv/shared/snapshots"}}},
-    "elasticsearch_settle_timeout": 300,
-}
+pytestmark = [pytest.mark.logged, pytest.mark.verbs, pytest.mark.only_for("elasticsearch")]
+
+SNAPSHOTS = "/srv/shared/snapshots"
 REQUEST = """
 import base64, ssl, sys, urllib.request as web
 method, url, body = sys.argv[1:]
@@ -47,23 +41,26 @@ PROBE = {
 }
 
 
-@pytest.fixture(scope="module")
-def example() -> Iterator[Example]:
-    with open_example(Example("elasticsearch", "verbs", VARIABLES)) as built:
-        give_client(built, "password", PASSWORD)
-        give_client(built, "ca.crt", read_ca(built))
-        yield built
+@pytest.fixture(autouse=True)
+def _prepare_operator_and_client(example: UserExample) -> None:
+    example.add_variables(elasticsearch_settle_timeout=300)
+    give_client(example, "password", read_password(example))
+    give_client(example, "ca.crt", read_ca(example))
 
 
-def read_ca(example: Example) -> str:
+def read_password(example: UserExample) -> str:
+    return str(example.read_variables().get("vault_elastic", read_elasticsearch_password()))
+
+
+def read_ca(example: UserExample) -> str:
     return (example.directory / "authority" / "ca.crt").read_text()
 
 
-def give_client(example: Example, name: str, text: str) -> None:
+def give_client(example: UserExample, name: str, text: str) -> None:
     example.lab.execute("client", "sh", "-c", f'printf %s "$1" >/root/{name}', "sh", text)
 
 
-def call(example: Example, method: str, path: str, body: object = None) -> Any:
+def call(example: UserExample, method: str, path: str, body: object = None) -> Any:
     url = f"https://{example.lab.state.plan.node('es1').cable('service').ipv4}:9200/{path}"
     code, output = example.lab.execute(
         "client", "python3", "-c", REQUEST, method, url, json.dumps(body) if body else ""
@@ -72,19 +69,19 @@ def call(example: Example, method: str, path: str, body: object = None) -> Any:
     return json.loads(output)
 
 
-def get_master(example: Example) -> str:
+def get_master(example: UserExample) -> str:
     return str(call(example, "GET", "_cat/master?format=json")[0]["node"])
 
 
-def read_all(example: Example, *command: str) -> set[str]:
+def read_all(example: UserExample, *command: str) -> set[str]:
     return {example.lab.execute(node, *command)[1] for node in example.nodes}
 
 
-def watch(example: Example, title: str) -> AbstractContextManager[None]:
+def watch(example: UserExample, title: str) -> AbstractContextManager[None]:
     return watch_clients(example, title, [PROBE], {"documents": {"outage_ms": 0, "blind_ms": 10000, "lost_writes": 0}})
 
 
-def test_drain_undrain_and_move(example: Example) -> None:
+def test_drain_undrain_and_move(example: UserExample) -> None:
     call(example, "PUT", "everywhere", {"settings": {"number_of_replicas": 2}})
     master = get_master(example)
     with watch(example, "Drain, undrain and move"):
@@ -100,7 +97,10 @@ def test_drain_undrain_and_move(example: Example) -> None:
     assert get_master(example) == master
 
 
-def test_backup_and_restore(example: Example) -> None:
+def test_backup_and_restore(example: UserExample) -> None:
+    repositories = {"disk": {"type": "fs", "settings": {"location": SNAPSHOTS}}}
+    example.add_variables(elasticsearch_repository_paths=[SNAPSHOTS], elasticsearch_snapshot_repositories=repositories)
+    run_verb(example, "")
     for index in ("lost", "kept"):
         call(example, "PUT", f"{index}/_doc/1?refresh=true", {"text": "saved"})
     run_verb(example, "backup")
@@ -113,9 +113,13 @@ def test_backup_and_restore(example: Example) -> None:
     assert "ha_confirm" in run_verb(example, "restore", fails=True)
     run_verb(example, "restore", ha_confirm=True)
     assert call(example, "GET", "kept/_count")["count"] == 1
+    # With a backup, the uninstall would keep its owner.
+    example.add_variables(elasticsearch_snapshot_repositories={})
+    call(example, "DELETE", "_snapshot/disk")
+    example.shell("client", f"find {SNAPSHOTS} -mindepth 1 -delete")
 
 
-def test_rotate_certificates_and_ca(example: Example) -> None:
+def test_rotate_certificates_and_ca(example: UserExample) -> None:
     keys, former_ca = read_all(example, "sha256sum", "/etc/elasticsearch/certs/node.key"), read_ca(example)
     with watch(example, "New keys, and a second CA"):
         assert "PRIVATE KEY" not in run_verb(example, "rotate", "-vvv", "--diff")
@@ -128,7 +132,7 @@ def test_rotate_certificates_and_ca(example: Example) -> None:
     assert read_all(example, "cat", "/etc/elasticsearch/certs/ca.crt") == {read_ca(example).strip()}
 
 
-def test_restart(example: Example) -> None:
+def test_restart(example: UserExample) -> None:
     command = ("systemctl", "show", "--property=InvocationID", "elasticsearch")
     starts = read_all(example, *command)
     with watch(example, "Restart of the master"):
@@ -136,7 +140,7 @@ def test_restart(example: Example) -> None:
     assert len(starts & read_all(example, *command)) == 2
 
 
-def test_patch_night(example: Example) -> None:
+def test_patch_night(example: UserExample) -> None:
     boots = read_all(example, "cat", "/proc/sys/kernel/random/boot_id")
     with watch(example, "Patch night"):
         run_verb(example, "maintain", maintain_reboot=True)
@@ -144,10 +148,11 @@ def test_patch_night(example: Example) -> None:
     assert call(example, "GET", "_cluster/settings")["persistent"] == {}
 
 
-def test_rotate_password_and_then_nothing_is_left_to_do(example: Example) -> None:
-    variables = {"ha_secrets": "password", "test_password": NEW_PASSWORD, "elasticsearch_former_password": PASSWORD}
+def test_rotate_password_and_then_nothing_is_left_to_do(example: UserExample) -> None:
+    variables = {"ha_secrets": "password", "elasticsearch_former_password": read_password(example)}
+    example.add_variables(vault_elastic=f"hidden-{secrets.token_hex(4)}")
     assert "only one password" in run_verb(example, "rotate", fails=True, **variables)
     assert "hidden-" not in run_verb(example, "rotate", "-v", ha_confirm=True, **variables)
-    give_client(example, "password", NEW_PASSWORD)
+    give_client(example, "password", read_password(example))
     assert get_master(example)
-    assert not has_changed(run_verb(example, "", test_password=NEW_PASSWORD))
+    assert not has_changed(run_verb(example, ""))

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The verbs of keepalived, heartbeat and Pacemaker, while a client asks for a page. The tests run in order."""
+"""The verbs of keepalived, heartbeat and Pacemaker, while a client asks for a page."""
 
 from __future__ import annotations
 
@@ -8,13 +8,14 @@ import os
 import secrets
 import signal
 import time
-from collections.abc import Iterator
 from contextlib import AbstractContextManager
 
 import pytest
 import yaml
-from steadfast_examples import Example
-from steadfast_verbs import has_changed, open_example, run_verb, watch_clients
+from steadfast_user import UserExample
+from steadfast_verbs import has_changed, run_verb, watch_clients
+
+pytestmark = [pytest.mark.logged, pytest.mark.verbs, pytest.mark.only_for("heartbeat", "keepalived", "pacemaker")]
 
 VIP = "{{ lab_networks.service.vips[0] }}"
 PROBES = [{"name": "page", "kind": "http", "target": VIP, "port": 80, "interval_ms": 25, "timeout_ms": 1000}]
@@ -28,32 +29,26 @@ ROTATIONS = {
 }
 
 
-@pytest.fixture(scope="module", params=["pacemaker", "heartbeat", "keepalived"])
-def example(request: pytest.FixtureRequest) -> Iterator[Example]:
-    with open_example(Example(request.param, purpose="verbs")) as built:
-        yield built
-
-
-def watch(example: Example, title: str, *, moves: bool = True) -> AbstractContextManager[None]:
+def watch(example: UserExample, title: str, *, moves: bool = True) -> AbstractContextManager[None]:
     budget = {"outage_ms": MOVE_MS[example.system] if moves else 300, "blind_ms": 5000}
     return watch_clients(example, title, PROBES, {"page": budget})
 
 
-def ask_nodes(example: Example, *command: str) -> list[str]:
+def ask_nodes(example: UserExample, *command: str) -> list[str]:
     return [example.lab.execute(node, *command)[1] for node in example.nodes]
 
 
-def list_holders(example: Example) -> list[str]:
+def list_holders(example: UserExample) -> list[str]:
     inventory = yaml.safe_load((example.directory / "lab-inventory.yml").read_text())
     vip = inventory["all"]["vars"]["lab_networks"]["service"]["vips"][0]
     return [node for node, text in zip(example.nodes, ask_nodes(example, "ip", "address")) if f" {vip}/" in text]
 
 
-def read_invocations(example: Example) -> list[str]:
+def read_invocations(example: UserExample) -> list[str]:
     return ask_nodes(example, "systemctl", "show", "--property=InvocationID", example.system)
 
 
-def test_a_drain_outlives_a_reboot(example: Example) -> None:
+def test_a_drain_outlives_a_reboot(example: UserExample) -> None:
     (node,) = list_holders(example)
     with watch(example, "Drain, reboot and undrain"):
         assert f"{example.system}_undrain -e ha_node={node}" in run_verb(example, "drain", ha_node=node)
@@ -70,7 +65,7 @@ def test_a_drain_outlives_a_reboot(example: Example) -> None:
         assert has_changed(run_verb(example, "undrain", ha_node=node))
 
 
-def test_a_move_lasts(example: Example) -> None:
+def test_a_move_lasts(example: UserExample) -> None:
     target = next(node for node in example.nodes if node not in list_holders(example))
     assert f"to {target}" in run_verb(example, "move", "--check", ha_node=target)
     with watch(example, "Move"):
@@ -79,7 +74,7 @@ def test_a_move_lasts(example: Example) -> None:
     assert list_holders(example) == [target]
 
 
-def test_an_interrupted_rotation_is_finished(example: Example) -> None:
+def test_an_interrupted_rotation_is_finished(example: UserExample) -> None:
     (path, task), holders = ROTATIONS[example.system], list_holders(example)
     before = ask_nodes(example, "sha256sum", path)
     if example.system == "keepalived":
@@ -99,14 +94,14 @@ def test_an_interrupted_rotation_is_finished(example: Example) -> None:
     assert list_holders(example) == holders
 
 
-def test_a_restart_reaches_each_node(example: Example) -> None:
+def test_a_restart_reaches_each_node(example: UserExample) -> None:
     before = read_invocations(example)
     with watch(example, "Restart"):
         run_verb(example, "restart")
     assert set(before).isdisjoint(read_invocations(example))
 
 
-def test_a_patch_night_reaches_each_node(example: Example) -> None:
+def test_a_patch_night_reaches_each_node(example: UserExample) -> None:
     before = read_invocations(example)
     with watch(example, "Patch night"):
         run_verb(example, "maintain", maintain_reboot=True)
@@ -114,8 +109,8 @@ def test_a_patch_night_reaches_each_node(example: Example) -> None:
     assert "drained" not in run_verb(example, "verify")
 
 
-@pytest.mark.parametrize("example", ["pacemaker"], indirect=True)
-def test_a_move_that_would_not_last_is_refused(example: Example) -> None:
+@pytest.mark.only_for("pacemaker")
+def test_a_move_that_would_not_last_is_refused(example: UserExample) -> None:
     (holder,) = list_holders(example)
     target = next(node for node in example.nodes if node != holder)
     assert example.lab.execute(holder, "pcs", "constraint", "location", "add", "home", "web", holder, "9000")[0] == 0

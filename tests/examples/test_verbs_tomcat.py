@@ -5,36 +5,31 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
 from contextlib import AbstractContextManager
 
 import pytest
-from steadfast_examples import Example
-from steadfast_verbs import has_changed, interrupt_verb, open_example, run_verb, watch_clients
+from steadfast_user import UserExample
+from steadfast_verbs import has_changed, interrupt_verb, run_verb, watch_clients
+
+pytestmark = [pytest.mark.logged, pytest.mark.verbs, pytest.mark.only_for("tomcat")]
 
 
-@pytest.fixture(scope="module")
-def example() -> Iterator[Example]:
-    with open_example(Example("tomcat", purpose="verbs")) as opened:
-        yield opened
-
-
-def shell(example: Example, node: str, command: str) -> str:
+def shell(example: UserExample, node: str, command: str) -> str:
     return example.lab.execute(node, "sh", "-c", command)[1].strip()
 
 
-def find_server(example: Example, balancer: str) -> str:
+def find_server(example: UserExample, balancer: str) -> str:
     """Return the host that gets a user of app1."""
     request = "r.Request('http://127.0.0.1/shop/count?n=1', headers={'Cookie': 'JSESSIONID=begin.app1'})"
     page = shell(example, balancer, f'python3 -c "import urllib.request as r; print(r.urlopen({request}).read())"')
     return str(re.findall(r"served by (\w+)/main", page)[0])
 
 
-def read_all(example: Example, command: str) -> list[str]:
+def read_all(example: UserExample, command: str) -> list[str]:
     return [shell(example, node, command) for node in ("app1", "app2", "app3")]
 
 
-def watch(example: Example, title: str, outage_ms: int = 2500) -> AbstractContextManager[None]:
+def watch(example: UserExample, title: str, outage_ms: int = 2500) -> AbstractContextManager[None]:
     user = {
         "kind": "session",
         "target": "{{ hostvars.lb1.lab_addresses.service }}",
@@ -57,7 +52,7 @@ def watch(example: Example, title: str, outage_ms: int = 2500) -> AbstractContex
     return watch_clients(example, title, probes, {"*": budget})
 
 
-def test_a_drain_outlasts_restarts_and_the_main_playbook(example: Example) -> None:
+def test_a_drain_outlasts_restarts_and_the_main_playbook(example: UserExample) -> None:
     # A peer without power can hold up one page of the others for 5 s.
     with watch(example, "Drain, undrain", 7700):
         run_verb(example, "drain", ha_node="app1")
@@ -71,7 +66,7 @@ def test_a_drain_outlasts_restarts_and_the_main_playbook(example: Example) -> No
     assert find_server(example, "lb1") == find_server(example, "lb2") == "app1"
 
 
-def test_an_interrupted_rotation_is_finished_by_the_next(example: Example) -> None:
+def test_an_interrupted_rotation_is_finished_by_the_next(example: UserExample) -> None:
     command = "cat /etc/steadfast-tomcat/ajp-secret"
     [former] = set(read_all(example, command))
     with watch(example, "Rotate"):
@@ -84,7 +79,7 @@ def test_an_interrupted_rotation_is_finished_by_the_next(example: Example) -> No
     assert not has_changed(run_verb(example, ""))
 
 
-def test_only_the_named_node_restarts(example: Example) -> None:
+def test_only_the_named_node_restarts(example: UserExample) -> None:
     command = "systemctl show --property=InvocationID steadfast-tomcat@main"
     before = read_all(example, command)
     with watch(example, "Restart"):
@@ -95,7 +90,7 @@ def test_only_the_named_node_restarts(example: Example) -> None:
 
 # Not lb1: the example has no VIP, and the users ask there.
 @pytest.mark.parametrize("node", ["app1", "lb2"])
-def test_maintain_reboots_a_node_and_loses_no_session(example: Example, node: str) -> None:
+def test_maintain_reboots_a_node_and_loses_no_session(example: UserExample, node: str) -> None:
     with watch(example, "Maintain", 7700):
         run_verb(example, "maintain", maintain_reboot=True, ha_node=node)
     assert find_server(example, "lb2") == "app1"
