@@ -9,7 +9,7 @@ import contextlib
 import os
 import pwd
 import threading
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Union
 
@@ -52,6 +52,14 @@ def find_account(user: Union[str, int]) -> Account:
             raise
         return Account(user, _NO_GROUP)
     return Account(entry.pw_uid, entry.pw_gid, tuple(os.getgrouplist(entry.pw_name, entry.pw_gid)))
+
+
+def has_account(lookup: Callable[[str], object], name: str) -> bool:
+    """Return whether ``pwd.getpwnam`` or ``grp.getgrnam`` knows a name."""
+    try:
+        return bool(lookup(name))
+    except KeyError:
+        return False
 
 
 def find_unused_account() -> Account:

@@ -115,6 +115,11 @@ def shorten_reasons(reasons: Sequence[str]) -> str:
     return "; ".join(reasons[:3]) + (f" and {len(reasons) - 3} more" if len(reasons) > 3 else "")
 
 
+def add_packages(reason: str, packages: Sequence[str]) -> str:
+    """Return the reason of an installation, followed by all packages that it asks for."""
+    return f"{reason}; packages: {', '.join(packages)}" if packages else reason
+
+
 def describe_health_before(
     name: str,
     check_health: Callable[[Mapping[str, StateT]], Health],

@@ -14,6 +14,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from ..host import network, systemd
+from ..host.accounts import has_account
 from ..host.copies import clone_file, rename_path
 from ..host.deletion import remove_file, remove_if_empty, remove_tree
 from ..host.files import read_text
@@ -26,7 +27,6 @@ from .record import (
     Entry,
     expand,
     get_copy_path,
-    has_account,
     is_directory,
     is_inside,
     list_children,

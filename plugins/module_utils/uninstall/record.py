@@ -11,11 +11,12 @@ import json
 import os
 import pwd
 import re
-from collections.abc import Callable, Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 
 from ..host import network, systemd
+from ..host.accounts import has_account
 from ..host.copies import clone_file
 from ..host.deletion import remove_tree
 from ..host.directories import check_directory, list_foreign
@@ -154,14 +155,6 @@ def list_filled(patterns: Iterable[str]) -> list[str]:
 def is_directory(path: str) -> bool:
     """Return whether a path is a directory, and not a link to one."""
     return os.path.isdir(path) and not os.path.islink(path)
-
-
-def has_account(lookup: Callable[[str], object], name: str) -> bool:
-    """Return whether ``pwd.getpwnam`` or ``grp.getgrnam`` knows a name."""
-    try:
-        return bool(lookup(name))
-    except KeyError:
-        return False
 
 
 def list_addresses(run: Run) -> list[str]:

@@ -13,6 +13,7 @@ import pwd
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 
+from ..host.accounts import has_account
 from ..host.deletion import check_mount_points, describe_mount_point
 from ..host.directories import format_names
 from ..host.files import hash_file
@@ -25,7 +26,6 @@ from .record import (
     Record,
     expand,
     get_copy_path,
-    has_account,
     is_inside,
     list_addresses,
     list_children,

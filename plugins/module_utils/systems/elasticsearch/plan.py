@@ -170,7 +170,8 @@ def _describe_preparation(cluster: ElasticsearchCluster, host: str) -> Step:
     """Return the row of the plan for the install tasks of a host. A running node loads a new certificate at once."""
     lost_names = cluster.values[host]["lost_names"]
     clients = f"its certificate is no longer valid for {', '.join(lost_names)}" if lost_names else "nothing"
-    return Step(host, "prepare", shorten_reasons(cluster.validations[host]["install"]), clients)
+    # Not shortened: no other row names the packages and the account.
+    return Step(host, "prepare", "; ".join(cluster.validations[host]["install"]), clients)
 
 
 def describe_restart_effect(view: NodeView, name: str) -> str:

@@ -5,12 +5,15 @@
 from __future__ import annotations
 
 import glob
+import grp
 import os
+import pwd
 import re
 from collections.abc import Sequence
 from pathlib import Path
 
 from ...host import systemd
+from ...host.accounts import has_account
 from ...host.certificates import check_expiry
 from ...host.deletion import check_mount_points
 from ...host.files import diff_texts, hash_file, is_left_alone, read_text
@@ -139,11 +142,16 @@ def _list_restart_reasons(node: Node, config: Config) -> list[str]:
 
 
 def _list_missing_prerequisites(node: Node, config: Config, will_start: bool) -> list[str]:
-    """Return the directories to create or to give to the user, and the packages to install.
+    """Return the packages to install, the account to create, and the directories to create or to give to it.
 
     Owners and packages are only checked before a start: a shared file system may always show another owner.
     """
-    steps, user = [], node.service.service_user
+    user = node.service.service_user
+    steps = []
+    if not has_account(grp.getgrnam, node.service.service_group):
+        steps.append(f"create group {node.service.service_group}")
+    if not has_account(pwd.getpwnam, user):
+        steps.append(f"create user {user}")
     for entry in config["directory_files"]:
         (directory,) = entry["path"]
         if not os.path.isdir(directory):

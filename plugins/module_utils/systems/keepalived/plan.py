@@ -10,7 +10,7 @@ from ...host.availability import PackageRequest, build_request
 from ...pipeline import vips
 from ...pipeline.errors import raise_errors
 from ...pipeline.manual_stops import list_manual_stops
-from ...pipeline.plan import Plan, Step, Turn, shorten_reasons
+from ...pipeline.plan import Plan, Step, Turn, add_packages, shorten_reasons
 from .config import CONF
 from .health import list_ready_nodes
 from .routers import list_vips
@@ -69,7 +69,7 @@ def plan_change(cluster: KeepalivedCluster) -> Plan:
     former_members = [name for name in known_members if name not in cluster.members]
     # Only an installed keepalived can test the configuration.
     package_steps = [
-        Step(host, "install keepalived", "it is not installed")
+        Step(host, "install keepalived", add_packages("it is not installed", cluster.configs[host]["packages"]))
         for host, validation in validations.items()
         if not validation["is_installed"]
     ]

@@ -197,7 +197,8 @@ def _plan_node(cluster: PacemakerCluster, host: str, restarts_all: bool) -> Iter
     elif service_changes:
         yield Phase.START, Step(host, "set up the services", shorten_reasons(service_changes), clients)
     if validation["pcs_reason"]:
-        yield Phase.PCS, Step(host, "set up pcs", validation["pcs_reason"])
+        user = cluster.params[host]["layout"]["user"]
+        yield Phase.PCS, Step(host, f"set up pcs, and the password of user {user}", validation["pcs_reason"])
 
 
 def _plan_node_removals(change: ClusterChange) -> Iterator[_PhaseStep]:

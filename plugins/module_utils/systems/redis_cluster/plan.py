@@ -13,7 +13,7 @@ from dataclasses import dataclass, field
 from typing import TypedDict
 
 from ...pipeline.errors import raise_errors
-from ...pipeline.plan import Plan, Step, Turn, shorten_reasons
+from ...pipeline.plan import Plan, Step, Turn, add_packages, shorten_reasons
 from ...pipeline.types import Arguments
 from .effects import describe_effects, describe_step_effect
 from .gates import (
@@ -155,7 +155,8 @@ def _plan_install(cluster: RedisCluster) -> _TaskList:
     installs, preparations = [], []
     for host, validation in cluster.validations.items():
         if not validation["is_installed"]:
-            installs.append(Step(host, f"install {validation['server']}", "it is not installed"))
+            reason = add_packages("it is not installed", cluster.configs[host]["server"]["packages"])
+            installs.append(Step(host, f"install {validation['server']}", reason))
         if validation["support_files"]:
             preparations.append(Step(host, "write support files", shorten_reasons(validation["support_files"])))
         if validation["disables_package_unit"]:

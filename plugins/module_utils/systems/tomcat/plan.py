@@ -7,7 +7,7 @@ from __future__ import annotations
 from typing import TypedDict
 
 from ...host.availability import PackageRequest, build_request
-from ...pipeline.plan import Plan, Step
+from ...pipeline.plan import Plan, Step, add_packages
 from .health import list_stopped_by_hand
 from .rolling import RollingChange
 from .types import Config, Expected, Params, TomcatCluster, Validation
@@ -60,11 +60,15 @@ def build_expected(cluster: TomcatCluster) -> dict[str, InfoArguments]:
 
 
 def _list_install_steps(cluster: TomcatCluster, is_package: bool) -> list[Step]:
-    missing_by_host = {
-        host: [name for name in validation["missing"] if (name in _PACKAGES) == is_package]
-        for host, validation in cluster.validations.items()
-    }
-    return [Step(host, f"install {', '.join(names)}", "missing") for host, names in missing_by_host.items() if names]
+    steps = []
+    for host, validation in cluster.validations.items():
+        tomcat = cluster.configs[host]["tomcat"]
+        missing = [name for name in validation["missing"] if (name in _PACKAGES) == is_package]
+        names = [f"{name} {tomcat['user']}" if tomcat and name in ("user", "group") else name for name in missing]
+        if names:
+            reason = add_packages("missing", validation["packages"] if is_package else [])
+            steps.append(Step(host, f"install {', '.join(names)}", reason))
+    return steps
 
 
 def _list_warnings(cluster: TomcatCluster, change: RollingChange) -> list[str]:

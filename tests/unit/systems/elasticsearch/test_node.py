@@ -174,6 +174,13 @@ def test_another_user_needs_a_stopped_node_and_its_data(
     assert ["belongs to old:old" in error for error in errors] == [True] * is_refused
 
 
+@pytest.mark.parametrize(("name", "steps"), [("root", []), ("absent", ["create group absent", "create user absent"])])
+def test_the_plan_names_a_new_account(machine: FakeMachine, name: str, steps: list[str]) -> None:
+    machine.service = replace(machine.service, service_user=name, service_group=name)
+    planned = validate.validate_config(machine.read_node(), machine.make_config())["install"]
+    assert [step for step in planned if step.startswith(("create group", "create user"))] == steps
+
+
 def test_an_archive_of_another_version_is_not_installed(machine: FakeMachine) -> None:
     config = {**machine.make_config(version="7.17.29"), "version": "7.17.30"}
     with pytest.raises(ValidationError, match=r"has version 7\.17\.29"):

@@ -106,7 +106,7 @@ NODE_EFFECTS: dict[str, tuple[str, str]] = {
     "missing_packages": ("packages agent_packages repository", r"^(?!.*restart).*install"),
     "pcs_reason": (
         "manage_pcs hacluster_password user pcsd_dir",
-        r"^(?!.*restart).*set up pcs",
+        r"^(?!.*restart).*set up pcs, and the password of user hacluster",
     ),
     "certificate_reason": ("qnetd_ca qnetd_database_dir", "get a certificate"),
 }

@@ -107,6 +107,10 @@ def test_another_flavour_starts_with_snapshots() -> None:
     assert "snapshot" not in make_plan(RESTART, "redis 7.0.16").tasks
 
 
+def test_the_plan_names_the_packages() -> None:
+    assert "redis-server, redis-tools" in make_plan(RESTART, node={"is_installed": False}).install_steps[0].reason
+
+
 def test_the_tag_install_does_not_change_the_password() -> None:
     result = make_plan(node={"writes_password": True})
     assert (result.install_tasks, result.tasks[0]) == ([], "write_password")

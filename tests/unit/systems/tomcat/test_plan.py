@@ -13,6 +13,7 @@ from hypothesis import Phase, given, settings
 from hypothesis import strategies as st
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import Turn
+from module_utils.systems.tomcat.plan import plan_change
 from tomcat_cluster import make_application
 from tomcat_model import ClusterModel, Inventory, list_instances, make_inventory
 
@@ -226,3 +227,13 @@ def test_the_plan_names_what_the_running_tomcats_do_not_copy(
     states["app2"]["instances"]["main"].update(running)
     monkeypatch.setattr(model, "read_states", lambda _hosts: states)
     assert [step.node for step in model.plan(after).steps if effect in step.clients] == ["app2/main"]
+
+
+def test_the_plan_names_the_packages_and_the_account() -> None:
+    model = ClusterModel(make_inventory())
+    model.plan(make_inventory())
+    host = next(host for host, config in model.cluster.configs.items() if config["tomcat"])
+    model.cluster.validations[host].update(missing=["Tomcat", "group", "user"], packages=["java", "tomcat10-common"])
+    packages, account = plan_change(model.cluster).install_steps
+    assert "java, tomcat10-common" in packages.reason
+    assert account.action == "install group tomcat, user tomcat"
