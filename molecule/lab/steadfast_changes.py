@@ -169,7 +169,10 @@ def _is_planned(change: Change, plan: str) -> bool:
     if change.kind == "hosts line":
         return change.old is None and "/etc/hosts" in words
     if change.kind == "firewall":
-        return change.name == "table inet steadfast" and "/etc/steadfast/openings.json" in words
+        return change.name == "table inet steadfast" and bool(re.search("firewall openings|close the ports", plan))
+    if change.kind == "package":
+        lists = re.findall(r"(?:install|packages:) ((?:\S+, )*[^\s;]+)", plan)
+        return change.old is None and change.name in ", ".join(lists).split(", ")
     if change.kind == "account":
         return bool(re.search(rf"\b(user|group) {re.escape(change.name.split()[0])}\b", plan))
     return change.name in words
