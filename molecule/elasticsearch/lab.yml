@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 lab: elasticsearch
-# `make test` uses this release. `make test-all` uses all releases. Debian 12 has no Java for Elasticsearch 9, and runs 8.
+# The default. RELEASE=NAME chooses another. Debian 12 has no Java for Elasticsearch 9, and runs 8.
 release: trixie
 # where snapshots go
 shared: /srv/shared

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# The safety devices under systemd and the hardened unit. Only `make test-all` runs it. The tests inject the faults.
+# The safety devices under systemd and the hardened unit. It runs in the rotation. The tests inject the faults.
 ansible:
   playbooks:
     prepare: prepare.yml

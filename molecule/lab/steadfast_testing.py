@@ -47,7 +47,7 @@ def lab_name() -> str:
 
 
 def runs_full_list() -> bool:
-    """Return whether the scenario runs its full list: `STEADFAST_FULL`, read as Ansible reads a boolean."""
+    """Return whether the scenario runs its long list: `STEADFAST_FULL`, read as Ansible reads a boolean."""
     return os.environ.get("STEADFAST_FULL", "").lower() in ("1", "true", "yes", "on", "y", "t")
 
 
@@ -60,7 +60,7 @@ def proof_directory() -> Path:
 
 def pytest_configure(config: pytest.Config) -> None:
     """Declare the marks."""
-    config.addinivalue_line("markers", "full_list: the test needs the full list of drills (STEADFAST_FULL=1)")
+    config.addinivalue_line("markers", "full_list: the test needs the long list of drills (STEADFAST_FULL=1)")
     config.addinivalue_line(
         "markers", "groups(*names): inventory groups whose machines the fixture `node` walks through"
     )
@@ -81,12 +81,12 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Skip what belongs to the full list when only the core is run."""
+    """Skip what belongs to the long list when only the core is run."""
     if runs_full_list():
         return
     for item in items:
         if item.get_closest_marker("full_list"):
-            item.add_marker(pytest.mark.skip(reason="only in the full list: STEADFAST_FULL=1"))
+            item.add_marker(pytest.mark.skip(reason="only in the long list: STEADFAST_FULL=1"))
 
 
 @pytest.fixture(scope="session")

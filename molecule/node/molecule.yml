@@ -11,6 +11,6 @@ ansible:
         - --inventory=${MOLECULE_SCENARIO_DIRECTORY}/inventory
   playbooks:
     prepare: prepare.yml
-# The prerequisites of the role node. Only `make test-all` runs it. The tests inject the faults.
+# The prerequisites of the role node. It runs in the rotation. The tests inject the faults.
 scenario:
   test_sequence: [destroy, create, prepare, check, converge, idempotence, verify, destroy]

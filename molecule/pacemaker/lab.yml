@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 lab: pacemaker
-# `make test` uses this release. `make test-all` uses all releases.
+# The default. RELEASE=NAME chooses another.
 release: trixie
 nodes:
   node1: {groups: [pacemaker]}

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 lab: pacemaker_pair
-# `make test` uses this release. `make test-all` uses all releases.
+# The default. RELEASE=NAME chooses another.
 release: bookworm
 # storage that all nodes reach
 shared: /srv/shared

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 lab: tomcat_mod_jk
-# `make test` uses this release. `make test-all` uses all releases.
+# The default. RELEASE=NAME chooses another.
 release: trixie
 nodes:
   # users and balancers are on one network, balancers and workers on another

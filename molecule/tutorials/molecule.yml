@@ -5,6 +5,6 @@
 ansible:
   playbooks:
     prepare: prepare.yml
-# Only `make test-all` runs it. The tests run the playbooks.
+# It runs in the rotation. The tests run the playbooks.
 scenario:
   test_sequence: [destroy, create, prepare, verify, destroy]

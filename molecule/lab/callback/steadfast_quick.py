@@ -143,7 +143,7 @@ class CallbackModule(CallbackBase):
         self._blocks = sys.getallocatedblocks()
 
     def v2_playbook_on_play_start(self, play: object) -> None:
-        """Free what earlier plays have left. A full list would grow to 500 MiB, which makes each fork slow."""
+        """Free what earlier plays have left. A long playbook would grow to 500 MiB, which makes each fork slow."""
         if sys.getallocatedblocks() > self._blocks + 100_000:
             gc.unfreeze()
             gc.collect()

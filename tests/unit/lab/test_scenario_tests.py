@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tests of scenarios cannot be passed over: a missing record fails, and only the full list may be left out."""
+"""Tests of scenarios cannot be passed over: a missing record fails, and only the long list may be left out."""
 
 from __future__ import annotations
 
@@ -60,7 +60,7 @@ def test_a_missing_record_fails_and_names_the_playbook(scenario: pytest.Pytester
         [
             "*report.json is missing: the drills of side_effect.yml have to write it",
             "*side_effect.yml has left no record of its run. On record: nothing",
-            "SKIPPED*only in the full list: STEADFAST_FULL=1",
+            "SKIPPED*only in the long list: STEADFAST_FULL=1",
         ]
     )
 
