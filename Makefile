@@ -86,7 +86,7 @@ explain: venv ## Write down why a test has failed: make explain TEST=NAME CAUSE=
 	@$(TIERS) explain $(if $(REMOVED),--removed) -- "$${TEST:-}" "$${CAUSE:-}"
 
 ##@ Single checks and measurements
-.PHONY: lint ansible-lint unit plays rendered simulation integration soak fuzz bench compare-runs role-times many-hosts workflows sanity format
+.PHONY: lint ansible-lint unit plays rendered simulation soak fuzz bench compare-runs role-times many-hosts workflows sanity format
 lint: venv ## Style, types, YAML, shell, changelog
 	@$(TOOLS)/lint
 
@@ -110,9 +110,6 @@ rendered: setup ## Render each system for each distribution, on each version of 
 
 simulation: setup ## Whole clusters on a virtual clock under seeded faults
 	@$(PYTEST) $(SPREAD) -m "not slow" tests/simulation
-
-integration: setup ## The real daemon in network namespaces (root)
-	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider --numprocesses 2 --durations=10 -m "not slow" tests/integration
 
 soak: setup $(if $(findstring lab,$(WITHOUT))$(PLAY),,$(BUILD)) ## Random operations on live clusters, then in the lab (root): make soak [MINUTES=30] [SEED=n] [WITHOUT=flap,lab]
 	@$(AS_ROOT) $(PYTHON_ENV) tests/soak/soak.py --minutes $(or $(MINUTES),30) $(SEED:%=--seed %) $(WITHOUT:%=--without %) $(PLAY:%=--play %)

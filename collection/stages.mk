@@ -8,14 +8,14 @@ SYSTEMS := heartbeat keepalived pacemaker redis_cluster elasticsearch tomcat
 MAIN_SCENARIOS := $(SYSTEMS:tomcat=tomcat_mod_jk)
 SIDE_SCENARIOS := heartbeat_interop heartbeat_devices pacemaker_pair redis_single_host tomcat_single_host
 
-CORES := $(MAIN_SCENARIOS:%=core-%)
 
 # The tiers.
 CHECK := lint unit
 TEST := $(CHECK) ansible-lint core-heartbeat
 INTEGRATION := $(addprefix integration-,daemon redis_cluster drill lab tomcat fault elasticsearch packages)
 DAEMON := simulation short-fuzz short-soak integration-daemon
-CI_TEST := $(TEST) plays-newest $(DAEMON) $(INTEGRATION) $(addprefix core-,tomcat_mod_jk pacemaker keepalived redis_cluster)
+CI_TEST := $(TEST) plays-newest simulation short-fuzz $(INTEGRATION:%=short-%) short-soak \
+	$(addprefix core-,tomcat_mod_jk pacemaker keepalived redis_cluster)
 CONTROLLER := ansible-lint plays-oldest plays-newest rendered sanity site
 GATE := $(CHECK) $(CONTROLLER) workflows $(DAEMON) $(INTEGRATION) $(addprefix example-,readme $(SYSTEMS)) \
 	$(MAIN_SCENARIOS:%=oldest-%) $(MAIN_SCENARIOS:%=newest-%) core-heartbeat_interop matrix-sample
@@ -24,12 +24,13 @@ ROTATION := $(LONG_LISTS) $(LONG_LISTS:long-%=other-debian-%) \
 	$(addprefix core-,$(filter-out heartbeat_interop,$(SIDE_SCENARIOS)) node tutorials) \
 	$(addprefix newest-,$(SIDE_SCENARIOS) node) oldest-tutorials \
 	$(foreach kind,verbs estates machines matrix,$(SYSTEMS:%=$(kind)-%)) elasticsearch-7 elasticsearch-8 security selinux \
-	$(addprefix slow-,unit simulation integration soak fuzz)
+	$(addprefix slow-,unit simulation soak fuzz)
+ALL := $(GATE) $(ROTATION) $(CI_TEST) $(MAIN_SCENARIOS:%=core-%)
 
 # Stages run two at a time, in three rounds. First those that keep a processor busy, so that they delay no cluster.
 BUSY := $(CHECK) $(CONTROLLER) workflows simulation short-fuzz slow-unit slow-simulation slow-fuzz
 # Last, and alone, those whose probes see false outages on a busy machine.
-ALONE := $(foreach kind,core oldest newest,$(kind)-heartbeat) elasticsearch-% security selinux slow-integration \
+ALONE := $(foreach kind,core oldest newest,$(kind)-heartbeat) elasticsearch-% security selinux \
 	$(foreach kind,core oldest newest long other-debian example verbs estates machines matrix,$(kind)-redis_% $(kind)-elasticsearch)
 
 # One stage, with its output in a file, its progress on the screen, and its result in the log.
@@ -42,7 +43,7 @@ round-3: $(addprefix stage/,$(filter $(ALONE),$(STAGES))) ; @:
 
 # For the tools.
 print-groups:
-	@$(foreach group,CHECK CORES CI_TEST CONTROLLER DAEMON GATE LONG_LISTS ROTATION BUSY ALONE,echo $(group) $($(group));)
+	@$(foreach group,ALL CHECK CONTROLLER DAEMON GATE LONG_LISTS ROTATION BUSY ALONE,echo $(group) $($(group));)
 
 # The stages of one scenario or example use the same lab, so they take turns.
 in_lab = flock --close build/$(1).lab-lock
@@ -52,6 +53,9 @@ other_release = $(if $(shell grep '^release: trixie' molecule/$(1)/lab.yml),book
 
 ##@ Single stages. Most take options of pytest: TESTS="-k drain" or TESTS=--last-failed
 integration-%: setup ## Real programs of one directory of tests/integration (root)
+	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider --durations=10 tests/integration/$*
+
+short-integration-%: setup ## The same without the slow tests
 	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider --durations=10 -m "not slow" tests/integration/$*
 
 core-%: lab ## The core of a Molecule scenario: make core-keepalived [RELEASE=trixie] [IMAGE=NAME] [ANSIBLE=newest]
@@ -110,5 +114,5 @@ short-soak short-fuzz:
 slow-soak slow-fuzz:
 	@$(MAKE) $(@:slow-%=%) MINUTES=10
 
-slow-unit slow-simulation slow-integration: setup
-	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider --numprocesses 2 -m slow tests/$(@:slow-%=%)
+slow-unit slow-simulation: setup
+	@$(PYTEST) $(SPREAD) -m slow tests/$(@:slow-%=%)

@@ -50,10 +50,6 @@ jobs:
         with:
           python-version: "3.14"
 
-      - name: Install the programs that the slow integration tests start
-        if: matrix.stage == 'slow-integration'
-        run: sudo apt-get update && sudo apt-get install --yes createrepo-c dnf libapache2-mod-jk redis-tools rpm
-
       - name: Run the stage
         run: make stages STAGES="$STAGE" PACKAGES=--lab
 

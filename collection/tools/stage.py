@@ -18,7 +18,7 @@ import tempfile
 import time
 from pathlib import Path
 
-from changes import list_stages, read_groups
+from changes import read_groups
 from progress import OutputParser, format_duration, shorten
 from results import add_result, find_commit, name_variant
 
@@ -67,7 +67,7 @@ def follow_stage(stage: str, log: Path, variables: dict[str, str]) -> int | None
 
 def main(stage: str) -> int:
     """Return 0 if the stage has passed."""
-    known = [*list_stages(), *read_groups()["CORES"]]
+    known = read_groups()["ALL"]
     if stage not in known:
         sys.exit(f"There is no stage '{stage}'. Did you mean {difflib.get_close_matches(stage, known, cutoff=0)[0]}?")
     log = Path("build/log", f"stage-{stage}.log")

@@ -14,7 +14,7 @@ import sys
 from collections.abc import Sequence
 from fnmatch import fnmatchcase
 
-from changes import list_changed_files, list_needed_stages, list_stages, read_groups
+from changes import list_changed_files, list_needed_stages, read_groups
 from gate import Gate
 from results import Result, add_result, find_commit, read_results, read_version, run_git
 
@@ -98,8 +98,7 @@ def run_gate(arguments: argparse.Namespace) -> int:
         if arguments.anew or Gate(read_results()).candidate is None:
             add_result(commit, f"release {read_version()}", "begun")
     gate = Gate(read_results())
-    known = [*list_stages(), *read_groups()["CORES"]]
-    failed = [failure.test for failure in gate.list_open_failures() if failure.test in known]
+    failed = [failure.test for failure in gate.list_open_failures() if failure.test in read_groups()["ALL"]]
     stages = list(dict.fromkeys([*gate.list_open_stages(), *failed]))
     if stages:
         run_stages(stages, arguments.list, "STEADFAST_KEEP_GOING=1", "STEADFAST_RESUME=1")

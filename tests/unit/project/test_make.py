@@ -57,18 +57,17 @@ def test_documents_name_only_targets_that_exist(project: Path) -> None:
     pages = [project / "README.md", project / "CONTRIBUTING.md", *sorted((project / "docs").rglob("*.md"))]
     named = {str(page.relative_to(project)): find_named_targets(page.read_text()) for page in pages}
     assert {"demo", "test"} <= named["README.md"]
-    known = {*list_shown_targets(project), *changes.list_stages(), *changes.read_groups()["CORES"]}
+    known = {*list_shown_targets(project), *changes.read_groups()["ALL"]}
     unknown = {page: sorted(names - known) for page, names in named.items()}
     assert {page: names for page, names in unknown.items() if names} == {}
 
 
 def test_each_stage_runs_something_that_exists_and_each_test_has_a_stage(project: Path) -> None:
-    command = ["make", "--dry-run", *changes.list_stages()]
+    command = ["make", "--dry-run", *changes.read_groups()["ALL"]]
     commands = subprocess.check_output(command, cwd=project, env={"PATH": os.environ["PATH"]}, text=True)
     scenarios = {path.parent.name for path in project.glob("molecule/*/molecule.yml")}
     assert set(re.findall(r"tools/scenario (\w+)", commands)) == scenarios
-    # These name all of tests/integration, but run only its slow tests.
-    named = set(re.findall(r" ((?:tests|molecule)/[\w./]+)", commands)) - {"tests/integration"}
+    named = set(re.findall(r" ((?:tests|molecule)/[\w./]+)", commands))
     assert [path for path in named if not (project / path).exists()] == []
     files = [*project.glob("tests/*/**/test_*.py"), *project.glob("molecule/*/test_*.py")]
     paths = [str(path.relative_to(project)) for path in files]
