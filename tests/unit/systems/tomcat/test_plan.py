@@ -230,8 +230,8 @@ def test_the_plan_names_what_the_running_tomcats_do_not_copy(
 
 
 def test_the_plan_names_the_packages_and_the_account() -> None:
-    model = ClusterModel(make_inventory())
-    model.plan(make_inventory())
+    model = ClusterModel(make_inventory("12"))
+    model.plan(make_inventory("12"))
     host = next(host for host, config in model.cluster.configs.items() if config["tomcat"])
     model.cluster.validations[host].update(missing=["Tomcat", "group", "user"], packages=["java", "tomcat10-common"])
     packages, account = plan_change(model.cluster).install_steps
