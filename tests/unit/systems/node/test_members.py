@@ -225,6 +225,23 @@ def test_only_chains_that_drop_the_unknown_get_rules(tool: ModuleType) -> None:
     assert [place[2] for place in tool.find_dropping_chains(ruleset)] == ["drops", "rejects"]
 
 
+@pytest.mark.parametrize(
+    ("left", "operator", "gets_rules"),
+    [
+        ({"payload": {"protocol": "ip", "field": "saddr"}}, "==", False),
+        ({"payload": {"protocol": "tcp", "field": "dport"}}, "==", False),
+        ({"payload": {"protocol": "ip", "field": "saddr"}}, "!=", True),
+        ({"meta": {"key": "iifname"}}, "==", True),
+    ],
+)
+def test_the_openings_do_not_bypass_a_block_list(
+    tool: ModuleType, left: object, operator: str, gets_rules: bool
+) -> None:
+    statements = [{"match": {"op": operator, "left": left, "right": "@listed"}}, {"drop": None}]
+    rule = {"family": "inet", "table": "filter", "chain": "input", "expr": statements}
+    assert bool(tool.find_dropping_chains({"nftables": [make_chain("input", "accept"), {"rule": rule}]})) == gets_rules
+
+
 def test_without_openings_the_table_is_deleted(tool: ModuleType) -> None:
     assert tool.format_own_table([]) == "table inet steadfast\ndelete table inet steadfast\n"
 
