@@ -165,7 +165,7 @@ def _add_what_packages_bring(run: FirstRun) -> Snapshot:
 def _is_planned(change: Change, plan: str) -> bool:
     words = re.split(r"[\s,;:()]+", plan)
     if change.unit:
-        return change.unit in map(_add_suffix, words)
+        return change.unit in [_add_suffix(word.removeprefix("/etc/systemd/system/")) for word in words]
     if change.kind == "hosts line":
         return change.old is None and "/etc/hosts" in words
     if change.kind == "firewall":

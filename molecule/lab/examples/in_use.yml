@@ -58,12 +58,13 @@
           203.0.113.20   printer.example.org printer   # second floor
           2001:db8::20 backup
 
-    - name: Mount the file system, create the files and start the services
+    - name: Mount the file system, create the files, use sudo for the first time, and start the services
       ansible.builtin.shell: |
         set -e
         mount --mkdir /srv/colleague
         systemd-tmpfiles --create colleague.conf
         runuser -u colleague -- sh -c 'echo Notes >/home/colleague/notes'
+        runuser -u admin -- sudo true
         systemctl enable --now colleague rsync nftables
       changed_when: true
 
