@@ -45,6 +45,8 @@ LANDMARKS = {
 #: The role node has no footprint. The last one has the record for the uninstall.
 _SHARED_PATHS = ("/etc/steadfast", "/usr/local/lib/steadfast", "/var/lib/steadfast-uninstall")
 _BOOT_LINK = re.compile(r"/etc/(?:systemd/system/[^/]+\.(?:wants|requires)/|rc.\.d/[SK]\d\d)([^/]+)")
+#: name and value of the link for a unit's Alias=, which comes and goes with those
+_ALIAS = re.compile(r"/etc/systemd/system/[^/]+ l .*/lib/systemd/system/([^/]+)")
 
 
 class FirstRun(TypedDict):
@@ -90,7 +92,7 @@ class Change:
             return self.name
         if self.kind == "port":
             return self.old or self.new or ""
-        link = _BOOT_LINK.fullmatch(self.name)
+        link = _BOOT_LINK.fullmatch(self.name) or _ALIAS.fullmatch(f"{self.name} {self.new or self.old}")
         return _add_suffix(link[1]) if link else ""
 
 

@@ -40,6 +40,7 @@ PLANNED: list[Edit] = [
 OWN: list[Edit] = [
     ("file", "/etc/ha", "d"),
     ("file", "/etc/ha/main.conf", "f"),
+    ("file", "/etc/systemd/system/alias.service", "l 777 root root /lib/systemd/system/ha.service"),
     ("unit", "ha.service", "active"),
     ("port", "udp 0.0.0.0:694", "ha.service"),
     ("address", "192.0.2.10/24", "eth0"),
