@@ -20,7 +20,7 @@ Snapshot = dict[str, dict[str, str]]
 
 #: The one list of exceptions, as "KIND NAME".
 LOGS_AND_CACHES = (
-    r"file /var/log/(apt|dpkg|journal|alternatives|nginx/)",
+    r"file /var/log/(apt|dpkg|journal|alternatives|nginx/|apache2/)",
     r"file /var/cache/(apt|debconf|ldconfig|steadfast-lab)|file /etc/ld.so.cache$|file .*/__pycache__",
     # what apt, systemd, useradd and Ansible keep for themselves
     r"file /var/lib/(apt|dpkg|systemd|ucf)\b|file /etc/(passwd|group|g?shadow|sub[ug]id)-$",
