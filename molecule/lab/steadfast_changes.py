@@ -22,12 +22,13 @@ Snapshot = dict[str, dict[str, str]]
 LOGS_AND_CACHES = (
     r"file /var/log/(apt|dpkg|journal|alternatives|nginx/|apache2/)",
     r"file /var/cache/(apt|debconf|ldconfig|steadfast-lab)|file /etc/ld.so.cache$|file .*/__pycache__",
+    r"file /var/lib/nginx/(body|fastcgi|proxy|scgi|uwsgi)",
     # what apt, systemd, useradd and Ansible keep for themselves
     r"file /var/lib/(apt|dpkg|systemd|ucf)\b|file /etc/(passwd|group|g?shadow|sub[ug]id)-$",
     r"file (/var)?/tmp/|file /(root|home/admin)/\.ansible|unit (systemd-|dbus)|mount /run/credentials/",
 )
 #: What ``examples/in_use.yml`` brings. No plan, package or exception excuses a change of it.
-OF_OTHERS = re.compile(r"colleague|\brsyncd?\b|:873$")
+OF_OTHERS = re.compile(r"colleague|\brsync\b|/etc/rsyncd.conf|:873$")
 #: kind -> something that each machine in use has. A snapshot without it has not looked.
 LANDMARKS = {
     "file": "/srv/colleague/photo",
@@ -42,8 +43,13 @@ LANDMARKS = {
     "kernel setting": "/proc/sys/net/ipv4/ip_nonlocal_bind",
     "process": "colleague.service",
 }
-#: The role node has no footprint. The last one has the record for the uninstall.
-_SHARED_PATHS = ("/etc/steadfast", "/usr/local/lib/steadfast", "/var/lib/steadfast-uninstall")
+#: The own files of the role node, which has no footprint. The last one has the record for the uninstall.
+_SHARED_PATHS = (
+    "/etc/steadfast",
+    "/etc/sysctl.d/99-z-steadfast-node.conf",
+    "/usr/local/lib/steadfast",
+    "/var/lib/steadfast-uninstall",
+)
 _BOOT_LINK = re.compile(r"/etc/(?:systemd/system/[^/]+\.(?:wants|requires)/|rc.\.d/[SK]\d\d)([^/]+)")
 #: name and value of the link for a unit's Alias=, which comes and goes with those
 _ALIAS = re.compile(r"/etc/systemd/system/[^/]+ l .*/lib/systemd/system/([^/]+)")
@@ -175,6 +181,8 @@ def _is_planned(change: Change, plan: str) -> bool:
     if change.kind == "package":
         lists = re.findall(r"(?:install|packages:) ((?:\S+, )*[^\s;]+)", plan)
         return change.old is None and change.name in ", ".join(lists).split(", ")
+    if change.kind == "kernel setting":
+        return change.name.removeprefix("/proc/sys/").replace("/", ".") in words
     if change.kind == "account":
         return bool(re.search(rf"\b(user|group) {re.escape(change.name.split()[0])}\b", plan))
     return change.name in words

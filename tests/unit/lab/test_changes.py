@@ -25,6 +25,7 @@ STEPS = [
     Step("web1", "write the names of the members", "/etc/hosts differs"),
     Step("web1", "set the firewall openings", "missing"),
     Step("web1", "disable nginx.service at boot", "the cluster starts it"),
+    Step("web1", "set kernel settings", "net.ipv6.ip_nonlocal_bind is 0, not 1"),
     Step("web2", "install telnet", "missing"),
 ]
 NGINX_AT_BOOT = "/etc/systemd/system/multi-user.target.wants/nginx.service"
@@ -36,6 +37,7 @@ PLANNED: list[Edit] = [
     ("hosts line", "192.0.2.11 web1", "1"),
     ("firewall", "table inet steadfast", "rules"),
     ("file", NGINX_AT_BOOT, None),
+    ("kernel setting", "/proc/sys/net/ipv6/ip_nonlocal_bind", "1"),
 ]
 OWN: list[Edit] = [
     ("file", "/etc/ha", "d"),
