@@ -35,7 +35,7 @@ ALONE := $(foreach kind,core oldest newest,$(kind)-heartbeat) elasticsearch-% se
 
 # One stage, with its output in a file, its progress on the screen, and its result in the log.
 stage/%:
-	@$(PYTHON_ENV) -u $(TOOLS)/stage.py $*
+	@$(PYTHON_ENV) $(TOOLS)/stage.py $*
 
 round-1: $(addprefix stage/,$(filter $(BUSY),$(STAGES))) ; @:
 round-2: $(addprefix stage/,$(filter-out $(BUSY) $(ALONE),$(STAGES))) ; @:

@@ -43,8 +43,7 @@ class AtOnce:
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
         reporter = self._plugins.get_plugin("terminalreporter")
         if report.failed and reporter:
-            reporter.ensure_newline()
-            reporter.write_line(f"FAILED {report.nodeid}")
+            reporter.write_line(f"\nFAILED {report.nodeid}")
 
 
 def pytest_configure(config: pytest.Config) -> None:

@@ -16,6 +16,7 @@ import subprocess
 import sys
 import tempfile
 import time
+from contextlib import redirect_stdout
 from pathlib import Path
 
 from changes import read_groups
@@ -96,4 +97,6 @@ def main(stage: str) -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main(sys.argv[1]))
+    # Whole lines, since two stages print at the same time.
+    with open(sys.stdout.fileno(), "w", buffering=1, encoding="utf-8", closefd=False) as lines, redirect_stdout(lines):
+        sys.exit(main(sys.argv[1]))

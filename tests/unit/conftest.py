@@ -19,6 +19,12 @@ sys.path.insert(0, str(Path(__file__).resolve().parent))
 from c_recording import Recording, read_recording
 
 
+def pytest_runtest_setup(item: pytest.Item) -> None:
+    """`make check` works for any user. CI runs as root, and skips none of these."""
+    if item.get_closest_marker("needs_root") and os.geteuid() != 0:
+        pytest.skip("needs root")
+
+
 @pytest.fixture(autouse=True)
 def repeatable_secrets(monkeypatch: pytest.MonkeyPatch) -> None:
     """Generated keys and passwords are the same in each run: a random one can contain a word that a test looks for."""

@@ -5,7 +5,6 @@
 from __future__ import annotations
 
 import getpass
-import os
 from pathlib import Path
 
 import pytest
@@ -41,7 +40,6 @@ def test_foreign_entries_are_refused_if_the_mode_has_to_change(
 
 
 @pytest.mark.needs_root
-@pytest.mark.skipif(os.geteuid() != 0, reason="needs root")
 @pytest.mark.parametrize(("mode", "is_refused"), [(0o755, True), (0o1777, False)])
 def test_a_shared_directory_is_used_if_the_service_can_write_it(tmp_path: Path, mode: int, is_refused: bool) -> None:
     (tmp_path / "syslog").touch()

@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import os
 import signal
 import socket
 import struct
@@ -101,7 +100,6 @@ def test_a_real_server_that_cannot_be_read_is_more_than_a_gap() -> None:
 
 
 @pytest.mark.needs_root
-@pytest.mark.skipif(os.geteuid() != 0, reason="listens as another user")
 def test_the_ajp_secret_does_not_go_to_a_user_who_has_taken_the_port() -> None:
     with acting_as(Account(61001, 61001)):
         server = socket.create_server(("127.0.0.1", 0))
@@ -113,7 +111,6 @@ def test_the_ajp_secret_does_not_go_to_a_user_who_has_taken_the_port() -> None:
 
 
 @pytest.mark.needs_root
-@pytest.mark.skipif(os.geteuid() != 0, reason="needs a network namespace")
 def test_a_secondary_address_is_local_and_one_that_can_only_be_bound_is_not(project: Path) -> None:
     script = """
         ip link set lo up; ip link add v0 up type veth peer v1; ip link set v1 up

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import os
 import shutil
 import subprocess
 from collections.abc import Sequence
@@ -21,6 +22,7 @@ def run(command: Sequence[str]) -> tuple[int, str, str]:
 
 
 @pytest.mark.skipif(not shutil.which("systemd-analyze"), reason="needs systemd-analyze")
+@pytest.mark.skipif(os.geteuid() != 0 and not os.path.isdir("/run/systemd"), reason="it has to create /run/systemd")
 @pytest.mark.parametrize("name", ["a.service", "a@.service", "a@7000.service"])
 @pytest.mark.parametrize(
     ("line", "kinds"),

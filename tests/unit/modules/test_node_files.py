@@ -132,7 +132,6 @@ def test_content_is_removed_only_on_request(tmp_path: Path, is_recursive: bool) 
 
 
 @pytest.mark.needs_root
-@pytest.mark.skipif(os.geteuid() != 0, reason="needs root")
 def test_the_link_of_a_service_account_gives_it_no_directory(tmp_path: Path) -> None:
     for name in ("data", "victim"):
         (tmp_path / name).mkdir()

@@ -18,6 +18,7 @@ from typing import Any
 
 import pytest
 import yaml
+from changes import read_groups
 from module_utils.daemon.cli.main import COMMANDS
 from module_utils.pipeline.verbs import VARIABLES
 from pipeline_run import ROOT, collection_errors, load_options, resolve_variables
@@ -140,7 +141,7 @@ def check_command(line: str) -> Iterator[str]:
             return
         yield f"hbctl refuses: {line}"
     elif words[:1] == ["make"]:
-        targets = re.findall(r"(?m)^([\w-]+):", (ROOT / "Makefile").read_text())
+        targets = re.findall(r"(?m)^([\w-]+):", (ROOT / "Makefile").read_text()) + read_groups()["ALL"]
         yield from (f"no make target {word}" for word in words[1:] if "=" not in word and word not in targets)
     for path in re.findall(r"ansible_collections/steadfast/ha/(\S+)", line):
         yield from [] if (ROOT / path).exists() else [f"no file {path}"]

@@ -215,6 +215,7 @@ def test_every_variable_has_a_case() -> None:
 @pytest.mark.parametrize(
     ("variable", "case"), [pytest.param(name, case, id=name) for name, cases in EFFECTS.items() for case in cases]
 )
+@pytest.mark.needs_root
 def test_a_change(variable: str, case: tuple[Any, ...], unchanged_pair: ServingPair) -> None:
     pair = copy.deepcopy(unchanged_pair)
     pair.change(**{variable: case[0]}, **dict(*case[2:]))

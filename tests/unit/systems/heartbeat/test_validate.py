@@ -113,6 +113,7 @@ def test_scripts_are_found_in_the_resource_d_of_the_node(node: Node) -> None:
     assert node.list_errors() == []
 
 
+@pytest.mark.needs_root
 def test_a_node_that_runs_what_is_written_needs_nothing(node: Node, monkeypatch: pytest.MonkeyPatch) -> None:
     node.write()
     configuration_hash = node.validate()["configuration_hash"]
@@ -183,6 +184,7 @@ def test_missing_accounts_support_files_and_units_are_reported(node: Node) -> No
     assert node.list_errors(is_installed=False) == []
 
 
+@pytest.mark.needs_root
 def test_metrics_come_and_go(node: Node, monkeypatch: pytest.MonkeyPatch) -> None:
     absent_unit, node.config["metrics_unit"] = node.config["metrics_unit"], node.metrics
     assert node.validate()["metrics_reasons"] == ["its unit differs"]

@@ -307,6 +307,7 @@ def test_a_value_that_tomcat_could_not_set_is_not_repeated() -> None:
 
 
 @pytest.mark.parametrize("more", [{}, {"java_options": "-Xmx1g"}, {"send_options": 8}], ids=str)
+@pytest.mark.needs_root
 def test_the_last_tomcat_is_not_restarted_only_to_forget_its_peers(tmp_path: Path, more: dict[str, Any]) -> None:
     before = get_instance(render_cluster(base_dir=str(tmp_path)))
     for file in (before["server_xml"], before["environment"]):

@@ -36,7 +36,11 @@ def test_errors_are_positive_numbers() -> None:
 
 @given(st.binary(max_size=200))
 def test_no_bytes_from_the_kernel_raise(data: bytes) -> None:
-    for _kind, _flags, _seq, body in rtnl.split_messages(data):
+    list(rtnl.split_messages(data))
+    # Random bytes hardly ever begin with a header that fits.
+    messages = list(rtnl.split_messages(struct.pack("=IHHII", 16 + len(data), 20, 0, 1, 0) + data))
+    assert len(messages) == 1
+    for _kind, _flags, _seq, body in messages:
         rtnl.parse_address(body)
         rtnl.parse_device(body)
     rtnl.parse_address(data)

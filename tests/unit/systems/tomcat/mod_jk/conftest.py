@@ -161,7 +161,9 @@ class LocalApache:
 
 @pytest.fixture
 def local_apache(monkeypatch: pytest.MonkeyPatch) -> Iterator[LocalApache]:
-    assert os.path.exists(f"{MODULES}/mod_jk.so"), "mod_jk is missing: run 'make setup'"
+    if not os.path.exists(f"{MODULES}/mod_jk.so"):
+        assert not os.environ.get("CI"), "mod_jk is missing"
+        pytest.skip("mod_jk is missing: `make setup` installs it")
     with contextlib.ExitStack() as stack:
         place = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         place.chmod(0o755)
