@@ -229,7 +229,7 @@ def test_only_chains_that_drop_the_unknown_get_rules(tool: ModuleType) -> None:
     ("left", "operator", "gets_rules"),
     [
         ({"payload": {"protocol": "ip", "field": "saddr"}}, "==", False),
-        ({"payload": {"protocol": "tcp", "field": "dport"}}, "==", False),
+        ({"payload": {"protocol": "tcp", "field": "dport"}}, "==", True),
         ({"payload": {"protocol": "ip", "field": "saddr"}}, "!=", True),
         ({"meta": {"key": "iifname"}}, "==", True),
     ],
