@@ -60,3 +60,13 @@ def test_a_second_run_changes_nothing(example: UserExample) -> None:
     output = example.check_playbook(f"steadfast.ha.{example.system}")
     changed = dict(re.findall(r"(?m)^(\S+) +: ok=\d+ +changed=(\d+)", output))
     assert changed == dict.fromkeys(example.nodes, "0")
+
+
+@pytest.mark.only_for("heartbeat")
+def test_verify_names_a_damaged_program_and_a_run_repairs_it(example: UserExample) -> None:
+    example.shell("web2", "truncate --size=100000 /usr/local/lib/steadfast/heartbeat.pyz")
+    code, output = example.run_playbook("steadfast.ha.heartbeat_verify")
+    assert code
+    assert "web2: /usr/local/lib/steadfast/heartbeat.pyz is damaged" in output
+    example.check_playbook("steadfast.ha.heartbeat")
+    example.shell("web2", "/usr/local/sbin/hbctl status")

@@ -222,6 +222,7 @@ def test_a_change(variable: str, case: tuple[Any, ...], unchanged_pair: ServingP
     assert re.search(case[1], pair.describe_plan(), re.DOTALL), pair.describe_plan()
 
 
+@pytest.mark.needs_root
 def test_failback_that_is_switched_on_moves_a_group_home(tmp_path: Path) -> None:
     pair = ServingPair(tmp_path, vip_groups=[{**WEB, "node": "n2"}], auto_failback=False)
     pair.change(auto_failback=True)
@@ -229,6 +230,7 @@ def test_failback_that_is_switched_on_moves_a_group_home(tmp_path: Path) -> None
 
 
 @pytest.mark.parametrize(("auto_failback", "effect"), [(True, f"{VIP} moves to n2"), (False, "nothing")])
+@pytest.mark.needs_root
 def test_a_group_that_has_failed_at_home_returns_after_a_reload(
     tmp_path: Path, auto_failback: bool, effect: str
 ) -> None:
@@ -238,6 +240,7 @@ def test_a_group_that_has_failed_at_home_returns_after_a_reload(
     assert pair.describe_plan() == f"n2 reload: {effect}; n1 reload: nothing"
 
 
+@pytest.mark.needs_root
 def test_a_node_that_has_failed_is_started_and_gets_its_group(tmp_path: Path) -> None:
     pair = ServingPair(tmp_path, vip_groups=[{**WEB, "node": "n2"}])
     pair.stop("n2")
@@ -245,6 +248,7 @@ def test_a_node_that_has_failed_is_started_and_gets_its_group(tmp_path: Path) ->
     assert "n1 sees n2 as dead, not active" in health.check_health(pair.states).problems
 
 
+@pytest.mark.needs_root
 def test_a_node_that_was_stopped_by_hand_gets_only_its_files(tmp_path: Path) -> None:
     pair = ServingPair(tmp_path, vip_groups=[{**WEB, "node": "n2"}])
     pair.stop("n2", STOP)

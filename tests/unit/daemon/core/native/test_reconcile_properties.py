@@ -107,14 +107,23 @@ def test_every_decision_is_allowed_and_has_a_reason(world: tuple[Candidate, ...]
     assert decision.peer is None or decision.peer in NAMES
 
 
-@settings(max_examples=200)
-@given(worlds(), ANY_CONDITIONS)
-def test_no_take_from_a_live_holder_without_an_offer(world: tuple[Candidate, ...], conditions: Conditions) -> None:
-    me, others = world[0], world[1:]
-    assume(me.entry.state not in HOLDERS)
-    if decide(me, others, conditions).action is Action.TAKE:
-        for peer in others:
-            assert peer.entry.state not in HOLDERS or (peer.entry.state is N.OFFERED and peer.entry.to == me.name)
+def test_no_take_from_a_live_holder_without_an_offer() -> None:
+    peer_states = set()
+
+    @settings(max_examples=200)
+    @given(worlds(), ANY_CONDITIONS)
+    def check(world: tuple[Candidate, ...], conditions: Conditions) -> None:
+        # A node that is drawn at random hardly ever takes anything beside a peer. So try each state, and a sound node.
+        others = tuple(replace(peer, echoed=True) for peer in world[1:])
+        for state in set(WireState) - set(HOLDERS):
+            me = replace(world[0], entry=Entry(state, 4), active=True, leaving=False)
+            if decide(me, others, conditions).action is Action.TAKE:
+                for peer in others:
+                    peer_states.add(peer.entry.state)
+                    assert peer.entry.state not in HOLDERS or (peer.entry.state, peer.entry.to) == (N.OFFERED, me.name)
+
+    check()
+    assert len(peer_states) > 1
 
 
 @settings(max_examples=200)
