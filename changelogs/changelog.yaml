@@ -335,6 +335,20 @@ releases:
       bugfixes:
       - Verify and backup work for a cluster of Redis 8 with TLS that the role did
         not make.
+      - role drill - a ``reboot`` is measured until the node is back, with its failback.
+        It needs no ``settled_command`` for that.
+      - role drill - if both the start of a fault and its healing failed, nothing
+        tried again. The auto-heal timer now stays armed.
+      - role drill - it breaks no Elasticsearch node until its own index has replicas.
+        If they find no place, it says so and ends.
+      - role heartbeat - verify fails if ``heartbeat.pyz`` is damaged or missing while
+        the daemon runs.
+      - role pacemaker - the plan of a first run did not say that the user hacluster
+        gets a password.
+      - roles elasticsearch, tomcat - the plan did not name the user and the group
+        that the run creates.
+      - roles keepalived, redis_cluster, elasticsearch, tomcat - the plan did not
+        name each package that the run asks for.
       minor_changes:
       - The first example of Elasticsearch has security on, and that of keepalived
         admits VRRP only from the members.
@@ -365,6 +379,10 @@ releases:
         file in ``/tmp``.
       - role mod_jk - a local user of a balancer could redirect a worker, and so get
         the AJP secret and the requests of all users.
+      - role node - with ``node_manage_firewall``, the openings were put before the
+        rules of an nftables chain that only blocks listed sources, so blocked hosts
+        reached the service. The next run takes them out of such a chain. Check first
+        that it does not block the members.
       - role pacemaker - a local user who had taken the port of a failed pcsd got
         the token of ``hacluster``.
       - role redis_cluster - the account of Redis could become the owner of any file.
@@ -382,6 +400,9 @@ releases:
       - uninstall - purged a package that another application used, with its configuration
         and data.
     fragments:
+    - 2.0.0-block-lists.yml
+    - 2.0.0-drills.yml
+    - 2.0.0-plans.yml
     - 2.0.0-security.yml
     plugins:
       filter:

@@ -13,6 +13,7 @@ from __future__ import annotations
 
 import json
 import os
+import shutil
 import subprocess
 import sys
 from collections.abc import Iterator
@@ -149,7 +150,13 @@ def cluster(request: pytest.FixtureRequest, shared_cluster: Cluster) -> Iterator
         record.unlink()
     request.node.user_properties.append(("release", shared_cluster.lab.state.plan.release))
     yield shared_cluster
-    if request.node.stash.get(_HAS_PASSED, False) and not request.node.get_closest_marker("spoils_cluster"):
+    if not request.node.stash.get(_HAS_PASSED, False):
+        # New machines begin with an empty directory.
+        copy = ROOT / "build" / "failed-parts" / shared_cluster.scenario / request.node.name
+        shutil.rmtree(copy, ignore_errors=True)
+        shutil.copytree(shared_cluster.proof, copy, symlinks=True)
+        print(f"The reports and records of this part are in {copy}")
+    elif not request.node.get_closest_marker("spoils_cluster"):
         shared_cluster.baseline_marker.touch()
 
 
