@@ -13,7 +13,7 @@ pytestmark = pytest.mark.logged
 #: These depend on the kernel, which containers share with their host. The tests of the estates check them.
 OF_KERNEL = {"overcommit-off", "heap-can-swap"}
 FINDINGS = {
-    "readme": {"single-link"},
+    "readme": {"single-link", "client-network-not-checked"},
     "redis_cluster": {"no-backup", "writes-without-replica"},
     "elasticsearch": {"no-backup"},
     "keepalived": {"arp-not-repeated"},
