@@ -12,7 +12,7 @@ MAKEFLAGS += --no-builtin-rules --no-print-directory
 TOOLS := collection/tools
 BIN := .venv/bin
 PYTHON_ENV := $(BIN)/python
-TIERS = $(PYTHON_ENV) $(TOOLS)/tiers.py $(if $(LIST),--list)
+TIERS = $(PYTHON_ENV) $(TOOLS)/tiers.py $(if $(filter-out 0,$(LIST)),--list)
 # ANSIBLE=oldest|newest|2.18 runs plays and scenarios on another ansible-core. See collection/ansible-versions.txt.
 export STEADFAST_ANSIBLE := $(or $(ANSIBLE),$(STEADFAST_ANSIBLE))
 export STEADFAST_RELEASE := $(or $(RELEASE),$(STEADFAST_RELEASE))
@@ -74,7 +74,7 @@ test-changed: venv ## What a change needs; LIST=1 only lists it: make test-chang
 	@$(TIERS) changed $(SINCE:%=--since='%')
 
 gate: venv ## What a release still waits for: make gate [LIST=1] [ANEW=1]
-	@$(TIERS) gate $(if $(ANEW),--anew)
+	@$(TIERS) gate $(if $(filter-out 0,$(ANEW)),--anew)
 
 rotation: venv ## The other stages, the oldest first: make rotation [HOURS=4] [LIST=1]
 	@$(TIERS) rotation $(HOURS:%=--hours=%)
@@ -83,7 +83,7 @@ stages: $(if $(filter-out lint unit,$(STAGES)),setup $(BUILD),venv) ## Run some 
 	@STEADFAST_BUILT=1 $(TOOLS)/stages $(STAGES)
 
 explain: venv ## Write down why a test has failed: make explain TEST=NAME CAUSE="..." [REMOVED=1]
-	@$(TIERS) explain $(if $(REMOVED),--removed) -- "$${TEST:-}" "$${CAUSE:-}"
+	@$(TIERS) explain $(if $(filter-out 0,$(REMOVED)),--removed) -- "$${TEST:-}" "$${CAUSE:-}"
 
 ##@ Single checks and measurements
 .PHONY: lint ansible-lint unit plays rendered simulation soak fuzz bench compare-runs role-times many-hosts workflows sanity format

@@ -34,12 +34,12 @@ ALONE := $(foreach kind,core oldest newest,$(kind)-heartbeat) elasticsearch-% se
 	$(foreach kind,core oldest newest long other-debian example verbs estates machines matrix,$(kind)-redis_% $(kind)-elasticsearch)
 
 # One stage, with its output in a file, its progress on the screen, and its result in the log.
-stage/%:
+stage.%:
 	@$(PYTHON_ENV) $(TOOLS)/stage.py $*
 
-round-1: $(addprefix stage/,$(filter $(BUSY),$(STAGES))) ; @:
-round-2: $(addprefix stage/,$(filter-out $(BUSY) $(ALONE),$(STAGES))) ; @:
-round-3: $(addprefix stage/,$(filter $(ALONE),$(STAGES))) ; @:
+round-1: $(addprefix stage.,$(filter $(BUSY),$(STAGES))) ; @:
+round-2: $(addprefix stage.,$(filter-out $(BUSY) $(ALONE),$(STAGES))) ; @:
+round-3: $(addprefix stage.,$(filter $(ALONE),$(STAGES))) ; @:
 
 # For the tools.
 print-groups:

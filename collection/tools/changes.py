@@ -11,7 +11,7 @@ from collections.abc import Iterable
 from fnmatch import fnmatchcase
 from pathlib import Path
 
-from results import OUTPUTS, run_git
+from results import CODE, run_git
 
 ROOT = Path(__file__).resolve().parents[2]
 TABLE = ROOT / "collection" / "what-to-test.txt"
@@ -74,9 +74,8 @@ def list_needed_stages(paths: Iterable[str]) -> list[str]:
 
 def list_changed_files(since: str, until: str | None = None) -> list[str]:
     """Return the files that differ between two commits, or from the checkout. Raises CalledProcessError."""
-    files = ["--", ".", *(f":!{path}" for path in OUTPUTS)]
     if until:
-        return run_git("diff", "--name-only", "--no-renames", since, until, *files).splitlines()
-    changed = run_git("diff", "--name-only", "--no-renames", since, *files)
-    added = run_git("ls-files", "--others", "--exclude-standard", *files)
+        return run_git("diff", "--name-only", "--no-renames", since, until, *CODE).splitlines()
+    changed = run_git("diff", "--name-only", "--no-renames", since, *CODE)
+    added = run_git("ls-files", "--others", "--exclude-standard", *CODE)
     return [*changed.splitlines(), *added.splitlines()]

@@ -69,8 +69,9 @@ class Gate:
         if systems:
             is_own_file_changed = own_file in list_changed_files(failure.commit, commit)
             return is_own_file_changed or any(system in name_systems(stage) for system in systems for stage in needs)
-        # A test of several systems: any code can be its fix, but no page.
-        return bool(needs - {*read_groups()["CHECK"], "site"}) and failure.test not in read_groups()["GATE"]
+        if "::" in failure.test:
+            return own_file in list_changed_files(failure.commit, commit)
+        return failure.test.removeprefix("short-") in needs
 
     def _list_needs(self, since: str, until: str) -> list[str] | None:
         """Return the stages that the difference of two commits needs; None if this clone lacks one of them."""

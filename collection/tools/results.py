@@ -23,6 +23,8 @@ OUTPUTS = (
     "CHANGELOG.md",
     "changelogs/changelog.yaml",
 )
+#: all other files, as arguments of git
+CODE = ("--", ".", *(f":!{path}" for path in OUTPUTS))
 
 
 @dataclasses.dataclass(frozen=True)
@@ -51,7 +53,7 @@ def run_git(*arguments: str) -> str:
 def find_commit() -> str | None:
     """Return the commit of the checkout. None if it has other changes: a result then says nothing about a commit."""
     try:
-        changes = run_git("status", "--porcelain", "--", ".", *(f":!{path}" for path in OUTPUTS))
+        changes = run_git("status", "--porcelain", *CODE)
         return None if changes else run_git("rev-parse", "--short=12", "HEAD")
     except subprocess.CalledProcessError:
         return None

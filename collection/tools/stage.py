@@ -7,7 +7,6 @@ With ``STEADFAST_LOG=failures`` a pass is not logged, so that an everyday test l
 
 from __future__ import annotations
 
-import difflib
 import json
 import os
 import shutil
@@ -19,7 +18,6 @@ import time
 from contextlib import redirect_stdout
 from pathlib import Path
 
-from changes import read_groups
 from progress import OutputParser, format_duration, shorten
 from results import add_result, find_commit, name_variant
 
@@ -68,9 +66,6 @@ def follow_stage(stage: str, log: Path, variables: dict[str, str]) -> int | None
 
 def main(stage: str) -> int:
     """Return 0 if the stage has passed."""
-    known = read_groups()["ALL"]
-    if stage not in known:
-        sys.exit(f"There is no stage '{stage}'. Did you mean {difflib.get_close_matches(stage, known, cutoff=0)[0]}?")
     log = Path("build/log", f"stage-{stage}.log")
     log.parent.mkdir(parents=True, exist_ok=True)
     disk = shutil.disk_usage(".")
@@ -91,7 +86,8 @@ def main(stage: str) -> int:
     print(f"{format_duration(seconds):>7}  {stage} {verdict}")
     with open(os.environ["STEADFAST_SUMMARY"], "a", encoding="utf-8") as summary:
         summary.write(f"{verdict} {format_duration(seconds):>7}  {stage}\n")
-    if commit and (code or os.environ.get("STEADFAST_LOG") != "failures"):
+    # A pass says nothing about the commit if the checkout has changed meanwhile.
+    if commit and (code or (os.environ.get("STEADFAST_LOG") != "failures" and find_commit() == commit)):
         add_result(commit, name_variant(stage), verdict, seconds, **details)
     return code
 

@@ -16,7 +16,7 @@ from fnmatch import fnmatchcase
 
 from changes import list_changed_files, list_needed_stages, read_groups
 from gate import Gate
-from results import Result, add_result, find_commit, read_results, read_version, run_git
+from results import CODE, Result, add_result, find_commit, name_variant, read_results, read_version, run_git
 
 #: what the rotation allows for a stage that has never passed
 _UNKNOWN_SECONDS = 3600
@@ -58,6 +58,8 @@ def format_plan(stages: Sequence[str], results: Sequence[Result]) -> str:
 def run_stages(stages: Sequence[str], only_lists: bool, *variables: str) -> int:
     """Print the plan, and run it with these variables of make. Return the exit code."""
     print(format_plan(stages, read_results()), flush=True)
+    if find_commit() is None:
+        print("The checkout has changes that are not committed, so the results are not logged.", flush=True)
     if only_lists:
         return 0
     targets = ["stages"] if set(stages) <= set(read_groups()["BUSY"]) else ["containers", "stages"]
@@ -92,12 +94,15 @@ def run_changed(arguments: argparse.Namespace) -> int:
 def run_gate(arguments: argparse.Namespace) -> int:
     """Run what a release waits for, and the stages that have failed. Go on after a failure."""
     commit = find_commit()
-    if not arguments.list:
-        if commit is None:
-            sys.exit("The checkout has changes that are not committed, so no result would count. Commit them first.")
-        if arguments.anew or Gate(read_results()).candidate is None:
-            add_result(commit, f"release {read_version()}", "begun")
+    if commit is None:
+        sys.exit("The checkout has changes that are not committed, so no result would count. Commit them first.")
+    if name_variant(""):
+        sys.exit("The gate chooses its own versions. Leave out ANSIBLE, RELEASE and IMAGE.")
     gate = Gate(read_results())
+    if arguments.anew or gate.candidate is None:
+        gate.candidate = commit
+        if not arguments.list:
+            add_result(commit, f"release {read_version()}", "begun")
     failed = [failure.test for failure in gate.list_open_failures() if failure.test in read_groups()["ALL"]]
     stages = list(dict.fromkeys([*gate.list_open_stages(), *failed]))
     if stages:
@@ -111,16 +116,29 @@ def report_status(_arguments: argparse.Namespace) -> int:
     gate = Gate(read_results())
     stages = gate.list_open_stages()
     failures = gate.list_open_failures()
-    if gate.candidate and (fixes := run_git("log", "--format=  %h %s", f"{gate.candidate}..HEAD")):
+    if gate.candidate and (fixes := run_git("log", "--format=  %h %s", f"{gate.candidate}..HEAD", *CODE)):
         print(f"Late fixes, for which no long list runs again. If they are more than that: make gate ANEW=1\n  {fixes}")
     for failure in failures:
-        print(f"{failure.test} failed on {failure.commit}. It has to pass, after a fix or with a written cause:")
-        print(f'  make explain TEST={shlex.quote(failure.test)} CAUSE="..."')
+        print(format_advice(failure))
     if stages:
         print(f"A release waits for {len(stages)} of the stages. `make gate` runs them.")
     if not stages and not failures:
         print("The tests allow a release.")
     return 1 if stages or failures else 0
+
+
+def format_advice(failure: Result) -> str:
+    """Return what ends the block by a failure."""
+    test, _, variant = failure.test.partition(" (")
+    command = f"sudo .venv/bin/pytest {shlex.quote(test)}" if "::" in test else f"make stages STAGES={test}"
+    lines = [
+        f"{failure.test} failed on {failure.commit}.",
+        f"  It has to pass: {command}",
+        f'  Without a fix, it also needs a cause, once: make explain TEST={shlex.quote(failure.test)} CAUSE="..."',
+    ]
+    if variant:
+        lines.append("  Choose the same versions. If they are not supported, add REMOVED=1 to the cause.")
+    return "\n".join(lines)
 
 
 def choose_oldest(results: Sequence[Result], hours: float) -> list[str]:
@@ -152,9 +170,19 @@ def explain_failure(arguments: argparse.Namespace) -> int:
         sys.exit("\n  ".join([f"TEST={arguments.test} has no open failure. These have:", *(failures or ["none"])]))
     if not arguments.cause.strip(". "):
         sys.exit('Say why the test has failed: CAUSE="the disk was full"')
+    if arguments.removed and _exists(arguments.test):
+        sys.exit(f"{arguments.test} still exists, so it has to pass. Leave out REMOVED.")
     verdict = "removed" if arguments.removed else "explained"
     add_result(failures[arguments.test].commit, arguments.test, verdict, cause=arguments.cause)
     return 0
+
+
+def _exists(test: str) -> bool:
+    """Return whether a name is a stage, or a test that pytest finds. A run on a chosen image or version is neither."""
+    if "::" not in test:
+        return test in read_groups()["ALL"]
+    command = [sys.executable, "-m", "pytest", "--collect-only", test.partition(" (")[0]]
+    return subprocess.run(command, capture_output=True, check=False).returncode == 0
 
 
 def main(words: Sequence[str]) -> int:

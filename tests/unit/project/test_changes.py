@@ -27,6 +27,8 @@ def test_a_change_in_one_system_needs_no_other_system(own_files: list[Path], sys
     paths = [str(path) for path in own_files]
     own = [path for path in paths if [name for name in SYSTEMS if f"/{name}" in name_systems(path)] == [system]]
     product = [path for path in own if path.startswith(("roles/", "plugins/", "playbooks/", "docs/", "molecule/"))]
+    # It converts the files of heartbeat for Pacemaker.
+    product = [path for path in product if "/daemon/migrate/" not in path]
     assert len(product) > 50
     others = set(SYSTEMS) - {system}
     for path in product:

@@ -100,6 +100,12 @@ def test_a_written_cause_needs_a_pass_and_holds_for_one_failure() -> None:
     assert list_open() == [PART]
 
 
+def test_a_stage_that_exists_cannot_be_declared_removed() -> None:
+    log("failed", "security")
+    with pytest.raises(SystemExit, match="still exists"):
+        tiers.main(["explain", "--removed", "security", "it is a nuisance"])
+
+
 def test_a_pass_on_an_unknown_commit_does_not_count() -> None:
     add_result("0123456789ab", "sanity", "passed")
     assert list_open() == ["sanity"]
@@ -120,6 +126,7 @@ def test_a_new_file_is_listed_with_the_expected_time(capsys: pytest.CaptureFixtu
         "   10 min  lint",
         "   10 min  unit",
         "Expected on two idle cores: about 10 minutes.",
+        "The checkout has changes that are not committed, so the results are not logged.",
     ]
 
 

@@ -75,6 +75,13 @@ def test_each_stage_runs_something_that_exists_and_each_test_has_a_stage(project
     assert [path for path in paths if not path.startswith((*named, "tests/bench/"))] == []
 
 
+def test_no_other_pattern_takes_the_place_of_the_rule_that_runs_a_stage(project: Path) -> None:
+    stages = changes.read_groups()["ALL"]
+    command = ["make", "--dry-run", "round-1", "round-2", "round-3", f"STAGES={' '.join(stages)}"]
+    commands = subprocess.check_output(command, cwd=project, env={"PATH": os.environ["PATH"]}, text=True)
+    assert sorted(re.findall(r"stage[.]py (\S+)", commands)) == sorted(stages)
+
+
 def test_without_containers_demo_and_test_say_so_first_and_check_asks_for_nothing(
     project: Path, tmp_path: Path
 ) -> None:
