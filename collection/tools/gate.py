@@ -64,13 +64,16 @@ class Gate:
             return False
         if failure.test in needs or needs >= set(read_groups()["GATE"]):
             return True
+        files = list_changed_files(failure.commit, commit)
+        if failure.test.startswith(("long-", "molecule/")) and all(path.endswith(".md") for path in files):
+            return False
         own_file = failure.test.partition("::")[0]
         systems = [system for system in SYSTEMS if system in name_systems(failure.test)]
         if systems:
-            is_own_file_changed = own_file in list_changed_files(failure.commit, commit)
+            is_own_file_changed = own_file in files
             return is_own_file_changed or any(system in name_systems(stage) for system in systems for stage in needs)
         if "::" in failure.test:
-            return own_file in list_changed_files(failure.commit, commit)
+            return own_file in files
         return failure.test.removeprefix("short-") in needs
 
     def _list_needs(self, since: str, until: str) -> list[str] | None:

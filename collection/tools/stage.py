@@ -86,9 +86,12 @@ def main(stage: str) -> int:
     print(f"{format_duration(seconds):>7}  {stage} {verdict}")
     with open(os.environ["STEADFAST_SUMMARY"], "a", encoding="utf-8") as summary:
         summary.write(f"{verdict} {format_duration(seconds):>7}  {stage}\n")
-    # A pass says nothing about the commit if the checkout has changed meanwhile.
-    if commit and (code or (os.environ.get("STEADFAST_LOG") != "failures" and find_commit() == commit)):
-        add_result(commit, name_variant(stage), verdict, seconds, **details)
+    if code or os.environ.get("STEADFAST_LOG") != "failures":
+        # A pass says nothing about the commit if the checkout has changed meanwhile.
+        if commit and (code or find_commit() == commit):
+            add_result(commit, name_variant(stage), verdict, seconds, **details)
+        else:
+            print(f"{stage} is not logged: the checkout was not one commit from its start to its end.")
     return code
 
 

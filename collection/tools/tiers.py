@@ -107,6 +107,8 @@ def run_gate(arguments: argparse.Namespace) -> int:
     stages = list(dict.fromkeys([*gate.list_open_stages(), *failed]))
     if stages:
         run_stages(stages, arguments.list, "STEADFAST_KEEP_GOING=1", "STEADFAST_RESUME=1")
+    if arguments.list and arguments.anew:
+        return 0
     code = report_status(arguments)
     return 0 if arguments.list else code
 
@@ -137,7 +139,7 @@ def format_advice(failure: Result) -> str:
         f'  Without a fix, it also needs a cause, once: make explain TEST={shlex.quote(failure.test)} CAUSE="..."',
     ]
     if variant:
-        lines.append("  Choose the same versions. If they are not supported, add REMOVED=1 to the cause.")
+        lines.append("  Add the same RELEASE, IMAGE or ANSIBLE. If that is not supported, add REMOVED=1 to the cause.")
     return "\n".join(lines)
 
 
@@ -181,7 +183,7 @@ def _exists(test: str) -> bool:
     """Return whether a name is a stage, or a test that pytest finds. A run on a chosen image or version is neither."""
     if "::" not in test:
         return test in read_groups()["ALL"]
-    command = [sys.executable, "-m", "pytest", "--collect-only", test.partition(" (")[0]]
+    command = [sys.executable, "-m", "pytest", "--collect-only", test]
     return subprocess.run(command, capture_output=True, check=False).returncode == 0
 
 

@@ -87,6 +87,13 @@ def test_a_failure_blocks_until_a_pass_after_a_fix(test: str, change: str, is_fi
     assert (test not in list_open()) == is_fix
 
 
+def test_a_page_is_no_fix_of_a_long_list() -> None:
+    log("failed", PART)
+    commit("docs/systems/redis_cluster.md")
+    log("passed", PART)
+    assert PART in list_open()
+
+
 def test_a_written_cause_needs_a_pass_and_holds_for_one_failure() -> None:
     log("failed", PART)
     with pytest.raises(SystemExit, match="Say why"):
