@@ -127,7 +127,12 @@ def test_no_reader_runs_the_program_of_another_user(name: str) -> None:
     with tempfile.TemporaryDirectory() as directory:
         os.chmod(directory, 0o755)
         program = shutil.copy("/bin/cat", f"{directory}/{name}")
-        with subprocess.Popen([program], stdin=subprocess.PIPE, user=os.getuid() or 65534) as process:
+        with subprocess.Popen(
+            [program], stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0, user=os.getuid() or 65534
+        ) as process:
+            # Popen returns a moment before the process has its new name.
+            process.stdin.write(b"runs\n")
+            assert process.stdout.readline() == b"runs\n"
             node = Node(run)
             vars(node)["_processes"] = [own for own in node.find_processes(name) if own.pid == process.pid]
             assert node.find_processes(name)
