@@ -123,12 +123,14 @@ def test_whatever_a_reload_meets_every_address_has_one_holder_and_old_groups_are
         group.key for configuration in configurations(world.configuration, *FILES) for group in configuration.groups
     }
     for name, machine in world.machines.items():
-        host, gone = world.hosts[name], known - {group.key for group in machine.configuration.groups}
+        host = world.hosts[name]
+        present = {group.key for group in machine.configuration.groups}
+        gone = known - present
         parts = (machine.node, host.orders, host.groups, host.addresses, host.announcer)
         assert [place for part in parts for place in find_stale_keys(part, gone, type(part).__name__)] == []
-        # The same search finds the groups that are still there.
         assert gone
-        assert [place for part in parts for place in find_stale_keys(part, known - gone)]
+        # The same search finds the groups that stay.
+        assert list(find_stale_keys(machine.node, present))
 
 
 BEFORE = "n1 IPaddr::10.0.0.8 db\n"
