@@ -11,11 +11,11 @@ SIDE_SCENARIOS := heartbeat_interop heartbeat_devices pacemaker_pair redis_singl
 
 # The tiers.
 CHECK := lint unit
-TEST := $(CHECK) ansible-lint core-heartbeat
+TEST := $(CHECK) core-heartbeat
 INTEGRATION := $(addprefix integration-,daemon redis_cluster drill lab tomcat fault elasticsearch packages)
 DAEMON := simulation short-fuzz short-soak integration-daemon
-CI_TEST := $(TEST) plays-newest simulation short-fuzz $(INTEGRATION:%=short-%) short-soak \
-	$(addprefix core-,tomcat_mod_jk pacemaker keepalived redis_cluster)
+CI_TEST := $(TEST) ansible-lint plays-newest simulation short-fuzz $(INTEGRATION:%=short-%) short-soak \
+	$(addprefix core-,pacemaker keepalived redis_cluster)
 CONTROLLER := ansible-lint plays-oldest plays-newest rendered sanity site
 GATE := $(CHECK) $(CONTROLLER) workflows $(DAEMON) $(INTEGRATION) $(addprefix example-,readme $(SYSTEMS)) \
 	$(MAIN_SCENARIOS:%=oldest-%) $(MAIN_SCENARIOS:%=newest-%) core-heartbeat_interop matrix-sample
@@ -30,7 +30,7 @@ ALL := $(GATE) $(ROTATION) $(CI_TEST) $(MAIN_SCENARIOS:%=core-%)
 # Stages run two at a time, in three rounds. First those that keep a processor busy, so that they delay no cluster.
 BUSY := $(CHECK) $(CONTROLLER) workflows simulation short-fuzz slow-unit slow-simulation slow-fuzz
 # Last, and alone, those whose probes see false outages on a busy machine.
-ALONE := $(foreach kind,core oldest newest,$(kind)-heartbeat) elasticsearch-% security selinux \
+ALONE := $(foreach kind,core oldest newest,$(kind)-heartbeat $(kind)-tomcat_mod_jk) elasticsearch-% security selinux \
 	$(foreach kind,core oldest newest long other-debian example verbs estates machines matrix,$(kind)-redis_% $(kind)-elasticsearch)
 
 # One stage, with its output in a file, its progress on the screen, and its result in the log.
