@@ -9,6 +9,7 @@ nodes compare claims in the same way.
 * A holder yields only to a node that has the addresses up and outranks it (:func:`~.arbitration.outranks`). So a
 conflict ends with exactly one holder and without an outage.
 * A planned move is make before break. The old holder keeps the addresses until the new one has announced them.
+* A holder that can serve begins no move until the node before it has let go.
 """
 
 from __future__ import annotations
@@ -155,6 +156,8 @@ def _decide_held(me: Candidate, others: Others, conditions: Conditions) -> Decis
         )
     if conditions.firewalled:
         return Decision(Action.RELEASE, "input-dropped")
+    if _is_hand_over_unfinished(me, others) and not me.entry.cannot_serve:
+        return NOTHING
     requester = choose_target((peer for peer in others if peer.entry.asked), skip_standby=False)
     if requester:
         return Decision(Action.GIVE, "takeover-asked", requester.name)
@@ -298,9 +301,15 @@ def _decide_failed(me: Candidate, others: Others, conditions: Conditions) -> Dec
 
 
 def _find_holder(others: Others) -> Candidate | None:
-    """Return the peer that holds the group. Prefer one that is not offering it."""
+    """Return the peer that holds the group. Prefer one that is not offering it, then one whose offer is still open."""
     holders: tuple[Candidate, ...] = tuple(peer for peer in others if peer.is_holder())
-    return min(holders, key=lambda peer: peer.entry.state is WireState.OFFERED, default=None)
+    names = {peer.name for peer in holders}
+    return min(holders, key=lambda peer: (peer.entry.state is WireState.OFFERED, peer.entry.to in names), default=None)
+
+
+def _is_hand_over_unfinished(me: Candidate, others: Others) -> bool:
+    """Return whether the peer that has handed the group to this node still holds it."""
+    return any(peer.is_holder() and peer.entry.to == me.name for peer in others)
 
 
 def _is_any_releasing(others: Others) -> bool:
