@@ -186,6 +186,11 @@ os_family:
   type: str
   returned: always
   sample: Debian
+start_warnings:
+  description: The programs that the next start needs, and that are damaged or missing.
+  type: list
+  elements: str
+  returned: always
 failed_scripts:
   description: The checks without a weight that fail. They are read only while an instance is in the state fault.
   type: list

@@ -18,6 +18,13 @@ from steadfast_user import UserExample
 pytestmark = pytest.mark.logged
 
 HELP_OF_THE_LAB = {"steadfast_quick.py", "sitecustomize.py", "steadfast_lab.py", "fork_server.py", "LAB_BYTECODE"}
+START_PROGRAMS = {
+    "keepalived": "/usr/sbin/keepalived",
+    "pacemaker": "/usr/sbin/corosync",
+    "redis_cluster": "/etc/steadfast-redis/guard.py",
+    "elasticsearch": "/usr/share/elasticsearch/bin/elasticsearch /opt/*/bin/elasticsearch",
+    "tomcat": "/usr/share/tomcat*/bin/catalina.sh",
+}
 
 
 def report_who_runs(example: UserExample, by_lab: bool) -> list[dict[str, Any]]:
@@ -60,6 +67,20 @@ def test_a_second_run_changes_nothing(example: UserExample) -> None:
     output = example.check_playbook(f"steadfast.ha.{example.system}")
     changed = dict(re.findall(r"(?m)^(\S+) +: ok=\d+ +changed=(\d+)", output))
     assert changed == dict.fromkeys(example.nodes, "0")
+
+
+@pytest.mark.only_for(*START_PROGRAMS)
+def test_verify_warns_of_a_missing_program_that_the_next_start_needs(example: UserExample) -> None:
+    find = f"realpath --canonicalize-existing {START_PROGRAMS[example.name]} 2>/dev/null; true"
+    paths = [(node, path) for node in example.nodes for path in example.shell(node, find).split()]
+    assert paths
+    for node, path in paths:
+        example.shell(node, f"mv {path} {path}.away")
+    output = " ".join(example.run_playbook(f"steadfast.ha.{example.system}_verify")[1].split())
+    for node, path in paths:
+        example.shell(node, f"mv {path}.away {path}")
+    for _node, path in paths:
+        assert f"/{Path(path).name} is damaged or missing" in output
 
 
 @pytest.mark.only_for("heartbeat")

@@ -44,7 +44,7 @@ def make_idle(name: str, network: str = "192.0.2", interface: str = "eth0") -> d
     return {
         "running": False, "pid": 0, "is_enabled": False, "config_file": PATH, "is_foreign": False, "is_edited": False,
         "shared_hash": "", "maintenance_file": "", "is_in_maintenance": False,
-        "failed_scripts": [], "instances": {}, "neighbours": {},
+        "failed_scripts": [], "start_warnings": [], "instances": {}, "neighbours": {},
         "interfaces": {"lo": [], interface: [dict(zip(("address", "prefix", "scope"), entry)) for entry in addresses]},
         "default_interface": interface, "macs": [name], "vips": [], "held_here": [], "members": [], "not_checked": [],
         "os_family": "Debian", "has_selinux": False,

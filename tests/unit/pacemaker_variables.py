@@ -46,6 +46,7 @@ def make_bare_state() -> dict[str, Any]:
         "local": {},
         "offers": [],
         "lost_redundancy": [],
+        "start_warnings": [],
         "host_name": "machine",
         "manual_stop": "",
     }

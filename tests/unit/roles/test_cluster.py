@@ -31,6 +31,7 @@ STATUS = {
 MASTER = {
     "running": True, "pid": 0, "is_foreign": False, "is_in_maintenance": False, "shared_hash": "1", "members": ["n1"],
     "failed_scripts": [],
+    "start_warnings": [],
     "is_edited": False, "not_checked": [], "offers": [], "is_enabled": True, "manual_stop": "", "standby_offers": [],
     "macs": [], "neighbours": {}, "held_here": ["web"], "vips": [VIP], "os_family": "Debian",
     "has_selinux": False,

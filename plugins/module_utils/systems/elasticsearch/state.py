@@ -16,6 +16,7 @@ from ...host.files import read_text
 from ...host.listeners import list_own_addresses
 from ...host.memory import read_memory_limit
 from ...host.packages import detect_os_family
+from ...host.start_programs import check_start_programs
 from ...pipeline.types import Arguments, StateQuery
 from . import allocation, by_hand, disk, health, shards
 from .api import ApiError, Client, Unreachable
@@ -161,8 +162,9 @@ def find_unreachable_members(view: View) -> dict[str, str]:
 
 
 def _check_boot(node: Node) -> list[str]:
-    """Return why the node would not start after a reboot: a disabled unit, or a damaged elasticsearch.yml."""
-    warnings, path = [], f"{node.config_dir}/elasticsearch.yml"
+    """Return why the node would not start after a reboot: a disabled unit, or a damaged file."""
+    warnings = check_start_programs(node.run, node.service.unit_name)
+    path = f"{node.config_dir}/elasticsearch.yml"
     if node.unit.get("UnitFileState") == "disabled":
         warnings.append(f"{node.service.unit_name} does not start at boot. See elasticsearch_enabled")
     try:

@@ -65,6 +65,7 @@ def _check_nodes(states: Mapping[str, State]) -> Health:
         for node, state in running.items()
         if not state["is_enabled"]
     ]
+    warnings += [f"{node}: {warning}" for node, state in running.items() for warning in state["start_warnings"]]
     return Health(problems, vips.describe_holders(held, drained), warnings)
 
 

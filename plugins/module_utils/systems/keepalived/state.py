@@ -16,6 +16,7 @@ from ...host.listeners import build_offer, read_listeners
 from ...host.packages import detect_os_family
 from ...host.process import HostError, Run, poll
 from ...host.selinux import has_selinux
+from ...host.start_programs import check_start_programs
 from ...pipeline.types import StateQuery
 from .checks import compute_check_s, find_maintenance_file, list_checked_names
 from .dump import request_dump, request_failed_scripts
@@ -93,6 +94,7 @@ def _read_current_state(run: Run, arguments: StateArguments, holds: Sequence[str
         "manual_stop": manual_stop,
         "pid": pid,
         "is_enabled": is_enabled,
+        "start_warnings": check_start_programs(run, f"{name}.service") if pid else [],
         "instances": {},
         "held_here": [],
         "offers": [],

@@ -98,6 +98,8 @@ class State(DaemonState):
 
     pid: int
     is_enabled: bool
+    #: why the running daemon could not start again
+    start_warnings: list[str]
     instances: dict[str, InstanceState]
     held_here: list[str]
     offers: list[Offer]

@@ -151,6 +151,7 @@ def check_health(states: Mapping[str, State]) -> Health:
         for host, state in running.items()
         if not state["units"]["pacemaker"]["is_enabled"]
     ]
+    warnings += [f"{host}: {warning}" for host, state in running.items() for warning in state["start_warnings"]]
     health = Health(problems, _summarize_placement(states), warnings)
     return health.add(check_manual_stops(states)).add(classify_fence_failures(running))
 

@@ -15,6 +15,7 @@ from ...host.files import hash_file, read_text
 from ...host.listeners import read_listeners
 from ...host.process import HostError
 from ...host.process_table import read_processes
+from ...host.start_programs import check_start_programs
 from ...pipeline.templates import format_mark
 from . import daemons
 from .cib.existing import (
@@ -61,6 +62,7 @@ def read_state(cli: Cli, layout: Layout) -> State:
     may_be_manual = not status["running"] and corosync["file"]["is_managed"] and not summary["in_run_maintenance"]
     is_in_service = status["running"] and corosync["file"]["is_managed"] and not summary["in_run_maintenance"]
     helpers = _list_stopped_helpers(units, corosync) if is_in_service else []
+    running_units = [name for name, unit in by_name.items() if systemd.get_main_pid(unit)]
     return {
         **status,
         "cib": summary,
@@ -75,6 +77,7 @@ def read_state(cli: Cli, layout: Layout) -> State:
             service: {"pid": systemd.get_main_pid(unit), "is_enabled": unit.get("UnitFileState") == "enabled"}
             for service, unit in units.items()
         },
+        "start_warnings": [warning for name in running_units for warning in check_start_programs(cli.run, name)],
         "interfaces": network.parse_interfaces(links),
         "local": local,
         "offers": list_offers(cib, active_vips, read_listeners(cli.run)) if cib is not None and active_vips else [],

@@ -294,6 +294,8 @@ class State(Status, DaemonState):  # type: ignore[misc]  # both bases declare 'r
     local: dict[str, LocalResource]
     offers: list[Offer]
     host_name: str
+    #: why a running daemon could not start again
+    start_warnings: list[str]
     #: redundancy that an operator has given up
     lost_redundancy: list[str]
     #: peer -> why this node could not fence it

@@ -18,6 +18,7 @@ from ...host.packages import detect_os_family
 from ...host.peers import list_listening_uids
 from ...host.process import Run
 from ...host.selinux import has_selinux
+from ...host.start_programs import check_start_programs
 from ...pipeline.errors import ValidationError
 from ...pipeline.types import Findings, select_keys
 from .acl import check_logins, parse_acl
@@ -185,6 +186,8 @@ def _read_instance(run: Run, local: LocalInstance, *, write_test: bool = False) 
                 errors, warnings = _compare_with_files(client, local)
             if write_test and local.written.unit_text and not local.is_enabled:
                 warnings.append(f"{local.unit} does not start at boot. See redis_cluster_enabled")
+            if write_test and local.unit:
+                warnings += check_start_programs(run, local.unit)
             if write_test and has_damaged_aof(client, local.started.config.get("dir")):
                 warnings.append(
                     "its AOF was damaged while the disk was full, so the next start would fail. No key is lost yet. "

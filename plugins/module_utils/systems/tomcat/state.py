@@ -15,6 +15,7 @@ from ...checkup.node import Node
 from ...host import network, systemd
 from ...host.files import read_text
 from ...host.process import Run
+from ...host.start_programs import check_start_programs
 from ...pipeline.templates import format_mark
 from ...pipeline.types import Findings
 from . import ajp
@@ -117,6 +118,9 @@ def _read_own_state(run: Run, query: Query) -> State:
     disabled = [
         format_unit(query.service_name, name) for name, unit in units.items() if unit.pid and not unit.is_enabled
     ]
+    for name, unit in units.items():
+        if unit.pid:
+            not_checked += check_start_programs(run, format_unit(query.service_name, name))
     expected_balancer = expected["balancer"] if expected else None
     if expected is None and layout and format_mark("mod_jk") in read_text(layout["conf_file"]):
         expected_balancer = ExpectedBalancer(layout=layout, workers={}, pages=[], has_unverified_sites=False)
@@ -143,6 +147,8 @@ def _read_own_state(run: Run, query: Query) -> State:
     if balancer:
         problems += balancer["problems"]
         not_checked += balancer["warnings"]
+        if balancer["running"]:
+            not_checked += check_start_programs(run, apache_unit)
         if balancer["running"] and not systemd.starts_at_boot(run, apache_unit):
             disabled.append(apache_unit)
     not_checked += [f"{unit} does not start at boot. Run there: systemctl enable {unit}" for unit in disabled]

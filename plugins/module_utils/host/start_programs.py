@@ -1,0 +1,46 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks the programs that start a unit. A running service no longer needs them, so a loss shows at its next start."""
+
+from __future__ import annotations
+
+import ast
+import os
+import re
+from collections.abc import Iterator
+
+from .files import read_bytes
+from .process import Run
+
+#: A command of ``systemctl show`` whose failure ends the start: its program, and its words.
+_COMMAND = re.compile(r"(?m)^Exec\w+=\{ path=(/.*?) ; argv\[\]=(.*) ; ignore_errors=no ;")
+_PYTHON_SCRIPT = re.compile(r"\S*/python[\d.]*(?: -[A-Z]+)* (/[^\s$]+\.py)(?: |$)")
+#: With one of these, the unit sees other files than we do. Source: systemd.exec(5), "Paths".
+_OTHER_VIEWS = ("RootDirectory", "RootImage", "BindPaths", "BindReadOnlyPaths")
+
+
+def check_start_programs(run: Run, unit: str) -> list[str]:
+    """Return a warning for each program or Python script of a unit's start that is missing, empty or cannot run."""
+    output = run(["systemctl", "show", unit, f"--property=ExecStartPre,ExecStart,{','.join(_OTHER_VIEWS)}"])[1]
+    if any(re.search(rf"(?m)^{name}=.", output) for name in _OTHER_VIEWS):
+        return []
+    return [
+        f"{path} is damaged or missing, so {unit} cannot start again. Install that file again"
+        for path in dict.fromkeys(_find_damaged_files(output))
+    ]
+
+
+def _find_damaged_files(output: str) -> Iterator[str]:
+    for program, words in _COMMAND.findall(output):
+        if not (os.access(program, os.X_OK) and os.path.getsize(program)):
+            yield program
+        script = _PYTHON_SCRIPT.match(words)
+        if script and not _has_python_code(script[1]):
+            yield script[1]
+
+
+def _has_python_code(path: str) -> bool:
+    try:
+        return bool(ast.parse(read_bytes(path)).body)
+    except (OSError, SyntaxError, ValueError):
+        return False

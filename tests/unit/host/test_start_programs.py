@@ -1,0 +1,67 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A service runs on when a program of its start is lost."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+from module_utils.host.start_programs import check_start_programs
+
+DAMAGES: dict[str, Callable[[Path], object]] = {
+    "removed": Path.unlink,
+    "emptied": lambda path: path.write_bytes(b""),
+    "not executable": lambda path: path.chmod(0o644),
+    "cut": lambda path: path.write_bytes(path.read_bytes()[:-3]),
+    "zeros": lambda path: path.write_bytes(bytes(100)),
+}
+
+
+def show_command(name: str, words: str, ignore_errors: str = "no") -> str:
+    """Return a line as systemd 252 prints it."""
+    return (
+        f"{name}={{ path={words.split(maxsplit=1)[0]} ; argv[]={words} ; ignore_errors={ignore_errors} ; "
+        "start_time=[n/a] ; stop_time=[n/a] ; pid=0 ; code=(null) ; status=0/0 }\n"
+    )
+
+
+def check(output: str) -> list[str]:
+    return check_start_programs(lambda *_arguments, **_options: (0, output, ""), "shop.service")
+
+
+@pytest.mark.parametrize(
+    ("name", "damage"),
+    [
+        *(("server", damage) for damage in ("removed", "emptied", "not executable")),
+        *(("guard.py", damage) for damage in ("removed", "emptied", "cut", "zeros")),
+    ],
+)
+def test_a_damaged_file_is_named(tmp_path: Path, name: str, damage: str) -> None:
+    (tmp_path / "guard.py").write_text("print('checked')\n")
+    (tmp_path / "server").write_text("#!/bin/sh\n")
+    (tmp_path / "server").chmod(0o755)
+    output = (
+        show_command("ExecStartPre", f"{sys.executable} -IS {tmp_path}/guard.py start")
+        + show_command("ExecStartPre", "/bin/sh -c true ; true")
+        + show_command("ExecStart", f"{tmp_path}/server --port 80")
+        + "RootDirectory=\nRootImage=\n"
+    )
+    assert check(output) == []
+    DAMAGES[damage](tmp_path / name)
+    (warning,) = check(output)
+    assert warning.startswith(f"{tmp_path / name} ")
+
+
+@pytest.mark.parametrize(
+    "output",
+    [
+        pytest.param(show_command("ExecStartPre", "/no/such/program", ignore_errors="yes"), id="optional"),
+        pytest.param(show_command("ExecStart", "/no/such/program") + "RootDirectory=/srv/jail\n", id="chroot"),
+        pytest.param(show_command("ExecStart", "redis-server"), id="search path"),
+    ],
+)
+def test_a_unit_that_may_start_gets_no_warning(output: str) -> None:
+    assert check(output) == []
