@@ -4,11 +4,12 @@
 
 from __future__ import annotations
 
+import re
 from fnmatch import filter as filter_names
 from pathlib import Path
 
 import pytest
-from changes import SYSTEMS, expand_stages, list_needed_stages, name_systems, read_groups, read_table
+from changes import ROOT, SYSTEMS, expand_stages, list_needed_stages, name_systems, read_groups, read_table
 from steadfast_examples import EXAMPLES
 
 
@@ -46,6 +47,13 @@ def test_shared_code_needs_the_gate_and_the_list_of_keepalived(path: str) -> Non
 @pytest.mark.parametrize("example", EXAMPLES)
 def test_a_page_whose_example_is_tested_counts_as_code(example: str) -> None:
     assert f"example-{example}" in list_needed_stages([EXAMPLES[example][0]])
+
+
+def test_a_slow_unit_test_runs_when_its_file_changes(own_files: list[Path]) -> None:
+    tests = [path for path in own_files if path.is_relative_to("tests/unit") and path.suffix == ".py"]
+    slow = [path for path in tests if re.search(r"pytest\.mark\.slow", (ROOT / path).read_text(encoding="utf-8"))]
+    assert slow
+    assert [path for path in slow if "slow-unit" not in list_needed_stages([str(path)])] == []
 
 
 @pytest.mark.parametrize("path", [".gitignore", "LICENSE", "CONTRIBUTING.md", "tests/unit/host/test_files.py"])
