@@ -87,6 +87,14 @@ def test_a_failure_blocks_until_a_pass_after_a_fix(test: str, change: str, is_fi
     assert (test not in list_open()) == is_fix
 
 
+def test_a_late_fix_repeats_no_long_list_that_had_passed_before_the_gate_began() -> None:
+    commit("LICENSE")
+    log("begun", "release 3.0.0")
+    commit(REDIS)
+    assert "example-redis_cluster" in list_open()
+    assert "long-redis_cluster" not in list_open()
+
+
 def test_a_page_is_no_fix_of_a_long_list() -> None:
     log("failed", PART)
     commit("docs/systems/redis_cluster.md")
