@@ -335,6 +335,10 @@ releases:
       bugfixes:
       - Verify and backup work for a cluster of Redis 8 with TLS that the role did
         not make.
+      - heartbeat daemon - a node that stopped right after a hand-over found no successor
+        while the node before it was silent.
+      - heartbeat daemon - with three or more nodes, a planned move could begin before
+        the last one had ended, and three nodes had the address for a moment.
       - role drill - a ``reboot`` is measured until the node is back, with its failback.
         It needs no ``settled_command`` for that.
       - role drill - if both the start of a fault and its healing failed, nothing
@@ -349,6 +353,8 @@ releases:
         that the run creates.
       - roles keepalived, redis_cluster, elasticsearch, tomcat - the plan did not
         name each package that the run asks for.
+      - the other systems - verify warns if a program that starts a running service
+        is missing, empty or not executable.
       minor_changes:
       - The first example of Elasticsearch has security on, and that of keepalived
         admits VRRP only from the members.
@@ -402,6 +408,7 @@ releases:
     fragments:
     - 2.0.0-block-lists.yml
     - 2.0.0-drills.yml
+    - 2.0.0-hand-overs.yml
     - 2.0.0-plans.yml
     - 2.0.0-security.yml
     plugins:
