@@ -30,8 +30,10 @@ ALL := $(GATE) $(ROTATION) $(CI_TEST) $(MAIN_SCENARIOS:%=core-%)
 # Stages run two at a time, in three rounds. First those that keep a processor busy, so that they delay no cluster.
 BUSY := $(CHECK) $(CONTROLLER) workflows simulation short-fuzz slow-unit slow-simulation slow-fuzz
 # Last, and alone, those whose probes see false outages on a busy machine.
-ALONE := $(foreach kind,core oldest newest,$(kind)-heartbeat $(kind)-tomcat_mod_jk) elasticsearch-% security selinux \
-	$(foreach kind,core oldest newest long other-debian example verbs estates machines matrix,$(kind)-redis_% $(kind)-elasticsearch)
+# Beside another cluster, a long list also takes nearly twice as long.
+ALONE := long-% other-debian-% \
+	$(foreach kind,core oldest newest,$(kind)-heartbeat $(kind)-tomcat_mod_jk) elasticsearch-% security selinux \
+	$(foreach kind,core oldest newest example verbs estates machines matrix,$(kind)-redis_% $(kind)-elasticsearch)
 
 # One stage, with its output in a file, its progress on the screen, and its result in the log.
 stage.%:
