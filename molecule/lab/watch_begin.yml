@@ -13,8 +13,8 @@
       steadfast.ha.drill_probe:
         run_id: "{{ watch_id }}"
         probes: "{{ drill_probes | map('combine', watch_probe_options | default({})) | list }}"
-        # Growing and shrinking a cluster on a busy machine takes longer than any drill.
-        max_seconds: 1200
+        # Only a limit for probes that nobody stops. On a busy machine, an upgrade of Elasticsearch has taken over 20 minutes.
+        max_seconds: 3600
         steady_ms: "{{ drill_baseline_ms }}"
 
     - name: Record the start time
