@@ -4,14 +4,13 @@
 
 # Changes shared settings and the members of a running cluster. The client keeps probing, and each node logs its addresses.
 
-# A node that is busy with Ansible must not be declared dead, nor lose its ping node.
+# A node that is busy with Ansible must not be declared dead.
 - name: Use a longer dead time, and enable failback
   ansible.builtin.import_playbook: steadfast.ha.heartbeat
   vars:
     scenario_has_third_address: false
     heartbeat_auto_failback: true
     heartbeat_deadtime: "5"
-    heartbeat_deadping: "5"
 
 - name: Watch the client
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
@@ -37,7 +36,6 @@
     scenario_has_third_address: false
     heartbeat_auto_failback: true
     heartbeat_deadtime: "5"
-    heartbeat_deadping: "5"
     heartbeat_vip_groups:
       - node: node1
         addresses:
@@ -54,7 +52,6 @@
     scenario_has_third_address: false
     heartbeat_auto_failback: true
     heartbeat_deadtime: "5"
-    heartbeat_deadping: "5"
     scenario_preferred_nodes: [node2, node1]
 
 - name: Add a third node
@@ -63,7 +60,6 @@
     scenario_has_third_address: false
     heartbeat_auto_failback: true
     heartbeat_deadtime: "5"
-    heartbeat_deadping: "5"
     target: heartbeat:heartbeat_spare
     heartbeat_members: "{{ groups.heartbeat + groups.heartbeat_spare }}"
 
@@ -74,7 +70,6 @@
     heartbeat_unit_extra: Environment=STEADFAST_SCENARIO=three
     heartbeat_auto_failback: true
     heartbeat_deadtime: "5"
-    heartbeat_deadping: "5"
     target: heartbeat:heartbeat_spare
     heartbeat_members: "{{ groups.heartbeat + groups.heartbeat_spare }}"
 
@@ -92,7 +87,6 @@
     heartbeat_unit_extra: Environment=STEADFAST_SCENARIO=three
     heartbeat_auto_failback: true
     heartbeat_deadtime: "5"
-    heartbeat_deadping: "5"
 
 - name: Read the key
   hosts: heartbeat
