@@ -100,6 +100,23 @@ def test_without_containers_demo_and_test_say_so_first_and_check_asks_for_nothin
     assert re.findall("sudo|prerequisites|containers", commands) == []
 
 
+def test_a_stage_passes_while_another_one_removes_the_same_old_files(project: Path, tmp_path: Path) -> None:
+    """At its end, each pytest removes the directories of earlier runs. If two do that at once, an rmdir can fail."""
+    (tmp_path / "test_race.py").write_text(
+        "import errno, os\n"
+        "def fail(*arguments, **options):\n"
+        "    raise OSError(errno.ENOTEMPTY, 'Directory not empty')\n"
+        "def test_race(tmp_path):\n"
+        "    (tmp_path.parents[1] / 'garbage-old').mkdir()\n"
+        "    os.rmdir = fail\n"
+    )
+    command = [sys.executable, "-m", "pytest", "-p", "no:cacheprovider", "-c", f"{project}/pyproject.toml", "."]
+    environment = {"PYTEST_DEBUG_TEMPROOT": str(tmp_path)}
+    result = subprocess.run(command, cwd=tmp_path, env=environment, capture_output=True, text=True, check=False)
+    assert "Directory not empty" in result.stdout + result.stderr
+    assert result.returncode == 0
+
+
 def test_ci_runs_make_test_and_nothing_else(project: Path) -> None:
     script = (project / ".ci" / "run").read_text()
     assert [line for line in script.splitlines() if line and not line.startswith("#")] == [
