@@ -351,10 +351,11 @@ releases:
         gets a password.
       - roles elasticsearch, tomcat - the plan did not name the user and the group
         that the run creates.
+      - roles keepalived, pacemaker, redis_cluster, elasticsearch and tomcat - verify
+        warns if a program that starts a running service is missing, empty or not
+        executable.
       - roles keepalived, redis_cluster, elasticsearch, tomcat - the plan did not
         name each package that the run asks for.
-      - the other systems - verify warns if a program that starts a running service
-        is missing, empty or not executable.
       minor_changes:
       - The first example of Elasticsearch has security on, and that of keepalived
         admits VRRP only from the members.

@@ -7,6 +7,7 @@ from __future__ import annotations
 import ast
 import os
 import re
+import sys
 from collections.abc import Iterator
 
 from .files import read_bytes
@@ -20,10 +21,17 @@ _OTHER_VIEWS = ("RootDirectory", "RootImage", "BindPaths", "BindReadOnlyPaths")
 
 
 def check_start_programs(run: Run, unit: str) -> list[str]:
-    """Return a warning for each program or Python script of a unit's start that is missing, empty or cannot run."""
-    output = run(["systemctl", "show", unit, f"--property=ExecStartPre,ExecStart,{','.join(_OTHER_VIEWS)}"])[1]
-    if any(re.search(rf"(?m)^{name}=.", output) for name in _OTHER_VIEWS):
-        return []
+    """Return a warning for each program or Python script of a unit's start that is missing, empty or cannot run.
+
+    If the files cannot be seen from here, one warning says why.
+    """
+    code, output, _ = run(["systemctl", "show", unit, f"--property=ExecStartPre,ExecStart,{','.join(_OTHER_VIEWS)}"])
+    not_checked = f"the programs that start {unit} were not checked"
+    if code:
+        return [f"{not_checked}, because this command failed: systemctl show {unit}"]
+    for name in _OTHER_VIEWS:
+        if re.search(rf"(?m)^{name}=.", output):
+            return [f"{not_checked}, because {name} gives the unit other files"]
     return [
         f"{path} is damaged or missing, so {unit} cannot start again. Install that file again"
         for path in dict.fromkeys(_find_damaged_files(output))
@@ -35,12 +43,15 @@ def _find_damaged_files(output: str) -> Iterator[str]:
         if not (os.access(program, os.X_OK) and os.path.getsize(program)):
             yield program
         script = _PYTHON_SCRIPT.match(words)
-        if script and not _has_python_code(script[1]):
+        if script and not _has_python_code(script[1], program):
             yield script[1]
 
 
-def _has_python_code(path: str) -> bool:
+def _has_python_code(path: str, interpreter: str) -> bool:
     try:
+        # Another version of Python has another grammar.
+        if os.path.realpath(interpreter) != os.path.realpath(sys.executable):
+            return os.path.getsize(path) > 0
         return bool(ast.parse(read_bytes(path)).body)
     except (OSError, SyntaxError, ValueError):
         return False

@@ -28,8 +28,8 @@ def show_command(name: str, words: str, ignore_errors: str = "no") -> str:
     )
 
 
-def check(output: str) -> list[str]:
-    return check_start_programs(lambda *_arguments, **_options: (0, output, ""), "shop.service")
+def check(output: str, code: int = 0) -> list[str]:
+    return check_start_programs(lambda *_arguments, **_options: (code, output, ""), "shop.service")
 
 
 @pytest.mark.parametrize(
@@ -59,9 +59,26 @@ def test_a_damaged_file_is_named(tmp_path: Path, name: str, damage: str) -> None
     "output",
     [
         pytest.param(show_command("ExecStartPre", "/no/such/program", ignore_errors="yes"), id="optional"),
-        pytest.param(show_command("ExecStart", "/no/such/program") + "RootDirectory=/srv/jail\n", id="chroot"),
         pytest.param(show_command("ExecStart", "redis-server"), id="search path"),
     ],
 )
 def test_a_unit_that_may_start_gets_no_warning(output: str) -> None:
+    assert check(output) == []
+
+
+@pytest.mark.parametrize(
+    ("setting", "code", "reason"),
+    [("RootDirectory=/srv/jail", 0, "RootDirectory"), ("BindPaths=/srv:/no", 0, "BindPaths"), ("", 1, "systemctl")],
+)
+def test_files_that_cannot_be_seen_are_not_checked(setting: str, code: int, reason: str) -> None:
+    (warning,) = check(show_command("ExecStart", "/no/such/program") + setting, code)
+    assert "not checked" in warning
+    assert reason in warning
+
+
+def test_a_script_for_another_python_only_has_to_be_there(tmp_path: Path) -> None:
+    (tmp_path / "python2").symlink_to("/bin/sh")
+    output = show_command("ExecStartPre", f"{tmp_path}/python2 {tmp_path}/old.py")
+    assert len(check(output)) == 1
+    (tmp_path / "old.py").write_text("print 'checked'\n")
     assert check(output) == []

@@ -9,7 +9,7 @@ nodes compare claims in the same way.
 * A holder yields only to a node that has the addresses up and outranks it (:func:`~.arbitration.outranks`). So a
 conflict ends with exactly one holder and without an outage.
 * A planned move is make before break. The old holder keeps the addresses until the new one has announced them.
-* A holder that can serve begins no move until the node before it has let go.
+* A holder that can serve begins no move until the node before it has let go. Only its shutdown does not wait.
 """
 
 from __future__ import annotations
