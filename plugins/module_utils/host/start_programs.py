@@ -25,7 +25,8 @@ def check_start_programs(run: Run, unit: str) -> list[str]:
 
     If the files cannot be seen from here, one warning says why.
     """
-    code, output, _ = run(["systemctl", "show", unit, f"--property=ExecStartPre,ExecStart,{','.join(_OTHER_VIEWS)}"])
+    properties = ",".join(("ExecStartPre", "ExecStart", *_OTHER_VIEWS))
+    code, output, _error = run(["systemctl", "show", unit, f"--property={properties}"])
     not_checked = f"the programs that start {unit} were not checked"
     if code:
         return [f"{not_checked}, because this command failed: systemctl show {unit}"]
