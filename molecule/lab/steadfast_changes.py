@@ -20,12 +20,14 @@ Snapshot = dict[str, dict[str, str]]
 
 #: The one list of exceptions, as "KIND NAME".
 LOGS_AND_CACHES = (
-    r"file /var/log/(apt|dpkg|journal|alternatives|nginx/|apache2/)",
+    r"file /var/log/(apt|dpkg|journal|alternatives|[bw]tmp|lastlog|faillog|nginx/|apache2/)",
     r"file /var/cache/(apt|debconf|ldconfig|steadfast-lab)|file /etc/ld.so.cache$|file .*/__pycache__",
     r"file /var/lib/nginx/(body|fastcgi|proxy|scgi|uwsgi)",
     # what apt, systemd, useradd and Ansible keep for themselves
     r"file /var/lib/(apt|dpkg|systemd|ucf)\b|file /etc/(passwd|group|g?shadow|sub[ug]id)-$",
-    r"file (/var)?/tmp/|file /(root|home/admin)/\.ansible|unit (systemd-|dbus)|mount /run/credentials/",
+    r"file (/var)?/tmp/|file /(root|home/admin)/\.ansible|mount /run/credentials/",
+    # These start when they are asked, and end by themselves.
+    r"(unit|process) systemd-(hostnamed|timedated|initctl)\.service",
 )
 #: What ``examples/in_use.yml`` brings. No plan, package or exception excuses a change of it.
 OF_OTHERS = re.compile(r"colleague|\brsync\b|/etc/rsyncd.conf|:873$")
@@ -59,6 +61,7 @@ class FirstRun(TypedDict):
     """The first run of a system's playbook, on one node."""
 
     node: str
+    nodes: Sequence[str]
     #: all that the run has printed
     output: str
     #: what the role calls its own: the ``Footprint`` that it has recorded for the uninstall
@@ -92,9 +95,16 @@ class Change:
         return self.kind == "package" and (self.old or "").split()[:2] == (self.new or "").split()[:2]
 
     @property
+    def is_restart_or_rewrite(self) -> bool:
+        """Whether only the id of a process differs, or the time at which a file was written."""
+        if self.old is None or self.new is None:
+            return False
+        return self.kind == "process" or self.old.partition(" written ")[0] == self.new.partition(" written ")[0]
+
+    @property
     def unit(self) -> str:
         """The unit that starts, stops, listens, or is enabled or disabled. Empty for other changes."""
-        if self.kind == "unit":
+        if self.kind in ("unit", "process"):
             return self.name
         if self.kind == "port":
             return self.old or self.new or ""
@@ -133,30 +143,41 @@ def find_unplanned(run: FirstRun) -> list[Change]:
     plan = read_plan(run["output"], run["node"])
     changes = list_changes(_add_what_packages_bring(run), run["after"])
     allowed = {
-        change for change in changes if not change.is_of_others and (_is_planned(change, plan) or _is_own(change, run))
+        change
+        for change in changes
+        if not change.is_of_others and (_is_planned(change, plan, run["nodes"]) or _is_own(change, run))
     }
     parents = {parent for change in allowed if change.kind == "file" for parent in _list_parents(change.name)}
     new_parents = {change for change in changes if change.old is None and change.name in parents}
-    return [change for change in changes if change not in allowed and change not in new_parents]
+    unplanned = [change for change in changes if change not in allowed and change not in new_parents]
+    return unplanned + _list_new_dependencies(run["before"], run["after"])
 
 
 def find_leftovers(before: Snapshot, after: Snapshot, stopped_units: Collection[str] = ()) -> list[Change]:
     """Return what an uninstall has not undone. ``stopped_units`` are those that it says stay off. Raises ValueError."""
-    leftovers = []
+    leftovers = _list_new_dependencies(before, after)
     for change in list_changes(before, after):
         if change.kind == "process" and change.new and before["boot"] != after["boot"]:
             # A drill or a verb has rebooted the machine.
             continue
-        if change.is_of_others or not (change.is_upgrade or change.unit in stopped_units):
+        # Upgrades rewrite files, and drills restart services.
+        is_usual = change.is_upgrade or change.is_restart_or_rewrite or change.unit in stopped_units
+        if change.is_of_others or not is_usual:
             leftovers.append(change)
     return leftovers
+
+
+def _list_new_dependencies(before: Snapshot, after: Snapshot) -> list[Change]:
+    """Return the packages that somebody had asked for, and that ``apt autoremove`` may now remove."""
+    names = (before["package"].keys() - before["dependency"].keys()) & after["dependency"].keys()
+    return [Change("package", name, "manual", "auto") for name in sorted(names)]
 
 
 def _add_what_packages_bring(run: FirstRun) -> Snapshot:
     """Return the machine as it would be if only dpkg had run, but without the packages that the plan has to name."""
     machine = {kind: dict(values) for kind, values in run["before"].items()}
     for start, end in zip(run["around_dpkg"][::2], run["around_dpkg"][1::2]):
-        installs = bool(end["package"].keys() - start["package"].keys())
+        installs = bool(end["package"].keys() - start["package"].keys() - run["after"]["dependency"].keys())
         for change in list_changes(start, end) if installs else ():
             is_dependency = change.old is None and change.name in run["after"]["dependency"]
             if change.kind == "package" and not (is_dependency or change.is_upgrade):
@@ -170,14 +191,18 @@ def _add_what_packages_bring(run: FirstRun) -> Snapshot:
     return machine
 
 
-def _is_planned(change: Change, plan: str) -> bool:
+def _is_planned(change: Change, plan: str, nodes: Sequence[str]) -> bool:
     words = re.split(r"[\s,;:()]+", plan)
     if change.unit:
         return change.unit in [_add_suffix(word.removeprefix("/etc/systemd/system/")) for word in words]
     if change.kind == "hosts line":
-        return change.old is None and "/etc/hosts" in words
+        names = set(change.name.split()[1:])
+        is_of_members = change.name.startswith("#") or bool(names and names <= set(nodes))
+        return change.old is None and is_of_members and "/etc/hosts" in words
     if change.kind == "firewall":
-        return change.name == "table inet steadfast" and bool(re.search("firewall openings|close the ports", plan))
+        has_only_openings = not re.search(r'\b(drop|reject)\b(?! comment "steadfast: )', change.new or "")
+        is_own_table = change.name == "table inet steadfast" and has_only_openings
+        return is_own_table and bool(re.search("firewall openings|close the ports", plan))
     if change.kind == "package":
         lists = re.findall(r"(?:install|packages:) ((?:\S+, )*[^\s;]+)", plan)
         return change.old is None and change.name in ", ".join(lists).split(", ")
@@ -195,6 +220,9 @@ def _is_own(change: Change, run: FirstRun) -> bool:
     if change.name in run["before"][change.kind]:
         # What the machine had is not the role's, whatever it declares.
         return False
+    if change.is_restart_or_rewrite:
+        # A package has brought it.
+        return True
     if change.kind == "address":
         return change.name.split("/")[0] in footprint["addresses"]
     units = [_add_suffix(unit) for key in ("units", "last_units", "package_units") for unit in footprint[key]]

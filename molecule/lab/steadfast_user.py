@@ -71,6 +71,7 @@ class UserExample(Example):
             record = json.loads(self.shell(node, "cat /var/lib/steadfast-uninstall/record.json"))
             runs[node] = FirstRun(
                 node=node,
+                nodes=self.nodes,
                 output=output,
                 footprint=record["systems"][self.system]["footprint"],
                 before=before[node],

@@ -4,16 +4,16 @@
 
 from __future__ import annotations
 
+import contextlib
 import glob
 import hashlib
 import json
-import os
 import re
 import subprocess
 from pathlib import Path
 
-#: Files are compared by type, mode, owner and target. Those in the first list also by their content.
-TREES_WITH_CONTENT = ("/etc", "/home", "/root", "/srv", "/srv/colleague", "/tmp", "/usr/local")
+#: Files are compared by type, mode, owner and target. Also by their content, or else by when they were written.
+TREES_WITH_CONTENT = ("/etc", "/home", "/root", "/srv", "/srv/colleague", "/tmp", "/usr/local", "/var/www")
 OTHER_TREES = ("/opt", "/usr", "/var")
 #: These are compared line by line.
 ACCOUNT_FILES = ("passwd", "shadow", "group", "gshadow", "subuid", "subgid")
@@ -25,20 +25,22 @@ def run(*command: str) -> list[str]:
 
 
 def read_files() -> dict[str, str]:
-    """Return path -> type, mode, owner, group, and the target or checksum."""
+    """Return path -> type, mode, owner, group, and the target, the checksum or the time of the last write."""
     by_line = {f"/etc/{name}" for name in ACCOUNT_FILES}
     with_content = tuple(f"{tree}/" for tree in TREES_WITH_CONTENT)
     # A running service may remove a directory while find is in it, which ends with the code 1.
-    command = ["find", *TREES_WITH_CONTENT, *OTHER_TREES, "-xdev", "-printf", r"%p\t%y %m %u %g %l\n"]
+    command = ["find", *TREES_WITH_CONTENT, *OTHER_TREES, "-xdev", "-printf", r"%p\t%T@\t%y %m %u %g %l\n"]
     output = subprocess.run(command, capture_output=True, text=True, errors="replace", check=False).stdout
     files = {}
     for line in output.splitlines():
-        path, value = line.split("\t")
+        path, written, value = line.split("\t")
         if value.startswith("f") and path.startswith(with_content) and path not in by_line:
             try:
                 value += hashlib.sha256(Path(path).read_bytes()).hexdigest()[:16]
             except FileNotFoundError:
                 continue
+        elif value.startswith("f") and path not in by_line:
+            value += f"written {written}"
         files[path] = value.strip()
     return files
 
@@ -72,10 +74,13 @@ def read_dependencies() -> dict[str, str]:
 
 
 def read_units() -> dict[str, str]:
-    """Return each unit that runs, waits or has failed -> that state. What starts at boot shows in the links in /etc."""
+    """Return each unit that runs, waits or has failed -> that state, and whether it is masked.
+
+    What starts at boot shows in the links in /etc.
+    """
     options = ("--type=service,path,socket,timer", "--state=running,waiting,listening,failed")
     rows = [line.split() for line in run("systemctl", "list-units", "--plain", "--no-legend", "--full", *options)]
-    return {row[0]: row[2] for row in rows}
+    return {row[0]: f"{row[1]} {row[2]}" for row in rows}
 
 
 def find_unit(pid: str) -> str:
@@ -97,9 +102,9 @@ def read_ports() -> dict[str, str]:
 
 
 def read_mounts() -> dict[str, str]:
-    """Return mount point -> its type, and options such as ro."""
+    """Return mount point -> its type, options such as ro, and its size."""
     return dict(
-        line.split(" ", 1) for line in run("findmnt", "--raw", "--noheadings", "-o", "TARGET,FSTYPE,VFS-OPTIONS")
+        line.split(" ", 1) for line in run("findmnt", "--raw", "--noheadings", "-o", "TARGET,FSTYPE,VFS-OPTIONS,SIZE")
     )
 
 
@@ -124,10 +129,15 @@ def read_kernel_settings() -> dict[str, str]:
 
 
 def read_processes() -> dict[str, str]:
-    """Return the units of the other account and of the other service -> the id of their process."""
-    units = ("colleague.service", "rsync.service")
-    pids = {unit: run("systemctl", "show", "--value", "--property=MainPID", unit)[0] for unit in units}
-    return {unit: pid for unit, pid in pids.items() if os.path.exists(f"/proc/{pid}")}
+    """Return each running service -> the id of its main process. One that a signal has stopped does not run."""
+    output = "\n".join(run("systemctl", "show", "--state=running", "--property=Id,MainPID", "*.service"))
+    processes = {}
+    for block in output.split("\n\n"):
+        unit = dict(line.split("=", 1) for line in block.splitlines())
+        with contextlib.suppress(FileNotFoundError, ProcessLookupError):
+            if "(stopped)" not in Path("/proc", unit["MainPID"], "status").read_text(encoding="utf-8"):
+                processes[unit["Id"]] = unit["MainPID"]
+    return processes
 
 
 def main() -> None:

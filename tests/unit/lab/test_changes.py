@@ -35,7 +35,7 @@ PLANNED: list[Edit] = [
     ("account", "ha in passwd", "x"),
     ("file", "/etc/default/ha", "f"),
     ("hosts line", "192.0.2.11 web1", "1"),
-    ("firewall", "table inet steadfast", "rules"),
+    ("firewall", "table inet steadfast", 'udp dport 694 drop comment "steadfast: ha from others"'),
     ("file", NGINX_AT_BOOT, None),
     ("kernel setting", "/proc/sys/net/ipv6/ip_nonlocal_bind", "1"),
 ]
@@ -49,7 +49,13 @@ OWN: list[Edit] = [
 ]
 PLANTED: list[Edit] = [
     *((kind, name, value) for kind, name in LANDMARKS.items() for value in ("other", None)),
-    *((kind, "new", "other") for kind in LANDMARKS if kind != "hosts line"),
+    *((kind, "new", "other") for kind in LANDMARKS),
+    ("hosts line", "203.0.113.99 printer", "1"),
+    ("hosts line", "192.0.2.11 web1 printer", "1"),
+    ("firewall", "table inet steadfast", "tcp dport 5432 drop"),
+    ("unit", "systemd-journald.service", None),
+    ("unit", "systemd-helper.service", "active"),
+    ("dependency", "libc6", ""),
     ("file", "/etc/ha/undeclared", "f"),
     # A footprint does not make the role's own what was there.
     ("file", "/etc/fstab", "other"),
@@ -68,6 +74,9 @@ def make_snapshot(*edits: Edit) -> Snapshot:
     snapshot["file"].update(
         dict.fromkeys(("/etc", "/etc/ssh", "/etc/fstab", "/tmp/colleague-draft", NGINX_AT_BOOT), "1")
     )
+    snapshot["file"]["/usr/bin/tar"] = "f written 1"
+    snapshot["unit"]["systemd-journald.service"] = "active"
+    snapshot["process"]["ssh.service"] = "1"
     for kind, name, value in edits:
         if value is None:
             del snapshot[kind][name]
@@ -79,6 +88,7 @@ def make_snapshot(*edits: Edit) -> Snapshot:
 def list_unplanned(*edits: Edit, steps: Sequence[Step] = STEPS, around_dpkg: Sequence[Snapshot] = ()) -> list[str]:
     run = FirstRun(
         node="web1",
+        nodes=["web1", "web2"],
         output=f"TASK [Plan]\n{format_steps(steps)}\nok: [web1]\n\nTASK [install new, user new]\n",
         footprint=dataclasses.asdict(FOOTPRINT),
         before=make_snapshot(),
@@ -124,6 +134,17 @@ def test_what_a_planned_package_may_bring(edit: Edit, is_accepted: bool) -> None
 def test_an_upgrade_that_no_new_package_needs_is_found() -> None:
     upgrade = ("package", "libc6", "install installed 2")
     assert list_unplanned(upgrade, around_dpkg=[make_snapshot(), make_snapshot(upgrade)]) == ["libc6"]
+
+
+def test_a_dependency_that_no_new_package_needs_is_found() -> None:
+    library = ("package", "libha", INSTALLED)
+    assert list_unplanned(library, around_dpkg=[make_snapshot(), make_snapshot(library)]) == ["libha"]
+
+
+@pytest.mark.parametrize("edit", [("file", "/usr/bin/tar", "f written 2"), ("process", "ssh.service", "2")], ids=str)
+def test_a_first_run_may_not_rewrite_or_restart_what_upgrades_and_drills_may(edit: Edit) -> None:
+    assert list_unplanned(edit) == [edit[1]]
+    assert find_leftovers(make_snapshot(), make_snapshot(edit)) == []
 
 
 def test_a_package_hides_no_change_before_or_after_it() -> None:
