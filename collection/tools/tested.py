@@ -5,11 +5,13 @@
 from __future__ import annotations
 
 import dataclasses
+import re
 from collections.abc import Sequence
 from pathlib import Path
 
 import jinja2
 import yaml
+from changes import name_systems
 from results import Result, read_results
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -24,6 +26,14 @@ COLUMNS = {
     "verbs": ("verbs",),
     "fault matrix": ("matrix",),
     "adoption": ("estates",),
+}
+#: how the name of a single test begins -> its column. The first that fits counts.
+PART_COLUMNS = {
+    "tests/examples/test_verbs": "verbs",
+    "tests/examples/": "first example",
+    "molecule/": "long list",
+    "tests/matrix/": "fault matrix",
+    "tests/estates/": "adoption",
 }
 SYSTEMS = {
     "heartbeat": "heartbeat",
@@ -93,16 +103,30 @@ def _list_last_results(results: Sequence[Result]) -> list[Result]:
     return sorted(last.values(), key=lambda result: result.time)
 
 
+def _find_cells_with_failed_parts(results: Sequence[Result]) -> set[tuple[str, str]]:
+    """Return the system and the column of each single test whose last run has failed."""
+    verdicts = {result.test: result.verdict for result in results if result.verdict != "explained"}
+    cells: set[tuple[str, str]] = set()
+    for test, verdict in verdicts.items():
+        columns = [column for prefix, column in PART_COLUMNS.items() if test.startswith(prefix)]
+        if verdict == "failed" and columns:
+            file_and_parameters = name_systems(re.sub(r"::\w+", "", test))
+            systems = [system for system in SYSTEMS if system.removesuffix("_cluster") in file_and_parameters]
+            cells.update((system, columns[0]) for system in systems)
+    return cells
+
+
 def format_overview(results: Sequence[Result]) -> str:
     """Return a table with the version of the collection on which each kind of test has passed last, for each system."""
     last_results = _list_last_results(results)
+    failed_cells = _find_cells_with_failed_parts(results)
     rows = []
     for system, title in SYSTEMS.items():
         row = [title]
-        for kinds in COLUMNS.values():
+        for column, kinds in COLUMNS.items():
             stages = {f"{kind}-{system}" for kind in kinds}
             own = [result for result in last_results if result.test.split()[0].removesuffix("_mod_jk") in stages]
-            if any(result.verdict == "failed" for result in own):
+            if (system, column) in failed_cells or any(result.verdict == "failed" for result in own):
                 row.append("**failed**")
             else:
                 row.append(own[-1].details["collection"] if own else "never")

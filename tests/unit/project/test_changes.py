@@ -28,8 +28,8 @@ def test_a_change_in_one_system_needs_no_other_system(own_files: list[Path], sys
     paths = [str(path) for path in own_files]
     own = [path for path in paths if [name for name in SYSTEMS if f"/{name}" in name_systems(path)] == [system]]
     product = [path for path in own if path.startswith(("roles/", "plugins/", "playbooks/", "docs/", "molecule/"))]
-    # It converts the files of heartbeat for Pacemaker.
-    product = [path for path in product if "/daemon/migrate/" not in path]
+    # These belong to both heartbeat and Pacemaker.
+    product = [path for path in product if not re.search("/daemon/migrate/|heartbeat_to_pacemaker", path)]
     assert len(product) > 50
     others = set(SYSTEMS) - {system}
     for path in product:
@@ -47,6 +47,18 @@ def test_shared_code_needs_the_gate_and_the_list_of_keepalived(path: str) -> Non
 @pytest.mark.parametrize("example", EXAMPLES)
 def test_a_page_whose_example_is_tested_counts_as_code(example: str) -> None:
     assert f"example-{example}" in list_needed_stages([EXAMPLES[example][0]])
+
+
+def test_a_playbook_that_only_scenarios_of_other_systems_run_needs_one_of_them(own_files: list[Path]) -> None:
+    scenarios: dict[str, set[str]] = {}
+    for path in own_files:
+        if path.parts[0] == "molecule" and path.suffix == ".yml" and path.parts[1].startswith(SYSTEMS):
+            for name in re.findall(r"playbook: (?:steadfast\.ha\.)?(\w+)", (ROOT / path).read_text(encoding="utf-8")):
+                scenarios.setdefault(f"playbooks/{name}.yml", set()).add(path.parts[1])
+    playbooks = [path for path in scenarios if (ROOT / path).exists() and Path(path).name.startswith(SYSTEMS)]
+    assert len(playbooks) > 15
+    for playbook in playbooks:
+        assert scenarios[playbook] & {stage.partition("-")[2] for stage in list_needed_stages([playbook])}, playbook
 
 
 def test_a_slow_unit_test_runs_when_its_file_changes(own_files: list[Path]) -> None:

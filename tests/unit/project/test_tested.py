@@ -7,6 +7,7 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
+import pytest
 import tested
 import yaml
 from results import Result, read_results
@@ -80,3 +81,21 @@ def test_a_page_that_names_another_distribution_links_to_what_was_tested(project
 def test_the_oldest_ansible_of_the_tests_is_the_one_that_is_required(project: Path) -> None:
     required = yaml.safe_load((project / "meta/runtime.yml").read_text())["requires_ansible"]
     assert required == f">={tested.list_ansible_lines()[0]}.0"
+
+
+@pytest.mark.parametrize(
+    ("part", "column"),
+    [
+        ("tests/examples/test_first_run.py::test_it[tomcat]", 1),
+        ("molecule/tomcat_single_host/test_long_list.py::test_beside_keepalived", 3),
+        ("tests/examples/test_verbs_maintain.py::test_beside_keepalived[tomcat]", 4),
+        ("tests/matrix/test_cells.py::test_it[tomcat/power/idle]", 5),
+        ("tests/estates/test_tomcat.py::test_it", 6),
+    ],
+)
+@pytest.mark.parametrize("later", ["explained", "passed", "removed"])
+def test_the_overview_shows_a_failed_part_until_it_has_passed_or_is_gone(part: str, column: int, later: str) -> None:
+    overview = tested.format_overview([Result("c", part, "failed", 1, "1"), Result("c", part, later, 1, "2")])
+    rows = [line.strip("| ").split(" | ") for line in overview.splitlines()]
+    failed = [(row[0], number) for row in rows for number, cell in enumerate(row) if cell == "**failed**"]
+    assert failed == ([("Tomcat with mod_jk", column)] if later == "explained" else [])
