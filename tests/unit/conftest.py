@@ -9,6 +9,7 @@ import random
 import secrets
 import subprocess
 import sys
+import uuid
 from pathlib import Path
 
 import pytest
@@ -17,6 +18,7 @@ import pytest
 sys.path.insert(0, str(Path(__file__).resolve().parent))
 
 from c_recording import Recording, read_recording
+from module_utils.uninstall import record
 
 
 def pytest_runtest_setup(item: pytest.Item) -> None:
@@ -29,6 +31,12 @@ def pytest_runtest_setup(item: pytest.Item) -> None:
 def repeatable_secrets(monkeypatch: pytest.MonkeyPatch) -> None:
     """Generated keys and passwords are the same in each run: a random one can contain a word that a test looks for."""
     monkeypatch.setattr(secrets, "token_bytes", random.Random(0).randbytes)
+
+
+@pytest.fixture(autouse=True)
+def separate_record(monkeypatch: pytest.MonkeyPatch, tmp_path_factory: pytest.TempPathFactory) -> None:
+    """No test reads or writes the record for the uninstall that this machine may have."""
+    monkeypatch.setattr(record, "RECORD_DIR", f"{tmp_path_factory.getbasetemp()}/record-{uuid.uuid4()}")
 
 
 @pytest.fixture(scope="session")

@@ -122,6 +122,8 @@ class CollectionCopy:
         # Without root, the directories of the test would be refused.
         recorder = self.root / "plugins/modules/cluster_record.py"
         recorder.write_text(recorder.read_text().replace("fail_json(msg=NEEDS_ROOT)", "exit_json(errors=[])"))
+        record = self.root / "plugins/module_utils/uninstall/record.py"
+        record.write_text(f"{record.read_text()}RECORD_DIR = '{directory}/record'\n")
         node_files = self.root / "plugins/modules/node_files.py"
         owners = iter((os.getuid(), os.getgid()))
         node_files.write_text(re.sub('"root"', lambda _match: f'"{next(owners)}"', node_files.read_text()))

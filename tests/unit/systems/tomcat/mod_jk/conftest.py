@@ -164,6 +164,8 @@ def local_apache(monkeypatch: pytest.MonkeyPatch) -> Iterator[LocalApache]:
     if not os.path.exists(f"{MODULES}/mod_jk.so"):
         assert not os.environ.get("CI"), "mod_jk is missing"
         pytest.skip("mod_jk is missing: `make setup` installs it")
+    if os.geteuid() != 0:
+        pytest.skip("needs root, who owns Apache's files")
     with contextlib.ExitStack() as stack:
         place = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         place.chmod(0o755)
