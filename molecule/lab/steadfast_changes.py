@@ -52,6 +52,7 @@ _SHARED_PATHS = (
     "/usr/local/lib/steadfast",
     "/var/lib/steadfast-uninstall",
 )
+_RULE_OF_NO_OPENING = re.compile(r'\b(drop|reject|(?<!policy )(?<!"lo" )accept)\b(?! comment "steadfast: )')
 _BOOT_LINK = re.compile(r"/etc/(?:systemd/system/[^/]+\.(?:wants|requires)/|rc.\.d/[SK]\d\d)([^/]+)")
 #: name and value of the link for a unit's Alias=, which comes and goes with those
 _ALIAS = re.compile(r"/etc/systemd/system/[^/]+ l .*/lib/systemd/system/([^/]+)")
@@ -200,8 +201,7 @@ def _is_planned(change: Change, plan: str, nodes: Sequence[str]) -> bool:
         is_of_members = change.name.startswith("#") or bool(names and names <= set(nodes))
         return change.old is None and is_of_members and "/etc/hosts" in words
     if change.kind == "firewall":
-        has_only_openings = not re.search(r'\b(drop|reject)\b(?! comment "steadfast: )', change.new or "")
-        is_own_table = change.name == "table inet steadfast" and has_only_openings
+        is_own_table = change.name == "table inet steadfast" and not _RULE_OF_NO_OPENING.search(change.new or "")
         return is_own_table and bool(re.search("firewall openings|close the ports", plan))
     if change.kind == "package":
         lists = re.findall(r"(?:install|packages:) ((?:\S+, )*[^\s;]+)", plan)

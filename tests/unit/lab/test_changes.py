@@ -53,6 +53,7 @@ PLANTED: list[Edit] = [
     ("hosts line", "203.0.113.99 printer", "1"),
     ("hosts line", "192.0.2.11 web1 printer", "1"),
     ("firewall", "table inet steadfast", "tcp dport 5432 drop"),
+    ("firewall", "table inet steadfast", "tcp dport 5432 accept"),
     ("unit", "systemd-journald.service", None),
     ("unit", "systemd-helper.service", "active"),
     ("dependency", "libc6", ""),
