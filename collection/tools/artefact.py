@@ -105,7 +105,8 @@ def set_version(artefact: Path, version: str) -> Path:
                 manifest = json.load(content)
                 manifest["collection_info"]["version"] = version
                 text = json.dumps(manifest, indent=1).encode()
-                member.size, content = len(text), io.BytesIO(text)
+                member.size = len(text)
+                content = io.BytesIO(text)
             new.addfile(member, content)
     artefact.unlink()
     return path

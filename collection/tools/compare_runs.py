@@ -72,7 +72,8 @@ def check_out(revision: str) -> Path:
 
 def measure_run(tree: Path, system: str) -> tuple[float, bool]:
     """Run the playbook of a system. Return the processor time in seconds, and whether it has changed a node."""
-    scenario, lab = SCENARIOS[system], tree / "molecule" / "lab"
+    scenario = SCENARIOS[system]
+    lab = tree / "molecule" / "lab"
     inventories = [tree / "build" / "lab" / scenario / "inventory.yml", lab / "inventory"]
     inventories.append(tree / "molecule" / scenario / "inventory")
     before = resource.getrusage(resource.RUSAGE_CHILDREN)
@@ -117,14 +118,16 @@ def main() -> int:
     arguments = parser.parse_args()
     if unknown := set(arguments.systems) - set(SCENARIOS):
         parser.error(f"unknown system {', '.join(unknown)}: choose from {', '.join(SCENARIOS)}")
-    trees, ratios = [check_out(arguments.revision), ROOT], []
+    trees = [check_out(arguments.revision), ROOT]
+    ratios = []
     print(f"{'system':15}{arguments.revision:>12}{'working tree':>14}{'ratio':>7}", flush=True)
     for system in arguments.systems or SCENARIOS:
         try:
             before, now = compare_system(trees, system, arguments.runs)
         finally:
-            for tree in [] if arguments.keep else trees:
-                run_command(tree, BIN / "molecule", "destroy", "--scenario-name", SCENARIOS[system])
+            if not arguments.keep:
+                for tree in trees:
+                    run_command(tree, BIN / "molecule", "destroy", "--scenario-name", SCENARIOS[system])
         ratios.append(now / before)
         print(f"{system:15}{before:10.1f} s{now:12.1f} s{now / before:7.2f}", flush=True)
     return int(max(ratios) > LIMIT)

@@ -26,7 +26,8 @@ def replace_between(text: str, begin: str, end: str, content: str, name: Path) -
     """
     if text.count(begin) != 1 or text.count(end) != 1 or text.index(begin) > text.index(end):
         raise ValueError(f"{name}: needs these two lines, once each:\n{begin}\n{end}")
-    head, tail = text.split(begin, maxsplit=1)[0], text.split(end)[1]
+    head = text.split(begin, maxsplit=1)[0]
+    tail = text.split(end)[1]
     return f"{head}{begin}\n{content}{end}{tail}"
 
 
@@ -35,7 +36,9 @@ def parse_fault_marks(source: str) -> Iterator[tuple[str, str, str]]:
 
     Raises ValueError for a mark that is not two texts.
     """
-    for test in (item for item in ast.parse(source).body if isinstance(item, ast.FunctionDef)):
+    for test in ast.parse(source).body:
+        if not isinstance(test, ast.FunctionDef):
+            continue
         for mark in test.decorator_list:
             if isinstance(mark, ast.Call) and ast.unparse(mark.func) == "pytest.mark.fault":
                 texts = [item.value for item in mark.args if isinstance(item, ast.Constant)]

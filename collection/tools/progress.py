@@ -128,7 +128,8 @@ class OutputParser:
             elif line:
                 self._record_plain_line(line)
             return
-        previous, self._outcome = self._outcome, None
+        previous = self._outcome
+        self._outcome = None
         if RESULT.match(line):
             yield line
         if header := HEADER.match(line):

@@ -57,7 +57,8 @@ def is_typed_dict(shape: object) -> bool:
 
 def describe_type(hint: Any) -> str:
     """Return a type in the words of argument specs."""
-    origin, arguments = typing.get_origin(hint), typing.get_args(hint)
+    origin = typing.get_origin(hint)
+    arguments = typing.get_args(hint)
     if origin is typing.Literal:
         return " or ".join(f"`{value}`" for value in arguments)
     if origin is list:
@@ -77,7 +78,8 @@ def list_rows(shape: type, prefix: str) -> Iterator[str]:
             raise ValueError(f"{shape.__module__}.{shape.__name__}: write a '#:' comment above the key {key}")
         meaning = comments[key].replace("``", "`").replace("|", "\\|")
         yield f"| `{prefix}{key}` | {describe_type(hint)} | {meaning} |"
-        path, nested = f"{prefix}{key}", hint
+        path = f"{prefix}{key}"
+        nested = hint
         while (origin := typing.get_origin(nested)) in (list, dict, typing.Union):
             path += {list: "[]", dict: "[NAME]"}.get(origin, "")
             nested = typing.get_args(nested)[1 if origin is dict else 0]

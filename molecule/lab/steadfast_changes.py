@@ -179,16 +179,17 @@ def _add_what_packages_bring(run: FirstRun) -> Snapshot:
     machine = {kind: dict(values) for kind, values in run["before"].items()}
     for start, end in zip(run["around_dpkg"][::2], run["around_dpkg"][1::2]):
         installs = bool(end["package"].keys() - start["package"].keys() - run["after"]["dependency"].keys())
-        for change in list_changes(start, end) if installs else ():
-            is_dependency = change.old is None and change.name in run["after"]["dependency"]
-            if change.kind == "package" and not (is_dependency or change.is_upgrade):
-                continue
-            if change.is_of_others or machine[change.kind].get(change.name) != change.old:
-                continue
-            if change.new is None:
-                del machine[change.kind][change.name]
-            else:
-                machine[change.kind][change.name] = change.new
+        if installs:
+            for change in list_changes(start, end):
+                is_dependency = change.old is None and change.name in run["after"]["dependency"]
+                if change.kind == "package" and not (is_dependency or change.is_upgrade):
+                    continue
+                if change.is_of_others or machine[change.kind].get(change.name) != change.old:
+                    continue
+                if change.new is None:
+                    del machine[change.kind][change.name]
+                else:
+                    machine[change.kind][change.name] = change.new
     return machine
 
 

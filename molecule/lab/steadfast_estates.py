@@ -44,7 +44,8 @@ class Estate(Example):
     def run_script(self, name: str) -> None:
         """Run ``build.sh`` or ``plant.sh``. Raises RuntimeError."""
         lab = yaml.safe_load(self._lab_inventory.read_text(encoding="utf-8"))["all"]
-        service, program = lab["vars"]["lab_networks"]["service"], self.directory / "exec"
+        service = lab["vars"]["lab_networks"]["service"]
+        program = self.directory / "exec"
         program.write_text(f'#!/bin/sh\nnode=$1; shift\nexec {HERE}/lab exec --lab {self.lab_name} "$node" -- "$@"\n')
         program.chmod(0o755)
         variables = {"LAB_EXEC": str(program), "ESTATE_DIR": str(self.directory), "ROUTER": service["router"]}

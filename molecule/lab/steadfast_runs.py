@@ -86,9 +86,10 @@ class Runs:
         """
         plays = self.side_effects()
         positions = [position for position, play in enumerate(plays) if play.name == mark]
-        for play in plays[positions[0] :] if positions else ():
-            if play.name == name:
-                return play
+        if positions:
+            for play in plays[positions[0] :]:
+                if play.name == name:
+                    return play
         raise LookupError(f"no play {name!r} behind {mark!r}")
 
 
@@ -125,7 +126,8 @@ def _count_changes(plays: tuple[Play, ...]) -> Counter[Change]:
 
 def differences(predicted: tuple[Play, ...], actual: tuple[Play, ...]) -> list[str]:
     """Return a message for each task and host where check mode and the real run differ."""
-    before, after = _count_changes(predicted), _count_changes(actual)
+    before = _count_changes(predicted)
+    after = _count_changes(actual)
     messages = []
     for host, task in sorted(before.keys() | after.keys()):
         times = before[host, task], after[host, task]

@@ -22,7 +22,8 @@ _ExampleT = TypeVar("_ExampleT", bound=Example)
 @contextmanager
 def open_example(example: _ExampleT) -> Iterator[_ExampleT]:
     """Build the cluster, and remove it afterwards. With ``STEADFAST_KEEP=1`` it stays, and the next run uses it."""
-    keeps, marker = bool(os.environ.get("STEADFAST_KEEP")), example.directory / "is-built"
+    keeps = bool(os.environ.get("STEADFAST_KEEP"))
+    marker = example.directory / "is-built"
     try:
         if keeps and marker.exists():
             shutil.rmtree(example.collection)

@@ -121,7 +121,8 @@ class ActionModule(ActionBase):
         return {"survey": json.dumps(result["survey"]), "_ansible_no_log": True}
 
     def _collect_estate(self) -> Estate:
-        surveys, silent_hosts = {}, {}
+        surveys = {}
+        silent_hosts = {}
         for host in json.loads(json.dumps(to_builtin(self._variables["ansible_play_hosts_all"]))):
             variables = self._variables["hostvars"].raw_get(host)
             results = [variables.get(name, {}) for name in ("__checkup_second_reading", "__checkup_reading")]
@@ -139,7 +140,8 @@ class ActionModule(ActionBase):
 
     def _write_report(self) -> TaskResult:
         settings = self._settings
-        report, directory = build_report(self._collect_estate(), settings["accepted"]), Path(settings["report_dir"])
+        report = build_report(self._collect_estate(), settings["accepted"])
+        directory = Path(settings["report_dir"])
         content = json.dumps(dataclasses.asdict(report), indent=1)
         directory.mkdir(parents=True, exist_ok=True)
         (directory / "report.json").write_text(f"{content}\n", encoding="utf-8")
@@ -150,7 +152,9 @@ class ActionModule(ActionBase):
         return {"result": json.loads(content), "error": error if fails else ""}
 
     def _adopt_clusters(self) -> TaskResult:
-        estate, errors, notes = self._collect_estate(), [], {}
+        estate = self._collect_estate()
+        errors = []
+        notes = {}
         for cluster in estate.find_clusters():
             directory = Path(self._settings["adopt_dir"], cluster.name)
             try:

@@ -23,7 +23,8 @@ from ..plugin_utils.step import StepAction
 from ..plugin_utils.variables import Option
 
 #: Nodes are read one after the other, and an address may just be moving. So a disagreement is checked again.
-TRIES, PAUSE_S = 6, 0.5
+TRIES = 6
+PAUSE_S = 0.5
 
 
 class Verdict(TypedDict, total=False):
@@ -48,7 +49,8 @@ class ActionModule(StepAction):
         try:
             if self.arguments["state"] is None:
                 cluster = collect_cluster(self, "__cluster_state")
-                states, findings = cluster.states, check_answers(self, cluster.states, "__cluster_answers")
+                states = cluster.states
+                findings = check_answers(self, cluster.states, "__cluster_answers")
                 absent = [f"{host} is absent, and was not checked" for host in cluster.members if host not in states]
                 standby = check_standbys(self, states, "__cluster_answers")
                 findings = Findings(
@@ -57,7 +59,8 @@ class ActionModule(StepAction):
                     findings.unverified,
                 )
             else:
-                states, findings = {self.host: self.arguments["state"]}, Findings()
+                states = {self.host: self.arguments["state"]}
+                findings = Findings()
         except ValidationError as error:
             return {
                 "verdict": "unhealthy",
@@ -67,7 +70,8 @@ class ActionModule(StepAction):
 
     def _check_declared(self, cluster: AnyCluster) -> list[str]:
         """Return what is declared, but not in use. Only for verify, because a run has just applied the variables."""
-        list_missing, advice = self.system.list_missing, f"Run steadfast.ha.{self.system.name}"
+        list_missing = self.system.list_missing
+        advice = f"Run steadfast.ha.{self.system.name}"
         if not (list_missing and self.arguments["strict"]):
             return []
         running = {host: state for host, state in cluster.states.items() if state["running"]}

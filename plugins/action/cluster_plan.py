@@ -58,7 +58,8 @@ class ActionModule(StepAction):
 
     def run_step(self) -> Result:
         self._secrets: list[str] = []
-        is_dry_run, tags = prerequisites.is_dry_run(self.task_vars), self.selected_tags
+        is_dry_run = prerequisites.is_dry_run(self.task_vars)
+        tags = self.selected_tags
         # With the tag config, the plan ends with the health check anyway.
         result = {**_NOTHING_TO_DO, "verify": "verify" in tags and "config" not in tags and not is_dry_run}
         if not self.may_change:
@@ -117,9 +118,11 @@ class ActionModule(StepAction):
         """Return the warnings of the rules and of the nodes. Raises ValidationError with their errors."""
         findings = self.system.check_configs(cluster)
         raise_errors(findings.errors)
-        errors, warnings = {}, {}
+        errors = {}
+        warnings = {}
         for host, validation in cluster.validations.items():
-            errors[host], warnings[host] = list(validation["errors"]), list(validation["warnings"])
+            errors[host] = list(validation["errors"])
+            warnings[host] = list(validation["warnings"])
             for unmet in validation["unmet"]:
                 if set(unmet["prerequisites"]).isdisjoint(cluster.pending_prerequisites):
                     errors[host].append(unmet["message"])
@@ -226,10 +229,12 @@ class ActionModule(StepAction):
         """Return a plan that installs only what the program needs to test the files."""
         installs = prerequisites.can_install_first(self) and not self._plan_before_install
         self._print(f"packages for {self.system.name}", [], merge_steps(plan.package_steps if installs else ()))
-        tasks, tried_tasks = list(plan.package_tasks) if installs else [], []
+        tasks = list(plan.package_tasks) if installs else []
+        tried_tasks = []
         if tasks and "network" in prerequisites.list_pending(self):
             # Only the new network may reach the package archive.
-            tasks, tried_tasks = ["try_install", tasks[-1]], tasks[:-1]
+            tried_tasks = tasks[:-1]
+            tasks = ["try_install", tasks[-1]]
         return {
             "details": to_builtin(plan.details),
             "install_tasks": tasks,
@@ -242,7 +247,8 @@ class ActionModule(StepAction):
 
     def _to_result(self, cluster: AnyCluster, plan: Plan, health: Health) -> Result:
         result = {**to_builtin(dataclasses.asdict(plan)), "logs": self.system.logs}
-        installed, is_configuring = self._list_installed(), "config" in self.selected_tags
+        installed = self._list_installed()
+        is_configuring = "config" in self.selected_tags
         if self._task.check_mode:
             # Only now, so that a refused run reports no change.
             is_pending = any(validation["is_pending"] for validation in cluster.validations.values())

@@ -43,7 +43,8 @@ class ActionModule(StepAction):
         }
 
     def _describe_verb(self) -> VerbResult:
-        plan, is_check = to_builtin(self.get_result("plan")), bool(self._task.check_mode)
+        plan = to_builtin(self.get_result("plan"))
+        is_check = bool(self._task.check_mode)
         would_change = is_check and bool(plan["all_steps"])
         outcome = (
             "Nothing was changed. To carry out this plan, run without --check." if would_change else plan["outcome"]

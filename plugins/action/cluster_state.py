@@ -32,7 +32,8 @@ class ActionModule(StepAction):
         if absent is None:
             absent = params["absent_members"] if params else []
         query = StateQuery(params, self._get_variable, self.host, absent, request=self.request)
-        expected, wait = self.arguments["expected"], self.arguments["wait"]
+        expected = self.arguments["expected"]
+        wait = self.arguments["wait"]
         if "nodes" in expected and self.system.list_expected_nodes:
             values = self.get_result("values")["by_host"]
             expected["nodes"] = self.system.list_expected_nodes(self.host, lambda host: to_builtin(values[host]))

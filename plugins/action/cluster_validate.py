@@ -67,7 +67,8 @@ class ActionModule(StepAction):
         }
 
     def _validate_on_node(self, config: object) -> CommonValidation:
-        module, list_packages = f"{self.system.name}_step", self.system.list_packages_while_listening
+        module = f"{self.system.name}_step"
+        list_packages = self.system.list_packages_while_listening
         if not list_packages:
             return self._run_check(module, config=config)["validation"]
         requests = [request for request in list_packages(config) if request not in self._granted]
@@ -102,10 +103,13 @@ class ActionModule(StepAction):
         if not self.system.list_packages:
             return
         requests = self.system.list_packages(to_builtin(self.get_result("params")["params"]), config, validation)
-        for request in (request for request in requests if request["packages"] and request not in self._granted):
+        for request in requests:
+            if not (request["packages"] and request not in self._granted):
+                continue
             answer = next((answer for asked, answer in self._availabilities if asked == request), None)
             availability = answer or self._run_check("cluster_packages", **request)["availability"]
-            errors, refresh_error = availability["errors"], availability["refresh_error"]
+            errors = availability["errors"]
+            refresh_error = availability["refresh_error"]
             remedies: list[Prerequisite] = ["repositories", "network"] if refresh_error else ["repositories"]
             validation["unmet"] += [{"prerequisites": remedies, "message": message} for message in errors]
             if refresh_error and not errors:
@@ -119,9 +123,11 @@ class ActionModule(StepAction):
             return []
         reports = self._run_check("cluster_units", units={unit["path"]: unit["text"] for unit in units})["reports"]
         missing_programs = []
-        for unit in (unit for unit in units if unit["path"] in reports):
-            report, refusal = reports[unit["path"]], f"template {unit['template']}: systemd does not accept this"
-            validation["errors"] += [f"{refusal}: {line}" for line in report["errors"]]
-            validation["warnings"] += report["warnings"]
-            missing_programs += [f"{refusal}: {line}" for line in report["missing_programs"]]
+        for unit in units:
+            if unit["path"] in reports:
+                report = reports[unit["path"]]
+                refusal = f"template {unit['template']}: systemd does not accept this"
+                validation["errors"] += [f"{refusal}: {line}" for line in report["errors"]]
+                validation["warnings"] += report["warnings"]
+                missing_programs += [f"{refusal}: {line}" for line in report["missing_programs"]]
         return missing_programs

@@ -54,10 +54,13 @@ class ActionModule(ActionBase):
         super().run(tmp, task_vars)
         choices = [*_BEGINNINGS, *(phase.value for phase in Phase)]
         name = self.validate_argument_spec({"phase": {"type": "str", "required": True, "choices": choices}})[1]["phase"]
-        self._variables, self._task_vars, self._result = DrillVariables(self._templar, task_vars), task_vars, _Result()
+        self._variables = DrillVariables(self._templar, task_vars)
+        self._task_vars = task_vars
+        self._result = _Result()
         if name in _BEGINNINGS:
             return self._begin_series(is_gameday=name == "gameday")
-        self._machine, phase = load_machine(), Phase(name)
+        self._machine = load_machine()
+        phase = Phase(name)
         host = str(self._task.delegate_to or CONTROLLER)
         if self._machine.phase is phase and self._machine.pending[:1] == [host]:
             self._watch_connection()
@@ -145,7 +148,8 @@ class ActionModule(ActionBase):
             query: StateQuery[CommonParams] = StateQuery(
                 None, self._variables.get_host_variable, host, request.state.absent, request.state.is_fault_measured
             )
-            arguments, started = {**system.build_state_arguments(query), "wait": request.state.wait_s}, time.time()
+            arguments = {**system.build_state_arguments(query), "wait": request.state.wait_s}
+            started = time.time()
             reply.state = {**self._run_module(f"{system.name}_info", arguments), "read_between": [started, time.time()]}
         if request.probe:
             reply.probe = self._run_module("drill_probe", request.probe)
@@ -168,7 +172,8 @@ class ActionModule(ActionBase):
         return to_builtin(result)
 
     def _assess(self, states: Mapping[str, object], facts: Mapping[str, NodeFacts]) -> Assessment:
-        settings, get_variable = self._machine.settings, self._variables.get_host_variable
+        settings = self._machine.settings
+        get_variable = self._variables.get_host_variable
         ports = clients.parse_client_ports(get_variable(settings.nodes[0], clients.VARIABLE))
         open_ports = {node: entry["ports"] for node, entry in facts.items()}
         query = DrillQuery(states, open_ports, settings.vip, ports, get_variable, bool(settings.probes))

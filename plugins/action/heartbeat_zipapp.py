@@ -37,7 +37,8 @@ class ActionModule(ActionBase):
             raise AnsibleActionFail(str(error)) from error
         before = self._read_checksum(arguments["dest"])
         copied = self._copy(daemon.content, arguments)
-        after, version = daemon.sha256, daemon.version
+        after = daemon.sha256
+        version = daemon.version
         copied.pop("diff", None)
         copied.update(version=version, sha256=after, differs=before != after)
         if self._task.diff and before != after:

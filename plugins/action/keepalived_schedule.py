@@ -27,7 +27,8 @@ class ActionModule(StepAction):
 
     def run_step(self) -> Schedule:
         hosts = [str(host) for host in self.get_result("plan")["details"]["reloading"]]
-        present, now = [host for host in hosts if host in self.task_vars["ansible_play_hosts"]], int(time.time())
+        present = [host for host in hosts if host in self.task_vars["ansible_play_hosts"]]
+        now = int(time.time())
         if self.arguments["moment"] is None:
             readings = read_results(self, "__keepalived_clock", present)
             clocks = {host: Clock(*map(int, result["stdout"].split())) for host, result in readings.items()}

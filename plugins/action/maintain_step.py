@@ -67,7 +67,8 @@ class ActionModule(ActionBase):
 
     def _read_settings(self) -> TaskResult:
         """Return the clusters, and what each node has to do. Raises ValidationError."""
-        hostvars, play_hosts = self._variables["hostvars"], to_builtin(self._variables["ansible_play_batch"])
+        hostvars = self._variables["hostvars"]
+        play_hosts = to_builtin(self._variables["ansible_play_batch"])
         options = load_options(["maintain"])
         unknown = [name for name in self._task.get_variable_manager().extra_vars if name not in options]
         nearest = {name: find_nearest(f"maintain_{name.rpartition('_')[2]}", options, 0.9) for name in unknown}
@@ -123,7 +124,8 @@ class ActionModule(ActionBase):
 
     def _read_status(self) -> TaskResult:
         """Return what the systems do on this host, after the health check of one more cluster."""
-        stage, host = to_builtin(self._variables["__maintain_stage"]), self._variables["inventory_hostname"]
+        stage = to_builtin(self._variables["__maintain_stage"])
+        host = self._variables["inventory_hostname"]
         system = SYSTEMS[stage["system"]]()
         states = {name: to_builtin(self._variables["hostvars"][name]["__cluster_state"]) for name in stage["hosts"]}
         status: maintenance.Status = {
@@ -142,7 +144,8 @@ class ActionModule(ActionBase):
 
     def _plan_turns(self) -> TaskResult:
         """Print the plan, and return its stages. Check mode only tries whether each node could be drained."""
-        settings, hostvars = to_builtin(self._variables["__maintain_settings"]), self._variables["hostvars"]
+        settings = to_builtin(self._variables["__maintain_settings"])
+        hostvars = self._variables["hostvars"]
         statuses = {host: to_builtin(hostvars[host]["__maintain_status"]["systems"]) for host in settings["nodes"]}
         marks = {host: str(hostvars[host]["__maintain_mark"].get("stdout", "")).split() for host in statuses}
         steps, stages = maintenance.plan_maintenance(settings["clusters"], statuses, marks, settings["work"])

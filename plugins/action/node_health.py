@@ -29,15 +29,17 @@ class ActionModule(StepAction):
         if not states:
             return {"error": ""}
         problems = health.find_problems(states)
-        for host, state in states.items() if self.arguments["strict"] else ():
-            # A value may need facts or variables that only the provisioning play has.
-            with contextlib.suppress(AnsibleError):
-                missing = health.find_never_applied(self.task_vars["hostvars"][host], state)
-                problems += [f"{host}: {problem}" for problem in missing]
+        if self.arguments["strict"]:
+            for host, state in states.items():
+                # A value may need facts or variables that only the provisioning play has.
+                with contextlib.suppress(AnsibleError):
+                    missing = health.find_never_applied(self.task_vars["hostvars"][host], state)
+                    problems += [f"{host}: {problem}" for problem in missing]
         fatal = problems if self.arguments["strict"] else self.system.check_health(states).problems
         if "__maintain_node" not in self.task_vars:
             is_last = self.arguments["strict"] and "__cluster_is_verifying" not in self.task_vars
             print_section("Result: node verify" if is_last else "Nodes", health.summarize(states))
-        for problem in (problem for problem in problems if problem not in fatal):
-            Display().warning(problem)
+        for problem in problems:
+            if problem not in fatal:
+                Display().warning(problem)
         return {"error": format_list("The nodes are not healthy.", fatal) if fatal else ""}

@@ -108,7 +108,8 @@ class CallbackModule(DefaultCallback):
             self._print_message(result)
 
     def _print_message(self, result: TaskResult) -> None:
-        task, data = _get_part(result, "task"), _get_part(result, "result")
+        task = _get_part(result, "task")
+        data = _get_part(result, "result")
         if task.action.rpartition(".")[2] == "debug":
             message = data["msg"] if "msg" in data else self._dump_results(data)
             for line in message if isinstance(message, list) else [message]:
@@ -116,7 +117,8 @@ class CallbackModule(DefaultCallback):
 
     def v2_runner_on_failed(self, result: TaskResult, ignore_errors: bool = False) -> None:
         """Keep a refusal for the end. Print other failures at once, as Ansible does."""
-        task, data = _get_part(result, "task"), _get_part(result, "result")
+        task = _get_part(result, "task")
+        data = _get_part(result, "result")
         if not task.action.endswith(_REFUSING_ACTIONS) or task.loop or ignore_errors or "msg" not in data:
             super().v2_runner_on_failed(result, ignore_errors)
             return

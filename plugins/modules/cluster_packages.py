@@ -99,7 +99,8 @@ def main() -> None:
         return result
 
     try:
-        manager, request = find_manager(run), select_keys(PackageRequest, module.params)
+        manager = find_manager(run)
+        request = select_keys(PackageRequest, module.params)
         missing, availability = check_missing(run, manager, request, is_check_mode=module.check_mode)
         if module.params["prepare"] and availability["errors"]:
             module.fail_json(msg=" ".join(availability["errors"]))

@@ -175,7 +175,8 @@ def main() -> None:
         return result
 
     params = module.params
-    step, footprint = "read" if module.check_mode else params["step"], Footprint(**params["footprint"])
+    step = "read" if module.check_mode else params["step"]
+    footprint = Footprint(**params["footprint"])
     try:
         module.exit_json(**run_step(run, step, params["system"], footprint, params["delete_data"]))
     except (HostError, ValidationError, OSError) as error:

@@ -125,7 +125,8 @@ def start_unit(module: AnsibleModule, name: str) -> bool:
 
 def repeat_command(module: AnsibleModule, command: str, timeout_s: float) -> tuple[bool, str]:
     """Return whether a command had to be repeated, and why it has not succeeded or ''."""
-    deadline, has_waited = time.monotonic() + timeout_s, False
+    deadline = time.monotonic() + timeout_s
+    has_waited = False
     while command:
         code, output, error_output = run_shell(module, command)
         if not code:
@@ -159,7 +160,8 @@ def main() -> None:
         heal_problem = repeat_command(module, params["heal_command"], 0)[1]
         has_waited, problem = repeat_command(module, params["wait_command"], params["timeout"])
         outputs = {name: run_shell(module, command) for name, command in params["commands"].items()}
-        interfaces, listeners = network.read_interfaces(module.run_command), read_listeners(module.run_command)
+        interfaces = network.read_interfaces(module.run_command)
+        listeners = read_listeners(module.run_command)
         files = {name: read_bytes(path).decode(errors="replace") for name, path in params["files"].items()}
     except (HostError, OSError) as error:
         module.fail_json(msg=str(error))

@@ -126,11 +126,13 @@ def take_snapshot(module: AnsibleModule, client: Client) -> SnapshotResult:
 
 def restore_snapshot(module: AnsibleModule, client: Client) -> SnapshotResult:
     """Restore indices under their own names. Fails the module if a shard is not restored."""
-    params, started_at = module.params, time.monotonic()
+    params = module.params
+    started_at = time.monotonic()
     if not params["name"]:
         module.fail_json(msg="name: give the snapshot to restore")
     if not module.check_mode:
-        path, wait = f"/_snapshot/{params['repository']}/{params['name']}/_restore", {"wait_for_completion": "true"}
+        path = f"/_snapshot/{params['repository']}/{params['name']}/_restore"
+        wait = {"wait_for_completion": "true"}
         response = client.call("POST", path, build_snapshot_request(params["indices"]), wait, params["wait"])
         if problems := list_failures(response):
             module.fail_json(msg=f"snapshot {params['name']} was restored only in part: {'; '.join(problems)}")

@@ -90,7 +90,8 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    params, url = module.params, module.params["url"]
+    params = module.params
+    url = module.params["url"]
     try:
         status, sessions = request_in_session(
             url, params["host"], params["cookie"], params["begin"], params["requests"]

@@ -118,8 +118,10 @@ def select_worker_names(module: AnsibleModule) -> list[str]:
 
 def change_workers(module: AnsibleModule) -> None:
     """Set the activation, wait for the drain, and end the module. Raises OSError or ValueError."""
-    params, names = module.params, select_worker_names(module)
-    url, activation = params["url"], params["activation"]
+    params = module.params
+    names = select_worker_names(module)
+    url = params["url"]
+    activation = params["activation"]
     drain = status.Drain(params["quiet_seconds"])
 
     def read_selected_members() -> list[status.Member]:

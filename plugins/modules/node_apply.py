@@ -70,7 +70,8 @@ def main() -> None:
             },
         }
     )
-    change, step = module.params["change"], module.params["step"]
+    change = module.params["change"]
+    step = module.params["step"]
     os.umask(0o022)
 
     def run(command: Sequence[str]) -> tuple[int, str, str]:

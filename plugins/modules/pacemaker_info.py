@@ -279,7 +279,8 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    params, cli = module.params, make_cli(module)
+    params = module.params
+    cli = make_cli(module)
 
     def read_checked_state() -> State:
         return check_node(
@@ -299,7 +300,8 @@ def main() -> None:
     try:
         state = poll(read_checked_state, is_final, params["wait"], 1)
         if params["simulates_failover"]:
-            failover, fencing = check_failover(cli, state), check_fence_devices(cli, state)
+            failover = check_failover(cli, state)
+            fencing = check_fence_devices(cli, state)
             state["problems"] += failover.errors
             state["lost_redundancy"] += [*failover.warnings, *fencing.warnings]
             state["fence_failures"] = fencing.failures

@@ -72,7 +72,8 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    step, directory = module.params["step"], module.params["config_dir"]
+    step = module.params["step"]
+    directory = module.params["config_dir"]
     conversion = convert_files(read_text(f"{directory}/ha.cf"), read_text(f"{directory}/haresources"), ())
     resources = [*module.params["resources"], *conversion.variables.get("pacemaker_resources", ())]
     node = Node(

@@ -102,14 +102,16 @@ def _stop_cluster_services(module: AnsibleModule) -> None:
 
 def _reset_node(module: AnsibleModule) -> None:
     """Stop and disable the cluster services, and replace the cluster's files by dated copies."""
-    cli, layout = make_cli(module), module.params["layout"]
+    cli = make_cli(module)
+    layout = module.params["layout"]
     apply.stop_services(cli, layout, disable=True)
     module.exit_json(changed=True, copies=apply.set_files_aside(layout))
 
 
 def _set_password(module: AnsibleModule) -> None:
     """Set the password of a user if it differs, and authenticate pcs with it. No command line shows the password."""
-    user, password = module.params["user"], module.params["password"]
+    user = module.params["user"]
+    password = module.params["password"]
     if not password or "\n" in password:
         module.fail_json(msg="password: must be one line, and not empty")
     is_new = not pcs.verify_password(password, pcs.read_password_hash(user))

@@ -247,10 +247,12 @@ def change_cluster(module: AnsibleModule, desired: DesiredTopology, goal: Goal) 
             planned_losses=params["planned_losses"],
         )
     except ValidationError as error:
-        errors, message = error.messages, "\n".join(error.messages)
+        errors = error.messages
+        message = "\n".join(error.messages)
         message += f"\nDone before: {'; '.join(executor.done)}" if executor.done else ""
     except (ExecutionError, OSError, ValueError) as error:
-        errors, message = [str(error)], f"{error}. Done before: {'; '.join(executor.done) or 'nothing'}"
+        errors = [str(error)]
+        message = f"{error}. Done before: {'; '.join(executor.done) or 'nothing'}"
         message += ". Run it again to go on." if executor.done or progress.moved else ""
     touched = bool(executor.done or progress.moved)
     module.fail_json(msg=message, errors=errors, touched=touched, plan=[], done=executor.done)

@@ -56,8 +56,10 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster
 
 def apply_planned_action(module: AnsibleModule, local: LocalInstance) -> None:
     """Start, reset or reload an instance, as the plan has decided."""
-    params, port = module.params, str(local.port)
-    action, preparations = params["actions"][port], params["preparations"].get(port, ())
+    params = module.params
+    port = str(local.port)
+    action = params["actions"][port]
+    preparations = params["preparations"].get(port, ())
     apply.apply_action(module.run_command, params["config"], local.port, action, preparations)
 
 
@@ -120,7 +122,8 @@ def validate_files(module: AnsibleModule) -> None:
 
 def change_instances(module: AnsibleModule) -> None:
     """Run the step for each instance that the options name, and end the module."""
-    params, snapshots = module.params, {}
+    params = module.params
+    snapshots = {}
     ports = list(params["actions"] or params["ports"])
     for port in ports:
         layout = params["config"]["layout"]

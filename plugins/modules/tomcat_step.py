@@ -140,8 +140,10 @@ def restart_instances(module: AnsibleModule) -> None:
 
 def remove_instances(module: AnsibleModule) -> None:
     """Stop and disable the Tomcat instances that left the inventory, unless the node now is in another cluster."""
-    params, remove = module.params, module.params["remove"]
-    members, record = set(remove.get("members", ())), read_record(params["record_file"])
+    params = module.params
+    remove = module.params["remove"]
+    members = set(remove.get("members", ()))
+    record = read_record(params["record_file"])
     if members and (not record or record["host"] != remove["host"] or members.isdisjoint(record["members"])):
         module.fail_json(msg="the machine at this address does not belong to this cluster any more")
     try:

@@ -38,7 +38,8 @@ def list_files(role: str, facts: Facts) -> list[Path]:
     family = facts["os_family"] if facts.get("os_family") in _FAMILIES else _FAMILIES[0]
     # To Ansible, RedHat is the family and also one distribution of it.
     name = "RHEL" if facts.get("distribution") == "RedHat" else facts.get("distribution")
-    major, version = facts.get("distribution_major_version"), facts.get("distribution_version")
+    major = facts.get("distribution_major_version")
+    version = facts.get("distribution_version")
     stems = dict.fromkeys([family, f"{family}-{major}", name, f"{name}-{version}"])
     return [path for stem in stems if (path := ROLES / role / "vars" / f"{stem}.yml").exists()]
 

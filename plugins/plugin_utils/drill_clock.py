@@ -12,7 +12,8 @@ from ansible.plugins.action import ActionBase
 
 from ..module_utils.drill.analysis.clock import Clock, Exchange, KernelIdentity, estimate_offset, is_same_kernel
 
-_BOOT_ID, _COUNTERS = "/proc/sys/kernel/random/boot_id", "/proc/stat"
+_BOOT_ID = "/proc/sys/kernel/random/boot_id"
+_COUNTERS = "/proc/stat"
 #: The clock comes first, and no module is sent: each process between our two readings adds to the uncertainty.
 _COMMAND = f"date +%s%N; cat {_BOOT_ID} 2>/dev/null; grep -E '^(ctxt|processes) ' {_COUNTERS} 2>/dev/null || true"
 _EXCHANGES = 5
@@ -21,9 +22,11 @@ _DIGITS_OF_NANOSECONDS = 19
 
 def measure_clock(action: ActionBase) -> Clock:
     """Return the offset of the host of an action. Raises OSError, and AnsibleConnectionFailure."""
-    exchanges, identities = [], []
+    exchanges = []
+    identities = []
     for _exchange in range(_EXCHANGES):
-        own_identity, before_ns = _read_own_identity(), time.time_ns()
+        own_identity = _read_own_identity()
+        before_ns = time.time_ns()
         result = action._low_level_execute_command(_COMMAND, sudoable=False)
         after_ns = time.time_ns()
         now, boot_id, *counters = [*str(result.get("stdout", "")).splitlines(), "", ""]

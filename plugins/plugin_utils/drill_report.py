@@ -78,10 +78,12 @@ def load_report(directory: str) -> Optional[Report]:
 
 def render_summary(directory: str, run_ids: Optional[Collection[str]]) -> str:
     """Return the table of some runs of a report, or of all. Raises OSError, ValueError."""
-    report, now_ns = load_report(directory), time.time_ns()
+    report = load_report(directory)
+    now_ns = time.time_ns()
     summary = create_report(report["title"] if report else "", now_ns)
-    for run in report["runs"] if report else ():
-        summary = add_run(summary, run, now_ns) if run_ids is None or run["id"] in run_ids else summary
+    if report:
+        for run in report["runs"]:
+            summary = add_run(summary, run, now_ns) if run_ids is None or run["id"] in run_ids else summary
     return f"{render_text(summary)}Report: {directory}/report.html"
 
 
@@ -96,7 +98,8 @@ def write_report(directory: str, report: Report) -> None:
 
 def add_to_report(arguments: ReportArguments) -> ReportReply:
     """Judge one drill, and add it to the report. Raises OSError, ValueError."""
-    directory, now_ns = arguments["report_dir"], time.time_ns()
+    directory = arguments["report_dir"]
+    now_ns = time.time_ns()
     run = read_run(arguments)
     report = load_report(directory) or create_report(arguments["title"], now_ns)
     if report["title"] != arguments["title"] and report["title"].startswith("Failover drill: "):

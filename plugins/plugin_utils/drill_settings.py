@@ -31,7 +31,9 @@ class DrillVariables:
     """The variables of the task on the controller, and those of the inventory."""
 
     def __init__(self, templar: Templar, task_vars: Any) -> None:
-        self._templar, self._task_vars, self._hostvars = templar, task_vars, task_vars["hostvars"]
+        self._templar = templar
+        self._task_vars = task_vars
+        self._hostvars = task_vars["hostvars"]
         self._options = load_options(["drill"])
         self._groups = to_builtin(task_vars["groups"])
 
@@ -107,9 +109,12 @@ class DrillVariables:
 
     def _resolve(self, node: str, names: Sequence[str]) -> Any:
         """Return variables without their prefix. The group of the cluster counts where the controller has a default."""
-        of_node, of_controller = self._hostvars.raw_get(node), self._hostvars.raw_get(CONTROLLER)
+        of_node = self._hostvars.raw_get(node)
+        of_controller = self._hostvars.raw_get(CONTROLLER)
         variables = {**of_node, **self._task_vars, "node": node}
-        for name in (name for name in self._options if name in of_node and name not in of_controller):
+        for name in self._options:
+            if not (name in of_node and name not in of_controller):
+                continue
             if self._task_vars[name] == self._options[name].get("default"):
                 variables[name] = of_node[name]
         templar = self._templar.copy_with_new_env(available_variables=variables)

@@ -36,7 +36,8 @@ def add_recording(action: StepAction, cluster: AnyCluster, plan: Result) -> Resu
         vips += [vip for state in running for offer in system.list_offers(state) for vip in offer["addresses"]]
     footprints = {}
     for host, checked in read_results(action, f"__{system.name}_params", cluster.configs).items():
-        config, validation = cluster.configs[host], cluster.validations[host]
+        config = cluster.configs[host]
+        validation = cluster.validations[host]
         own = build_footprint(system, checked, config)
         requests = system.list_packages(checked["params"], config, validation) if system.list_packages else ()
         packages = {*own.packages, *(name for request in requests for name in request["packages"])}

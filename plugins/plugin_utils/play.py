@@ -26,5 +26,6 @@ def list_systems(play: Play) -> list[tuple[str, Role]]:
 
 def get_own_variables(role: Role) -> Variables:
     """Return the variables that a play gives to this role alone, not templated. Extra variables override them."""
-    own, extra = {**role.vars, **role.get_role_params()}, role.get_variable_manager().extra_vars
+    own = {**role.vars, **role.get_role_params()}
+    extra = role.get_variable_manager().extra_vars
     return {name: value for name, value in own.items() if name not in extra}

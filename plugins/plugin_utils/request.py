@@ -40,8 +40,9 @@ def check_extra_names(names: Iterable[str], known: Collection[str]) -> list[str]
     """Return an error for each misspelt variable. With ``node`` in place of ``ha_node``, all nodes would restart."""
     errors = []
     # pacemaker_secrets is a variable of that role.
-    for name in (name for name in names if name not in (*known, "pacemaker_secrets")):
-        prefix = next((f"{prefix}_" for prefix in ("ha", *SYSTEMS) if name.startswith(f"{prefix}_")), "")
-        if nearest := find_nearest(f"ha_{name.removeprefix(prefix)}", known, cutoff=_CUTOFFS.get(prefix, 1)):
-            errors.append(f"-e {name} has no effect: did you mean {nearest}?")
+    for name in names:
+        if name not in (*known, "pacemaker_secrets"):
+            prefix = next((f"{prefix}_" for prefix in ("ha", *SYSTEMS) if name.startswith(f"{prefix}_")), "")
+            if nearest := find_nearest(f"ha_{name.removeprefix(prefix)}", known, cutoff=_CUTOFFS.get(prefix, 1)):
+                errors.append(f"-e {name} has no effect: did you mean {nearest}?")
     return errors

@@ -51,7 +51,8 @@ def collect_cluster(action: StepAction, state_variable: str) -> AnyCluster:
 
     Raises ValidationError if a host has invalid variables, or if a member is missing without being declared absent.
     """
-    name, task_vars = action.system.name, action.task_vars
+    name = action.system.name
+    task_vars = action.task_vars
     if not action.system.needs_all_members:
         return _collect_batch(action, state_variable)
     strategy = str(action._task.get_play().strategy)
@@ -89,9 +90,12 @@ def _collect_batch(action: StepAction, state_variable: str) -> AnyCluster:
 
 def read_inventory(action: StepAction, excluded: Collection[str]) -> dict[str, Variables]:
     """Return ``Cluster.inventory``: the system's variables of all hosts except those ``excluded``."""
-    hostvars, prefix = action.task_vars["hostvars"], f"{action.system.name}_"
+    hostvars = action.task_vars["hostvars"]
+    prefix = f"{action.system.name}_"
     inventory: dict[str, Variables] = {}
-    for host in (host for host in hostvars if host not in excluded):
+    for host in hostvars:
+        if host in excluded:
+            continue
         host_variables = hostvars[host]
         variables = {"group_names": to_builtin(host_variables.get("group_names", []))}
         for name in [name for name in host_variables if name.startswith(prefix) or name in _ADDRESS_VARIABLES]:

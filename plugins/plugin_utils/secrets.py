@@ -24,7 +24,9 @@ def find_secrets(text: str, templar: Templar, role_variables: Collection[str]) -
     The names of ``role_variables`` do not count: each role lists its own secrets, and corosync's token is a timeout.
     """
     secrets: list[str] = []
-    task_vars, pending, seen = templar.available_variables, _list_words(text), set()
+    task_vars = templar.available_variables
+    pending = _list_words(text)
+    seen = set()
     while pending:
         name = pending.pop()
         if name in seen or name not in task_vars or _NOT_SEARCHED.match(name):

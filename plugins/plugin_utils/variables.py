@@ -73,7 +73,8 @@ def resolve_variables(options: Mapping[str, Option], task_vars: Variables, templ
     The command line and templates deliver numbers and booleans as strings; here they get their declared type.
     Sub-options get their documented defaults. A sub-option without a value is left out, so ``is defined`` works.
     """
-    variables, errors = {}, []
+    variables = {}
+    errors = []
     for name, option in options.items():
         if name not in task_vars:
             continue

@@ -21,7 +21,8 @@ from .variables import to_builtin
 
 def plan_verb(action: StepAction, cluster: AnyCluster, warnings: Sequence[str], secrets: Sequence[str]) -> Result:
     """Print the plan, and return it for the role cluster. Raises ValidationError, also if consent is missing."""
-    request, is_check = cluster.request, action._task.check_mode
+    request = cluster.request
+    is_check = action._task.check_mode
     plan = action.system.verbs[request.verb].plan(cluster)
     earlier_steps = _list_earlier_steps(action)
     steps = [dataclasses.replace(step, reason=mask_secrets(step.reason, secrets)) for step in plan.steps]

@@ -23,7 +23,10 @@ BUILD = ROOT / "build"
 PYTHON = "/usr/bin/python3"
 #: the last commit before the daemon was tuned
 FORMER_COMMIT = "e2c718c0"
-OURS, KEEPALIVED, CLASSIC, FORMER = "steadfast.ha", "keepalived", "C heartbeat", f"steadfast.ha at {FORMER_COMMIT}"
+OURS = "steadfast.ha"
+KEEPALIVED = "keepalived"
+CLASSIC = "C heartbeat"
+FORMER = f"steadfast.ha at {FORMER_COMMIT}"
 
 
 @dataclass(frozen=True)
@@ -101,7 +104,8 @@ def configure_keepalived(node: Node, setup: Setup) -> list[str]:
     lines = ["vrrp_instance bench {", "version 3", "interface eth0", "virtual_router_id 1", f"priority {priority}"]
     lines += [f"advert_int {setup.beat_ms / 1000}", "virtual_ipaddress {", first, "}"]
     lines += ["virtual_ipaddress_excluded {", *others, "}"] if others else []
-    path, programs = node.config / "keepalived.conf", BUILD / "keepalived"
+    path = node.config / "keepalived.conf"
+    programs = BUILD / "keepalived"
     path.write_text("\n".join([*lines, "}", ""]))
     for pid_file in node.runtime.iterdir():
         pid_file.unlink()

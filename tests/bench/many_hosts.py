@@ -33,10 +33,12 @@ sys.exit(bool(status))"""
 
 def measure_role(role: str, count: int) -> tuple[float, float]:
     """Return the processor seconds of a run, and the MiB of its largest process. Exits if the run fails."""
-    directory, hosts = ROOT / "build" / "many-hosts" / role, stand_in_hosts.list_hosts(count)
+    directory = ROOT / "build" / "many-hosts" / role
+    hosts = stand_in_hosts.list_hosts(count)
     shutil.rmtree(directory, ignore_errors=True)
     directory.mkdir(parents=True)
-    inventory, (build_hosts, expected) = {}, ROLES[role]
+    inventory = {}
+    (build_hosts, expected) = ROLES[role]
     for host, (variables, results) in zip(hosts, build_hosts(hosts)):
         inventory[host] = {f"{role}_{name}": value for name, value in variables.items()}
         (directory / f"{host}.json").write_text(json.dumps({**results, "setup": {"ansible_facts": _FACTS}}))
@@ -65,7 +67,8 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--role", action="append", choices=ROLES)
     parser.add_argument("--hosts", type=int, nargs="+", default=[10, 50, 200])
-    arguments, is_linear = parser.parse_args(), True
+    arguments = parser.parse_args()
+    is_linear = True
     print("| role | hosts | processor time | for each host | memory |\n| --- | --- | --- | --- | --- |")
     for role in arguments.role or ROLES:
         shares: list[float] = []

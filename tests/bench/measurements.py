@@ -27,7 +27,8 @@ def measure_rest(trial: Trial) -> Figures:
 def measure_traffic(trial: Trial) -> Figures:
     """The same, and then the datagrams that all nodes send."""
     figures = measure_rest(trial)
-    taps, start = [open_tap(node) for node in trial.nodes], time.time()
+    taps = [open_tap(node) for node in trial.nodes]
+    start = time.time()
     time.sleep(10)
     frames = [frame for tap in taps for frame in read_frames(tap) if start <= frame.time < start + 10]
     for tap in taps:

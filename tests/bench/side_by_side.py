@@ -49,7 +49,8 @@ def main() -> None:
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--only", action="append", choices=EXPERIMENTS, help="print these figures, and write no page")
     arguments = parser.parse_args()
-    contenders, facts = prepare_contenders(), read_facts(arguments.rounds)
+    contenders = prepare_contenders()
+    facts = read_facts(arguments.rounds)
     samples: dict[str, dict[str, list[float]]] = {}
     loads = []
     for experiment in arguments.only or EXPERIMENTS:

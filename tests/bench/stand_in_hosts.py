@@ -83,7 +83,8 @@ def _build_elasticsearch_state(host: str, hosts: Hosts) -> dict[str, Any]:
 
 def build_elasticsearch(hosts: Hosts) -> StandIns:
     """One cluster whose nodes are all master-eligible. All have to restart."""
-    validations, ring = elasticsearch_world.FakeCluster(list(hosts)).validations, sorted(hosts)
+    validations = elasticsearch_world.FakeCluster(list(hosts)).validations
+    ring = sorted(hosts)
     for host, address in hosts.items():
         answer = {"address": hosts[ring[ring.index(host) - 1]], "port": 9200, "error": "", "is_local": False}
         results = {
@@ -95,7 +96,8 @@ def build_elasticsearch(hosts: Hosts) -> StandIns:
 
 
 def _list_redis_members(host: str, hosts: Hosts) -> Iterator[Member[Any]]:
-    lines, names = {}, list(hosts)
+    lines = {}
+    names = list(hosts)
     for number, (name, address) in enumerate(hosts.items()):
         slots = f"{16384 * number // len(hosts)}-{16384 * (number + 1) // len(hosts) - 1}"
         lines[f"{name}m"] = f"{address}:7000@17000 master - 0 {host[1:]} {number + 1} connected {slots}"
@@ -134,7 +136,8 @@ def _list_keepalived_members(host: str, hosts: Hosts) -> Iterator[Member[Any]]:
 
 def build_estate(hosts: Hosts) -> StandIns:
     """Two fifths are one Redis Cluster, two fifths one Elasticsearch cluster, and the rest keepalived pairs."""
-    entries, share = list(hosts.items()), 2 * len(hosts) // 5
+    entries = list(hosts.items())
+    share = 2 * len(hosts) // 5
     for system, group, list_members in (
         ("redis_cluster", dict(entries[:share]), _list_redis_members),
         ("elasticsearch", dict(entries[share : 2 * share]), _list_elasticsearch_members),

@@ -36,7 +36,9 @@ def test_a_status_reply_takes_less_than_ten_milliseconds(
     cluster.start()
     runtime = str(cluster.n1.runtime)
     times = sorted(measure_reply_ms(runtime) for _ in range(REPLIES))
-    median, percentile_99, longest = times[REPLIES // 2], times[REPLIES * 99 // 100], times[-1]
+    median = times[REPLIES // 2]
+    percentile_99 = times[REPLIES * 99 // 100]
+    longest = times[-1]
     text = PAGE.format(
         replies=REPLIES,
         target=TARGET_MS,

@@ -20,7 +20,8 @@ from contenders import Contender, Setup
 from netns import Cluster, Node, wait_for
 from probing import SO_RCVBUFFORCE, socket_in
 
-_ALL_PROTOCOLS, _SO_TIMESTAMPNS = 3, 35
+_ALL_PROTOCOLS = 3
+_SO_TIMESTAMPNS = 35
 
 
 @dataclass(frozen=True)
@@ -52,7 +53,8 @@ class Trial(Cluster):
 
     def __init__(self, directory: Path, contender: Contender, setup: Setup) -> None:
         super().__init__(directory, setup.nodes)
-        self.contender, self.setup = contender, setup
+        self.contender = contender
+        self.setup = setup
         for number, node in enumerate(self.nodes, start=1):
             node.ip("address", "add", f"10.79.0.{number}/16", "dev", "eth0")
 

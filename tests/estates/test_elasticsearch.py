@@ -74,7 +74,8 @@ def test_a_drill_needs_no_variables(estate: Estate) -> None:
 
 
 def test_it_is_adopted_and_given_back(estate: Estate) -> None:
-    before, target = describe_nodes(estate), estate.adopt()
+    before = describe_nodes(estate)
+    target = estate.adopt()
     output = run_verb(estate, "", "--check", "--diff", target=target)
     assert "these settings change" in output
     assert SECRET_MARK not in output

@@ -58,7 +58,8 @@ def test_the_role_names_adopt(estate: Estate) -> None:
 
 
 def test_clients_notice_neither_the_adoption_nor_its_end(estate: Estate) -> None:
-    before, target = read_nodes(estate), estate.adopt()
+    before = read_nodes(estate)
+    target = estate.adopt()
     output = run_verb(estate, "", "--check", "--diff", target=target)
     assert "only its text differs" in output
     assert "change the CIB" not in output

@@ -76,7 +76,8 @@ def test_a_drill_needs_no_variables(estate: Estate) -> None:
 
 
 def test_it_is_adopted_and_given_back(estate: Estate) -> None:
-    before, target = describe_nodes(estate), estate.adopt()
+    before = describe_nodes(estate)
+    target = estate.adopt()
     output = " ".join(run_verb(estate, "", "--check", "--diff", target=target).split())
     for text in ("take over from redis_7000.service", "logfile changes from", "has 11 characters"):
         assert text in output

@@ -78,7 +78,8 @@ def test_the_role_names_adopt(estate: Estate) -> None:
 
 
 def test_the_adoption_loses_no_session_and_can_be_undone(estate: Estate) -> None:
-    before, target = read_nodes(estate), estate.adopt()
+    before = read_nodes(estate)
+    target = estate.adopt()
     output = run_verb(estate, "", "--check", "--diff", target=target)
     assert "it replaces app1/tomcat10.service" in output
     assert SECRET_MARK not in output

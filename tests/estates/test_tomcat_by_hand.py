@@ -72,7 +72,8 @@ def test_a_drill_needs_no_variables(estate: Estate) -> None:
 
 
 def test_the_adoption_loses_no_session_and_can_be_undone(estate: Estate) -> None:
-    before, target = shell(estate, SNAPSHOT), estate.adopt()
+    before = shell(estate, SNAPSHOT)
+    target = estate.adopt()
     assert SECRET_MARK not in run_verb(estate, "", "--check", "--diff", target=target)
     users = [{**USER, "name": route, "cookie": f"JSESSIONID=begin.{route}"} for route in ("worker1", "worker2")]
     with watch_clients(estate, "Adopt", users, {"*": BUDGET}):

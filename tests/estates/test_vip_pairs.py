@@ -63,7 +63,8 @@ def test_verify_and_a_drill_need_no_variables(estate: Estate) -> None:
 
 
 def test_it_is_adopted_while_a_client_watches_and_given_back(estate: Estate) -> None:
-    before, target = read_files(estate), estate.adopt()
+    before = read_files(estate)
+    target = estate.adopt()
     verb = "migrate" if estate.system == "heartbeat" else ""
     check_no_secret(run_verb(estate, verb, "--check", "--diff", target=target), estate.directory / "adopted")
     assert read_files(estate) == before
@@ -82,7 +83,8 @@ def test_it_is_adopted_while_a_client_watches_and_given_back(estate: Estate) -> 
 
 def test_each_planted_fault_is_found(estate: Estate) -> None:
     estate.run_script("plant.sh")
-    findings, faults = run_checkup(estate), FAULTS[estate.system]
+    findings = run_checkup(estate)
+    faults = FAULTS[estate.system]
     assert [name for name, (rule, text) in faults.items() if not re.search(text, findings.get(rule, ""))] == []
     # Some faults are only in the files so far.
     assert set(findings) == {

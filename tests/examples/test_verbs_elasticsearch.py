@@ -120,7 +120,8 @@ def test_backup_and_restore(example: UserExample) -> None:
 
 
 def test_rotate_certificates_and_ca(example: UserExample) -> None:
-    keys, former_ca = read_all(example, "sha256sum", "/etc/elasticsearch/certs/node.key"), read_ca(example)
+    keys = read_all(example, "sha256sum", "/etc/elasticsearch/certs/node.key")
+    former_ca = read_ca(example)
     with watch(example, "New keys, and a second CA"):
         assert "PRIVATE KEY" not in run_verb(example, "rotate", "-vvv", "--diff")
         assert keys.isdisjoint(read_all(example, "sha256sum", "/etc/elasticsearch/certs/node.key"))

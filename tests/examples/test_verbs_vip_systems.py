@@ -75,7 +75,8 @@ def test_a_move_lasts(example: UserExample) -> None:
 
 
 def test_an_interrupted_rotation_is_finished(example: UserExample) -> None:
-    (path, task), holders = ROTATIONS[example.system], list_holders(example)
+    (path, task) = ROTATIONS[example.system]
+    holders = list_holders(example)
     before = ask_nodes(example, "sha256sum", path)
     if example.system == "keepalived":
         inventory = yaml.safe_load((example.directory / "inventory.yml").read_text())

@@ -55,12 +55,14 @@ def wait_for(condition: Callable[[], object], what: str, seconds: float = 30.0, 
     A look counts for no more than LOOK_S: when others keep the processor busy, we look less often, and what we wait for
     gets more time, too. ``logs``: asked when the time is up, so that the message tells what was logged while we waited.
     """
-    now, waited = time.monotonic(), 0.0
+    now = time.monotonic()
+    waited = 0.0
     while not condition():
         if waited > seconds:
             raise AssertionError(f"within {seconds} s there was not: {what}\n{logs()}")
         time.sleep(0.005)
-        before, now = now, time.monotonic()
+        before = now
+        now = time.monotonic()
         waited += min(now - before, LOOK_S)
 
 

@@ -54,12 +54,15 @@ class Probe:
     def __enter__(self) -> Probe:
         six = ":" in self.target
         family, protocol = (socket.AF_INET6, socket.IPPROTO_ICMPV6) if six else (socket.AF_INET, socket.IPPROTO_ICMP)
-        self._six, self._socket = six, socket_in(self.namespace, family, socket.SOCK_RAW, protocol)
+        self._six = six
+        self._socket = socket_in(self.namespace, family, socket.SOCK_RAW, protocol)
         self._socket.setsockopt(socket.SOL_SOCKET, SO_RCVBUFFORCE, 16 << 20)  # answers wait while we do not run
         self._socket.settimeout(0.05)
         self._id = next(_IDENTIFIERS) & 0xFFFF  # each probe's own: raw sockets hear the answers to all of them
-        self._stop, self._end = threading.Event(), threading.Event()
-        self._sender, self._receiver = threading.Thread(target=self._send), threading.Thread(target=self._receive)
+        self._stop = threading.Event()
+        self._end = threading.Event()
+        self._sender = threading.Thread(target=self._send)
+        self._receiver = threading.Thread(target=self._receive)
         self._sender.start()
         self._receiver.start()
         return self

@@ -88,7 +88,8 @@ def list_vips(example: Example) -> list[str]:
 
 
 def list_holders(example: Example) -> set[str]:
-    vips, nodes = set(list_vips(example)), example.lab.state.nodes
+    vips = set(list_vips(example))
+    nodes = example.lab.state.nodes
     return {name for name in example.nodes if nodes[name].power == "on" and vips & read_holdings(nodes[name].pid, "")}
 
 
@@ -115,7 +116,8 @@ def move_vips(example: Example, node: str) -> None:
 def record_addresses(example: Example) -> Iterator[dict[str, str]]:
     """Yield a dictionary that gets the log of each node, for ``find_overlaps``."""
     script = "ip -o address show scope global; echo; exec ip -ts -o monitor address"
-    logs, monitors = {}, {}
+    logs = {}
+    monitors = {}
     for name in example.nodes:
         command = ["nsenter", "--net", f"--target={example.lab.state.nodes[name].pid}", "sh", "-c", script]
         monitors[name] = subprocess.Popen(command, stdout=subprocess.PIPE, text=True)
@@ -194,7 +196,8 @@ def test_the_example_works(example: Example) -> None:
 
 
 def test_the_rules_in_ufw_move_above_a_denial(example: Example) -> None:
-    node, tool = example.nodes[1], "python3 /usr/local/lib/steadfast/firewall"
+    node = example.nodes[1]
+    tool = "python3 /usr/local/lib/steadfast/firewall"
     peer = example.lab.state.plan.node(example.nodes[0]).cables[0].ipv4
     run(example, node, f"ufw insert 1 deny from {peer} && ! {tool} check && {tool} apply && {tool} check")
     assert "steadfast" in run(example, node, f"ufw status | grep -F -m 1 {peer}")
@@ -210,7 +213,8 @@ def test_only_the_members_are_let_in(example: Example) -> None:
 
 
 def test_no_reload_or_restart_gives_a_second_holder(example: Example) -> None:
-    profiles, problems = dict(list(list_profiles(example).items())[:2]), []
+    profiles = dict(list(list_profiles(example).items())[:2])
+    problems = []
     commands = [(node, command) for node, profile in profiles.items() for command in COMMANDS[profile]]
     if example.system in VIP_SYSTEMS:
         for holder, (node, command) in itertools.product(profiles, commands):

@@ -19,7 +19,9 @@ from steadfast_lab import Lab
 from steadfast_lab.elasticsearch import ensure_archive
 from steadfast_playbooks import BY_SSH, ansible_playbook
 
-GUEST, ROUTER, VIP = "192.0.2.2", "192.0.2.1", "192.0.2.10"
+GUEST = "192.0.2.2"
+ROUTER = "192.0.2.1"
+VIP = "192.0.2.10"
 SSH = f"ssh -q -o StrictHostKeyChecking=no -o ConnectTimeout=60 {GUEST}"
 TOPOLOGY = {"lab": "selinux", "release": "bookworm", "nodes": {"client": {"groups": ["lab_clients"]}}}
 #: Emulated, everything takes twenty times as long.

@@ -68,8 +68,11 @@ class Host:
     """The host side of one run of a daemon; also its loop, and what runs its scripts."""
 
     def __init__(self, world: HostedWorld, machine: Machine, kernel: Kernel, running: set[str]) -> None:
-        self.world, self.machine, self.running = world, machine, running
-        self.run_number, self._looks = machine.run, (0, 0)
+        self.world = world
+        self.machine = machine
+        self.running = running
+        self.run_number = machine.run
+        self._looks = (0, 0)
         loop: Any = self
         netlink: Any = kernel
         self.addresses = Addresses(netlink, self._lost, lambda _address: None)
@@ -127,7 +130,8 @@ class Host:
         return timer
 
     def run(self, task: Task, done: Callable[[Outcome], None]) -> int:
-        service, action = task.argv[0], task.argv[-1]
+        service = task.argv[0]
+        action = task.argv[-1]
         answer = Outcome(0, "running" if service in self.running else "stopped")
         {"start": self.running.add, "stop": self.running.discard}.get(action, lambda _service: None)(service)
         self.call_at(self.world.now + self.world.rng.choice([1, 30, 400]) * MS, lambda: done(answer))

@@ -31,7 +31,8 @@ class Run:
     """One world with its oracle."""
 
     def __init__(self, seed: int, nodes: int = 2, wiring: Wiring = Wiring.TWO_NETWORKS, **settings: Any) -> None:
-        self.rng, self.oracle = Random(seed), ServiceOracle()
+        self.rng = Random(seed)
+        self.oracle = ServiceOracle()
         self.build = lambda layout: build_configuration(nodes, wiring, layout, **settings)
         self.world = ServiceWorld(self.build(0), Random(seed), wiring=wiring, watcher=self.oracle)
         for name in self.world.machines:
@@ -49,9 +50,12 @@ class Run:
             self.wait(1000)
 
     def inject(self, fault: str, name: str) -> None:
-        world, rng = self.world, self.rng
-        device, delay = rng.choice(list_devices(world.wiring)), rng.choice([100, 1500, 6000, 20_000]) * MS
-        script, layout = rng.choice(list(Script)), rng.randrange(3)
+        world = self.world
+        rng = self.rng
+        device = rng.choice(list_devices(world.wiring))
+        delay = rng.choice([100, 1500, 6000, 20_000]) * MS
+        script = rng.choice(list(Script))
+        layout = rng.randrange(3)
         world.log("*", f"{fault} {name} ({device}, {delay // MS} ms, {script.value}, layout {layout})")
         self.oracle.note_fault()
         actions: dict[str, Callable[[], object]] = {

@@ -29,7 +29,10 @@ if TYPE_CHECKING:
     from daemon.simulator.transport import Packet
 
 APP = Service("app", text="app")
-FIRST, SECOND_VIP, EXTRA, ON_CABLE = "10.0.0.9", "10.0.0.8", "10.0.0.7", "10.1.0.9"
+FIRST = "10.0.0.9"
+SECOND_VIP = "10.0.0.8"
+EXTRA = "10.0.0.7"
+ON_CABLE = "10.1.0.9"
 INTERVAL_MS = DEADTIME_MS = 2000
 
 
@@ -83,8 +86,11 @@ class ScriptHost(Host):
     world: ServiceWorld
 
     def run(self, task: Task, done: Callable[[Outcome], None]) -> int:
-        world, name, action = self.world, self.machine.name, task.argv[-1]
-        script, boots = world.scripts[name], world.boots[name]
+        world = self.world
+        name = self.machine.name
+        action = task.argv[-1]
+        script = world.scripts[name]
+        boots = world.boots[name]
         hangs = script is {"stop": Script.STOP_HANGS, "status": Script.STATUS_HANGS}.get(action)
         slow = script is Script.SLOW and action != "status"
         duration = int(task.timeout_s * SECOND) if hangs else world.rng.choice([3000, 9000] if slow else [5, 200]) * MS

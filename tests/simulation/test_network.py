@@ -18,7 +18,8 @@ from daemon.protocol.events import CarrierChanged, GroupReport, Stage, Verb
 from daemon.simulator.samples import build_sample_groups
 
 Build = Callable[..., Any]
-ON, OFF = Failback.ON, Failback.OFF
+ON = Failback.ON
+OFF = Failback.OFF
 
 
 # --- network -------------------------------------------------------------------------------------------
@@ -262,7 +263,8 @@ def test_a_lost_carrier_counts_more_than_standby(cluster: Build, vip: str) -> No
 @pytest.mark.parametrize("trouble", ["lost addresses", "a flapping cable"])
 def test_any_node_with_carrier_is_better_than_a_holder_without(cluster: Build, vip: str, trouble: str) -> None:
     c = cluster(failback=OFF).up()
-    n1, n2 = c.world.machines["n1"], c.world.machines["n2"]
+    n1 = c.world.machines["n1"]
+    n2 = c.world.machines["n2"]
     if trouble == "lost addresses":
         for _ in range(30):
             n1.addresses.discard(vip)

@@ -40,7 +40,8 @@ def haresources(draw: st.DrawFn) -> str:
         line = draw(st.integers(0, 3))
         if line == 3:
             continue  # one address less on this node
-        mask, device = draw(st.sampled_from([None, 24, 25, 32])), draw(st.sampled_from([None, "eth0", "eth0.5"]))
+        mask = draw(st.sampled_from([None, 24, 25, 32]))
+        device = draw(st.sampled_from([None, "eth0", "eth0.5"]))
         agent = draw(st.sampled_from(["", "IPaddr", "IPaddr2"]))
         lines.setdefault(line, [draw(st.sampled_from(NODES))]).append(format_resource(ip, mask, device, agent))
     return "\n".join(" ".join(words) for words in lines.values()) + "\n"
@@ -276,7 +277,8 @@ def test_the_takeover_command_overrides_isolation(cluster: Build, vip: str) -> N
 
 
 def test_a_reload_that_writes_a_line_differently_has_no_hole(cluster: Build) -> None:
-    first, second = "n1 10.0.0.9/25/eth0\n", "n1 10.0.0.8 IPaddr::10.0.0.9/24/eth0\n"
+    first = "n1 10.0.0.9/25/eth0\n"
+    second = "n1 10.0.0.8 IPaddr::10.0.0.9/24/eth0\n"
     c = cluster(groups=groups(first)).up()
     new: Configuration = replace(c.world.configuration, groups=groups(second))
     for name in ("n2", "n1"):

@@ -18,7 +18,8 @@ from daemon.protocol.events import Verb
 from daemon.simulator.samples import build_sample, build_sample_groups
 
 Build = Callable[..., Any]
-ON, OFF = Failback.ON, Failback.OFF
+ON = Failback.ON
+OFF = Failback.OFF
 
 
 # --- operators -----------------------------------------------------------------------------------------
@@ -78,7 +79,8 @@ def test_an_unknown_scope_is_refused(cluster: Build) -> None:
 
 def test_standby_and_takeover_in_a_race(cluster: Build, vip: str) -> None:
     c = cluster(failback=OFF).up().watch_outages()
-    first, second = c.ask("n1", Verb.STANDBY, "local"), c.ask("n2", Verb.TAKEOVER, "foreign")
+    first = c.ask("n1", Verb.STANDBY, "local")
+    second = c.ask("n2", Verb.TAKEOVER, "foreign")
     c.run(3000)
     assert first.answers[0].ok
     assert second.answers[0].ok
@@ -282,7 +284,8 @@ def test_reload_ends_what_operators_wait_for_in_vanished_groups(cluster: Build, 
 
 def test_reload_can_add_a_node(cluster: Build, vip: str) -> None:
     c = cluster(3)
-    two, three = build_sample(2), build_sample(3)
+    two = build_sample(2)
+    three = build_sample(3)
     for name in ("n1", "n2"):
         c.world.machines[name].configuration = two
     c.up("n1", "n2")

@@ -105,8 +105,8 @@ def find_stale_keys(thing: Any, gone: set[str], path: str = "", seen: set[int] |
     elif isinstance(thing, (list, tuple, set, frozenset)):
         for value in thing:
             yield from find_stale_keys(value, gone, f"{path}[]", seen)
-    elif type(thing).__module__.startswith(f"{DAEMON_PACKAGE}."):
-        for name, value in vars(thing).items() if hasattr(thing, "__dict__") else ():
+    elif type(thing).__module__.startswith(f"{DAEMON_PACKAGE}.") and hasattr(thing, "__dict__"):
+        for name, value in vars(thing).items():
             if name not in ("world", "machine"):
                 yield from find_stale_keys(value, gone, f"{path}.{name}", seen)
 

@@ -16,7 +16,8 @@ from daemon.protocol.clock import MS
 from daemon.protocol.events import Verb
 
 Build = Callable[..., Any]
-ON, OFF = Failback.ON, Failback.OFF
+ON = Failback.ON
+OFF = Failback.OFF
 
 
 # --- start ---------------------------------------------------------------------------------------------
@@ -110,7 +111,8 @@ def test_a_stop_whose_peer_is_out_of_reach_ends_within_a_second(cluster: Build, 
 
 def test_a_second_shutdown_is_harmless(cluster: Build, web: str) -> None:
     c = cluster().up()
-    first, second = c.ask("n2", Verb.SHUTDOWN), c.ask("n2", Verb.SHUTDOWN)
+    first = c.ask("n2", Verb.SHUTDOWN)
+    second = c.ask("n2", Verb.SHUTDOWN)
     c.run(2000)
     assert [len(asked.answers) for asked in (first, second)] == [1, 1]
     assert c.holders(web) == ("n1",)

@@ -23,7 +23,8 @@ from daemon.simulator.samples import build_sample
 def record_run(run: Callable[[], object], *, has_shortcut: bool) -> tuple[list[object], int]:
     """Return all that the nodes have done, and how many events came in a steady state."""
     trace: list[object] = []
-    handle, steady = node.Node.handle, []
+    handle = node.Node.handle
+    steady = []
 
     def record(self: node.Node, event: Event, now: int) -> Effects:
         steady.append(self._steady is not None)
@@ -40,7 +41,8 @@ def record_run(run: Callable[[], object], *, has_shortcut: bool) -> tuple[list[o
 
 
 def assert_same_runs(run: Callable[[], object]) -> int:
-    (short, count), (full, _none) = record_run(run, has_shortcut=True), record_run(run, has_shortcut=False)
+    (short, count) = record_run(run, has_shortcut=True)
+    (full, _none) = record_run(run, has_shortcut=False)
     for with_shortcut, without in zip(short, full, strict=True):
         assert with_shortcut == without
     return count
@@ -51,7 +53,8 @@ def test_random_faults_and_moves(first: int, monkeypatch: pytest.MonkeyPatch) ->
     count = 0
     for seed in range(first, first + 12):
         monkeypatch.setattr(peer_views, "_SHORT_SUMMARY", 400 if seed % 5 else 0)
-        failback, pings = (Failback.ON, Failback.OFF)[seed % 2], ("gateway",) * (seed % 3 == 0)
+        failback = (Failback.ON, Failback.OFF)[seed % 2]
+        pings = ("gateway",) * (seed % 3 == 0)
         configuration = build_sample(2 + (seed % 4 == 0), failback=failback, pings=pings, fenced=seed % 7 == 0)
         plan = (plan_random_faults if seed % 6 else plan_random_moves)(configuration, seed)
         # Slower, so that the nodes come to rest between two faults.

@@ -53,7 +53,8 @@ REQUESTS = (
     b"[[[[[[[[[[",
 )
 #: Instructions of the interpreter for any input, and for each of its bytes. Measured: a tenth of it for ordinary ones.
-BASE_INSTRUCTIONS, INSTRUCTIONS_PER_BYTE = 400_000, 1_000
+BASE_INSTRUCTIONS = 400_000
+INSTRUCTIONS_PER_BYTE = 1_000
 #: Ticks of the simulated clock at one moment.
 MAX_TICKS = 1_000
 
@@ -134,7 +135,8 @@ class CorruptingWorld(World):
 
     def __init__(self, configuration: Configuration, rng: Random, fuzz: Fuzzer) -> None:
         super().__init__(configuration, rng, wire=True)
-        self._keyring, self._fuzz = configuration.keyring, fuzz
+        self._keyring = configuration.keyring
+        self._fuzz = fuzz
         self._busy = (0, 0)  # a moment, and how many ticks it has had
 
     def _receive(self, receiver: Machine, packet: Packet, link: str, sent: int) -> None:
@@ -159,7 +161,8 @@ class CorruptingWorld(World):
 
     def _damage(self, datagram: bytes) -> bytes:
         """Return damaged bytes with a wrong or a valid signature, or a signed message with damaged fields."""
-        rng, fuzz = self.rng, self._fuzz
+        rng = self.rng
+        fuzz = self._fuzz
         choice = rng.random()
         if choice < 0.2:
             return mutate_bytes(rng, rng.choice([datagram, rng.choice(fuzz.datagrams)]), fuzz.datagrams)

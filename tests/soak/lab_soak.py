@@ -20,8 +20,11 @@ from service_judge import Instance, Overlap, StatusWatch, Violation, check_overl
 from steadfast_lab import Lab
 from steadfast_lab.entering import run_in
 
-ROOT, FILES = Path(__file__).resolve().parents[2], Path(__file__).resolve().parent / "lab"
-LAB, NODES, SHARED = "soak", ("node1", "node2"), "/srv/shared"
+ROOT = Path(__file__).resolve().parents[2]
+FILES = Path(__file__).resolve().parent / "lab"
+LAB = "soak"
+NODES = ("node1", "node2")
+SHARED = "/srv/shared"
 #: For the operations; the time to build the lab comes on top.
 DURATION_S = 150
 #: While /run/by-hand exists, a start is the operator's. While /run/slow-stop exists, the next stop takes 8 s.
@@ -67,8 +70,9 @@ class Pair:
             Instance(node, "runs" in words, "reachable" in words, int(words[0])) for node, words in facts.items()
         ]
         self._status_watch.observe(instances, time.monotonic())
-        for node in (node for node in NODES if "group-failed" in facts[node] and is_served(instances)):
-            self.run(node, "hbctl cleanup")
+        for node in NODES:
+            if "group-failed" in facts[node] and is_served(instances):
+                self.run(node, "hbctl cleanup")
         return instances
 
     def watch(self, seconds: float) -> None:
@@ -82,7 +86,8 @@ class Pair:
         """Wait until the service runs once and both statuses are 0. Return its node. Raises Violation."""
         began = last_problem_at = time.monotonic()
         while True:
-            now, instances = time.monotonic(), self.observe()
+            now = time.monotonic()
+            instances = self.observe()
             problems = list_service_problems(instances)
             problems += [f"hbctl status on {item.node} exits {item.exit_code}" for item in instances if item.exit_code]
             if problems and now > began + SETTLE_TIMEOUT_S:
@@ -124,10 +129,8 @@ def _stop_while_paused(pair: Pair, roles: Roles) -> None:
     pair.run(roles.holder, "hbctl resume")
 
 
-KILL_DAEMON, RESTART_DAEMON = (
-    "systemctl kill -s KILL --kill-whom=main heartbeat",
-    "systemctl restart --no-block heartbeat",
-)
+KILL_DAEMON = "systemctl kill -s KILL --kill-whom=main heartbeat"
+RESTART_DAEMON = "systemctl restart --no-block heartbeat"
 OPERATIONS: dict[str, Callable[[Pair, Roles], object]] = {
     "kill-unit": lambda pair, roles: pair.run(roles.holder, "systemctl kill -s KILL soak-app"),
     "restart-unit": lambda pair, roles: pair.run(roles.holder, BY_HAND.format("restart")),
@@ -180,10 +183,13 @@ def soak_lab(seed: int, counts: Counter[str]) -> str:
         _build_lab()
     except subprocess.CalledProcessError as error:
         return f"the lab could not be set up: {error}\n{(error.stdout or '')[-3000:]}{error.stderr or ''}\n{lab_hint}"
-    rng, pair = Random(f"lab {seed}"), Pair()
-    pending, played = rng.sample(list(OPERATIONS), len(OPERATIONS)), []
+    rng = Random(f"lab {seed}")
+    pair = Pair()
+    pending = rng.sample(list(OPERATIONS), len(OPERATIONS))
+    played = []
     try:
-        holder, end = pair.settle(), time.monotonic() + DURATION_S
+        holder = pair.settle()
+        end = time.monotonic() + DURATION_S
         while pending or time.monotonic() < end:
             name = pending.pop() if pending else rng.choice(list(OPERATIONS))
             played.append(f"{name} (holder: {holder})")

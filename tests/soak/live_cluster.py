@@ -31,7 +31,8 @@ PYTHONPATH = f"{Path(__file__).parent / 'clock'}{os.pathsep}{MODULE_UTILS}"
 STABLE_S = 1.2
 #: The timeout is far longer than a cluster needs. One poll counts for at most MAX_POLL_S, so the daemons get more time
 #: on a busy machine.
-SETTLE_TIMEOUT_S, MAX_POLL_S = 120.0, 0.5
+SETTLE_TIMEOUT_S = 120.0
+MAX_POLL_S = 0.5
 ANSWER_TIMEOUT_S = 100.0
 
 
@@ -216,15 +217,18 @@ class LiveCluster:
         began = time.monotonic()
         healthy_since: float | None = None
         last_problem = ""
-        now, waited = began, 0.0
+        now = began
+        waited = 0.0
         while True:
             views, instances = self._observe()
             problems = list_problems(views) + list_service_problems(instances, self.wiring.list_partitioned())
             self._clean_up(views, instances)
-            before, now = now, time.monotonic()
+            before = now
+            now = time.monotonic()
             waited += min(now - before, MAX_POLL_S)
             if problems:
-                healthy_since, last_problem = None, problems[0]
+                healthy_since = None
+                last_problem = problems[0]
             elif healthy_since is None:
                 healthy_since = now
             elif now - healthy_since >= STABLE_S:
@@ -234,8 +238,9 @@ class LiveCluster:
             time.sleep(0.2)
         self.wiring.forget_healed()
         self.settled = True
-        for vip in () if any(view.stop_failed for view in views) else self._find_unreachable_vips():
-            raise Violation(f"the client does not reach {vip}, which a node has")
+        if not any(view.stop_failed for view in views):
+            for vip in self._find_unreachable_vips():
+                raise Violation(f"the client does not reach {vip}, which a node has")
         return healthy_since - began, last_problem
 
     def _observe(self) -> tuple[list[NodeView], list[Instance]]:
@@ -285,7 +290,8 @@ class LiveCluster:
         ended = ""
         if member.state is NodeState.UP and process is not None and process.poll() is not None:
             ended = f"exit code {process.returncode}"
-        own, vips = frozenset(self.list_own_addresses(member)), list_vips(member.groups) | self.setup.cable_vips
+        own = frozenset(self.list_own_addresses(member))
+        vips = list_vips(member.groups) | self.setup.cable_vips
         status = member.node.status() if member.state is NodeState.UP and not member.frozen else {}
         is_faulty = member.app.mode not in HEALTHY
         present = self.read_addresses(member)

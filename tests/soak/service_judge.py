@@ -99,7 +99,8 @@ class StatusWatch:
 
     def observe(self, instances: Sequence[Instance], now: float) -> None:
         """Record an observation. ``now`` is in monotonic seconds. Raises Violation."""
-        step, self._last = min(now - self._last, OBSERVATION_S), now
+        step = min(now - self._last, OBSERVATION_S)
+        self._last = now
         false_statuses = _list_false_statuses(instances)
         self._seconds = {node: self._seconds.get(node, -step) + step for node in false_statuses}
         for node, seconds in self._seconds.items():

@@ -23,7 +23,9 @@ node {nodes}
 MONITORING = "monitor_interval 500ms\nresource_timeout 3\nservice_restarts {restarts}\n"
 #: In the network of the nodes, with a mask of its own, of IPv6, and two that have a network to themselves.
 POOL = ("10.77.0.100/24", "10.77.0.101/24", "10.77.0.102/32", "fd77::100/64", "192.168.50.100/24", "192.168.50.101/24")
-EXTRA_VIP, SPARE_VIP, CABLE_VIP = "10.77.0.150/24", "10.77.0.110/24", "10.78.0.100"
+EXTRA_VIP = "10.77.0.150/24"
+SPARE_VIP = "10.77.0.110/24"
+CABLE_VIP = "10.78.0.100"
 ON_CABLE = f"IPaddr::{CABLE_VIP}/24/eth1"
 SERVICE = "app"
 NETWORKS = {"eth0": "10.77.0", "eth1": "10.78.0"}
@@ -105,7 +107,9 @@ def draw_setup(rng: Random) -> Setup:
     cuts = sorted(rng.sample(range(1, len(vips)), min(len(vips) - 1, rng.randint(0, 2))))
     parts = [vips[start:end] for start, end in zip([0, *cuts], [*cuts, len(vips)])]
     groups = tuple(Group(rng.choice(nodes[:2]), tuple(part)) for part in parts)
-    failback, links, unicast = rng.choice(["on", "off"]), rng.choice(LINKS), rng.random() < 0.5
+    failback = rng.choice(["on", "off"])
+    links = rng.choice(LINKS)
+    unicast = rng.random() < 0.5
     restarts = rng.choice([None, None, 0, 1, 1, 2])
     if restarts is not None and len(groups) == 1:
         groups += (Group("n2", (SPARE_VIP,)),)

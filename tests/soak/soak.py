@@ -39,7 +39,9 @@ from daemon.simulator.samples import build_sample
 
 #: Operations on one live cluster, and simulated schedules after it, without and with a service.
 #: The next cluster has the next seed.
-OPERATIONS, SCHEDULES, SERVICE_SCHEDULES = 24, 15, 8
+OPERATIONS = 24
+SCHEDULES = 15
+SERVICE_SCHEDULES = 8
 #: For --without: the part in the lab.
 LAB_PART = "lab"
 
@@ -48,7 +50,8 @@ class Soak:
     """Counts what was done. ``end``: when the time is over (monotonic)."""
 
     def __init__(self, end: float, without: list[str]) -> None:
-        self._end, self._without = end, without
+        self._end = end
+        self._without = without
         self.counts: Counter[str] = Counter()
         self.lab_counts: Counter[str] = Counter()
         self.schedules = 0
@@ -98,7 +101,8 @@ class Soak:
         with (cluster.network.directory / "calls").open("a") as calls:
             print(read_uptime(), operation, file=calls)
         kind.play(cluster, member, operation.value)
-        member.state, cluster.settled = kind.leaves or member.state, False
+        member.state = kind.leaves or member.state
+        cluster.settled = False
         if not operation.at_once:
             self.longest = max(self.longest, (*cluster.settle(), str(operation)))
 
@@ -194,7 +198,8 @@ def main() -> int:
         return 2
     first_seed = SystemRandom().randrange(10**6) if arguments.seed is None else arguments.seed
     soak = Soak(time.monotonic() + arguments.minutes * 60, arguments.without)
-    seed, violation = first_seed, ""
+    seed = first_seed
+    violation = ""
     while not violation and not soak.is_over():
         violation = soak.run_live_cluster(seed, arguments.play)
         if arguments.play is not None:

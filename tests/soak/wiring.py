@@ -43,7 +43,8 @@ class Wiring:
     """Makes, heals and records all cuts."""
 
     def __init__(self, cluster: Cluster, setup: Setup) -> None:
-        self._cluster, self._setup = cluster, setup
+        self._cluster = cluster
+        self._setup = setup
         self._cuts: set[tuple[str, str, Cut]] = set()
         self._partitions: list[_Partition] = []
 
@@ -80,23 +81,22 @@ class Wiring:
         self._partitions = [item for item in self._partitions if item.end == math.inf]
 
     def _apply(self, node: str, cut: Cut, devices: tuple[str, ...]) -> None:
-        partitioned, now = (
-            set(filter(self._is_partitioned, map(frozenset, combinations(self._setup.nodes, 2)))),
-            read_uptime(),
-        )
+        partitioned = set(filter(self._is_partitioned, map(frozenset, combinations(self._setup.nodes, 2))))
+        now = read_uptime()
         self._partitions += [_Partition(pair, now) for pair in partitioned - self.list_partitioned()]
         for item in self._partitions:
             item.end = item.end if item.pair in partitioned else min(item.end, now)
-        for device in devices if cut is not Cut.LOCAL else ():
-            if cut is Cut.BLOCKED:
-                state = ("nomaster",) if self.is_cut(node, device, cut) else ("master", f"br{device[-1]}")
-                self._cluster.cable(self._cluster.node(node), *state, device=device)
-                continue
-            # Both ends of a direct cable lose their carrier together.
-            ends = self._setup.nodes if self._setup.direct_cable and device == "eth1" else (node,)
-            is_down = any(self.is_cut(end, device, Cut.UNPLUGGED, Cut.POWER) for end in ends)
-            for end in ends:
-                self._cluster.cable(self._cluster.node(end), "down" if is_down else "up", device=device)
+        if cut is not Cut.LOCAL:
+            for device in devices:
+                if cut is Cut.BLOCKED:
+                    state = ("nomaster",) if self.is_cut(node, device, cut) else ("master", f"br{device[-1]}")
+                    self._cluster.cable(self._cluster.node(node), *state, device=device)
+                    continue
+                # Both ends of a direct cable lose their carrier together.
+                ends = self._setup.nodes if self._setup.direct_cable and device == "eth1" else (node,)
+                is_down = any(self.is_cut(end, device, Cut.UNPLUGGED, Cut.POWER) for end in ends)
+                for end in ends:
+                    self._cluster.cable(self._cluster.node(end), "down" if is_down else "up", device=device)
 
     def _is_partitioned(self, pair: Pair) -> bool:
         """Return whether two powered nodes are cut off on the heartbeat networks and on that of the VIPs."""

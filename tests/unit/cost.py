@@ -18,7 +18,8 @@ def count_instructions(call: Callable[[], Any]) -> int:
 
     def trace(frame: Any, event: str, _argument: Any) -> Any:
         nonlocal count
-        frame.f_trace_opcodes, frame.f_trace_lines = True, False
+        frame.f_trace_opcodes = True
+        frame.f_trace_lines = False
         count += event == "opcode"
         return trace
 

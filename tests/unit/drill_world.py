@@ -94,7 +94,8 @@ class World:
             ended = {"power_on": "power_off", "service_start": "service_stop"}.get(kind), fault.get("target")
             self.faults = {key: value for key, value in self.faults.items() if key != fault["id"] and value != ended}
             if kind and KINDS[kind].disables_node and (kind != "process_kill" or fault["recovery_command"]):
-                self.faults[fault["id"]], reply.fault["heals"] = (kind, fault["target"]), True
+                self.faults[fault["id"]] = (kind, fault["target"])
+                reply.fault["heals"] = True
         if request.report:
             verdict = self.verdicts.pop(0) if self.verdicts else "pass"
             reply.report = {"verdict": verdict, "result": f"{verdict} {request.report['run_title']}"}

@@ -57,7 +57,8 @@ class FakeCluster:
 
     def __init__(self, hosts: list[str] = HOSTS, directory: Path = Path("/nonexistent"), **variables: Any) -> None:
         """The names of ``variables`` are without ``elasticsearch_``. ``directory`` has the user's templates."""
-        self.hosts, self.directory = hosts, directory
+        self.hosts = hosts
+        self.directory = directory
         self.variables: dict[str, Data] = {
             host: {"members": hosts, "version": "7.17.28", "address": f"10.0.0.{host[-1]}", **variables}
             for host in hosts

@@ -81,7 +81,8 @@ def make_run(system: str, facts: dict[str, Any], **variables: Any) -> PipelineRu
     if system == "tomcat":
         # The page names a file on the controller.
         example["tomcat_applications"] = [tomcat_cluster.make_application("shop")]
-    hosts, states = {}, {}
+    hosts = {}
+    states = {}
     for number, host in enumerate((host for members in groups.values() for host in members), start=1):
         network = {"interfaces": ["eth0"], "eth0": {"device": "eth0", "ipv4": {"address": f"192.0.2.1{number}"}}}
         hosts[host] = {**example, **variables, "ansible_facts": {**facts, **network}}

@@ -15,7 +15,8 @@ from module_utils.systems.heartbeat import health, state
 from module_utils.systems.heartbeat.system import HEARTBEAT
 from pipeline_run import NODE_OPTIONS, PipelineRun
 
-VIP, KEY = "192.0.2.100", "IPaddr::192.0.2.100"
+VIP = "192.0.2.100"
+KEY = "IPaddr::192.0.2.100"
 GROUP = {"node": "n1", "addresses": [{"ip": VIP}]}
 _LISTS = ("reasons", "missing", "metrics_reasons", "split_brain_risks", "removed_addresses", "foreign_files")
 UNCHANGED = {
@@ -65,11 +66,12 @@ class Pair:
     def set_variables(self, *, by_host: dict[str, dict[str, Any]] | None = None, **variables: Any) -> None:
         """Replace all variables. Their names are without ``heartbeat_``."""
         self.variables = {}
-        for name in (name for name in self.members if name not in variables.get("absent_members", ())):
-            host_variables = {"vip_groups": [GROUP], **variables, **(by_host or {}).get(name, {})}
-            self.variables[name] = {
-                key if key in NODE_OPTIONS else f"heartbeat_{key}": value for key, value in host_variables.items()
-            }
+        for name in self.members:
+            if name not in variables.get("absent_members", ()):
+                host_variables = {"vip_groups": [GROUP], **variables, **(by_host or {}).get(name, {})}
+                self.variables[name] = {
+                    key if key in NODE_OPTIONS else f"heartbeat_{key}": value for key, value in host_variables.items()
+                }
 
     def start_run(self) -> PipelineRun:
         """Return a new run of the role."""

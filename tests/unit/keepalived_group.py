@@ -17,7 +17,8 @@ from module_utils.systems.keepalived import changes, checks, header, parser, rou
 from module_utils.systems.keepalived.system import KEEPALIVED
 from pipeline_run import PipelineRun
 
-PATH, VIP = "/etc/keepalived/keepalived.conf", "192.0.2.100"
+PATH = "/etc/keepalived/keepalived.conf"
+VIP = "192.0.2.100"
 WEB: dict[str, Any] = {"name": "web", "virtual_router_id": 51, "addresses": [{"ip": VIP, "prefix": 24}]}
 
 
@@ -73,7 +74,8 @@ class Group:
 
     def set_variables(self, *, by_host: dict[str, dict[str, Any]] | None = None, **variables: Any) -> None:
         """Replace all variables."""
-        self.variables, self.by_host = {"instances": [WEB], **variables}, by_host or {}
+        self.variables = {"instances": [WEB], **variables}
+        self.by_host = by_host or {}
 
     def make_run(self) -> PipelineRun:
         """Return the pipeline for the present variables."""
@@ -97,7 +99,8 @@ class Group:
     def run_file(self, name: str, content: str) -> None:
         """Let a node run this keepalived.conf."""
         self.running[name] = content
-        is_master, shared_hash = name == self.members[0], header.parse_header(content).shared_hash
+        is_master = name == self.members[0]
+        shared_hash = header.parse_header(content).shared_hash
         running_routers = routers.read_routers(self._parse(name, content))[0]
         vips = routers.list_vips(running_routers)
         instances = {
@@ -126,7 +129,8 @@ class Group:
         return parser.parse_config(text, PATH, host, read_files, template)
 
     def _validate(self, host: str, config: Any) -> dict[str, Any]:
-        wanted, running = self._parse(host, config["conf"]["text"], config["conf"]["template"]), None
+        wanted = self._parse(host, config["conf"]["text"], config["conf"]["template"])
+        running = None
         if host in self.running:
             reload_reasons = [] if self.running[host] == config["conf"]["content"] else ["another text"]
             old_document = self._parse(host, self.running[host])

@@ -87,7 +87,8 @@ class Simulator:
 
     def read_state(self, machine: Machine) -> dict[str, Any]:
         """Return the state of a machine, as pacemaker_info reads it."""
-        nodes, online = index_nodes(machine.loaded), [peer.node_id for peer in self.list_peers(machine)]
+        nodes = index_nodes(machine.loaded)
+        online = [peer.node_id for peer in self.list_peers(machine)]
         is_quorate = len(online) * 2 + ("quorum.two_node" in machine.loaded) > len(nodes)
         flags = dict.fromkeys(("standby", "maintenance", "pending", "unclean"), False)
         state = make_bare_state()
@@ -114,7 +115,9 @@ class Simulator:
     def check(self, overrides: Optional[dict[str, Any]] = None) -> Any:
         """Return the input of the plan. ``overrides``: path with '/' -> the value to put there in all states."""
         members = self.variables.get("members") or [machine.name for machine in self.machines]
-        params, states, variables = {}, {}, {}
+        params = {}
+        states = {}
+        variables = {}
         for machine in self.machines:
             host = machine.name
             if host not in members or host in self.variables["absent_members"]:
@@ -177,23 +180,29 @@ class Simulator:
         if phase in ("stop", "reset"):
             machine.loaded = {}
         if phase == "reset" and config["values"]["reset_reason"]:
-            machine.conf, machine.key, machine.cib = "", "", {}
+            machine.conf = ""
+            machine.key = ""
+            machine.cib = {}
         if phase == "write":
             assert not machine.loaded or machine.key == config["values"]["authkey"]
-            machine.conf, machine.key = config["corosync_conf"]["content"], config["values"]["authkey"]
+            machine.conf = config["corosync_conf"]["content"]
+            machine.key = config["values"]["authkey"]
             for node_id, name in config["node_names"].items():
                 if not machine.loaded and node_id in machine.cib.get("nodes", ()):
                     machine.cib["nodes"][node_id] = name
-        for peer in self.list_peers(machine) if phase.startswith("maintenance") else ():
-            peer.cib.update(in_run_maintenance=phase == "maintenance_on", version=[0, peer.cib["version"][1] + 1])
-        for peer in self.list_peers(machine) if phase == "reload" else ():
-            self._reload(peer)
+        if phase.startswith("maintenance"):
+            for peer in self.list_peers(machine):
+                peer.cib.update(in_run_maintenance=phase == "maintenance_on", version=[0, peer.cib["version"][1] + 1])
+        if phase == "reload":
+            for peer in self.list_peers(machine):
+                self._reload(peer)
         if phase == "start":
             self._start(machine)
 
     def _reload(self, machine: Machine) -> None:
         keys = parse_config(machine.conf).keys
-        before, after = index_nodes(machine.loaded), index_nodes(keys)
+        before = index_nodes(machine.loaded)
+        after = index_nodes(keys)
         assert machine.node_id in after, "the node would be fenced"
         for node_id in before.keys() & after.keys():
             assert before[node_id].name == after[node_id].name, "the node would be fenced"

@@ -62,7 +62,8 @@ def _compile(environment: Any, source: Any, *arguments: Any, **keywords: Any) ->
 
 jinja2.Environment.compile = _compile
 # For each template and filter, Ansible searches its directories again.
-filter_loader.get, test_loader.get = cache(filter_loader.get), cache(test_loader.get)
+filter_loader.get = cache(filter_loader.get)
+test_loader.get = cache(test_loader.get)
 
 
 def _compute_once(inputs: object, compute: Callable[[], Any]) -> Any:
@@ -75,7 +76,8 @@ def _compute_once(inputs: object, compute: Callable[[], Any]) -> Any:
 
 def _find_inputs(name: str, task_vars: Mapping[str, Any]) -> dict[str, str]:
     """Return a variable and those that it names, directly or through others, each as text."""
-    inputs, pending = {}, [name]
+    inputs = {}
+    pending = [name]
     for word in pending:
         if word in task_vars and word not in inputs:
             inputs[word] = text = f"{type(task_vars[word]).__name__} {task_vars[word]!r}"
@@ -235,7 +237,8 @@ class PipelineRun:
         return cluster
 
     def _for_each_host(self, step: Any) -> dict[str, Any]:
-        results, errors = {}, {}
+        results = {}
+        errors = {}
         for host in self.hosts:
             try:
                 results[host] = step(host)

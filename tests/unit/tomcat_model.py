@@ -40,7 +40,8 @@ class ClusterModel:
 
     def __init__(self, variables: Inventory, sick: Optional[dict[str, str]] = None) -> None:
         self.cluster = make_run(**variables).check()
-        self.running, self.sick = list_instances(self.cluster), sick or {}
+        self.running = list_instances(self.cluster)
+        self.sick = sick or {}
         self.expected = {host: config["expected"] for host, config in self.cluster.configs.items()}
         self.recorded = self.expected["lb"]["tomcats"]
         #: worker -> the activation that an operator has given it
@@ -50,13 +51,15 @@ class ClusterModel:
 
     def load(self, step: int) -> None:
         self.files = self.cluster.configs["lb"]["balancer"]["steps"][step]
-        self.balancer, self.drained = parse_rendered(self.files), []
+        self.balancer = parse_rendered(self.files)
+        self.drained = []
 
     def server(self, name: str) -> Any:
         return parse_server_once(self.running[name]["server_xml"]["text"])
 
     def read_instance(self, name: str) -> dict[str, Any]:
-        state, fault = describe_server(self.server(name), list(self.running[name]["contexts"])), self.sick.get(name)
+        state = describe_server(self.server(name), list(self.running[name]["contexts"]))
+        fault = self.sick.get(name)
         state["membership"] = {"members": [], "missed": [], "dropped": []}
         if not fault:
             return dict(state)
@@ -137,7 +140,8 @@ class ClusterModel:
         return TOMCAT.verbs[request.verb].plan(self.cluster) if request else plan_change(self.cluster)
 
     def compare(self, cluster: Any, name: str) -> list[str]:
-        old, new = self.running.get(name), list_instances(cluster)[name]
+        old = self.running.get(name)
+        new = list_instances(cluster)[name]
         return [
             change
             for key in ("server_xml", "environment")

@@ -102,7 +102,8 @@ def test_the_nodes_share_one_key_that_only_root_can_read(hosts: dict[str, Host])
 
 
 def test_the_key_is_in_no_log_and_in_no_command_line(node: Host) -> None:
-    log, commands = node.check_output("journalctl --no-pager --output=cat"), node.check_output("ps -eo args")
+    log = node.check_output("journalctl --no-pager --output=cat")
+    commands = node.check_output("ps -eo args")
     keys = re.findall(r"^\d sha256 (\w{64})$", node.file("/etc/ha.d/authkeys").content_string, re.MULTILINE)
     assert keys
     assert not any(key in log + commands for key in keys)

@@ -34,7 +34,8 @@ def create_terminal(path: str) -> int:
 
 def main(this_node: str, other_node: str) -> None:
     """Serve until the watchdog is not fed."""
-    serial, watchdog = create_terminal("/dev/lab-serial"), create_terminal("/dev/lab-watchdog")
+    serial = create_terminal("/dev/lab-serial")
+    watchdog = create_terminal("/dev/lab-watchdog")
     (SHARED / this_node).unlink(missing_ok=True)
     deadline = float("inf")
     with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as cable:

@@ -16,7 +16,8 @@ from testinfra.host import Host
 
 Hosts = dict[str, Host]
 LINKS = {"eth0", "eth1", "/dev/lab-serial"}
-CUT, AGENT = "/srv/shared/cut", "/usr/sbin/fence_steadfast_lab"
+CUT = "/srv/shared/cut"
+AGENT = "/usr/sbin/fence_steadfast_lab"
 BOOT = "cat /proc/sys/kernel/random/boot_id"
 
 

@@ -21,7 +21,9 @@ class Client:
 
     def __init__(self, pid: int, names: dict[str, str], unused: str) -> None:
         """`names`: hardware address -> node. `unused`: an address of the network that no machine has."""
-        self.pid, self.names, self.unused = pid, names, unused
+        self.pid = pid
+        self.names = names
+        self.unused = unused
         self.namespace = f"/proc/{pid}/ns/net"
         assert run_in(pid, "ip ntable change name arp_cache dev eth0 delay_probe 3600000".split())[0] == 0
 

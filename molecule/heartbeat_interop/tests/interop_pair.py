@@ -22,10 +22,12 @@ from steadfast_lab.entering import run_in
 ROOT = Path(__file__).resolve().parents[3]
 NODES = ("node1", "node2")
 PEER = dict(zip(NODES, reversed(NODES)))
-C, OURS = "c", "ours"
+C = "c"
+OURS = "ours"
 KEY = "0f6b1c7e5a9d43e8b2c4"
 DEADTIME_S = 5
-UNIT, SPARE = "/etc/systemd/system/heartbeat.service", "/root/heartbeat.service"
+UNIT = "/etc/systemd/system/heartbeat.service"
+SPARE = "/root/heartbeat.service"
 #: a resource script of the operator's own
 SERVICE = """#!/bin/sh
 case $2 in
@@ -208,7 +210,8 @@ class Pair:
             "ANSIBLE_FORCE_COLOR": "false",
             "PYTHONUNBUFFERED": "1",
         }
-        output, (task, times) = "", killed_at
+        output = ""
+        (task, times) = killed_at
         with subprocess.Popen(
             command, env=environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
             text=True, start_new_session=True,

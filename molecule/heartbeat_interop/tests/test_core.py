@@ -37,7 +37,8 @@ def migrate(pair: Pair, direction: str, daemon: str) -> str:
 
 def test_migration_forward_and_back(pair: Pair) -> None:
     pair.start_fresh(C, C)
-    before, traces = run_monitoring(pair), [pair.sh(node, TRACES).splitlines() for node in NODES]
+    before = run_monitoring(pair)
+    traces = [pair.sh(node, TRACES).splitlines() for node in NODES]
 
     output = migrate(pair, "forward", OURS)
     for row in ("deadtime 5 kept", "coredumps false dropped", "/24/eth0 mapped", "shop kept"):

@@ -32,7 +32,8 @@ POLL_SECONDS = 0.25
 
 def serve(lab: Lab) -> None:
     """Run until SIGTERM or until the lab is gone."""
-    identity, plan = lab.identity, lab.state.plan
+    identity = lab.identity
+    plan = lab.state.plan
     stopping = threading.Event()
 
     def handle_signal(number: int, frame: FrameType | None) -> None:

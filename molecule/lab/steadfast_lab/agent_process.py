@@ -77,7 +77,8 @@ def ensure_running(identity: Identity) -> None:
 def stop(identity: Identity) -> None:
     """End the agent, if there is one, by its process id."""
     agent_info = read_pid_file(identity)
-    pid, started = int(agent_info.get("pid", 0)), int(agent_info.get("started", 0))
+    pid = int(agent_info.get("pid", 0))
+    started = int(agent_info.get("started", 0))
     if (
         process.is_alive(pid, started)
         and not process.kill(pid, started, signal.SIGTERM, wait=5)

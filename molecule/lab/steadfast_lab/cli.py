@@ -136,7 +136,8 @@ def _run_fault(lab: Lab, arguments: argparse.Namespace) -> dict[str, Any]:
     if command == "replug":
         return lab.replug(arguments.node, arguments.network)
     if command == "partition":
-        first, second = arguments.first.split(","), arguments.second.split(",")
+        first = arguments.first.split(",")
+        second = arguments.second.split(",")
         return lab.partition(
             first, second, networks=arguments.network, one_way=arguments.one_way, heal_after=heal_after
         )

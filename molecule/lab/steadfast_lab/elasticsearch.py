@@ -75,7 +75,8 @@ def _fetch_artifact(artifact: str, directory: Path) -> Path:
 
 def _compile_plugins(root: Path, version: str) -> Path:
     """Compile the lab's Java files against this server, and return the directory of the classes. Raises LabError."""
-    sources, classes = root.parent / "sources", root.parent / "classes"
+    sources = root.parent / "sources"
+    classes = root.parent / "classes"
     shutil.copytree(LAB_FILES, sources)
     rest_root = sources / "RestRoot.java"
     if types := _REST_PARAMETERS.get(version.partition(".")[0]):
@@ -106,7 +107,8 @@ def _write_plugin(directory: Path, classes: Path, class_name: str, version: str)
 
 def _add_plugins(root: Path, version: str) -> None:
     """Add the stand-ins for two modules, and lab-plugin.zip."""
-    classes, plugin = _compile_plugins(root, version), root.parent / "lab-plugin"
+    classes = _compile_plugins(root, version)
+    plugin = root.parent / "lab-plugin"
     for name, class_name in (("lab-analysis", "Analysis"), ("lab-rest-root", "RestRoot")):
         if (classes / "lab" / f"{class_name}.class").exists():
             _write_plugin(root / "modules" / name, classes, class_name, version)

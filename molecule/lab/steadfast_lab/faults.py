@@ -112,7 +112,8 @@ def render_ruleset(plan: Plan, faults: Faults) -> str:
         elif cut.target == ROUTER:
             to_router.append(f'iifname "{get_port(cut.source, cut.network)}" drop')
         else:
-            source, target = get_port(cut.source, cut.network), get_port(cut.target, cut.network)
+            source = get_port(cut.source, cut.network)
+            target = get_port(cut.target, cut.network)
             forward.append(f'iifname "{source}" oifname "{target}" drop')
     for (node, network), percent in sorted(faults.loss.items()):
         name = get_port(node, network)

@@ -61,7 +61,8 @@ def run_program(pid: int, variables: dict[str, str], program: bytes) -> Result |
         with tempfile.TemporaryFile() as source:
             source.write(program)
             source.seek(0)
-            (out, out_end), (err, err_end) = os.pipe(), os.pipe()
+            (out, out_end) = os.pipe()
+            (err, err_end) = os.pipe()
             socket.send_fds(connection, [json.dumps(variables).encode()], [source.fileno(), out_end, err_end])
         os.close(out_end)
         os.close(err_end)

@@ -18,7 +18,8 @@ def build_network_facts(plan: Plan) -> dict[str, Any]:
     """Return `lab_networks`: per network its subnets, the router's addresses and addresses free for VIPs."""
     facts: dict[str, Any] = {}
     for network in plan.networks:
-        ipv4, ipv6 = ipaddress.ip_network(network.ipv4), ipaddress.ip_network(network.ipv6)
+        ipv4 = ipaddress.ip_network(network.ipv4)
+        ipv6 = ipaddress.ip_network(network.ipv6)
         vip_numbers = range(addresses.FIRST_VIP_HOST, addresses.FIRST_VIP_HOST + addresses.VIP_COUNT)
         facts[network.name] = {
             "ipv4": network.ipv4,

@@ -93,7 +93,9 @@ class Machines:
             process.kill(pid, started, signal.SIGKILL, wait=5)
             raise
         node_state = self.state.nodes[node.name]
-        node_state.pid, node_state.started, node_state.power = pid, started, "on"
+        node_state.pid = pid
+        node_state.started = started
+        node_state.power = "on"
         node_state.boots += 1
 
     def _wait_until_stopped(self, container: str) -> None:

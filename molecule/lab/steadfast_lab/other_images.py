@@ -57,7 +57,8 @@ class Distribution:
 def parse_os_release(text: str) -> Distribution:
     """Return the distribution of a file /etc/os-release. Raises LabError if it is of neither family."""
     fields = {name: value.strip("\"'") for name, value in re.findall(r"^(\w+)=(.*)$", text, re.MULTILINE)}
-    name, version = fields.get("ID", "unknown"), fields.get("VERSION_ID", "")
+    name = fields.get("ID", "unknown")
+    version = fields.get("VERSION_ID", "")
     relatives = {name, *fields.get("ID_LIKE", "").split()}
     if name == "debian":
         return Distribution(fields.get("VERSION_CODENAME", version), "Debian")

@@ -11,7 +11,8 @@ import signal
 from pathlib import Path
 
 # conda-forge builds Python without these system calls. Their numbers are the same on all common architectures.
-_PIDFD_SEND_SIGNAL, _PIDFD_OPEN = 424, 434
+_PIDFD_SEND_SIGNAL = 424
+_PIDFD_OPEN = 434
 _LIBC = ctypes.CDLL(None, use_errno=True)
 
 

@@ -7,7 +7,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-SERVING, IDLE = "serving", "idle"
+SERVING = "serving"
+IDLE = "idle"
 
 
 @dataclass(frozen=True)

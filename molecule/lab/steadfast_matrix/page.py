@@ -65,7 +65,8 @@ def _describe_table(system: System, records: Mapping[str, Record]) -> dict[str, 
     def format_cell(name: str) -> str:
         if name not in cells:
             return "does not run there"
-        text, limit = format_result(cells[name], records.get(name)), find_limit(cells[name])
+        text = format_result(cells[name], records.get(name))
+        limit = find_limit(cells[name])
         if limit is None:
             return text
         remedied = replace(cells[name], remedy=limit.remedy)

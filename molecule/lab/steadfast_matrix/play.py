@@ -107,7 +107,8 @@ def _verify_during_fault(example: Example, cell: Cell, reports: Path, first: Ste
 def _list_arguments(example: Example, cell: Cell, reports: Path) -> list[str]:
     """Name the fault, how the lab switches power, and the consent. All else is as in any user's drill."""
     system, arguments = find_drilled_system(cell)
-    fault, is_serving = cell.fault, cell.node == SERVING
+    fault = cell.fault
+    is_serving = cell.node == SERVING
     hosts = fault.hosts if fault.hosts and system == cell.system.name else ("holder", "other")
     step = {
         "title": fault.title,

@@ -31,7 +31,8 @@ def watch_holders(example: Example, unit: str) -> Iterator[dict[str, int]]:
         since: dict[str, float] = {}
         try:
             while not has_ended.wait(_INTERVAL_S):
-                twice, now = _find_duplicates(example, unit), time.monotonic()
+                twice = _find_duplicates(example, unit)
+                now = time.monotonic()
                 since = {name: since.get(name, now) for name in twice}
                 for name, began in since.items():
                     # Nodes are read one after the other. So a single reading may be a move, and proves nothing.

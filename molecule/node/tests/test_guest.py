@@ -16,7 +16,8 @@ from testinfra.host import Host
 
 Call = Callable[..., str]
 
-GUEST, ON_BOND = "192.0.2.2", "198.51.100.2"
+GUEST = "192.0.2.2"
+ON_BOND = "198.51.100.2"
 SSH = f"ssh -o StrictHostKeyChecking=no -o ConnectTimeout=60 {GUEST}"
 REQUEST = f'from urllib.request import urlopen; urlopen("http://{ON_BOND}:8000/", timeout=5).read()'
 BOND = {"node_cluster_address": f"{ON_BOND}/24", "node_cluster_interfaces": ["eth1", "eth2"]}

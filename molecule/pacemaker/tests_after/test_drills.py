@@ -32,11 +32,13 @@ TOTEM = {"token": 1500, "token_coefficient": 500}
 def fencings(proof: Path, drills: Drills) -> list[int]:
     """How long each fencing took, in milliseconds, from the cluster's request to the answer that the node is off."""
     assert drills
-    starts, ends = [], []
+    starts = []
+    ends = []
     for path in sorted(proof.glob("fencing-*.jsonl")):
         for line in filter(None, path.read_text().splitlines()):
             entry = json.loads(line)
-            moment, text = int(entry["__REALTIME_TIMESTAMP"]), str(entry["MESSAGE"])
+            moment = int(entry["__REALTIME_TIMESTAMP"])
+            text = str(entry["MESSAGE"])
             if "Requesting peer fencing" in text:
                 starts.append(moment)
             elif ": OK" in text:

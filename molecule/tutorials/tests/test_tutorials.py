@@ -41,7 +41,8 @@ FETCH = "import sys, urllib.request; print(urllib.request.urlopen(sys.argv[1], t
 
 def adapt_tutorial(lab: Lab, name: str, machines: list[str]) -> dict[str, Any]:
     """Return a tutorial with the addresses of this lab."""
-    plan, service = lab.state.plan, build_network_facts(lab.state.plan)["service"]
+    plan = lab.state.plan
+    service = build_network_facts(lab.state.plan)["service"]
     values = {"vip": service["vips"][list(TUTORIALS).index(name)], "router": service["router"]}
     values.update(client=plan.node("client").cable("service").ipv4, directory=lab.identity.directory)
     for number, machine in enumerate(machines, 1):
@@ -78,7 +79,8 @@ def test_one_play_sets_it_up(name: str, lab: Lab, hosts: dict[str, Host], client
     run_on_all("echo %s >> /root/.ssh/authorized_keys", client.check_output("cat /root/.ssh/id_ed25519.pub"))
     if tutorial.get("has_firewall"):
         run_on_all("apt-get install --yes --no-install-recommends nftables && echo %s | nft --file -", FIREWALL)
-    system, play = f"steadfast.ha.{tutorial['system']}", tmp_path / "site.yml"
+    system = f"steadfast.ha.{tutorial['system']}"
+    play = tmp_path / "site.yml"
     play.write_text(json.dumps([{"hosts": "all", "gather_facts": True, "roles": ["steadfast.ha.node", system]}]))
     inventory = copy_inventory(tutorial["inventory"], tutorial["replaced"], tmp_path)
     run = functools.partial(ansible_playbook, lab, "-i", inventory, **BY_SSH, **tutorial.get("variables", {}))

@@ -45,7 +45,8 @@ class Adoption:
 
     def add_secret(self, noun: str, secret: str) -> Expression:
         """Return ``{{ vault_SYSTEM_NOUN }}``. Another secret with the same noun gets a number."""
-        name, number = f"vault_{self.system}_{noun}", 1
+        name = f"vault_{self.system}_{noun}"
+        number = 1
         while self.secrets.setdefault(name, secret) != secret:
             number += 1
             name = f"vault_{self.system}_{noun}_{number}"
@@ -78,7 +79,8 @@ class Adoption:
             for match in patterns[-1].finditer(text)
             if not is_plain_value(text[match.end(1) : match.end()])
         )
-        parts, position = [], 0
+        parts = []
+        position = 0
         for start, end in sorted(spans, key=lambda span: (span[0], -span[1])):
             if position <= start < end:
                 parts += [_escape_jinja(text[position:start]), self.add_secret("secret", text[start:end])]

@@ -43,9 +43,10 @@ def _format_values(groups: dict[str, list[str]]) -> str:
 
 def check_stopped(cluster: Cluster) -> Iterator[Evidence]:
     """Yield the members that are configured and do not run."""
-    for member in (member for member in cluster.members if not member.pid):
-        name = " ".join(member.units) or f"{member.program or cluster.system} {member.instance}".strip()
-        yield Evidence(member.host, f"{name} is configured, and does not run", "".join(member.files[:1]))
+    for member in cluster.members:
+        if not member.pid:
+            name = " ".join(member.units) or f"{member.program or cluster.system} {member.instance}".strip()
+            yield Evidence(member.host, f"{name} is configured, and does not run", "".join(member.files[:1]))
 
 
 def check_unknown_peers(cluster: Cluster) -> Iterator[Evidence]:
@@ -76,15 +77,21 @@ def _check_physical_machine(cluster: Cluster) -> Iterator[Outcome]:
 
 def _check_names(cluster: Cluster) -> Iterator[Evidence]:
     """Yield names that lead to an address which their host does not have. A name may also be only a label."""
-    for member in cluster.members if len(cluster.hosts) > 1 else ():
-        for peer, location in member.peers.items():
-            host, addresses = cluster.peer_hosts.get(peer), cluster.machines[member.host]["addresses"].get(peer)
-            if not host or addresses is None or peer in ("localhost", *addresses, *member.labels):
-                continue
-            own = {entry["address"] for entries in cluster.machines[host]["interfaces"].values() for entry in entries}
-            if own.isdisjoint(addresses) or any(map(is_loopback, addresses)):
-                answer = ", ".join(addresses) or "no address"
-                yield Evidence(member.host, f"{peer} resolves to {answer}, where others do not reach {host}", location)
+    if len(cluster.hosts) > 1:
+        for member in cluster.members:
+            for peer, location in member.peers.items():
+                host = cluster.peer_hosts.get(peer)
+                addresses = cluster.machines[member.host]["addresses"].get(peer)
+                if not host or addresses is None or peer in ("localhost", *addresses, *member.labels):
+                    continue
+                own = {
+                    entry["address"] for entries in cluster.machines[host]["interfaces"].values() for entry in entries
+                }
+                if own.isdisjoint(addresses) or any(map(is_loopback, addresses)):
+                    answer = ", ".join(addresses) or "no address"
+                    yield Evidence(
+                        member.host, f"{peer} resolves to {answer}, where others do not reach {host}", location
+                    )
 
 
 def _check_shared(cluster: Cluster) -> Iterator[Evidence]:
@@ -115,15 +122,16 @@ def _check_clocks(cluster: Cluster) -> Iterator[Evidence]:
 
 
 def _check_firewalls(cluster: Cluster) -> Iterator[Outcome]:
-    for member in cluster.members if len(cluster.hosts) > 1 else ():
-        machine = cluster.machines[member.host]
-        for port in member.ports:
-            if source := machine["closed_ports"].get(port):
-                yield Evidence(
-                    member.host, f"{port} is closed{' after the next boot' * source.startswith('/')}", source
-                )
-            elif port in machine["unknown_ports"]:
-                yield NotChecked(f"the firewall of {member.host} decides on {port} by sources or sets")
+    if len(cluster.hosts) > 1:
+        for member in cluster.members:
+            machine = cluster.machines[member.host]
+            for port in member.ports:
+                if source := machine["closed_ports"].get(port):
+                    yield Evidence(
+                        member.host, f"{port} is closed{' after the next boot' * source.startswith('/')}", source
+                    )
+                elif port in machine["unknown_ports"]:
+                    yield NotChecked(f"the firewall of {member.host} decides on {port} by sources or sets")
 
 
 def _check_boot(cluster: Cluster) -> Iterator[Evidence]:
@@ -148,7 +156,8 @@ def _check_certificates(cluster: Cluster) -> Iterator[Outcome]:
 def _check_secondaries(cluster: Cluster) -> Iterator[Evidence]:
     """The first address of a subnet is the primary one. If that is a VIP, the others go with it."""
     for member in cluster.members:
-        machine, vips = cluster.machines[member.host], [ipaddress.ip_interface(vip) for vip in member.vips]
+        machine = cluster.machines[member.host]
+        vips = [ipaddress.ip_interface(vip) for vip in member.vips]
         if any(name.endswith("promote_secondaries") and value == "1" for name, value in machine["sysctl"].items()):
             continue
         addresses = [

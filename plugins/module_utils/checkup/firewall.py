@@ -9,7 +9,8 @@ from collections.abc import Iterator
 from typing import Literal
 
 Verdict = Literal["open", "closed", "unknown"]
-_ACCEPTS, _DROPS = re.compile(r"(?i)\baccept\b"), re.compile(r"(?i)\b(drop|reject)\b")
+_ACCEPTS = re.compile(r"(?i)\baccept\b")
+_DROPS = re.compile(r"(?i)\b(drop|reject)\b")
 _PORTS = re.compile(r"dports? (\{[^}]*\}|\S+)")
 #: what cannot be a new connection of another member
 _OTHER_TRAFFIC = re.compile(

@@ -21,7 +21,9 @@ def find_clusters(
     system: str, members: Sequence[Member[DetailsT]], machines: Mapping[str, Machine], *, has_silent_hosts: bool = False
 ) -> list[FoundCluster[DetailsT]]:
     """Return the clusters of one system, in the order of their first members."""
-    hosts_by_name, clusters, names = _index_hosts(machines), [], Counter[str]()
+    hosts_by_name = _index_hosts(machines)
+    clusters = []
+    names = Counter[str]()
     for group in _group_by_keys(members):
         title = next((member.cluster_name for member in group if member.cluster_name), group[0].host)
         name = re.sub(r"[^A-Za-z0-9_]+", "-", f"{system}-{title}")[:_MAX_NAME_LENGTH]
@@ -72,7 +74,8 @@ def _group_by_keys(members: Sequence[Member[DetailsT]]) -> Iterator[list[Member[
             numbers_by_key.setdefault(key, []).append(number)
     seen: set[int] = set()
     for first in range(len(members)):
-        group, pending = [], [first]
+        group = []
+        pending = [first]
         while pending:
             if (number := pending.pop()) not in seen:
                 seen.add(number)

@@ -14,7 +14,8 @@ _MOST_NAMES = 4
 
 def format_summary(report: Report) -> str:
     """Return the numbers of a report in one sentence."""
-    high, unaccepted = len(report.list_open("high")), len(report.list_open())
+    high = len(report.list_open("high"))
+    unaccepted = len(report.list_open())
     return (
         f"Hosts: {len(report.hosts)}. Clusters: {len(report.clusters)}. Findings: {high} high, {unaccepted - high} "
         f"medium, {len(report.findings) - unaccepted} accepted. Not checked: {len(report.not_checked)}."

@@ -72,8 +72,12 @@ class Daemon:
 
     def __init__(self, start: StartParams, *, loop: Loop, worker: WorkerClient, log: Log, notifier: Notifier) -> None:
         """Open all sockets and devices except the control socket. Raises StartError."""
-        self._loop, self._worker, self._log, self._notifier = loop, worker, log, notifier
-        self._config_directory, self._identity = start.config_directory, start.identity
+        self._loop = loop
+        self._worker = worker
+        self._log = log
+        self._notifier = notifier
+        self._config_directory = start.config_directory
+        self._identity = start.identity
         self._state_directory = start.state_directory
         self._memory = load_memory(start.state_directory, start.configuration.settings.initdead_ms)
         self._configuration = start.configuration
@@ -138,12 +142,14 @@ class Daemon:
         self._scripts.open(self._loop, directories, self._build_public_status)
         self._catch_signals()
         settings = self._configuration.settings
-        for problem in realtime.enable_realtime(settings.rtprio) if settings.realtime else ():
-            self._log.emit(Level.WARNING, "realtime", {"detail": problem})
+        if settings.realtime:
+            for problem in realtime.enable_realtime(settings.rtprio):
+                self._log.emit(Level.WARNING, "realtime", {"detail": problem})
         self._log.emit(Level.NOTICE, "started", {"version": __version__, "node": self._identity.name})
         self._notifier.send_ready("starting: waiting for peers")
         # initdead counts from here, because no peer could be heard before
-        now, configuration = self._loop.now(), self._host.resolve_configuration(self._configuration)
+        now = self._loop.now()
+        configuration = self._host.resolve_configuration(self._configuration)
         self._node = Node(
             self._identity.name,
             configuration,
@@ -194,7 +200,8 @@ class Daemon:
 
     def _configure_watchdog(self, configuration: Configuration) -> list[str]:
         """Open or change the watchdog device. Return error messages."""
-        settings, before = configuration.settings, self._watchdog.due_ns
+        settings = configuration.settings
+        before = self._watchdog.due_ns
         problem = self._watchdog.configure(settings.watchdog, settings.deadtime_ms, self._loop.now())
         if self._watchdog.due_ns is not None and before is None:
             facts = {"device": settings.watchdog, "seconds": str(self._watchdog.timeout_s)}
@@ -265,7 +272,8 @@ class Daemon:
             return  # another cluster may use the port there
         self._refusals.record_rejection(rejected, source, self._loop.now())
         if self._configuration.settings.log_badpack:
-            reason, peer = rejected.reason.value, rejected.peer or "?"
+            reason = rejected.reason.value
+            peer = rejected.peer or "?"
             facts = {"link": link, "source": source, "reason": reason, "peer": peer, "detail": rejected.text}
             self._log.emit_throttled(
                 Level.WARNING, "bad-packet", f"{link} {reason} {peer}", facts, describe_rejection(rejected, source)
@@ -309,7 +317,8 @@ class Daemon:
             elif not isinstance(effect, fx.Exit):
                 self._host.perform(effect)
             elif not self._exiting:
-                self._exiting, self._clean = True, effect.clean
+                self._exiting = True
+                self._clean = effect.clean
                 self._host.clients.stop(self._loop.stop)
         self._host.hooks.handle_effects(effects)
 
@@ -382,7 +391,8 @@ class Daemon:
         ]
 
     def _build_status_report(self) -> dict[str, Any]:
-        wire, late = self._endpoint.counters(), self._loop.lateness.snapshot()
+        wire = self._endpoint.counters()
+        late = self._loop.lateness.snapshot()
         counters = {"wire": wire, "log_dropped": self._log.dropped, "worker_restarts": self._worker.restarts}
         host = HostFacts(
             pid=os.getpid(),
@@ -438,7 +448,8 @@ class Daemon:
             self._host.apply(self._configuration, self._names, self._config_directory, self._identity.name)
             return problems
         self._log.configure(new.settings.logging, os.getpid())
-        self._configuration, self._names = new, loaded.names
+        self._configuration = new
+        self._names = loaded.names
         self._endpoint.reconfigure(new)
         self._dispatch_event(Reloaded(self._host.resolve_configuration(new)))
         self._host.refresh_state()

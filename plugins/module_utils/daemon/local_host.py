@@ -63,7 +63,8 @@ class Host:
         runtime_directory: str,
     ) -> None:
         self._runtime_directory = runtime_directory
-        self._on_event, self._log = on_event, log
+        self._on_event = on_event
+        self._log = log
         self._netlink = Netlink()
         self._monitor = Monitor(
             self._on_device_change, self._on_address_change, self._on_netlink_overrun, self._netlink.port
@@ -128,13 +129,16 @@ class Host:
 
         Return error messages. If a VIP cannot be placed, nothing is changed.
         """
-        devices, present = self._netlink.list_devices(), self._netlink.list_addresses()
+        devices = self._netlink.list_devices()
+        present = self._netlink.list_addresses()
         configuration = use_primary_names(configuration, lookup_primary_name)
         plan = plan_placements(configuration.groups, self._netlink.list_routes(), devices, present)
         if plan.errors:
             return list(plan.errors)
         settings = configuration.settings
-        self._devices, self._plan, self._renamed = devices, plan, {}
+        self._devices = devices
+        self._plan = plan
+        self._renamed = {}
         vip_interfaces = {placement.device for placements in plan.placements.values() for placement in placements}
         self._link_interfaces = frozenset(medium.device for medium in settings.media)
         self._used_interfaces = frozenset(vip_interfaces | self._link_interfaces)
@@ -404,10 +408,8 @@ class Host:
             return frozenset()
         uplinks = {(route.index, ":" in route.network) for route in self._netlink.list_routes() if route.gateway}
         uplinks |= {(self._devices[name].index, False) for name in self._link_interfaces if name in self._devices}
-        present, vips = (
-            self._netlink.list_addresses(),
-            {placement.ip for placements in self._plan.placements.values() for placement in placements},
-        )
+        present = self._netlink.list_addresses()
+        vips = {placement.ip for placements in self._plan.placements.values() for placement in placements}
         return frozenset(item for item in unmanaged if is_needed_by_machine(item, present, vips, uplinks))
 
     def _on_netlink_overrun(self) -> None:

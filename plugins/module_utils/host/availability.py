@@ -82,12 +82,15 @@ def check_missing(
 
 def check_availability(manager: Manager, request: PackageRequest) -> Availability:
     """Refresh the lists, and simulate the installation."""
-    names, refresh_error, repository = list(request["packages"]), manager.refresh(), ""
+    names = list(request["packages"])
+    refresh_error = manager.refresh()
+    repository = ""
     reason = manager.simulate(names)
     # Only now: a machine with a mirror of its own may not reach the distribution's repository.
     if reason and isinstance(manager, Dnf) and (repository := manager.find_disabled(request["repositories"]) or ""):
         manager.include(repository)
-        refresh_error, reason = manager.refresh(), manager.simulate(names)
+        refresh_error = manager.refresh()
+        reason = manager.simulate(names)
     errors = [_describe_failure(manager, request, reason, refresh_error)] if reason else []
     return Availability(errors=errors, refresh_error=refresh_error, repository=repository)
 

@@ -75,15 +75,18 @@ def _ask_page(endpoint: Endpoint, timeout_s: float) -> str:
 
     An answer that is not HTTP is accepted: the server may want a client certificate, or another protocol.
     """
-    url, address = urlsplit(endpoint["url"]), endpoint["address"]
-    name, path = url.hostname or address, (url.path or "/") + (f"?{url.query}" if url.query else "")
+    url = urlsplit(endpoint["url"])
+    address = endpoint["address"]
+    name = url.hostname or address
+    path = (url.path or "/") + (f"?{url.query}" if url.query else "")
     host = f"[{name}]" if ":" in name else name
     try:
         connection = socket.create_connection((address, endpoint["port"]), timeout_s)
         if url.scheme == "https":
             # The question is whether it serves. The nodes need not trust its certificate.
             context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-            context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+            context.check_hostname = False
+            context.verify_mode = ssl.CERT_NONE
             connection = context.wrap_socket(connection, server_hostname=name)
         with connection, connection.makefile("rb") as response:
             connection.sendall(f"GET {path} HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n".encode())

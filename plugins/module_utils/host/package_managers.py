@@ -14,7 +14,8 @@ from typing import NamedTuple, Optional
 from .files import read_text, write_atomically
 from .process import Run, poll, run_checked
 
-APT_LISTS, DNF_REPOSITORIES = "/var/lib/apt/lists", "/etc/yum.repos.d"
+APT_LISTS = "/var/lib/apt/lists"
+DNF_REPOSITORIES = "/etc/yum.repos.d"
 #: A machine that has just booted updates its lists by itself.
 _LOCK_TIMEOUT_S = 120.0
 _SECTION = re.compile(r"(?ms)^\[(?P<name>[^\]\n]+)\].*?(?=^\[|\Z)")
@@ -102,7 +103,8 @@ class Dnf:
 
     def __init__(self, run: Run, directory: str = DNF_REPOSITORIES) -> None:
         """``run`` has to give English output."""
-        self._run, self._directory = run, directory
+        self._run = run
+        self._directory = directory
         self._options: list[str] = []
         self._url = ""
 

@@ -65,16 +65,19 @@ def notice_exit(run: Run, unit: str) -> None:
 
 def attach_process(run: Run, process: ProcessUnit, directory: str = RUNTIME_DIR) -> None:
     """Write the unit, and move the process and its children into it. Raises HostError, OSError."""
-    pid, unit = process["pid"], process["unit"]
+    pid = process["pid"]
+    unit = process["unit"]
     notice_exit(run, unit)
-    path, is_running = f"{directory}/{unit}", systemd.is_running(systemd.read_unit(run, unit, "ActiveState", "MainPID"))
+    path = f"{directory}/{unit}"
+    is_running = systemd.is_running(systemd.read_unit(run, unit, "ActiveState", "MainPID"))
     if is_running and _read_identity(pid) != process["identity"]:
         return  # The unit has started it again.
     if os.path.exists(f"{systemd.ADMIN_DIR}/{unit}"):
         path = f"{systemd.ADMIN_DIR}/{unit}"
     if supervisor := find_supervisor(run, pid):
         raise HostError(f"{supervisor} would react to a stop of process {pid}. Give that a systemd unit of its own")
-    text, environment = format_unit(process, f"{path}.env"), _format_environment(pid)
+    text = format_unit(process, f"{path}.env")
+    environment = _format_environment(pid)
     write_atomically(f"{path}.env", environment.encode(), 0o600)
     try:
         if not is_running:
@@ -94,7 +97,8 @@ def format_unit(process: ProcessUnit, environment_file: str) -> str:
     """Return a unit with the user, directory and limits of the process. Raises HostError, OSError."""
     pid = process["pid"]
     program = os.readlink(f"/proc/{pid}/exe").removesuffix(" (deleted)")
-    command, directory = process["command"] or [program, *read_arguments(pid)[1:]], os.readlink(f"/proc/{pid}/cwd")
+    command = process["command"] or [program, *read_arguments(pid)[1:]]
+    directory = os.readlink(f"/proc/{pid}/cwd")
     users, groups = (set(_read_status(pid, name).split()) for name in ("Uid", "Gid"))
     advice = "Start it with a systemd unit of its own"
     if len(users) != 1 or len(groups) != 1 or not os.path.samefile(f"/proc/{pid}/root", "/"):

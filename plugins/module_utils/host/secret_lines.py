@@ -60,7 +60,8 @@ def format_secret_mark(text: str, secrets: Collection[str]) -> str:
     """Return the comment for a text, or '' if all of its secrets follow keywords. Each secret is one line."""
     entries = set()
     for line in map(str.strip, text.splitlines()):
-        in_line, masked = [secret for secret in secrets if secret in line], line
+        in_line = [secret for secret in secrets if secret in line]
+        masked = line
         for secret in in_line:
             masked = masked.replace(secret, "***")
         if in_line and mask_after_keywords(line) != mask_after_keywords(masked):

@@ -94,7 +94,9 @@ def list_endpoints(host: str, offers: Offers, declared: Declared) -> list[Endpoi
 
 def check_clients(offers: Offers, declared: Declared, answers: Mapping[str, Sequence[Answer]]) -> Findings:
     """Return an error for each service that does not serve. ``answers``: node -> what it got."""
-    errors, warnings, unverified = [], [], list[str]()
+    errors = []
+    warnings = []
+    unverified = list[str]()
     for holder, held in offers.items():
         for service in _list_services(holder, held, declared):
             client = _choose_client(holder, offers)
@@ -106,11 +108,12 @@ def check_clients(offers: Offers, declared: Declared, answers: Mapping[str, Sequ
                 errors += [f"clients are not served by {service.name}: {failure}" for failure in failures]
             else:
                 warnings += [f"{service.name} serves, but not everywhere: {failure}" for failure in failures]
-        for offer in held if declared is None else ():
-            findings = _check_sockets(holder, offer)
-            errors += findings.errors
-            warnings += findings.warnings
-            unverified += findings.unverified
+        if declared is None:
+            for offer in held:
+                findings = _check_sockets(holder, offer)
+                errors += findings.errors
+                warnings += findings.warnings
+                unverified += findings.unverified
     vips = {address for held in offers.values() for offer in held for address in offer["addresses"]}
     not_held = [
         f"not checked: {_format_endpoint(entry['address'], entry['port'])}, because no node of this cluster holds that "
@@ -132,17 +135,19 @@ def _list_services(holder: str, offers: Sequence[Offer], declared: Declared) -> 
         # A link-local address cannot be asked without its interface.
         addresses = [address for address in offer["addresses"] if not ipaddress.ip_address(address).is_link_local]
         for entry in declared or ():
-            for address in (address for address in addresses if entry["address"] in ("", address)):
-                yield _Service(offer["name"], holder, [{**entry, "address": address}])
-        for name, listeners in _choose_listeners(offer).items() if declared is None else ():
-            endpoints = {
-                (address, listener["port"]): _build_endpoint(address, listener["port"], listener["owners"])
-                for address in addresses
-                for listener in listeners
-                if _can_probe(listener) and is_listening_at(listener, address)
-            }
-            if endpoints:
-                yield _Service(name, holder, [endpoints[key] for key in sorted(endpoints)])
+            for address in addresses:
+                if entry["address"] in ("", address):
+                    yield _Service(offer["name"], holder, [{**entry, "address": address}])
+        if declared is None:
+            for name, listeners in _choose_listeners(offer).items():
+                endpoints = {
+                    (address, listener["port"]): _build_endpoint(address, listener["port"], listener["owners"])
+                    for address in addresses
+                    for listener in listeners
+                    if _can_probe(listener) and is_listening_at(listener, address)
+                }
+                if endpoints:
+                    yield _Service(name, holder, [endpoints[key] for key in sorted(endpoints)])
 
 
 def _list_sockets_at_vips(offer: Offer) -> list[Listener]:
@@ -175,8 +180,10 @@ def _find_client_error(
         own = answers.get(host, ())
         return next((answer for answer in own if all(answer.get(key) == endpoint.get(key) for key in keys)), None)
 
-    holder, place = service.holder, _format_endpoint(endpoint["address"], endpoint["port"])
-    inside, outside = find_answer(holder), find_answer(client)
+    holder = service.holder
+    place = _format_endpoint(endpoint["address"], endpoint["port"])
+    inside = find_answer(holder)
+    outside = find_answer(client)
     if inside is None or outside is None:
         silent = client if outside is None else holder
         return f"not checked: {silent} has not asked {place}. Set {VARIABLE} for all nodes alike"

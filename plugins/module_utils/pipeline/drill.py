@@ -15,7 +15,8 @@ from .errors import ValidationError
 
 _StateT = TypeVar("_StateT")
 
-_HTTP_PORTS, _HTTPS_PORTS = (80, 8080, 8000), (443, 8443)
+_HTTP_PORTS = (80, 8080, 8000)
+_HTTPS_PORTS = (443, 8443)
 #: sshd and MySQL block a host that connects again and again without a login.
 _UNSAFE_PORTS = (22, 3306)
 _MOST_PORTS = 3

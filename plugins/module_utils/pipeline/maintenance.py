@@ -57,7 +57,8 @@ def find_clusters(hostvars: Mapping[str, MemberLists], groups: Mapping[str, Sequ
     clusters: list[Members] = []
     for system in DRAIN_ORDER:
         for host, variables in hostvars.items():
-            members, absent = _list_members(system, variables, groups), variables.get(f"{system}_absent_members", [])
+            members = _list_members(system, variables, groups)
+            absent = variables.get(f"{system}_absent_members", [])
             if system == "tomcat":
                 group = variables.get("tomcat_balancer_group")
                 balancers = groups.get(str(group), []) if group else _list_members("mod_jk", variables, groups)

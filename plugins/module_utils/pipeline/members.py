@@ -13,7 +13,9 @@ from .types import HostInput
 def check_members(system: str, host_input: HostInput) -> list[str]:
     """Return the errors in ``SYSTEM_group``, ``SYSTEM_members`` and ``SYSTEM_absent_members`` of one host."""
     variables = host_input.variables
-    members, absent, host = variables["members"], variables["absent_members"], variables["host"]
+    members = variables["members"]
+    absent = variables["absent_members"]
+    host = variables["host"]
     if not members:
         groups = ", ".join(host_input.group_names) or f"none: put {host} into a group"
         return [

@@ -38,23 +38,26 @@ def list_endpoints(host: str, ports: Ports, declared: Declared) -> list[Endpoint
 
 def check_ports(ports: Ports, declared: Declared, answers: Mapping[str, Sequence[Answer]]) -> Findings:
     """Return an error for each port that answers at none of its addresses. ``answers``: node -> what it got."""
-    errors, warnings = [], []
+    errors = []
+    warnings = []
     for server, endpoints in ports.items():
-        client, selected = _choose_client(server, ports), _select_declared(endpoints, declared)
+        client = _choose_client(server, ports)
+        selected = _select_declared(endpoints, declared)
         if client and declared and endpoints and not selected:
             warnings.append(f"not checked whether other nodes reach {server}: {VARIABLE} has none of its ports")
-        for port in sorted({endpoint["port"] for endpoint in selected}) if client else ():
-            addresses = [endpoint["address"] for endpoint in selected if endpoint["port"] == port]
-            results = _list_results(addresses, port, answers.get(client, ()))
-            failures = ", ".join(f"{address} ({error})" for address, error in results.items() if error)
-            message = f"{client} does not reach port {port} of {server} at {failures}"
-            if failures and all(results.values()):
-                errors.append(
-                    f"clients are not served: {message}. Check the firewall and the cable of {server}. If other nodes "
-                    f"must not reach this port, set {VARIABLE} to the other ports, or to []"
-                )
-            elif failures:
-                warnings.append(f"{message}. If no client uses that address, name the others in {VARIABLE}")
+        if client:
+            for port in sorted({endpoint["port"] for endpoint in selected}):
+                addresses = [endpoint["address"] for endpoint in selected if endpoint["port"] == port]
+                results = _list_results(addresses, port, answers.get(client, ()))
+                failures = ", ".join(f"{address} ({error})" for address, error in results.items() if error)
+                message = f"{client} does not reach port {port} of {server} at {failures}"
+                if failures and all(results.values()):
+                    errors.append(
+                        f"clients are not served: {message}. Check the firewall and the cable of {server}. If other "
+                        f"nodes must not reach this port, set {VARIABLE} to the other ports, or to []"
+                    )
+                elif failures:
+                    warnings.append(f"{message}. If no client uses that address, name the others in {VARIABLE}")
     return Findings(errors, warnings)
 
 

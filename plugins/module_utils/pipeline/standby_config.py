@@ -43,7 +43,8 @@ def list_units(host: str, offers: Offers) -> list[str]:
 
 def check_config_tests(results: Mapping[str, Mapping[str, str]]) -> Findings:
     """Return errors if no standby node could start a unit, else warnings. ``results``: node -> unit -> error or ''."""
-    errors, warnings = list[str](), list[str]()
+    errors = list[str]()
+    warnings = list[str]()
     for host, own in results.items():
         for unit, error in own.items():
             cause = f"'{' '.join(TEST_COMMANDS[unit])}' says: {error}"
@@ -63,7 +64,8 @@ def check_free_ports(offers: Offers, sockets: Mapping[str, Sequence[Listener]]) 
 
     ``sockets``: node -> its TCP sockets.
     """
-    errors, warnings = list[str](), list[str]()
+    errors = list[str]()
+    warnings = list[str]()
     for holder, held in offers.items():
         standbys = [host for host in offers if host != holder]
         for service, needed in (item for offer in held for item in offer["listeners"].items()):

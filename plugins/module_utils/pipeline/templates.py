@@ -94,9 +94,10 @@ def locate_error(files: Sequence[RenderedFile], error: str) -> str:
     The error may have ``line 3 of PATH``, a word in brackets or quotation marks, or a class that was not found.
     """
     if match := re.search(r"line (\d+) of (/[^\s:]+)", error):
-        for file in (file for file in files if os.path.basename(file["path"]) == os.path.basename(match[2])):
-            header_lines = file["content"].count("\n") - file["text"].count("\n")
-            return format_location(file, max(int(match[1]) - header_lines, 0))
+        for file in files:
+            if os.path.basename(file["path"]) == os.path.basename(match[2]):
+                header_lines = file["content"].count("\n") - file["text"].count("\n")
+                return format_location(file, max(int(match[1]) - header_lines, 0))
         return ""
     for word in reversed(re.findall(r"(?:[\[']|NotFoundException: )([\w.+-]{4,})", error)):
         pattern = re.compile(rf"(?<![\w.]){re.escape(word)}(?![\w.])")

@@ -59,7 +59,8 @@ class Nodes:
 
     def describe_restarts(self, returning: Mapping[str, Sequence[str]]) -> list[Step]:
         """Return the steps. ``returning``: each host in its order -> what goes to it afterwards, unless drained."""
-        steps, returned = [], list[str]()
+        steps = []
+        returned = list[str]()
         for host, names in returning.items():
             held = [name for name in self.held[host] if name not in returned]
             moves = [describe_move(held)] if held else []

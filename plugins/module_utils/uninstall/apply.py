@@ -46,9 +46,11 @@ _SETTLE_S = 3
 
 def prepare_stop(uninstall: Uninstall) -> None:
     """Make sure that no node reacts to the stop of another one, and that a reboot starts nothing."""
-    run, entry = uninstall.run, uninstall.entry
+    run = uninstall.run
+    entry = uninstall.entry
     if not entry.is_stopping:
-        entry.running, entry.enabled = uninstall.list_resumed(), list_enabled(run, entry.enabled)
+        entry.running = uninstall.list_resumed()
+        entry.enabled = list_enabled(run, entry.enabled)
         entry.enabled += [unit for unit, was_enabled in entry.predecessors.items() if was_enabled]
         entry.is_stopping = True
         write_record(uninstall.record)
@@ -81,7 +83,8 @@ def _stop_units(uninstall: Uninstall, patterns: Sequence[str]) -> None:
 
 def remove_system(uninstall: Uninstall) -> None:
     """Remove what the system has brought, and restore what it has replaced."""
-    run, entry = uninstall.run, uninstall.entry
+    run = uninstall.run
+    entry = uninstall.entry
     _stop_units(uninstall, entry.footprint.last_units)
     removal = uninstall.find_removal()
     if removal["errors"]:
@@ -123,8 +126,9 @@ def _restore_accounts(run: Run, entry: Entry, removal: Removal) -> None:
         _set_password_hash(run, user, password_hash)
     for user in removal["users"]:
         run_checked(run, ["userdel", user])
-    for group in (name for name in removal["groups"] if has_account(grp.getgrnam, name)):
-        run_checked(run, ["groupdel", group])
+    for group in removal["groups"]:
+        if has_account(grp.getgrnam, group):
+            run_checked(run, ["groupdel", group])
 
 
 def _remove_data(uninstall: Uninstall, kept: Sequence[str]) -> None:
@@ -141,7 +145,9 @@ def _remove_data(uninstall: Uninstall, kept: Sequence[str]) -> None:
 
 def _remove_packages(uninstall: Uninstall, names: Sequence[str]) -> None:
     """Remove packages. Some delete their user, who may still own data or serve another system: add it again."""
-    run, record, footprint = uninstall.run, uninstall.record, uninstall.entry.footprint
+    run = uninstall.run
+    record = uninstall.record
+    footprint = uninstall.entry.footprint
     # Without the package that has pulled them in, the next run would not find the others.
     brought = packages.find_brought(packages.read_packages(run), record.requested_packages, record.foreign_packages)
     record.requested_packages = sorted(brought)
@@ -151,11 +157,13 @@ def _remove_packages(uninstall: Uninstall, names: Sequence[str]) -> None:
     try:
         packages.remove_packages(run, names)
     finally:
-        for group in (group for group in groups if not has_account(grp.getgrnam, group.gr_name)):
-            run_checked(run, ["groupadd", "--system", f"--gid={group.gr_gid}", group.gr_name])
-        for user in (user for user in users if not has_account(pwd.getpwnam, user.pw_name)):
-            ids = [f"--uid={user.pw_uid}", f"--gid={user.pw_gid}"]
-            run_checked(run, ["useradd", "--system", *ids, "-d", user.pw_dir, "-s", user.pw_shell, user.pw_name])
+        for group in groups:
+            if not has_account(grp.getgrnam, group.gr_name):
+                run_checked(run, ["groupadd", "--system", f"--gid={group.gr_gid}", group.gr_name])
+        for user in users:
+            if not has_account(pwd.getpwnam, user.pw_name):
+                ids = [f"--uid={user.pw_uid}", f"--gid={user.pw_gid}"]
+                run_checked(run, ["useradd", "--system", *ids, "-d", user.pw_dir, "-s", user.pw_shell, user.pw_name])
     record.requested_packages = sorted(brought.difference(names))
 
 
@@ -163,11 +171,12 @@ def _resume_units(run: Run, entry: Entry) -> None:
     """A unit that fails keeps no other one from its start."""
     errors = []
     for verb, units in (("enable", entry.enabled), ("reload-or-restart", entry.running)):
-        for unit in (unit for unit in units if systemd.read_unit(run, unit, "LoadState").get("LoadState") == "loaded"):
-            try:
-                systemd.systemctl(run, verb, unit)
-            except HostError as error:
-                errors.append(str(error))
+        for unit in units:
+            if systemd.read_unit(run, unit, "LoadState").get("LoadState") == "loaded":
+                try:
+                    systemd.systemctl(run, verb, unit)
+                except HostError as error:
+                    errors.append(str(error))
     if entry.predecessors:
         time.sleep(_SETTLE_S)
         errors += [
@@ -181,7 +190,9 @@ def _resume_units(run: Run, entry: Entry) -> None:
 
 def finish_uninstall(uninstall: Uninstall) -> None:
     """Run what ran before, and take the system out of the record."""
-    run, record, entry = uninstall.run, uninstall.record, uninstall.entry
+    run = uninstall.run
+    record = uninstall.record
+    entry = uninstall.entry
     footprint = entry.footprint
     in_use = [path for other in uninstall.others for path in (*other.paths, *other.secrets, *other.directories)]
     for directory in reversed(expand(record.new_directories)):

@@ -218,7 +218,8 @@ def add_system(run: Run, record: Record, system: str, footprint: Footprint) -> l
         record.systems[system] = record.leftovers.pop(system, Entry())
         _read_first_state(run, record.systems[system], footprint)
     entry = record.systems[system]
-    known, declared = dataclasses.asdict(entry.footprint), dataclasses.asdict(footprint)
+    known = dataclasses.asdict(entry.footprint)
+    declared = dataclasses.asdict(footprint)
     added = {key: [value for value in values if value not in known[key]] for key, values in declared.items()}
     new = Footprint(**added)
     patterns = _list_patterns(new)
@@ -236,14 +237,16 @@ def add_system(run: Run, record: Record, system: str, footprint: Footprint) -> l
     # A former VIP may be an address of the machine by now.
     current = {key: declared[key] for key in ("addresses", "members", "before_stop", "needs", "notes")}
     entry.footprint = Footprint(**{**{key: [*known[key], *added[key]] for key in known}, **current})
-    for path in () if entry.is_late else expand(new.kernel_settings):
-        # A file in /sys lists all values: always [madvise] never
-        entry.kernel_settings[path] = re.sub(r".*\[(\w+)\].*", r"\1", read_text(path))
+    if not entry.is_late:
+        for path in expand(new.kernel_settings):
+            # A file in /sys lists all values: always [madvise] never
+            entry.kernel_settings[path] = re.sub(r".*\[(\w+)\].*", r"\1", read_text(path))
     for user in new.passwords:
         shadow = re.search(rf"(?m)^{re.escape(user)}:([^:]*)", read_text("/etc/shadow"))
         entry.passwords[user] = shadow[1] if shadow and not entry.is_late else "!"
-    for account in (account for account in pwd.getpwall() if account.pw_name in new.users):
-        entry.users[account.pw_name] = ["-g", str(account.pw_gid), "-d", account.pw_dir, "-s", account.pw_shell]
+    for account in pwd.getpwall():
+        if account.pw_name in new.users:
+            entry.users[account.pw_name] = ["-g", str(account.pw_gid), "-d", account.pw_dir, "-s", account.pw_shell]
     record.new_users += [name for name in new.users if not has_account(pwd.getpwnam, name)]
     record.new_groups += [name for name in new.groups if not has_account(grp.getgrnam, name)]
     parents = {str(parent) for pattern in (*patterns, *new.directories) for parent in Path(pattern).parents}
@@ -270,6 +273,7 @@ def _is_ours(path: str, is_late: bool) -> bool:
 def _read_first_state(run: Run, entry: Entry, footprint: Footprint) -> None:
     entry.is_late = has_role_files(footprint)
     units = footprint.shared_units if entry.is_late else [*footprint.units, *footprint.last_units]
-    entry.running, entry.enabled = list_running(run, units), list_enabled(run, units)
+    entry.running = list_running(run, units)
+    entry.enabled = list_enabled(run, units)
     entry.is_foreign = bool((entry.running or entry.enabled) and expand(footprint.cluster_paths))
     entry.addresses = [] if entry.is_late or entry.running else list_addresses(run)

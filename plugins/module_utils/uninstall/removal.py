@@ -114,7 +114,8 @@ class Uninstall:
 
     def find_removal(self) -> Removal:
         """Return all that is left to do. Raises HostError and OSError."""
-        footprint, record = self.entry.footprint, self.record
+        footprint = self.entry.footprint
+        record = self.record
         units = [*footprint.units, *footprint.last_units]
         backups = list_filled(footprint.backups)
         # The directory of a Tomcat instance also has files of the role, which are no data.
@@ -151,8 +152,9 @@ class Uninstall:
         paths = self.list_paths([*footprint.paths, *footprint.secrets, *(() if staying else footprint.package_paths)])
         restored = self.list_replaced()
         errors = check_mount_points([*paths, *restored])
-        for directory in directories if self.deletes_data else ():
-            errors += [describe_mount_point(directory.path, point) for point in directory.mount_points]
+        if self.deletes_data:
+            for directory in directories:
+                errors += [describe_mount_point(directory.path, point) for point in directory.mount_points]
         return Removal(
             units=self.list_units(units),
             addresses=self.list_vips(),

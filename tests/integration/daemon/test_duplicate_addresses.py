@@ -12,7 +12,8 @@ import time
 import pytest
 from netns import MODULE_UTILS, VIP, VIP6, Cluster, Namespace, Node, wait_for
 
-CONFLICT, DEGRADED = 4, 1
+CONFLICT = 4
+DEGRADED = 1
 BOTH = pytest.mark.parametrize(("vip", "prefix"), [(VIP, 24), (VIP6, 64)], ids=["IPv4", "IPv6"])
 LEFTOVER = """
 from daemon.host.net import netlink, rtnl

@@ -28,7 +28,8 @@ exec setpriv --bounding-set -sys_boot "$@"
 def test_the_machine_reboots_when_a_vital_client_dies(cluster: Cluster, tmp_path: Path) -> None:
     if not os.path.exists("/usr/sbin/reboot"):
         pytest.skip("no reboot to stand in for")
-    reboot, arguments_file = tmp_path / "reboot", tmp_path / "arguments_file"
+    reboot = tmp_path / "reboot"
+    arguments_file = tmp_path / "arguments_file"
     reboot.write_text(f'#!/bin/sh\necho "$*" > {arguments_file}\n')
     reboot.chmod(0o755)
     cluster.configure()

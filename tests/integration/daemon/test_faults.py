@@ -130,7 +130,8 @@ def test_a_ping_node_lost_on_both_moves_nothing(cluster: Cluster) -> None:
 
 def service(node: Node, name: str, start: str = "", stop: str = "") -> None:
     script = node.config / "resource.d" / name
-    log, run = node.config / f"{name}.calls", node.config / f"{name}.runs"
+    log = node.config / f"{name}.calls"
+    run = node.config / f"{name}.runs"
     script.write_text(SCRIPT.format(log=log, run=run, start=start, stop=stop))
     script.chmod(0o755)
 

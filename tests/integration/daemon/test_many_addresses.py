@@ -37,7 +37,8 @@ def vips(node: Node) -> set[str]:
 
 def move(cluster: Cluster, giver: Node, ips: list[str], order: Callable[[], object]) -> None:
     """All that a node has moves, and clients of the first, a middle and the last address notice nothing."""
-    moving, taker = sorted(vips(giver)), cluster.other(giver.node_name)
+    moving = sorted(vips(giver))
+    taker = cluster.other(giver.node_name)
     with ExitStack() as stack:
         probes = [stack.enter_context(cluster.probe(ip)) for ip in (moving[0], moving[len(moving) // 2], moving[-1])]
         wait_for(lambda: all(len(probe.answered) > 20 for probe in probes), "answers", logs=cluster.logs)
@@ -67,7 +68,8 @@ def test_many_addresses_start_move_and_stop_with_one_holder_each_and_no_probe_lo
         node.start()
 
     def settled() -> bool:
-        first, second = vips(cluster.n1), vips(cluster.n2)
+        first = vips(cluster.n1)
+        second = vips(cluster.n2)
         return not first & second and first | second == set(ips)
 
     wait_for(settled, "one holder for each address", seconds=300, logs=cluster.logs)

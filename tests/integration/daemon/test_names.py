@@ -60,11 +60,13 @@ def test_a_clone_changes_nothing(three: Cluster, original: str) -> None:
 def test_a_second_daemon_with_other_directories_is_refused(cluster: Cluster, tmp_path: Path) -> None:
     cluster.configure()
     cluster.start()
-    first, runtime = cluster.n1.process, cluster.n1.runtime
+    first = cluster.n1.process
+    runtime = cluster.n1.runtime
     cluster.n1.runtime = tmp_path / "other"
     cluster.n1.start()
     assert cluster.n1.wait() == 1
-    cluster.n1.process, cluster.n1.runtime = first, runtime
+    cluster.n1.process = first
+    cluster.n1.runtime = runtime
     assert "already running here as n1" in cluster.n1.log()
     assert cluster.holders() == ["n1"]
     assert cluster.n1.active()
@@ -76,7 +78,8 @@ def test_a_clone_takes_nothing_when_the_peer_dies(three: Cluster, original: str)
     three.configure(media="bcast eth0")
     clone = three.nodes.pop()
     three.start()
-    first, peer = three.node(original), three.other(original)
+    first = three.node(original)
+    peer = three.other(original)
     shutil.copytree(first.state, clone.state, dirs_exist_ok=True, ignore=shutil.ignore_patterns("fifo"))
     clone.node_name = original
     clone.start()

@@ -181,7 +181,9 @@ def test_whatever_is_wrong_at_a_reload_the_holder_says_so_and_keeps_its_vip(clus
     cluster.start()
     config = cluster.n1.config
     good = {path: (path.read_text(), path.stat().st_mode) for path in config.iterdir() if path.is_file()}
-    ha_cf, authkeys, haresources = config / "ha.cf", config / "authkeys", config / "haresources"
+    ha_cf = config / "ha.cf"
+    authkeys = config / "authkeys"
+    haresources = config / "haresources"
     cases = [
         (authkeys, good[authkeys][0], 0o644, f"{authkeys}:1:1: error: others can read the keys (mode 0644): chmod 600"),
         (authkeys, "auth 2\n1 sha1 network-namespace-key\n", 0o600, f"{authkeys}:1:6: error: auth key [2] not found"),
@@ -271,7 +273,8 @@ def test_a_state_file_error_is_shown_in_the_status(cluster: Cluster) -> None:
 def test_a_second_daemon_is_refused_and_the_first_lives_on(cluster: Cluster) -> None:
     cluster.configure()
     cluster.start()
-    first, pid = cluster.n1.process, cluster.n1.process.pid
+    first = cluster.n1.process
+    pid = cluster.n1.process.pid
     cluster.n1.start()
     assert cluster.n1.wait() == 1
     cluster.n1.process = first

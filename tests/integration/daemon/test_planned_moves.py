@@ -71,7 +71,8 @@ def test_a_clean_stop_and_the_return_cost_no_client_anything(cluster: Cluster, t
         {"name": "connect", "kind": "tcp", "port": 80, **common},
         {"name": "page", "kind": "http", "port": 80, "expect_body": "served by", **common},
     ]
-    spec, runs = tmp_path / "spec.json", str(tmp_path / "runs")
+    spec = tmp_path / "spec.json"
+    runs = str(tmp_path / "runs")
     spec.write_text(json.dumps({"run_id": "r", "max_seconds": 60, "probes": probes}))
 
     def drill(*arguments: str) -> None:

@@ -136,7 +136,8 @@ def test_events_are_remembered_followed_and_explained(cluster: Cluster) -> None:
     "The script is not run, and `hbctl status` says why; without that call it runs",
 )
 def test_a_script_that_would_take_groups_is_not_run(cluster: Cluster) -> None:
-    script, calls = cluster.n1.config / "rc.d" / "status", cluster.directory / "calls"
+    script = cluster.n1.config / "rc.d" / "status"
+    calls = cluster.directory / "calls"
     own = f"#!/bin/sh\necho $HA_src $HA_st >> {calls}\n"
     script.parent.mkdir()
     script.write_text(own + "$HA_NOARCHBIN/mach_down $HA_src\n")

@@ -41,7 +41,8 @@ def call(node: Node, command: str) -> tuple[int, str, str]:
         done = node.tool(*words)
         return done.returncode, done.stdout, done.stderr
     environment = [words.pop(0).split("=")] if "=" in words[0] else []
-    out, err = io.StringIO(), io.StringIO()
+    out = io.StringIO()
+    err = io.StringIO()
     with contextlib.redirect_stdout(out), contextlib.redirect_stderr(err), mock.patch.dict(os.environ, environment):
         return main(node.tool_arguments(*words)), out.getvalue(), err.getvalue()
 
@@ -60,7 +61,8 @@ def compare(node: Node, when: str) -> None:
     def differences(*commands: str) -> list[object]:
         mismatches: list[object] = []
         for command in commands:
-            (code, out, err), row = call(node, command), rows[command]
+            (code, out, err) = call(node, command)
+            row = rows[command]
             if command in MORE:
                 row = {"code": 0, "out": MORE[command], "complains": False}
             same = out[:30] == row["out"][:30] if command in OWN_TEXTS else mask_output(out) == mask_output(row["out"])

@@ -16,7 +16,8 @@ from drill.probe.run_directory import RunDirectory
 from drill.probe.spec import parse_run
 
 if __name__ == "__main__":
-    run, verb = RunDirectory(sys.argv[1], "r"), sys.argv[2]
+    run = RunDirectory(sys.argv[1], "r")
+    verb = sys.argv[2]
     if verb == "start":
         run.start(parse_run(json.loads(Path(sys.argv[3]).read_text())))
     elif verb == "steady":

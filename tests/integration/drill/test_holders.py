@@ -23,7 +23,8 @@ from drill.probe.samples import read_recording_file
 
 pytestmark = pytest.mark.needs_root
 PROBE_COMMAND = str(Path(__file__).with_name("probe_command.py"))
-VIP, VIP6 = "10.91.7.100", "fd91:7::100"
+VIP = "10.91.7.100"
+VIP6 = "fd91:7::100"
 
 
 def ip(*arguments: str) -> str:
@@ -157,7 +158,8 @@ def test_holder_double_holder_announcement_and_stale_entry(network: Network) -> 
     network.python("b", "-c", GRATUITOUS.format(vip=VIP))
     time.sleep(0.4)
     results = network.finish()
-    a, b = network.mac("a"), network.mac("b")
+    a = network.mac("a")
+    b = network.mac("b")
     for name in ("v4", "v6"):
         samples, interval_us = results[name]
         analysis = analyse_samples(samples, interval_us)

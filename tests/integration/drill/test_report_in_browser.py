@@ -37,7 +37,8 @@ def import_sibling(name: str) -> ModuleType:
 
 
 def make_run(run_id: str, title: str, gap_us: int, unseen: tuple[int, int] = (0, 0)) -> dict[str, Any]:
-    probes, lanes = [], []
+    probes = []
+    lanes = []
     for name, kind, interval_us in (
         ("vip-icmp", "icmp", 5_000),
         ("vip-page", "http", 20_000),

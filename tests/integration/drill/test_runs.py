@@ -238,7 +238,8 @@ def test_every_kind_side_by_side(start: Start, page: int) -> None:
 
 
 def test_https_checks_the_certificate(start: Start, tmp_path: Path) -> None:
-    key, cert = tmp_path / "key.pem", tmp_path / "cert.pem"
+    key = tmp_path / "key.pem"
+    cert = tmp_path / "cert.pem"
     command = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 2 -subj /CN=vip"
     files = ["-addext", "subjectAltName=IP:127.0.0.1", "-keyout", str(key), "-out", str(cert)]
     openssl = subprocess.run([*command.split(), *files], capture_output=True, check=False)

@@ -100,7 +100,8 @@ def try_parse(parse: Callable[[RenderedFile], ResultT], text: str) -> ResultT | 
 
 def generate_variant(seed: int) -> str:
     """Return SETTINGS with random nesting, styles, quotes, line width and comments."""
-    choose, tree = random.Random(seed).choice, dict[str, Any]()
+    choose = random.Random(seed).choice
+    tree = dict[str, Any]()
     for name, value in SETTINGS.items():
         *parents, leaf = re.sub(r"\.", lambda _match: choose(". "), name).split()
         branch = tree
@@ -112,7 +113,8 @@ def generate_variant(seed: int) -> str:
         if isinstance(event, yaml.CollectionStartEvent):
             event.flow_style = choose([False, False, False, True])
         elif isinstance(event, yaml.ScalarEvent):
-            event.style, event.implicit = choose([None, None, None, "'", '"', "|", ">"]), (bool(event.value), True)
+            event.style = choose([None, None, None, "'", '"', "|", ">"])
+            event.implicit = (bool(event.value), True)
     text = yaml.emit(events, indent=choose([2, 3, 4]), width=choose([20, 80]), allow_unicode=choose([False, True]))
     return re.sub(r"(?m)(?<=[a-z]:)$", lambda _match: choose(["", " # a: [b", "\n\n# c: 'd"]), str(text))
 

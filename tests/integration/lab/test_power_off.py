@@ -17,8 +17,12 @@ pytestmark = pytest.mark.needs_root
 
 ETH_P_ALL = 0x0003
 SO_TIMESTAMPNS = 35  # asm-generic/socket.h; not in the socket module of Python 3.9
-SOL_PACKET, PACKET_ADD_MEMBERSHIP, PACKET_MR_PROMISC = 263, 1, 1
-TCP, FIN, RST = 6, 0x01, 0x04
+SOL_PACKET = 263
+PACKET_ADD_MEMBERSHIP = 1
+PACKET_MR_PROMISC = 1
+TCP = 6
+FIN = 0x01
+RST = 0x04
 
 LISTENER = """
 import socket, threading
@@ -181,7 +185,8 @@ def test_power_on_is_the_same_machine_after_a_boot(lab: Lab) -> None:
         return [line.split(":", 1)[-1].split("@")[0] for line in text.splitlines()]
 
     lab.execute("node1", "sh", "-c", "echo kept > /srv/proof; sync")
-    before, addresses_before = boot_id(), addresses()
+    before = boot_id()
+    addresses_before = addresses()
     assert lab.power_off("node1")["was"] == "on"
     report = lab.power_on("node1")
     assert report["systemd"] == "running"

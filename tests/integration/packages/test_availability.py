@@ -171,7 +171,8 @@ def make_dnf(root: Path, rpms: Path, file: str = "rocky.repo") -> Dnf:
 class TestDnf:
     def test_a_disabled_repository_is_asked_and_then_enabled_for_good(self, tmp_path: Path, rpms: Path) -> None:
         request = build_request((["web", "pacemaker"], "web_packages"), repositories=["rhel-9", "highavailability"])
-        dnf, path = make_dnf(tmp_path, rpms), tmp_path / "etc/yum.repos.d/rocky.repo"
+        dnf = make_dnf(tmp_path, rpms)
+        path = tmp_path / "etc/yum.repos.d/rocky.repo"
         before = path.read_text()
         assert check_availability(dnf, request) == {"errors": [], "refresh_error": "", "repository": "highavailability"}
         assert path.read_text() == before
@@ -202,7 +203,8 @@ class TestDnf:
         assert "Their lists could not be updated" in message
 
     def test_a_repository_that_the_machine_does_not_have_yet_is_asked(self, tmp_path: Path, rpms: Path) -> None:
-        dnf, url = make_dnf(tmp_path, rpms), f"file://{rpms}/ha"
+        dnf = make_dnf(tmp_path, rpms)
+        url = f"file://{rpms}/ha"
         dnf.use_private_lists(str(tmp_path), url)
         assert ask(dnf, "pacemaker-3.0", url=url) == ""
         assert f"pacemaker-3.1: No match. Repositories asked: {url}" in ask(dnf, "pacemaker-3.1", url=url)

@@ -165,7 +165,8 @@ class Servers:
                 return answer
             if answer.code not in ("MOVED", "ASK"):
                 break
-            address, asking = answer.text.split()[2], [["ASKING"]] * (answer.code == "ASK")
+            address = answer.text.split()[2]
+            asking = [["ASKING"]] * (answer.code == "ASK")
         raise answer
 
     def route_when_up(self, address: str, *words: Any) -> Any:
@@ -240,19 +241,20 @@ class Servers:
         addresses = {instance.name: instance.address for instance in desired.instances if not instance.is_down}
         stopped = [name for name, address in addresses.items() if address not in self.processes]
         holders = []
-        for name, address in addresses.items() if stopped else ():
-            if name in stopped:
-                data = read_stopped_data(str(self.binary), getpass.getuser(), self.read_config(address))
-            else:
-                try:
-                    with self.client(address) as client:
-                        data = read_running_data(client)
-                except CommandError as error:
-                    if error.code != "LOADING":
-                        raise
-                    continue
-            lacks_aof = name in stopped and not list(self.get_data_dir(address).glob("*/*.manifest"))
-            holders.append(DataHolder(name, address, data, lacks_aof=lacks_aof))
+        if stopped:
+            for name, address in addresses.items():
+                if name in stopped:
+                    data = read_stopped_data(str(self.binary), getpass.getuser(), self.read_config(address))
+                else:
+                    try:
+                        with self.client(address) as client:
+                            data = read_running_data(client)
+                    except CommandError as error:
+                        if error.code != "LOADING":
+                            raise
+                        continue
+                lacks_aof = name in stopped and not list(self.get_data_dir(address).glob("*/*.manifest"))
+                holders.append(DataHolder(name, address, data, lacks_aof=lacks_aof))
         starts = plan_starts(holders, desired.allowed_repairs)
         raise_errors(starts.errors)
         self.history.append([f"{step.node}: {step.action}" for step in starts.steps])
@@ -264,9 +266,10 @@ class Servers:
                 prepare_files(self.read_config(addresses[name]), starts.preparations.get(name, ()))
                 assert self.run_guard("start", addresses[name])
             self.start(*(addresses[name] for name in names))
-            for name in () if is_held else starts.promoted:
-                with self.client(addresses[name]) as client:
-                    take_over(client)
+            if not is_held:
+                for name in starts.promoted:
+                    with self.client(addresses[name]) as client:
+                        take_over(client)
         return self.history[-1]
 
     def run_role(self, desired: DesiredTopology, *allowed: str, absent: Sequence[str] = ()) -> list[str]:
@@ -300,10 +303,11 @@ class Servers:
                 names = set(
                     re.findall(r"do this with (\w+)[\w ]*: send SAVE, stop the unit, and delete nodes.conf", str(error))
                 )
-                for instance in (instance for instance in desired.instances if instance.name in names):
-                    self.ask(instance.address, "SAVE")
-                    self.kill(instance.address)
-                    (self.get_data_dir(instance.address) / "nodes.conf").unlink()
+                for instance in desired.instances:
+                    if instance.name in names:
+                        self.ask(instance.address, "SAVE")
+                        self.kill(instance.address)
+                        (self.get_data_dir(instance.address) / "nodes.conf").unlink()
                 if words <= allowed and not names:
                     raise
                 allowed |= words

@@ -16,7 +16,8 @@ class Cluster:
 
     def __init__(self, servers: Any) -> None:
         servers.is_durable = True
-        self.servers, self.desired = servers, servers.declare("aabbcc")
+        self.servers = servers
+        self.desired = servers.declare("aabbcc")
         self.addresses = [member.address for member in self.desired.instances]
         servers.start(*self.addresses)
         servers.operate(self.desired)

@@ -24,7 +24,8 @@ OPENSSL = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -n
 
 
 def test_a_cluster_with_tls_only(servers: Any, tmp_path: Path) -> None:
-    cert, key = str(tmp_path / "cert.pem"), str(tmp_path / "key.pem")
+    cert = str(tmp_path / "cert.pem")
+    key = str(tmp_path / "key.pem")
     subprocess.run([*OPENSSL, "-keyout", key, "-out", cert], capture_output=True, check=True)
     servers.credentials = replace(servers.credentials, uses_tls=True, ca_file=cert, cert_file=cert, key_file=key)
     desired = servers.declare("aabbcc")
@@ -92,7 +93,8 @@ def test_a_named_user_is_let_in_and_moves_slots_as_itself(six: Any) -> None:
     more = servers.declare("aaabbbcc")
     servers.start(*(i.address for i in more.instances if i.address not in servers.processes))
     for address in (i.address for i in more.instances if i not in desired.instances):
-        servers.credentials, named = plain, servers.credentials
+        named = servers.credentials
+        servers.credentials = plain
         with servers.client(address) as client:
             client.call("ACL", "SETUSER", "keeper", "on", ">another-long-secret", "~*", "&*", "+@all")
         servers.credentials = named

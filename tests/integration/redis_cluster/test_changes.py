@@ -55,7 +55,8 @@ class Machine:
     """One instance that has all slots and a key."""
 
     def __init__(self, root: Path, runtime_dir: str, port: int) -> None:
-        self.root, self.port = root, port
+        self.root = root
+        self.port = port
         self.effects: list[str] = []
         self.warnings: list[str] = []
         self.process: subprocess.Popen[bytes] | None = None
@@ -106,7 +107,8 @@ class Machine:
     def render(self, **changes: Any) -> Any:
         """Return the config of this machine. Two more members exist only in the inventory."""
         run = make_run(**{**self.variables, **changes}, absent_members=["n2", "n3"])
-        run.hosts, run.states = {"n1": run.hosts["n1"]}, {"n1": run.states["n1"]}
+        run.hosts = {"n1": run.hosts["n1"]}
+        run.states = {"n1": run.states["n1"]}
         run.inventory = {"n2": {"address": "192.0.2.2"}, "n3": {"address": "192.0.2.3"}}
         return {**run.check().configs["n1"], "is_coordinator": False}
 
@@ -120,7 +122,8 @@ class Machine:
         instance = validation["instances"][str(self.port)]
         if errors := [*validation["errors"], *validation["unmet"], *instance["unsafe"]]:
             return f"refused: {errors}"
-        self.effects, self.warnings = describe_effects(instance["reasons"]), validation["warnings"]
+        self.effects = describe_effects(instance["reasons"])
+        self.warnings = validation["warnings"]
         if instance["action"] == "start":
             apply_action(self.run, config, self.port, "start")
         elif instance["action"] != "none":
@@ -282,7 +285,8 @@ def test_every_directive_is_changed_and_removed_without_a_loss_or_refused(machin
 
 
 def test_a_certificate_is_checked_before_it_is_used_and_loaded_when_it_is_renewed(machine: Machine) -> None:
-    first, other = machine.root / "one.pem", machine.root / "other.pem"
+    first = machine.root / "one.pem"
+    other = machine.root / "other.pem"
     assert "is not accepted" in machine.change(**certificate(other, "serverAuth"))
     # good by itself, but the node that switches has another CA
     with pytest.raises(HostError, match=r"was undone.*certificate verify failed"):
@@ -295,7 +299,8 @@ def test_a_certificate_is_checked_before_it_is_used_and_loaded_when_it_is_renewe
 
 
 def test_an_instance_starts_from_the_snapshot_for_a_rollback(machine: Machine) -> None:
-    identity, directory = machine.call("CLUSTER", "MYID"), f"{machine.root}/data/before"
+    identity = machine.call("CLUSTER", "MYID")
+    directory = f"{machine.root}/data/before"
     save_snapshot(machine.local, directory)
     machine.call("FLUSHALL")
     machine.run(["systemctl", "stop"])
@@ -305,7 +310,8 @@ def test_an_instance_starts_from_the_snapshot_for_a_rollback(machine: Machine) -
 
 
 def test_a_template_of_the_user_with_an_include(machine: Machine) -> None:
-    template, included = machine.root / "my.conf.j2", machine.root / "site.conf"
+    template = machine.root / "my.conf.j2"
+    included = machine.root / "site.conf"
     template.write_text(f"include {included}\n{(TEMPLATES / 'redis.conf.j2').read_text()}\nHZ '17'\n")
     assert f".conf:1 (rendered from {template}): cannot read" in machine.change(config_template=str(template))
     write_atomically(str(included), b"port 6379\nslowlog-max-len many\n")

@@ -30,7 +30,8 @@ slow = pytest.mark.slow
 def test_newer_values_of_a_replica_are_kept_after_a_power_failure(servers: Any) -> None:
     """The AOF of the master lacks its last write, but has the names of all keys."""
     cluster = Cluster(servers)
-    master, replica = cluster.masters[0], cluster.replicas[0]
+    master = cluster.masters[0]
+    replica = cluster.replicas[0]
     keys = [key for key in KEYS if compute_slot(key) in master.slots]
     (aof,) = servers.get_data_dir(master.address).glob("*/*.incr.aof")
     on_disk = aof.read_bytes()
@@ -48,7 +49,8 @@ def test_newer_values_of_a_replica_are_kept_after_a_power_failure(servers: Any) 
 
 
 def test_an_instance_without_persistence_restarts_from_its_snapshot(servers: Any) -> None:
-    address, standalone = f"127.0.0.1:{servers.first}", ["--cluster-enabled", "no"]
+    address = f"127.0.0.1:{servers.first}"
+    standalone = ["--cluster-enabled", "no"]
     servers.start(address, more=standalone)
     servers.ask(address, "SET", "key", "value")
     files = mock.Mock(config=servers.read_config(address))
@@ -60,7 +62,8 @@ def test_an_instance_without_persistence_restarts_from_its_snapshot(servers: Any
     assert servers.ask(address, "GET", "key") == "value"
     assert servers.read_saved_keys(servers.keep_dir / "7000" / "dump.rdb") == {"key"}
 
-    snapshot, config = servers.keep_dir / "7000" / "dump.rdb", parse_config(f"dir {servers.keep_dir}/7000")
+    snapshot = servers.keep_dir / "7000" / "dump.rdb"
+    config = parse_config(f"dir {servers.keep_dir}/7000")
     read_data = functools.partial(read_stopped_data, str(servers.binary), getpass.getuser(), config)
     assert read_data()["is_rollback_snapshot"]
     taken = snapshot.stat().st_mtime
@@ -82,7 +85,8 @@ def test_an_instance_without_persistence_restarts_from_its_snapshot(servers: Any
 )
 def test_the_takeover_of_a_stale_replica_loses_no_key_without_consent(servers: Any, pattern: str, word: str) -> None:
     cluster = Cluster(servers)
-    master, replica = cluster.masters[0], cluster.replicas[0]
+    master = cluster.masters[0]
+    replica = cluster.replicas[0]
     servers.kill(replica.address)
     new_keys = [f"{{{list_keys(cluster, 0)[0]}}}:{number}" for number in range(20)]
     for key in new_keys:

@@ -98,7 +98,8 @@ def test_a_whole_shard_is_dead(servers: Any, cluster: Cluster, is_merged: bool) 
 def test_one_end_of_a_half_done_move_fails_over(servers: Any, cluster: Cluster, victim: int) -> None:
     source, target = cluster.masters[:2]
     slot = min(source.slots)
-    stays, moved = find_key_in_slots({slot}, "a"), find_key_in_slots({slot}, "b")
+    stays = find_key_in_slots({slot}, "a")
+    moved = find_key_in_slots({slot}, "b")
     cluster.send("SET", stays, "1")
     tag = find_key_in_slots(target.slots, "many")
     cluster.send("MSET", *(f"{{{tag}}}{number}" for number in range(2 * FEW_KEYS)))
@@ -140,7 +141,8 @@ def test_a_closed_bus_port_is_named(servers: Any, closed: str) -> None:
 
 @slow
 def test_an_absent_member_that_announced_another_port_stays(servers: Any, cluster: Cluster) -> None:
-    replica, master = cluster.replicas[0], cluster.masters[0]
+    replica = cluster.replicas[0]
+    master = cluster.masters[0]
     servers.ask(replica.address, "CONFIG", "SET", "cluster-announce-port", 9)
     servers.wait_until(lambda: all(":9@" in servers.ask(member, "CLUSTER", "NODES") for member in cluster.addresses))
     assert cluster.run().plan == []
@@ -187,7 +189,8 @@ def test_a_snapshot_is_restored_with_its_functions(six: Any, tmp_path: Path) -> 
     with pytest.raises(TransferError, match="0 of 16384 slots"):
         TargetCluster(seeds, servers.credentials)
     servers.operate(desired)
-    binary, file = tmp_path / "redis-server", tmp_path / "taken.rdb"
+    binary = tmp_path / "redis-server"
+    file = tmp_path / "taken.rdb"
     binary.symlink_to("/usr/bin/redis-check-rdb")
     file.write_bytes(b"REDIS0009\xff" + bytes(8))
     with snapshot.serve_snapshot(str(binary), getpass.getuser(), str(file)) as alone:

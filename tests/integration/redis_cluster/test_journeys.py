@@ -59,7 +59,8 @@ def tags() -> dict[int, int]:
 class Journey:
     def __init__(self, servers: Any, seed: int) -> None:
         servers.is_durable = True
-        self.servers, self.chance = servers, random.Random(seed)
+        self.servers = servers
+        self.chance = random.Random(seed)
         self.rows = servers.rows("aabbcc")
         self.values: dict[str, str | None] = {}
         self.hot = [0]
@@ -84,19 +85,23 @@ class Journey:
 
     def write(self, slots: Sequence[int], *, must_succeed: bool = False) -> None:
         for slot in slots:
-            key, value = f"{{{tags()[slot]}}}{self.chance.randrange(5)}", str(self.chance.random())
+            key = f"{{{tags()[slot]}}}{self.chance.randrange(5)}"
+            value = str(self.chance.random())
             with contextlib.suppress(CommandError, Unreachable):
                 (self.read if must_succeed else self.send)("SET", key, value)
                 self.values[key] = value
 
     def run(self, at: int = 0, fault: Callable[[], None] | None = None, counted: set[str] = CHANGING) -> Any:
         """Run the engine while a client writes. Before its command number ``at`` it is killed, or the fault happens."""
-        pipeline, count, is_ours = Client.pipeline, 0, False
+        pipeline = Client.pipeline
+        count = 0
+        is_ours = False
 
         def count_commands(client: Client, commands: Any) -> Any:
             nonlocal count, is_ours
             if not is_ours and commands and counted & set(commands[0][:2]):
-                count, is_ours = count + 1, True
+                count = count + 1
+                is_ours = True
                 self.involved = [*self.involved[-3:], client.address]
                 if self.values and count < 100:
                     self.write([commands[0][2] if "SETSLOT" in commands[0] else self.chance.choice(self.hot)])
@@ -145,7 +150,8 @@ class Journey:
 
     def new_row(self, weight: float) -> dict[str, Any]:
         self.serial += 1
-        host, name = f"127.0.0.{self.serial}", f"n{self.serial}"
+        host = f"127.0.0.{self.serial}"
+        name = f"n{self.serial}"
         self.servers.start(f"{host}:{self.servers.first}")
         return {"name": name, "host": host, "port": self.servers.first, "machine": name, "weight": weight}
 
@@ -261,7 +267,9 @@ class Journey:
         The operator follows the first advice of each refusal, but waits for the late ones instead of lose_data.
         With ``gives_up``, faults may hit all disks of a shard, and the operator chooses lose_data if it is offered.
         """
-        chance, servers, now = self.chance, self.servers, self.now()
+        chance = self.chance
+        servers = self.servers
+        now = self.now()
         self.write(chance.sample(range(16384), 20), must_succeed=True)
         servers.wait_for_replication(self.desired)
         rows = chance.sample(self.rows, chance.choice([2, 4, len(self.rows), len(self.rows)]))
@@ -337,7 +345,8 @@ class Journey:
             self.servers.ask(master.address, "FUNCTION", "LOAD", "REPLACE", LIBRARY)
 
     def run_round(self) -> None:
-        chance, harmless_faults = self.chance, (self.fail_over, self.crash, self.restart)
+        chance = self.chance
+        harmless_faults = (self.fail_over, self.crash, self.restart)
         change = chance.choice([self.resize, self.resize, self.resize, self.reweigh, self.reweigh, self.exchange, None])
         print("leg:", change and change.__name__)
         if change is None:

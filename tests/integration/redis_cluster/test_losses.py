@@ -79,7 +79,8 @@ def test_a_replica_that_has_copied_another_master_is_not_promoted(
     """A and b swap addresses. a boots, and b is late."""
     shard = next(index for index, master in enumerate(cluster.masters) if master.machine == "b")
     other = next(index for index, master in enumerate(cluster.masters) if master.machine == "a")
-    late, replica = swap_machines(cluster), cluster.replicas[shard]
+    late = swap_machines(cluster)
+    replica = cluster.replicas[shard]
     servers.start(*(instance.address for instance in cluster.desired.instances if instance.name not in late))
     servers.wait_until(lambda: "master_link_status:up" in servers.ask(replica.address, "INFO", "replication"))
     assert set(servers.ask(replica.address, "KEYS", "*")) == set(list_keys(cluster, other))
@@ -114,7 +115,9 @@ def test_the_run_starts_no_replica_at_the_address_of_another_master(servers: Any
 def test_a_master_with_less_data_than_its_replica_is_not_started(
     servers: Any, cluster: Cluster, fault: str, is_replica_up: bool
 ) -> None:
-    master, replica, count = cluster.masters[0], cluster.replicas[0], len(list_keys(cluster, 0))
+    master = cluster.masters[0]
+    replica = cluster.replicas[0]
+    count = len(list_keys(cluster, 0))
     stop_all(cluster)
     if fault in ("damaged", "cut"):
         servers.damage_aof(master.address)
@@ -136,7 +139,9 @@ def test_a_master_with_less_data_than_its_replica_is_not_started(
 @pytest.mark.parametrize("word", ["takeover", "lose_data"])
 def test_a_replica_is_not_connected_to_a_master_that_has_lost_keys(servers: Any, cluster: Cluster, word: str) -> None:
     """All boot at new addresses, one with a cut AOF. They find each other only through the run."""
-    master, replica, keys = cluster.masters[0], cluster.replicas[0], list_keys(cluster, 0)
+    master = cluster.masters[0]
+    replica = cluster.replicas[0]
+    keys = list_keys(cluster, 0)
     stop_all(cluster)
     servers.damage_aof(master.address)
     servers.cut_aof(master.address)
@@ -176,7 +181,8 @@ def test_a_takeover_gets_a_higher_epoch_than_the_former_master(servers: Any, clu
 
 @slow
 def test_a_replica_that_was_only_stopped_starts_without_consent(servers: Any, cluster: Cluster) -> None:
-    replica, key = cluster.replicas[0], list_keys(cluster, 0)[0]
+    replica = cluster.replicas[0]
+    key = list_keys(cluster, 0)[0]
     servers.kill(replica.address)
     cluster.send("DEL", key)
     # Its master has run since before its last write. Both times are known to a second.
@@ -190,7 +196,9 @@ def test_a_replica_that_was_only_stopped_starts_without_consent(servers: Any, cl
 @pytest.mark.parametrize("has_own_key", [False, True])
 def test_an_old_copy_on_a_master_is_not_taken_for_a_move(servers: Any, cluster: Cluster, has_own_key: bool) -> None:
     """After a failover, Redis can leave the old master with its keys and without slots; see the next test."""
-    old, new, key = cluster.masters[0], cluster.replicas[0], list_keys(cluster, 0)[0]
+    old = cluster.masters[0]
+    new = cluster.replicas[0]
+    key = list_keys(cluster, 0)[0]
     servers.kill(old.address)
     servers.wait_until(lambda: servers.ask(new.address, "ROLE")[0] == "master")
     path = servers.get_data_dir(old.address) / "nodes.conf"
@@ -216,7 +224,8 @@ def test_an_old_copy_on_a_master_is_not_taken_for_a_move(servers: Any, cluster: 
 @slow
 def test_a_replica_that_takes_itself_for_a_master_is_attached_again(servers: Any, cluster: Cluster) -> None:
     """After a failover, the new replica can get a late UPDATE about itself. Its format is in src/cluster.h."""
-    master, replica = cluster.masters[0], cluster.replicas[0]
+    master = cluster.masters[0]
+    replica = cluster.replicas[0]
     epoch = int(master.view.cluster["cluster_current_epoch"]) + 1
     header = struct.pack(">4sIHHHH24x40s", b"RCmb", 2256 + 2096, 1, 0, 7, 0, master.id.encode()).ljust(2256, b"\0")
     with socket.create_connection((replica.address.partition(":")[0], replica.bus_port)) as bus:
@@ -229,7 +238,9 @@ def test_a_replica_that_takes_itself_for_a_master_is_attached_again(servers: Any
 
 @slow
 def test_keys_on_their_way_are_kept_if_the_target_of_a_move_dies(servers: Any, cluster: Cluster) -> None:
-    source, target, key = cluster.masters[0], cluster.masters[1], list_keys(cluster, 0)[0]
+    source = cluster.masters[0]
+    target = cluster.masters[1]
+    key = list_keys(cluster, 0)[0]
     cluster.send("EXPIRE", key, 9000)
     servers.ask(source.address, "CLUSTER", "SETSLOT", compute_slot(key), "MIGRATING", target.id)
     call = Client.call
@@ -247,7 +258,9 @@ def test_keys_on_their_way_are_kept_if_the_target_of_a_move_dies(servers: Any, c
 
 @pytest.mark.parametrize("does_target_die", [True, False])
 def test_keys_on_their_way_survive_a_run_that_is_killed(servers: Any, cluster: Cluster, does_target_die: bool) -> None:
-    source, target, key = cluster.masters[0], cluster.masters[1], list_keys(cluster, 0)[0]
+    source = cluster.masters[0]
+    target = cluster.masters[1]
+    key = list_keys(cluster, 0)[0]
     servers.ask(source.address, "CLUSTER", "SETSLOT", compute_slot(key), "MIGRATING", target.id)
     call = Client.call
 
@@ -272,7 +285,8 @@ def test_a_full_disk_is_named_beside_other_problems_and_in_a_failover(servers: A
         servers.operate(cluster.desired, lambda desired, now: plan_failover(desired, now, [name], to_master=to_master))
 
     fail_over(cluster.replicas[1].name, to_master=True)
-    master, replica = cluster.masters[0], cluster.replicas[0]
+    master = cluster.masters[0]
+    replica = cluster.replicas[0]
     servers.wait_until(lambda: len(servers.problems(cluster.desired)) == 1)
     (aof,) = servers.get_data_dir(master.address).glob("*/*.incr.aof")
     resource.prlimit(servers.processes[master.address].pid, resource.RLIMIT_FSIZE, (aof.stat().st_size,) * 2)
@@ -293,7 +307,8 @@ def test_a_full_disk_is_named_beside_other_problems_and_in_a_failover(servers: A
         reply = call(client, *words)
         if words == ("CLUSTER", "FAILOVER"):
             servers.wait_until(lambda: servers.ask(replica.address, "ROLE")[0] == "master")
-            key, process = find_key_in_slots(master.slots, "next"), servers.processes[master.address]
+            key = find_key_in_slots(master.slots, "next")
+            process = servers.processes[master.address]
             servers.wait_until(
                 lambda: servers.route_when_up(replica.address, "SET", key, "x") and process.poll() is not None
             )
@@ -308,7 +323,8 @@ def test_a_full_disk_is_named_beside_other_problems_and_in_a_failover(servers: A
 
 def test_an_aof_that_a_full_disk_has_damaged_is_found(servers: Any, cluster: Cluster) -> None:
     master = cluster.masters[0]
-    directory, pid = servers.get_data_dir(master.address), servers.processes[master.address].pid
+    directory = servers.get_data_dir(master.address)
+    pid = servers.processes[master.address].pid
     host, _colon, port = master.address.partition(":")
 
     def wait_for(field: str) -> None:
@@ -356,7 +372,8 @@ def test_the_test_write_goes_to_the_announced_address(servers: Any, cluster: Clu
 
 @slow
 def test_a_replica_that_an_operator_holds_back_is_not_promoted(servers: Any, cluster: Cluster) -> None:
-    master, replica = cluster.masters[0], cluster.replicas[0]
+    master = cluster.masters[0]
+    replica = cluster.replicas[0]
     servers.operate(cluster.desired, lambda desired, now: plan_failover(desired, now, [master.name], to_master=False))
     servers.ask(master.address, "CONFIG", "SET", "cluster-replica-no-failover", "yes")
     assert f"no replica would take over from {replica.name}" in str(
@@ -372,7 +389,8 @@ def test_a_replica_that_an_operator_holds_back_is_not_promoted(servers: Any, clu
 @slow
 def test_a_former_master_that_boots_late_leaves_a_copy_of_its_keys(servers: Any, cluster: Cluster) -> None:
     """Its replica missed a write and took over. No run is there to compare them, so the server deletes that key."""
-    master, replica = cluster.masters[0], cluster.replicas[0]
+    master = cluster.masters[0]
+    replica = cluster.replicas[0]
     servers.kill(replica.address)
     cluster.send("SET", key := find_key_in_slots(master.slots, "late"), "x")
     servers.kill(master.address)
@@ -386,7 +404,8 @@ def test_a_former_master_that_boots_late_leaves_a_copy_of_its_keys(servers: Any,
 
 @slow
 def test_the_takeover_by_a_replica_that_was_stopped_needs_consent_to_the_loss(servers: Any, cluster: Cluster) -> None:
-    master, replica = cluster.masters[0], cluster.replicas[0]
+    master = cluster.masters[0]
+    replica = cluster.replicas[0]
     servers.kill(replica.address)
     cluster.send("SET", find_key_in_slots(master.slots, "late"), "x")
     servers.kill(master.address)
@@ -406,7 +425,8 @@ def test_lose_data_covers_no_loss_that_the_plan_has_not_shown(servers: Any, clus
     servers.route_when_up(new, "SET", "late", "x")
 
     def run(planned_losses: list[str]) -> list[str]:
-        planner, executor = functools.partial(plan_present, desired), servers.executor(desired)
+        planner = functools.partial(plan_present, desired)
+        executor = servers.executor(desired)
         return reconcile(desired, executor, planner, is_check=False, planned_losses=planned_losses).done
 
     with pytest.raises(ValidationError, match="not in the plan, and loses data: discard 1 keys of d0"):
@@ -433,7 +453,8 @@ def test_keys_in_the_slots_of_a_dead_shard_are_counted(servers: Any, cluster: Cl
 def test_keys_that_cannot_be_copied_are_not_discarded(servers: Any, cluster: Cluster) -> None:
     """A replica has copied another master. It answers reads of these keys with MOVED."""
     shard = next(index for index, master in enumerate(cluster.masters) if master.machine == "b")
-    late, replica = swap_machines(cluster), cluster.replicas[shard]
+    late = swap_machines(cluster)
+    replica = cluster.replicas[shard]
     servers.start(*(instance.address for instance in cluster.desired.instances if instance.name not in late))
     servers.wait_until(lambda: "master_link_status:up" in servers.ask(replica.address, "INFO", "replication"))
     plan = Plan((BackUp(replica.id, 1),), {replica.id: replica.name})

@@ -41,7 +41,8 @@ def start_server(directory: Path, text: str, password: str = "") -> Iterator[Opt
     command = ["redis-server", str(directory / "redis.conf"), "--port", "0", "--unixsocket", socket]
     with subprocess.Popen(command, executable=PROGRAM, cwd=directory, stdout=subprocess.DEVNULL) as process:
         try:
-            client, deadline = None, time.monotonic() + 10
+            client = None
+            deadline = time.monotonic() + 10
             while client is None and process.poll() is None:
                 assert time.monotonic() < deadline
                 with contextlib.suppress(Unreachable):
@@ -57,16 +58,15 @@ def generate_line(rng: random.Random) -> str:
     name = "".join(rng.choice([letter, letter.upper()]) for letter in rng.choice(TEXT_DIRECTIVES))
     quote = rng.choice(["", '"', '"', "'"])
     value = rng.choice(["", "", "x"]) + quote + "".join(rng.choices(PIECES, k=rng.randint(1, 3))) + quote
-    start, gap, end = (
-        rng.choice(["", "", "  ", "\t", " #"]),
-        rng.choice([" ", "\t", " \t "]),
-        rng.choice(["", " ", "\r"]),
-    )
+    start = rng.choice(["", "", "  ", "\t", " #"])
+    gap = rng.choice([" ", "\t", " \t "])
+    end = rng.choice(["", " ", "\r"])
     return start + rng.choice(["{}", '"{}"', "'{}'"]).format(name) + gap + value + end
 
 
 def test_generated_files_mean_the_same_to_parser_and_server(directory: Path) -> None:
-    rng, accepted = random.Random(30), 0
+    rng = random.Random(30)
+    accepted = 0
     for _variant in range(200):
         (directory / "more.conf").write_bytes(generate_line(rng).encode())
         lines = [generate_line(rng), "", generate_line(rng)]
@@ -104,7 +104,8 @@ def test_lists_switches_and_renamed_commands(directory: Path) -> None:
 
 
 def test_generated_acl_rules_mean_the_same_to_parser_and_server(directory: Path) -> None:
-    rng, secret_hash = random.Random(30), hash_password("secret")
+    rng = random.Random(30)
+    secret_hash = hash_password("secret")
     rules = [
         "ON",
         "on",

@@ -61,7 +61,9 @@ class Node:
     """A host with one service. ``run`` answers for systemd, and runs all other commands."""
 
     def __init__(self, place: Path, unit: str) -> None:
-        self.place, self.unit, self.base = place, unit, place / "instances/main"
+        self.place = place
+        self.unit = unit
+        self.base = place / "instances/main"
         self.process: subprocess.Popen[bytes] | None = None
         self.expected: Any = None
         place.mkdir()
@@ -120,7 +122,9 @@ class Site:
     """The nodes, and what the playbook does with them."""
 
     def __init__(self, place: Path) -> None:
-        self.place, self.address, self.url = place, ADDRESS, f"http://{ADDRESS}:18080"
+        self.place = place
+        self.address = ADDRESS
+        self.url = f"http://{ADDRESS}:18080"
         self.status_url = f"http://{ADDRESS}:18019/jk-status"
         self.tomcats = {host: Node(place / host, "steadfast-tomcat@main.service") for host in HOSTS}
         self.nodes = {**self.tomcats, "lb": Node(place / "lb", "apache2.service")}
@@ -138,7 +142,8 @@ class Site:
         with zipfile.ZipFile(self.place / "shop.war", "w") as war:
             war.writestr("WEB-INF/web.xml", "<web-app><distributable/></web-app>")
             war.write(Path(__file__).with_name("index.jsp"), "index.jsp")
-        etc, load = self.place / "lb/etc", "LoadModule {0}_module /usr/lib/apache2/modules/mod_{0}.so\n"
+        etc = self.place / "lb/etc"
+        load = "LoadModule {0}_module /usr/lib/apache2/modules/mod_{0}.so\n"
         (etc / "mods-available").mkdir(parents=True)
         always = "".join(map(load.format, ("mpm_event", "authz_core", "authz_host")))
         (etc / "apache2.conf").write_text(always + APACHE_CONF.format(place=self.place / "lb"))
@@ -200,7 +205,8 @@ class Site:
 
     def run_task(self, task: str, host: str, arguments: Any, timeout_s: float = TIMEOUT_S) -> str:
         """Do what a task file of the role does on one host. Return why it failed, or ''."""
-        run, config = self.nodes[host].run, self.cluster.configs[host]
+        run = self.nodes[host].run
+        config = self.cluster.configs[host]
         if task == "wait_members":
             return "; ".join(service.wait_for_members(run, "steadfast-tomcat", arguments["peers"], timeout_s))
         if task == "drain":
@@ -211,7 +217,8 @@ class Site:
         return Apache(run, config["balancer"], steps[0]).apply()[1] if steps else ""
 
     def _drain(self, arguments: Any) -> None:
-        url, names = arguments["url"], arguments["names"]
+        url = arguments["url"]
+        names = arguments["names"]
 
         def read_own() -> list[status.Member]:
             return [member for member in status.read_members(url) if member.name in names]

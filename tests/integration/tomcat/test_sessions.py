@@ -33,7 +33,9 @@ class User:
     """A browser with one session. Each answer shows all writes that the session has."""
 
     def __init__(self, url: str) -> None:
-        self.url, self.session_id, self.acknowledged = url, "", set[str]()
+        self.url = url
+        self.session_id = ""
+        self.acknowledged = set[str]()
         self.refusals = 0
 
     def click(self, query: str = "") -> None:
@@ -43,7 +45,8 @@ class User:
             self.refusals += 1
             return
         assert response.status == 200
-        previous_id, self.session_id = self.session_id, sessions.get_session_id(response, "JSESSIONID", self.session_id)
+        previous_id = self.session_id
+        self.session_id = sessions.get_session_id(response, "JSESSIONID", self.session_id)
         writes = set(response.body.decode().split())
         assert self.acknowledged - writes == set(), f"lost on the way from {previous_id} to {self.session_id}"
         self.acknowledged = writes
@@ -81,7 +84,9 @@ def list_members(node: Any) -> list[str]:
 def test_rolling_changes_with_random_pauses_lose_no_acknowledged_write(site: Any, rounds: int) -> None:
     seed = int(os.environ.get("SEED") or random.randrange(10**6))
     print(f"SEED={seed}")
-    chance, users, pauses = random.Random(seed), [User(site.url) for _number in range(3)], []
+    chance = random.Random(seed)
+    users = [User(site.url) for _number in range(3)]
+    pauses = []
 
     def write_as(user: User) -> Callable[[], None]:
         return lambda: user.click(f"write={len(user.acknowledged)}")
@@ -169,7 +174,8 @@ def test_a_tomcat_that_was_out_of_the_cluster_is_named_and_restarts_first(site: 
 
 def write_without(site: Any, host: str, paused_hosts: list[str]) -> User:
     """Write into a new session at one Tomcat, while it has dropped these peers."""
-    user, paused = User(site.url), [site.tomcats[name] for name in paused_hosts]
+    user = User(site.url)
+    paused = [site.tomcats[name] for name in paused_hosts]
     user.session_id = f"begin.{host}"
     running = [node for node in site.tomcats.values() if node not in paused]
     for node in paused:

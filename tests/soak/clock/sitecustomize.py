@@ -23,4 +23,5 @@ def _time() -> float:
     return _time_ns() / 1e9
 
 
-time.time, time.time_ns = _time, _time_ns
+time.time = _time
+time.time_ns = _time_ns

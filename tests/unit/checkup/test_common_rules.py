@@ -44,7 +44,8 @@ def judge(member: dict[str, Any], machine: Any) -> list[str]:
     first = Member(
         None, [], pid=7, units=["x.service"], version="1", peers={"a": "", "b": ""}, ports=["vrrp"], host="a"
     )
-    first.shared, first.vips = {"key": "1"}, ["192.0.2.10/24"]
+    first.shared = {"key": "1"}
+    first.vips = ["192.0.2.10/24"]
     cluster: Any = build_cluster("x", [first, replace(first, host="b", **member)])
     vips = [{**VIP, "address": vip.partition("/")[0]} for vip in member.get("vips", ())]
     cluster.machines["a"]["interfaces"]["eth0"] += [VIP, *vips]

@@ -113,7 +113,8 @@ def check_elasticsearch(row: Rendered) -> None:
 
 
 def check_tomcat(row: Rendered) -> None:
-    home, balancer = row.config["tomcat"]["installation"]["home"], row.last_config["balancer"]
+    home = row.config["tomcat"]["installation"]["home"]
+    balancer = row.last_config["balancer"]
     layout = [balancer["layout"][key] for key in ("load_file", "modules_dir", "binary", "service_name")]
     if not row.is_el:
         assert row.packages == [
@@ -153,8 +154,11 @@ def find_foreign_words(data: object, os_family: str) -> list[str]:
 
 @pytest.mark.parametrize("row", ROWS, ids=lambda row: " ".join(row.values()))
 def test_the_first_example_fits_the_distribution(row: dict[str, str]) -> None:
-    name, release, version = row["system"], row["distribution"], row["version"]
-    facts, list_packages = make_facts(release), SYSTEMS[name].list_packages
+    name = row["system"]
+    release = row["distribution"]
+    version = row["version"]
+    facts = make_facts(release)
+    list_packages = SYSTEMS[name].list_packages
     cluster = make_run(name, facts, **choose_variables(name, release, version)).check()
     configs = list(cluster.configs.values())
     requests = [

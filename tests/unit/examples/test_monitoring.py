@@ -108,7 +108,8 @@ def test_an_alert_says_what_is_wrong_and_names_only_labels_that_are_left(
     assert set(rule) <= {"alert", "expr", "for", "labels", "annotations"}
     assert rule["labels"]["severity"] in ("critical", "warning", "info")
     assert re.fullmatch("([0-9]+[smh])?", rule.get("for", ""))
-    summary, description = rule["annotations"]["summary"], rule["annotations"]["description"]
+    summary = rule["annotations"]["summary"]
+    description = rule["annotations"]["description"]
     used = set(re.findall(r"\$labels\.([a-z]+)", summary + description))
     aggregated = re.match(r"(?:sum|min|max|count) by \(([^)]*)\)", rule["expr"])
     if aggregated:

@@ -72,7 +72,8 @@ def list_agents(desired: DesiredCib) -> set[str]:
 
 @pytest.mark.parametrize("directory", INVENTORIES, ids=lambda directory: directory.name)
 def test_an_example_inventory_gives_a_valid_cib(directory: Path) -> None:
-    variables, members = load_variables(directory / "group_vars" / "pacemaker.yml"), list_members(directory)
+    variables = load_variables(directory / "group_vars" / "pacemaker.yml")
+    members = list_members(directory)
     desired = compose(variables, members)
     assert any(resource.get("class") == "stonith" for resource in desired.resources)
     assert [resource.get("id") for resource in desired.resources if resource.tag == "group"]

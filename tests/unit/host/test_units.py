@@ -52,7 +52,8 @@ def test_only_what_systemd_says_about_the_drop_in_is_an_error() -> None:
 
 
 def test_an_installed_unit_is_not_tested_again_and_a_failed_test_is_not_fine(tmp_path: Path) -> None:
-    same, other = tmp_path / "same.service", tmp_path / "other.service"
+    same = tmp_path / "same.service"
+    other = tmp_path / "other.service"
     for path in (same, other):
         path.write_text(systemd.add_revision(f"# Ansible managed\n{UNIT}"))
     units = {str(same): UNIT, str(other): "[Service]\n"}

@@ -19,7 +19,8 @@ PLAN = make_plan({"lab": "x", "nodes": {"a": {"groups": ["g"], "vars": {"color":
 
 
 def test_names_tell_checkouts_apart(tmp_path: Path) -> None:
-    first, other = Identity(tmp_path / "one", "x"), Identity(tmp_path / "other", "x")
+    first = Identity(tmp_path / "one", "x")
+    other = Identity(tmp_path / "other", "x")
     assert first.container("a") != other.container("a")
     assert first.netns != other.netns
     assert len(hash_checkout(tmp_path)) == 6

@@ -35,7 +35,8 @@ def test_the_error_for_missing_maven_names_the_package(tmp_path: Path, monkeypat
 
 @pytest.mark.parametrize("count", [0, 1, 2])
 def test_the_limit_of_open_files_is_lowered_only_if_it_is_found_once(tmp_path: Path, count: int) -> None:
-    jar, limit = tmp_path / "server.jar", b"\x03\x00\x00\xff\xff"
+    jar = tmp_path / "server.jar"
+    limit = b"\x03\x00\x00\xff\xff"
     with zipfile.ZipFile(jar, "w") as packed:
         packed.writestr(elasticsearch._OPEN_FILES_CHECK, limit * count)
         packed.writestr("Other.class", limit)

@@ -20,7 +20,8 @@ from steadfast_matrix.records import RECORDS, Record, Step, load_records, save_r
 from steadfast_matrix.watch import read_holdings
 
 CELLS = {cell.name: cell for cell in list_cells(SYSTEMS["keepalived"])}
-POWER, LIMITED = CELLS["power/serving"], CELLS["firewall/serving"]
+POWER = CELLS["power/serving"]
+LIMITED = CELLS["firewall/serving"]
 GOOD: Step = {
     "verdict": "pass",
     "outage_ms": 3400,

@@ -32,7 +32,8 @@ def maven(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 def test_an_archive_is_fetched_once(maven: Path) -> None:
-    first, second = tomcat.ensure_archive("9.0.1"), tomcat.ensure_archive("9.0.1")
+    first = tomcat.ensure_archive("9.0.1")
+    second = tomcat.ensure_archive("9.0.1")
     assert maven.read_text() == "org.apache.tomcat:tomcat:9.0.1:tar.gz\n"
     assert first == second
     content = Path(first["path"]).read_bytes()

@@ -24,7 +24,8 @@ class StatusWorker(HTTPServer):
         self.activations = {("loadbalancer", "app1"): "ACT", ("loadbalancer", "app2"): "ACT"}
         self.updates = 0
         #: how many requests the workers have served, and are still to serve, one before each answer
-        self.elected, self.pending_requests = 0, 0
+        self.elected = 0
+        self.pending_requests = 0
 
 
 class StatusHandler(BaseHTTPRequestHandler):

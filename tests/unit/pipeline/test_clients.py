@@ -20,7 +20,8 @@ from module_utils.host.listeners import Offer, build_offer, has_connections, par
 from module_utils.pipeline.clients import check_clients, list_endpoints, parse_client_ports
 from module_utils.pipeline.errors import ValidationError
 
-VIP, VIP6 = "192.0.2.10", "2001:db8::10"
+VIP = "192.0.2.10"
+VIP6 = "2001:db8::10"
 #: as iproute2 6.1 prints them
 SOCKETS = f"""\
 udp UNCONN 0 0    127.0.0.53%lo:53    0.0.0.0:* users:(("systemd-resolve",pid=7,fd=13))
@@ -109,7 +110,8 @@ def test_a_service_that_listens_only_elsewhere_fails_and_one_that_cannot_be_aske
 
 
 def test_each_declared_port_has_to_answer() -> None:
-    offers, declared = make_offers(addresses=[VIP, "192.0.2.20"]), parse_client_ports([80, f"{VIP}:443"])
+    offers = make_offers(addresses=[VIP, "192.0.2.20"])
+    declared = parse_client_ports([80, f"{VIP}:443"])
     endpoints = list_endpoints("n1", offers, declared)
     assert [tuple(entry.values())[:2] for entry in endpoints] == [(VIP, 80), ("192.0.2.20", 80), (VIP, 443)]
     answers: list[Answer] = [
@@ -228,7 +230,8 @@ def test_a_server_error_is_no_service(scheme: str, tmp_path: Path) -> None:
 
 
 def test_a_server_error_fails_although_another_port_answers_and_only_web_ports_get_a_request() -> None:
-    offers, page = make_offers("nginx"), {80: "HTTP status 502 for GET /"}
+    offers = make_offers("nginx")
+    page = {80: "HTTP status 502 for GET /"}
     assert [entry.get("url") for entry in list_endpoints("n1", offers, None)] == ["http:///", None]
     (error,) = check_clients(offers, None, answer_all(offers, n1=page, n2=page)).errors
     assert f"not served by nginx: {VIP}:80: HTTP status 502" in error

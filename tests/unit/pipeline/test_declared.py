@@ -46,7 +46,8 @@ def test_keepalived() -> None:
 
 def test_pacemaker() -> None:
     cluster = Simulator(2).check()
-    params, state = cluster.params["db1"], cluster.states["db1"]
+    params = cluster.params["db1"]
+    state = cluster.states["db1"]
     assert pacemaker.list_missing(params, state) == []
     params["addresses"].append("10.9.9.1")
     assert pacemaker.list_missing(params, state) == ["the link at 10.9.9.1"]

@@ -12,7 +12,8 @@ import pytest
 from module_utils.host import systemd
 
 UNIT = "web.service"
-STARTED_AT, STARTED_TEXT = 1767225600, "Thu 2026-01-01 00:00:00.000000 UTC"
+STARTED_AT = 1767225600
+STARTED_TEXT = "Thu 2026-01-01 00:00:00.000000 UTC"
 WARNING = "web.service was stopped by hand and stays stopped. To start it: systemctl start web.service"
 
 

@@ -16,7 +16,8 @@ UNIT = Template("heartbeat", "hbctl.j2", NoValues, "my_template")
 
 
 def make_renderer(directory: Path, name: str, **variables: Any) -> Any:
-    loader, task_vars = DataLoader(), {"ansible_inventory_sources": [str(directory)], **variables}
+    loader = DataLoader()
+    task_vars = {"ansible_inventory_sources": [str(directory)], **variables}
     return Renderer(loader, Templar(loader, task_vars), task_vars, {"my_template": name}, [])
 
 

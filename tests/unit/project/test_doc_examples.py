@@ -93,16 +93,18 @@ def check_module(name: str, arguments: object) -> Iterator[str]:
 
 def check_data(data: object) -> Iterator[str]:
     """Check the variables and modules in an inventory, a play, or a part of one."""
-    for entry in data if isinstance(data, list) else ():
-        yield from check_data(entry)
-    for key, value in data.items() if isinstance(data, dict) else ():
-        is_group = isinstance(value, dict) and bool({"hosts", "children"} & set(value))
-        if str(key).startswith(("steadfast.ha.", "ansible.builtin.")):
-            yield from check_module(key, value)
-        elif str(key).startswith(PREFIXES) and not is_group:
-            yield from check_variable(key, value)
-        else:
-            yield from check_data(value)
+    if isinstance(data, list):
+        for entry in data:
+            yield from check_data(entry)
+    if isinstance(data, dict):
+        for key, value in data.items():
+            is_group = isinstance(value, dict) and bool({"hosts", "children"} & set(value))
+            if str(key).startswith(("steadfast.ha.", "ansible.builtin.")):
+                yield from check_module(key, value)
+            elif str(key).startswith(PREFIXES) and not is_group:
+                yield from check_variable(key, value)
+            else:
+                yield from check_data(value)
 
 
 def check_playbook_command(words: list[str]) -> Iterator[str]:

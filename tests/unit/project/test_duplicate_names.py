@@ -18,7 +18,8 @@ SPECS = sorted(Path(__file__).resolve().parents[3].glob("roles/*/meta/argument_s
 def lists_with_names(options: dict[str, Any], second: str) -> Iterator[tuple[str, Any]]:
     """For each list with names at any depth: the option, and a value in which that list has 'shop' and ``second``."""
     for key, option in options.items():
-        is_list, inner = option.get("type") == "list", option.get("options", {})
+        is_list = option.get("type") == "list"
+        inner = option.get("options", {})
         if is_list and "name" in inner and not key.endswith("firewall_openings"):
             yield key, [{"name": "shop"}, {"name": second}]
         for inner_key, value in lists_with_names(inner, second):

@@ -17,10 +17,11 @@ ONLY_SECRETS = ["plugins/modules/pacemaker_cib.py: secrets"]
 
 def list_options(value: Any) -> Iterator[tuple[str, dict[str, Any]]]:
     """Return each mapping in nested mappings, with its key."""
-    for name, entry in value.items() if isinstance(value, dict) else ():
-        if isinstance(entry, dict):
-            yield name, entry
-            yield from list_options(entry)
+    if isinstance(value, dict):
+        for name, entry in value.items():
+            if isinstance(entry, dict):
+                yield name, entry
+                yield from list_options(entry)
 
 
 def to_plain_data(node: ast.AST) -> Any:

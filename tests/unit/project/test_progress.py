@@ -101,7 +101,8 @@ node1                      : ok=6    changed=0    unreachable=0    failed=0    s
 
 def parse_output(text: str, size: int = 1_000_000) -> tuple[progress.OutputParser, list[str]]:
     """Feed a recording in pieces of so many bytes."""
-    output, data = progress.OutputParser(), text.encode()
+    output = progress.OutputParser()
+    data = text.encode()
     return output, [line for at in range(0, len(data), size) for line in output.feed(data[at : at + size])]
 
 

@@ -105,7 +105,9 @@ class CollectionCopy:
     """The collection, with one node n1 of a system. Its configuration is in ``etc``."""
 
     def __init__(self, directory: Path, system: str) -> None:
-        self.directory, self.system, self.etc = directory, system, directory / "etc"
+        self.directory = directory
+        self.system = system
+        self.etc = directory / "etc"
         self.root = directory / "ansible_collections" / "steadfast" / "ha"
         for name in ("meta", "playbooks", "plugins", "roles/cluster", "roles/drill", "roles/node", f"roles/{system}"):
             shutil.copytree(ROOT / name, self.root / name)

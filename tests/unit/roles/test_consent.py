@@ -26,7 +26,8 @@ def test_the_inventory_gives_no_consent(
     tmp_path: Path, role: str, task_file: str, consent: dict[str, object], is_on_command_line: bool
 ) -> None:
     options = ["-e", json.dumps(consent)] if is_on_command_line else []
-    inventory, playbook = tmp_path / "hosts.yml", tmp_path / "play.yml"
+    inventory = tmp_path / "hosts.yml"
+    playbook = tmp_path / "play.yml"
     inventory.write_text(json.dumps({"all": {"hosts": {"n1": {"ansible_connection": "local"}}, "vars": consent}}))
     task = {"include_role": {"name": f"steadfast.ha.{role}", "tasks_from": task_file}}
     playbook.write_text(json.dumps([{"hosts": "all", "gather_facts": False, "tasks": [task]}]))

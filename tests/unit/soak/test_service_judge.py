@@ -21,7 +21,8 @@ if TYPE_CHECKING:
 BOTH = frozenset({"n1", "n2"})
 HOLDER = Instance("n1", runs=True, reachable=True, exit_code=1)
 STANDBY = Instance("n2", runs=False, reachable=False, exit_code=1)
-DEAD, STRAY = replace(HOLDER, runs=False), replace(STANDBY, runs=True)
+DEAD = replace(HOLDER, runs=False)
+STRAY = replace(STANDBY, runs=True)
 
 
 def test_the_script_records_a_start_beside_a_running_service(tmp_path: Path) -> None:
@@ -59,7 +60,8 @@ def test_problems_of_a_service(instances: list[Instance], expected: list[str]) -
 
 
 def test_a_status_of_0_may_be_late_but_not_for_long() -> None:
-    watch, unserved = StatusWatch(), [DEAD, replace(STANDBY, exit_code=0)]
+    watch = StatusWatch()
+    unserved = [DEAD, replace(STANDBY, exit_code=0)]
     for second in range(20):
         watch.observe(unserved if second % 5 else [DEAD, STANDBY], second)
     for second in range(20, 23):

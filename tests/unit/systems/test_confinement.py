@@ -82,7 +82,8 @@ def read_needs(run: PipelineRun, host: str) -> Any:
 def test_redis(variables: dict[str, Any], more: dict[str, Any]) -> None:
     run = redis_world.make_run(**variables, **more)
     run.states = {host: redis_world.make_state(**EL) for host in run.states}
-    instances, needs = run.render().configs["n1"]["instances"], read_needs(run, "n1")
+    instances = run.render().configs["n1"]["instances"]
+    needs = read_needs(run, "n1")
     assert find_unlabelled(list_texts(instances), [*list_labelled_paths("Redis"), *needs["selinux_contexts"]]) == set()
     ports = re.findall(r"(?m)^(?:\w+-)?port ([1-9]\d*)", "\n".join(list_texts(instances)))
     assert set(map(int, ports)) == set(needs["selinux_ports"]["redis_port_t"])

@@ -45,7 +45,8 @@ class _Finder:
 class _Loader(SourceFileLoader):
     def __init__(self, name: str, origin: str, archive: zipimporter, directory: str) -> None:
         super().__init__(name, origin)
-        self._archive, self._cache_path = archive, os.path.join(directory, name)
+        self._archive = archive
+        self._cache_path = os.path.join(directory, name)
 
     def get_data(self, path: str) -> bytes:
         return self._archive.get_data(path)

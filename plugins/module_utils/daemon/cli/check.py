@@ -22,7 +22,8 @@ from ..config.this_machine import ThisMachine
 from ..directories import CONFIG_DIRECTORY
 
 #: exit codes; 6 as the C daemon's
-OK, BAD_CONFIGURATION = 0, 6
+OK = 0
+BAD_CONFIGURATION = 6
 SCHEMA_VERSION = 1
 
 
@@ -85,12 +86,14 @@ def check_directory(directory: str, node_name: str | None, *, live: bool, machin
 
 def format_summary(result: LoadResult, directory: str) -> str:
     """Return the last line of the output: whether the configuration is valid, with counts."""
-    errors, warnings = len(result.errors()), len(result.warnings())
+    errors = len(result.errors())
+    warnings = len(result.warnings())
     warning_count = _format_count(warnings, "warning")
     if result.configuration is None:
         return f"{directory}: {_format_count(errors, 'error')}, {warning_count}; the configuration is not valid"
     settings = result.configuration.settings
-    nodes, groups = _format_count(len(settings.nodes), "node"), _format_count(len(result.configuration.groups), "group")
+    nodes = _format_count(len(settings.nodes), "node")
+    groups = _format_count(len(result.configuration.groups), "group")
     return f"{directory}: the configuration is valid ({nodes}, {groups}; {warning_count})"
 
 

@@ -24,7 +24,9 @@ from ..wire.errors import WireError
 from ..wire.limits import MAX_DATAGRAM
 
 #: exit codes
-OK, BAD_DATAGRAM, BAD_KEYS = 0, 1, 6
+OK = 0
+BAD_DATAGRAM = 1
+BAD_KEYS = 6
 
 
 def add_parser(subparsers: Any) -> None:

@@ -19,7 +19,8 @@ if TYPE_CHECKING:
 #: Kinds that are the decision about a group itself.
 MOVES = ("taken", "given", "released", "kept", "conflict")
 #: Events within this time of the decision are shown with it (ms).
-BEFORE_MS, AFTER_MS = 10_000, 5_000
+BEFORE_MS = 10_000
+AFTER_MS = 5_000
 
 
 def add_parser(subparsers: Any) -> None:

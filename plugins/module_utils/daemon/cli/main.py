@@ -12,7 +12,12 @@ import importlib
 import os
 import sys
 
-OK, DEGRADED, USAGE, NOT_RUNNING, CONFLICT, CONFIGURATION = 0, 1, 2, 3, 4, 6
+OK = 0
+DEGRADED = 1
+USAGE = 2
+NOT_RUNNING = 3
+CONFLICT = 4
+CONFIGURATION = 6
 
 #: command -> module of this package. Only the module of the given command is imported: ``status`` must be quick.
 COMMANDS = {

@@ -41,7 +41,8 @@ def make_server(address: tuple[str, int], get_page: Callable[[], str]) -> http.s
 
     class Handler(http.server.BaseHTTPRequestHandler):
         timeout = CLIENT_TIMEOUT_S
-        server_version, sys_version = "heartbeat", ""
+        server_version = "heartbeat"
+        sys_version = ""
 
         def do_GET(self) -> None:
             if self.path.split("?", 1)[0] != "/metrics":

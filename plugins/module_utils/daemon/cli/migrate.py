@@ -19,7 +19,8 @@ from ..migrate.conversion import Conversion
 from ..migrate.pacemaker import convert_files
 from ..migrate.yaml_text import format_document
 
-OK, BAD_CONFIGURATION = 0, 6
+OK = 0
+BAD_CONFIGURATION = 6
 TARGETS = {"pacemaker": convert_files}
 SCHEMA_VERSION = 1
 

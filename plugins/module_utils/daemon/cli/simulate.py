@@ -24,7 +24,10 @@ from ..simulator.faults import Fault, Schedule, Step, schedule_cold_start
 from ..simulator.oracle import Oracle, Violation
 from ..simulator.world import World
 
-OK, FAILED, USAGE, BAD_CONFIGURATION = 0, 1, 2, 6
+OK = 0
+FAILED = 1
+USAGE = 2
+BAD_CONFIGURATION = 6
 
 _DURATION = re.compile(r"(\d+(?:\.\d+)?)(ms|s)?")
 

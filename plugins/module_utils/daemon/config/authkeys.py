@@ -74,7 +74,8 @@ class _Parser:
 
     def parse_auth_line(self, line: str, words: list[Word]) -> None:
         """Parse ``auth NUMBER``. The C daemon treats every line that begins with ``a`` as such a line."""
-        findings, first = self.findings, words[0]
+        findings = self.findings
+        first = words[0]
         match = _AUTH.fullmatch(line)
         if match is None:
             hint = "a line that begins with 'a' must be 'auth' and a number"
@@ -94,12 +95,14 @@ class _Parser:
             findings.warning(extra, "ignored: auth takes one number", quote=False)
         if self.auth_word is not None:
             findings.warning(first, f"a second auth line; this one counts, not line {self.auth_word.line}", quote=False)
-        self.auth_word, self.active = number_word, key_id
+        self.auth_word = number_word
+        self.active = key_id
         self.announced.append(key_id)
 
     def parse_key_line(self, words: list[Word]) -> None:
         """Parse ``NUMBER METHOD [KEY]``."""
-        findings, first = self.findings, words[0]
+        findings = self.findings
+        first = words[0]
         key_id = _parse_key_id(first.text)
         if key_id is None:
             if first.text.isascii() and first.text.isdigit():
@@ -168,7 +171,8 @@ class _Parser:
 
     def build_keyring(self) -> KeyRing | None:
         """Return the keyring, after the checks that need the whole file."""
-        findings, active = self.findings, self.active
+        findings = self.findings
+        active = self.active
         if active is None or self.auth_word is None:
             if not findings.failed:
                 findings.error(None, "the line 'auth NUMBER' is missing: it says which key signs")

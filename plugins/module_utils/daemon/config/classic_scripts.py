@@ -60,7 +60,8 @@ def build_ocf_parameters(name: str, arguments: Sequence[str]) -> dict[str, str]:
 
 def build_instance_name(name: str, arguments: Sequence[str]) -> str:
     """Return the value of ``OCF_RESOURCE_INSTANCE`` that the script would set."""
-    script, parameters = SCRIPTS[name], build_ocf_parameters(name, arguments)
+    script = SCRIPTS[name]
+    parameters = build_ocf_parameters(name, arguments)
     keys = ("informixserver",) if name == "ids" else script.keys[: script.in_instance]
     return "_".join([name, *(parameters.get(key, "10" if name == "Delay" else "") for key in keys)])
 

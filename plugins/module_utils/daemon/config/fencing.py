@@ -29,7 +29,8 @@ def parse_stonith_host(findings: Findings, words: Sequence[Word], rest: Word) ->
         findings.error(words[0], "stonith_host needs a node (or *), a type and its parameters")
         return []
     findings.record_position(("stonith", words[1].text), words[1])
-    node, kind = words[0].text.lower(), words[1].text
+    node = words[0].text.lower()
+    kind = words[1].text
     if len(words) == 2:
         return [FenceDevice(kind, node)]
     parameter_text = rest.text[words[2].column - rest.column :].strip()

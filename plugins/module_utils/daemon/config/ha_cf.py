@@ -172,7 +172,9 @@ class _Parser:
 
     def _store_option(self, directive: Directive, name: Word, parsed: ParsedValue) -> None:
         """Store a valid value of an option, and warn about values that are obsolete or misleading."""
-        draft, findings, word = self.draft, self.findings, parsed.word
+        draft = self.draft
+        findings = self.findings
+        word = parsed.word
         if name.text == "node":
             node = str(parsed.value)
             if node in draft.nodes:
@@ -223,7 +225,8 @@ class _Parser:
         self.draft.udpport = number
 
     def _parse_medium(self, name: Word, words: list[Word]) -> None:
-        draft, findings = self.draft, self.findings
+        draft = self.draft
+        findings = self.findings
         parse_pings = _PINGS.get(name.text)
         if parse_pings is not None:
             draft.pings.extend(parse_pings(findings, words, draft.ping_words))
@@ -243,11 +246,13 @@ class _Parser:
             draft.media.extend(media.parse_bcast(findings, words, draft.udpport))
 
     def _parse_respawn(self, name: str, words: list[Word], rest: Word) -> None:
-        findings, draft = self.findings, self.draft
+        findings = self.findings
+        draft = self.draft
         if len(words) < 2:
             findings.error(words[0], f"{name} needs a user and a command: {name} hacluster /usr/lib/heartbeat/ipfail")
             return
-        user, program = words[0], words[1]
+        user = words[0]
+        program = words[1]
         if program.text.rsplit("/", 1)[-1] == "ipfail":
             draft.ipfail = program
             return

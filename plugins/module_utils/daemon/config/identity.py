@@ -45,8 +45,10 @@ class GroupIndex:
 
 def find_renamed_groups(before: Iterable[Group], after: Iterable[Group]) -> dict[str, str]:
     """Return old key -> new key for the groups whose first resource has changed in a new configuration."""
-    before, after = tuple(before), tuple(after)
-    old_keys, new_keys = {group.key for group in before}, {group.key for group in after}
+    before = tuple(before)
+    after = tuple(after)
+    old_keys = {group.key for group in before}
+    new_keys = {group.key for group in after}
     new_groups = GroupIndex(group for group in after if group.key not in old_keys)
     matches = (
         (group.key, new_groups.find_closest(group, remove=True)) for group in before if group.key not in new_keys

@@ -140,34 +140,36 @@ def check_services(loaded: LoadResult, machine: Machine, config_directory: str) 
 
 def _check_clients(loaded: LoadResult, machine: Machine) -> list[Diagnostic]:
     diagnostics = []
-    for client in loaded.settings.respawns if loaded.settings is not None else ():
-        position = loaded.positions["respawn", client.user, client.command]
-        name = "failfast" if client.vital else "respawn"
-        if not machine.user_exists(client.user):
-            message = f"{name}: there is no user '{escape_word(client.user)}' on this machine"
-            diagnostics.append(Diagnostic(Severity.ERROR, *position, message, client.user))
-        program = client.command.split()[0]
-        if not machine.is_executable(program) and not suggest_replacement(program, machine):
-            message = f"{name}: '{escape_word(program)}' is not an executable file on this machine"
-            diagnostics.append(Diagnostic(Severity.ERROR, *position, message, program))
+    if loaded.settings is not None:
+        for client in loaded.settings.respawns:
+            position = loaded.positions["respawn", client.user, client.command]
+            name = "failfast" if client.vital else "respawn"
+            if not machine.user_exists(client.user):
+                message = f"{name}: there is no user '{escape_word(client.user)}' on this machine"
+                diagnostics.append(Diagnostic(Severity.ERROR, *position, message, client.user))
+            program = client.command.split()[0]
+            if not machine.is_executable(program) and not suggest_replacement(program, machine):
+                message = f"{name}: '{escape_word(program)}' is not an executable file on this machine"
+                diagnostics.append(Diagnostic(Severity.ERROR, *position, message, program))
     return diagnostics
 
 
 def check_api_clients(loaded: LoadResult, machine: Machine, severity: Severity) -> list[Diagnostic]:
     """Report respawn clients that need the C daemon's API."""
     diagnostics = []
-    for client in loaded.settings.respawns if loaded.settings is not None else ():
-        program = client.command.split()[0]
-        advice = suggest_replacement(program, machine)
-        if advice:
-            message = (
-                f"'{escape_word(program)}' cannot work: "
-                "it needs the C daemon's client interface (/run/heartbeat/register). "
-                f"{advice}. Then remove this line"
-            )
-            diagnostics.append(
-                Diagnostic(severity, *loaded.positions["respawn", client.user, client.command], message, program)
-            )
+    if loaded.settings is not None:
+        for client in loaded.settings.respawns:
+            program = client.command.split()[0]
+            advice = suggest_replacement(program, machine)
+            if advice:
+                message = (
+                    f"'{escape_word(program)}' cannot work: "
+                    "it needs the C daemon's client interface (/run/heartbeat/register). "
+                    f"{advice}. Then remove this line"
+                )
+                diagnostics.append(
+                    Diagnostic(severity, *loaded.positions["respawn", client.user, client.command], message, program)
+                )
     return diagnostics
 
 
@@ -208,13 +210,14 @@ def _check_devices(loaded: LoadResult, machine: Machine) -> list[Diagnostic]:
 
 def _check_fencing(loaded: LoadResult, machine: Machine) -> list[Diagnostic]:
     diagnostics = []
-    for device in loaded.settings.fences if loaded.settings is not None else ():
-        if not machine.is_executable(device.program()):
-            package = "fence-agents" if device.is_agent() else "cluster-glue"
-            message = f"{escape_word(device.program())} is not installed. It comes with the package {package}"
-            diagnostics.append(
-                Diagnostic(Severity.ERROR, *loaded.positions["stonith", device.type], message, device.type)
-            )
+    if loaded.settings is not None:
+        for device in loaded.settings.fences:
+            if not machine.is_executable(device.program()):
+                package = "fence-agents" if device.is_agent() else "cluster-glue"
+                message = f"{escape_word(device.program())} is not installed. It comes with the package {package}"
+                diagnostics.append(
+                    Diagnostic(Severity.ERROR, *loaded.positions["stonith", device.type], message, device.type)
+                )
     return diagnostics
 
 

@@ -23,7 +23,9 @@ MAX_FILE_BYTES = 4 << 20
 
 _OPEN_TO_OTHERS = 0o044
 
-HA_CF, AUTHKEYS, HARESOURCES = "ha.cf", "authkeys", "haresources"
+HA_CF = "ha.cf"
+AUTHKEYS = "authkeys"
+HARESOURCES = "haresources"
 #: ``services(name)`` is the UDP port of a service, or None.
 PortLookup = Callable[[str], Optional[int]]
 
@@ -54,7 +56,8 @@ def load_fence_files(ha_cf: HaCf, mode: int, node_name: str | None, severity: Se
 
     ``mode``: the file mode of ha.cf. ``severity``: for problems that concern only the node ``node_name``.
     """
-    draft, name = ha_cf.draft, (node_name or "").lower()
+    draft = ha_cf.draft
+    name = (node_name or "").lower()
     if not draft.fences:
         return ha_cf
     file, line, column = ha_cf.positions["stonith",]

@@ -92,7 +92,8 @@ def parse_serial(findings: Findings, words: Sequence[Word], baud: int) -> list[S
 
 def parse_ucast(findings: Findings, name: Word, words: Sequence[Word], port: int) -> list[Medium]:
     """Parse ``ucast DEVICE ADDRESS`` or ``ucast6 DEVICE ADDRESS``."""
-    first, is_ipv6 = escape_word(words[0].text), name.text == "ucast6"
+    first = escape_word(words[0].text)
+    is_ipv6 = name.text == "ucast6"
     if _NUMERIC.fullmatch(words[0].text) or ":" in words[0].text:
         findings.error(words[0], f"the interface comes before the address: {name.text} eth0 {first}")
         return []

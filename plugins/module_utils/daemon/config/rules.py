@@ -93,7 +93,8 @@ def check_local_node(draft: Draft, findings: Findings, local: str, severity: Sev
 
 
 def _check_times(draft: Draft, findings: Findings, settings: Settings) -> None:
-    keepalive, deadtime = settings.keepalive_ms, settings.deadtime_ms
+    keepalive = settings.keepalive_ms
+    deadtime = settings.deadtime_ms
     if not draft.invalid_options & {"keepalive", "deadtime"} and deadtime <= 2 * keepalive:
         findings.error(
             _find_value_word(draft, "deadtime", "keepalive"),

@@ -31,8 +31,11 @@ _UNIT_DIRECTORIES = (
 )
 _AGENT_UNITS = "/run/systemd/transient/heartbeat-agent-*.service"
 _CONTROL_SOCKET = "/run/heartbeat/control.sock"
-_SIOCGIFCONF, _SIOCGIFFLAGS = 0x8912, 0x8913  # linux/sockios.h
-_IFF_LOOPBACK, _IFF_NOARP = 0x8, 0x80
+# linux/sockios.h
+_SIOCGIFCONF = 0x8912
+_SIOCGIFFLAGS = 0x8913
+_IFF_LOOPBACK = 0x8
+_IFF_NOARP = 0x80
 _IFREQ = struct.Struct("16s16s8x") if struct.calcsize("P") == 8 else struct.Struct("16s16s")  # struct ifreq, net/if.h
 _MAX_ADDRESSES = 4096
 _MAX_FILE_BYTES = 1 << 20
@@ -209,7 +212,8 @@ def _read_connected_networks() -> tuple[LocalNetwork, ...]:
             address = ipaddress.IPv4Address(struct.pack("=I", target))
             networks.append(LocalNetwork(f"{address}/{bits}", fields[0]))
     for fields in _read_table("/proc/net/ipv6_route"):
-        bits, flags = int(fields[1], 16), int(fields[8], 16)
+        bits = int(fields[1], 16)
+        flags = int(fields[8], 16)
         if int(fields[4], 16) == 0 and 0 < bits < 128 and not flags & 0x80000000:  # RTF_LOCAL
             address6 = ipaddress.IPv6Address(int(fields[0], 16))
             networks.append(LocalNetwork(f"{address6}/{bits}", fields[9]))

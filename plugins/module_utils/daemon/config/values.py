@@ -46,7 +46,8 @@ def parse_time_ms(text: str) -> int:
     match = _TIME.fullmatch(text)
     if match is None or len(match.group(1)) > 20:
         raise Invalid(f"'{escape_word(text)}' is not a time: write seconds as '2' or '0.5', milliseconds as '200ms'")
-    number, unit = match.group(1), match.group(2).lower()
+    number = match.group(1)
+    unit = match.group(2).lower()
     if unit == "":
         unit_us = 1_000_000
     elif unit.startswith("ms"):

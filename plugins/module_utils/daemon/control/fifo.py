@@ -21,7 +21,8 @@ FIFO_NAME = "fifo"
 #: With this and the rule for fields, every message fits into a datagram.
 _MAX_MESSAGE_BYTES = 4096
 #: After each read of this size there is a pause, so that an endless writer cannot delay heartbeats.
-_READ_BYTES, _PAUSE_NS = 256, 50 * MS
+_READ_BYTES = 256
+_PAUSE_NS = 50 * MS
 _FIELD = re.compile(r"^([\w.-]{1,100})=([^\0\n]*)$", re.MULTILINE | re.ASCII)
 
 
@@ -37,7 +38,9 @@ class Fifo:
     """Creates the FIFO and reads messages from it. The constructor raises OSError."""
 
     def __init__(self, loop: Loop, path: str, deliver: Callable[[dict[str, str]], None]) -> None:
-        self._loop, self._path, self._deliver = loop, path, deliver
+        self._loop = loop
+        self._path = path
+        self._deliver = deliver
         self._buffer = bytearray()
         # Unblock the writers that wait at an old FIFO. Their messages are outdated and are discarded.
         with contextlib.suppress(FileNotFoundError), open(os.open(path, os.O_RDONLY | os.O_NONBLOCK), "rb"):

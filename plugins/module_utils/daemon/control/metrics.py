@@ -15,7 +15,9 @@ from typing import Any
 
 CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8"
 
-COUNTER, GAUGE, HISTOGRAM = "counter", "gauge", "histogram"
+COUNTER = "counter"
+GAUGE = "gauge"
+HISTOGRAM = "histogram"
 Labels = Mapping[str, Any]
 
 NODE_STATES = ("init", "up", "active", "leaving", "dead")
@@ -88,7 +90,9 @@ def render_down_page() -> str:
 def render_metrics(reply: Json) -> str:
     """Return the metrics page of a running daemon."""
     page = Exposition()
-    status, stats, hooks = reply["status"], reply["tally"], reply["hooks"]
+    status = reply["status"]
+    stats = reply["tally"]
+    hooks = reply["hooks"]
     counters = status["counters"]
     _add_up(page, 1)
     info_labels = {"version": status["version"], "node": status["node"], "dialect": status["dialect"]}
@@ -179,7 +183,8 @@ def _add_membership(page: Exposition, status: Json, stats: Json) -> None:
 
 
 def _add_groups(page: Exposition, status: Json) -> None:
-    groups, node = status["groups"], status["node"]
+    groups = status["groups"]
+    node = status["node"]
 
     def list_states() -> Samples:
         for group in groups:

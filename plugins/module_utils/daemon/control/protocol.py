@@ -61,7 +61,9 @@ def parse_request(line: bytes) -> Request:
         raise RequestError("a request must be one JSON object on one line") from None
     if not isinstance(fields, dict) or not isinstance(fields.get("command"), str):
         raise RequestError('a request must be an object with "command"')
-    command, scope, key = fields["command"], fields.get("scope", "all"), fields.get("key")
+    command = fields["command"]
+    scope = fields.get("scope", "all")
+    key = fields.get("key")
     if command not in COMMANDS:
         raise RequestError(f"unknown command {command!r}; known: {', '.join(COMMANDS)}")
     if command == "confirm-off":

@@ -23,7 +23,8 @@ if TYPE_CHECKING:
 
     from ..host.loop import Loop
 
-_MIN_PAUSE_NS, _MAX_PAUSE_NS = 5 * MS, 1000 * MS
+_MIN_PAUSE_NS = 5 * MS
+_MAX_PAUSE_NS = 1000 * MS
 #: The pause is this many times as long as the reply took.
 _PAUSE_FACTOR = 20
 
@@ -75,7 +76,9 @@ class PublicSocket:
     """Creates the status socket and serves its clients. The constructor raises OSError."""
 
     def __init__(self, loop: Loop, path: str, build_status: Callable[[], dict[str, Any]]) -> None:
-        self._loop, self._path, self._build_status = loop, path, build_status
+        self._loop = loop
+        self._path = path
+        self._build_status = build_status
         with contextlib.suppress(FileNotFoundError):
             os.unlink(path)
         self._listener = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM | socket.SOCK_NONBLOCK)

@@ -57,7 +57,11 @@ class Scripts:
         serve: Callable[[Request, Credentials, Reply], None],
         send: Callable[[Message], None],
     ) -> None:
-        self._name, self._hooks, self._log, self._serve, self._send = name, hooks, log, serve, send
+        self._name = name
+        self._hooks = hooks
+        self._log = log
+        self._serve = serve
+        self._send = send
         self._listeners: list[Fifo | PublicSocket] = []
         self._options: list[str] = []
 
@@ -99,7 +103,8 @@ class Scripts:
             self._hooks.handle_message(message.plus(("src", self._name)))
 
     def _handle_fifo_message(self, fields: dict[str, str]) -> None:
-        kind, scope = fields.get("t", ""), fields.get("rsc_hold", "all")
+        kind = fields.get("t", "")
+        scope = fields.get("rsc_hold", "all")
         if scope in _SCOPES and (kind == "hb_takeover" or (kind, fields.get("info")) == ("ask_resources", "me")):
             request = Request("takeover" if kind == "hb_takeover" else "standby", scope)
             self._serve(

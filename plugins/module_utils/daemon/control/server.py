@@ -68,7 +68,8 @@ class ControlServer:
     """Accepts clients and hands their requests to ``serve(request, credentials, reply)``, which may reply later."""
 
     def __init__(self, loop: Loop, serve: Callable[[Request, Credentials, Reply], None]) -> None:
-        self._loop, self._serve = loop, serve
+        self._loop = loop
+        self._serve = serve
         self._path = ""
         self._listener: socket.socket | None = None
         self._connections: set[_Connection] = set()
@@ -90,7 +91,8 @@ class ControlServer:
             os.umask(mask)
         share_with_group(path, _look_up_group_id())
         listener.listen(16)
-        self._listener, self._path = listener, path
+        self._listener = listener
+        self._path = path
         self._loop.add_reader(listener, lambda: self._accept(listener))
 
     def close(self) -> None:
@@ -173,7 +175,8 @@ class ControlServer:
 
     def _read_request(self, connection: _Connection) -> bool:
         """Read and handle at most one request of a client. Return whether the client should be served again now."""
-        source, line = connection.socket, connection.line
+        source = connection.socket
+        line = connection.line
         try:
             data = source.recv(LINE_LIMIT + 1, socket.MSG_PEEK)
             end = data.find(b"\n") + 1
@@ -207,7 +210,8 @@ class ControlServer:
                 connection.outbox += encode_json_line(answer)
                 self._flush(connection)
 
-        connection.awaits_reply, connection.active_ns = True, self._loop.now()
+        connection.awaits_reply = True
+        connection.active_ns = self._loop.now()
         try:
             request = parse_request(line)
         except RequestError as error:

@@ -38,7 +38,8 @@ class Histogram:
 
     def as_dict(self) -> dict[str, Any]:
         """Return ``le`` (cumulative counts by bound as text, ``inf`` last), ``sum`` (seconds) and ``count``."""
-        total, le = 0, {}
+        total = 0
+        le = {}
         for bound, count in zip((*BOUNDS_S, None), self._counts):
             total += count
             le["inf" if bound is None else repr(bound)] = total
@@ -73,7 +74,8 @@ class Stats:
     def record(self, event: PublicEvent, now_ns: int) -> None:
         """Update the statistics with one event."""
         self._events[event.code] += 1
-        group, peer = event.facts.get("group", ""), event.facts.get("peer", "")
+        group = event.facts.get("group", "")
+        peer = event.facts.get("peer", "")
         if event.code == "peer-dead":
             self._silent_s[peer] = _read_number(event, "silent_ms") / 1000
         elif event.code == "late-heartbeat":

@@ -32,7 +32,8 @@ class EventLog:
     """Keeps the recent events. It numbers them and passes them in order to listeners, which must not block."""
 
     def __init__(self, node: str, wall_ms: Callable[[], int]) -> None:
-        self._node, self._wall_ms = node, wall_ms
+        self._node = node
+        self._wall_ms = wall_ms
         self._number = 0
         self._recent: deque[PublicEvent] = deque(maxlen=MAX_EVENTS)
         self._listeners: list[Callable[[PublicEvent], None]] = []
@@ -66,7 +67,8 @@ class Telemetry:
     """Listens to the log, and passes its events to the statistics, the hooks and the subscribers."""
 
     def __init__(self, node: str, loop: Loop, worker: WorkerClient, log: Log) -> None:
-        self._loop, self._log = loop, log
+        self._loop = loop
+        self._log = log
         self._started_ms = _wall_ms()
         self._stats = Stats()
         self._hook_scan: HookScan | None = None

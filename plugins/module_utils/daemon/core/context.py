@@ -177,7 +177,8 @@ class Context:
 
     def release(self, key: str, code: str, *, to: str | None = None, **facts: str) -> bool:
         """Stop all resources of a group (STOPPED follows). ``to``: its new holder."""
-        group, move = self.get_group(key), self._planned.pop(key, None)
+        group = self.get_group(key)
+        move = self._planned.pop(key, None)
         if group.to is None:
             has_moved = group.is_held() and group.state is not State.STUCK
             move = Move(key, self.name, to, code, facts, self.now) if has_moved else None
@@ -237,7 +238,8 @@ class Context:
 
     def fence(self, name: str) -> None:
         """Fence a peer now, or schedule the next attempt. Do nothing while an attempt is running."""
-        peer, rank = self.membership.peers[name], self.membership.get_rank
+        peer = self.membership.peers[name]
+        rank = self.membership.get_rank
         may_race = bool(self.table.list_held()) or peer.last_status_ns is None
         if self.fencing.try_start(name, self.now, delay=may_race and rank(self.name) > rank(name)):
             self.add_effect(Fence(name))
@@ -319,7 +321,8 @@ class Context:
     def collect_effects(self) -> Effects:
         """Remove and return the queued effects, starts and announcements first."""
         effects = (*self._urgent, *self._normal)
-        self._urgent, self._normal = [], []
+        self._urgent = []
+        self._normal = []
         return effects
 
 

@@ -109,12 +109,16 @@ class Node:
 
     def handle(self, event: Event | Reloaded, now: int) -> Effects:
         """Process one event and return its effects in order. ``now`` is in ns and must never decrease."""
-        context, steady = self._context, self._steady
+        context = self._context
+        steady = self._steady
         if steady is not None and (effects := self._repeat(steady, event, now)) is not None:
-            context.now, self._deadline_ns = now, steady.find_deadline(self._next_status)
+            context.now = now
+            self._deadline_ns = steady.find_deadline(self._next_status)
             return effects
         ensure(now >= context.now, "time runs backwards")
-        context.now, context.is_unchanged, context.late_ns = now, False, max(0, now - self._deadline_ns)
+        context.now = now
+        context.is_unchanged = False
+        context.late_ns = max(0, now - self._deadline_ns)
         if not isinstance(event, ProcessResumed):
             self._detect_process_pause()
         handler = self._handlers.get(type(event))
@@ -127,7 +131,8 @@ class Node:
                 steady.read_dead_times()
             return ()
         is_keepalive = isinstance(event, Tick) and now >= self._next_status
-        effects, self._steady = self._finish_event(), None
+        effects = self._finish_event()
+        self._steady = None
         if is_keepalive and len(effects) == 1 and is_at_rest(context):
             self._steady = SteadyState(context, effects, self._dialect.find_end_of_rest())
         return effects
@@ -147,7 +152,8 @@ class Node:
             return None
         if now < self._next_status:
             return ()
-        self._next_status, self._context.last_status_ns = now + steady.interval_ns, now
+        self._next_status = now + steady.interval_ns
+        self._context.last_status_ns = now
         return steady.keepalive
 
     def next_deadline(self) -> int:
@@ -239,7 +245,8 @@ class Node:
             self._on_process_resumed(ProcessResumed(to_ms(self._context.late_ns)))
 
     def _on_message(self, event: MessageReceived) -> None:
-        context, message = self._context, event.message
+        context = self._context
+        message = event.message
         peer = context.membership.peers.get(event.peer)
         if peer is None:
             return
@@ -261,12 +268,15 @@ class Node:
             self._dialect.on_message(event.peer, message)
 
     def _on_peer_status(self, event: MessageReceived) -> None:
-        context, message, name = self._context, event.message, event.peer
+        context = self._context
+        message = event.message
+        name = event.peer
         peer = context.membership.peers[name]
         status = message.get("st")
         if status not in ANNOUNCED:
             return
-        first, was_dead = peer.last_status_ns is None, peer.status == DEAD
+        first = peer.last_status_ns is None
+        was_dead = peer.status == DEAD
         context.fencing.on_peer_status(name)
         context.silent_peers.on_peer_status(name)
         before, silence = context.membership.record_status(
@@ -329,7 +339,8 @@ class Node:
         effects = context.table.apply(event.key, event.stage, context.now)
         level, code = STAGE_LOG_CODES[event.stage]
         if effects is None:
-            level, code = Level.DEBUG, "report-ignored"
+            level = Level.DEBUG
+            code = "report-ignored"
         else:
             context.add_host_effects(effects)
         facts = {"group": event.key, "detail": event.detail, "stage": event.stage.value, "state": state.value}
@@ -387,7 +398,8 @@ class Node:
             self._dialect.on_command(resolve_group_key(event, self._context.configuration.groups))
 
     def _on_reload(self, event: Reloaded) -> None:
-        context, before = self._context, self._context.configuration
+        context = self._context
+        before = self._context.configuration
         ensure(self.name in event.configuration.settings.nodes, "a reload must keep this node")
         context.configuration = event.configuration
         context.services.configure(event.configuration.groups)

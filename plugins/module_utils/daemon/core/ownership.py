@@ -76,7 +76,9 @@ class Transition:
     address: bool | None = None
 
 
-_S, _A, _G = State, Action, Stage
+_S = State
+_A = Action
+_G = Stage
 
 TABLE: dict[tuple[State, Input], Transition] = {
     # nothing here
@@ -228,8 +230,10 @@ class Ownership:
         renamed = [old for old in held if self._host_keys.get(names[old], old) == old]
         for old in renamed:
             group = self.states.pop(old)
-            group.key, group.former_key = names[old], group.former_key or old
-            self.states[group.key], self._host_keys[group.former_key] = group, group.key
+            group.key = names[old]
+            group.former_key = group.former_key or old
+            self.states[group.key] = group
+            self._host_keys[group.former_key] = group.key
         return tuple(names[old] for old in renamed if self.states[names[old]].can_apply_changes())
 
     def find_key(self, host_key: str) -> str | None:
@@ -247,7 +251,8 @@ class Ownership:
 
     def reconfigure(self, groups: Iterable[Group], now: int) -> tuple[str, ...]:
         """Apply a new list of groups. Return the keys of the removed groups that still have resources here."""
-        before, self.groups = self.groups, {group.key: group for group in groups}
+        before = self.groups
+        self.groups = {group.key: group for group in groups}
         for key in self.groups:
             self.states.setdefault(key, GroupState(key, since_ns=now))
         for key in [key for key in self.states if key not in self.groups]:
@@ -275,7 +280,8 @@ class Ownership:
             return None  # there is nothing to hand over yet
         if group.state is not transition.next:
             group.since_ns = now
-        group.state, group.why = transition.next, transition.why
+        group.state = transition.next
+        group.why = transition.why
         if transition.address is not None:
             group.has_addresses = transition.address
         effect_type = transition.effect_type
@@ -285,7 +291,8 @@ class Ownership:
         elif trigger is Stage.SERVICES_STOPPED:
             group.services_stopped = True
         elif trigger is Action.GIVE and key in self.groups and not self.groups[key].services():
-            group.services_stopped, effect_type = True, StopAnnouncing
+            group.services_stopped = True
+            effect_type = StopAnnouncing
         self.changed[key] = None
         self.check_invariants(key)
         self._drop_if_removed(key)

@@ -36,7 +36,8 @@ class SteadyState:
 
     def __init__(self, context: Context, keepalive: Effects, end_ns: int) -> None:
         settings = context.configuration.settings
-        self.keepalive, self.end_ns = keepalive, end_ns
+        self.keepalive = keepalive
+        self.end_ns = end_ns
         self.interval_ns = settings.keepalive_ms * MS
         #: peer -> its last status, which has changed nothing
         self.statuses: dict[str, Message] = {}
@@ -50,7 +51,8 @@ class SteadyState:
 
     def read_dead_times(self) -> None:
         """Call this after a status that may have another dead time."""
-        self.timeout_ns, self.pause_ns = 0, self._membership.get_deadtime_ns() // 2
+        self.timeout_ns = 0
+        self.pause_ns = self._membership.get_deadtime_ns() // 2
 
     def record_packet(self, name: str, link: str, status: Message | None, now: int) -> bool:
         """Record a repeated status, or with None another packet. Return False, and do nothing, if it is any news."""

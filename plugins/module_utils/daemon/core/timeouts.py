@@ -22,7 +22,8 @@ def handle_timeouts(context: Context, dialect: Dialect) -> None:
         dialect.on_link_changed(owner, link, False)
     for name in timeouts.peers:
         peer = context.membership.peers[name]
-        never_heard, left = peer.last_status_ns is None, peer.has_left
+        never_heard = peer.last_status_ns is None
+        left = peer.has_left
         code = "peer-never-heard" if never_heard else "peer-gone" if left else "peer-dead"
         silent_ms = str(to_ms(context.now - peer.silent_since_ns))
         report_peer_status(context, name, "", DEAD, code, dead_ms=str(to_ms(peer.dead_time_ns)), silent_ms=silent_ms)

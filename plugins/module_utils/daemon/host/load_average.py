@@ -14,11 +14,13 @@ class LoadAverage:
     """The line of /proc/loadavg."""
 
     def __init__(self) -> None:
-        self._text, self._expires_ns = "", 0
+        self._text = ""
+        self._expires_ns = 0
 
     def read(self, now_ns: int) -> str:
         """Return it, at most five seconds old."""
         if now_ns >= self._expires_ns:
             with open("/proc/loadavg", "rb", buffering=0) as stream:
-                self._text, self._expires_ns = stream.read(128).decode().strip(), now_ns + _INTERVAL_NS
+                self._text = stream.read(128).decode().strip()
+                self._expires_ns = now_ns + _INTERVAL_NS
         return self._text

@@ -69,7 +69,8 @@ class Lateness:
 
     def snapshot(self) -> dict[str, object]:
         """Return the maximum, the sum and a cumulative histogram (bounds in microseconds) for the status reply."""
-        total, histogram = 0, {}
+        total = 0
+        histogram = {}
         for bound, count in zip((*LATENESS_BOUNDS_US, 0), self.counts):
             total += count
             histogram[str(bound) if bound else "inf"] = total
@@ -149,7 +150,8 @@ class Loop:
         before = self.now()
         timeout = None if due is None else max(0.0, (due - before) / 1e9)
         readable, writable, _errors = select(self._readers, self._writers, (), timeout)
-        watched, now = self._watched, self.now()
+        watched = self._watched
+        now = self.now()
         if now - before >= _MIN_SLEEP_NS:
             self._awake_since = now
         elif now - self._awake_since >= _BUSY_NS:
@@ -186,13 +188,16 @@ class Loop:
         now = self.now()
         while self._timers and self._timers[0][0] <= now:
             timer = heapq.heappop(self._timers)[2]
-            callback, timer.callback = timer.callback, None
+            callback = timer.callback
+            timer.callback = None
             if callback is not None:
                 callback()
 
     def close(self) -> None:
         """Stop watching all descriptors."""
-        self._watched, self._readers, self._writers = {}, [], []
+        self._watched = {}
+        self._readers = []
+        self._writers = []
 
 
 def receive_datagrams(source: socket.socket, limit: int, size: int = 65536) -> list[tuple[bytes, Any]]:

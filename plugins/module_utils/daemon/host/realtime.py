@@ -12,10 +12,14 @@ import gc
 import os
 import resource
 
-_MCL_CURRENT, _MCL_FUTURE, _MCL_ONFAULT = 1, 2, 4  # mlockall(2)
+# From mlockall(2).
+_MCL_CURRENT = 1
+_MCL_FUTURE = 2
+_MCL_ONFAULT = 4
 #: RLIMIT_RTTIME (microseconds of CPU without a blocking call; Linux sched(7)); the resource module has no name for it
 _RLIMIT_RTTIME = 15
-_RTTIME_SOFT_US, _RTTIME_HARD_US = 1_000_000, 2_000_000
+_RTTIME_SOFT_US = 1_000_000
+_RTTIME_HARD_US = 2_000_000
 
 
 def enable_realtime(priority: int) -> list[str]:

@@ -16,7 +16,8 @@ import struct
 
 from ..protocol.clock import SECOND
 
-_SET_TIMEOUT, _GET_TIMEOUT = 0xC0045706, 0x80045707  # WDIOC_SETTIMEOUT, WDIOC_GETTIMEOUT
+_SET_TIMEOUT = 0xC0045706  # WDIOC_SETTIMEOUT
+_GET_TIMEOUT = 0x80045707  # WDIOC_GETTIMEOUT
 #: A crashed daemon is restarted within this time, so a crash does not reset the machine.
 MIN_TIMEOUT_S = 2
 _STOP = b"V"
@@ -45,10 +46,12 @@ class Watchdog:
                 except OSError as error:
                     return f"watchdog {path}: {_describe_open_error(error)}"
             self.release()
-            self._path, self._device = path, descriptor
+            self._path = path
+            self._device = descriptor
         if self._device is not None:
             self.timeout_s = _set_timeout(self._device, max(MIN_TIMEOUT_S, deadtime_ms // 1000 + 1))
-            self._interval_ns, self.due_ns = self.timeout_s * SECOND // 4, now
+            self._interval_ns = self.timeout_s * SECOND // 4
+            self.due_ns = now
         return ""
 
     def feed(self, now: int) -> None:
@@ -65,7 +68,9 @@ class Watchdog:
             except OSError:
                 pass  # then it resets the machine, which is what it is there for
             os.close(self._device)
-        self._path, self._device, self.due_ns = "", None, None
+        self._path = ""
+        self._device = None
+        self.due_ns = None
 
 
 def _set_timeout(device: int, seconds: int) -> int:

@@ -90,12 +90,16 @@ def _convert_directives(ha_cf_lines: list[Line], settings: Settings) -> Iterator
         name = words[0].text
         text = " ".join(word.text for word in words).partition(" //")[0]
         rule = RULES.get(name, DEFAULT_RULE)
-        verdict, reason, needs_action = rule.verdict, rule.reason, rule.needs_action
+        verdict = rule.verdict
+        reason = rule.reason
+        needs_action = rule.needs_action
         if name == "respawn":
             if "ipfail" in text:
-                verdict, reason = Verdict.MAPPED, "a ping resource on every node, by which groups choose their place"
+                verdict = Verdict.MAPPED
+                reason = "a ping resource on every node, by which groups choose their place"
             else:
-                verdict, needs_action = Verdict.DROPPED, True
+                verdict = Verdict.DROPPED
+                needs_action = True
                 reason = "make it a systemd unit that is enabled on every node, or a clone"
         elif name in ("ping", "ping_group"):
             verdict, reason = _convert_ping(settings)
@@ -151,7 +155,8 @@ def _convert_groups(
 
 
 def _reserve_unique_name(name: str, used_names: set[str]) -> str:
-    candidate, number = name, 1
+    candidate = name
+    number = 1
     while candidate in used_names:
         number += 1
         candidate = f"{name}-{number}"

@@ -52,7 +52,8 @@ def _convert_address(address: Address) -> ConvertedResource:
 
 
 def _convert_service(service: Service, own_scripts: Container[str]) -> ConvertedResource:
-    name, arguments = service.name, service.arguments
+    name = service.name
+    arguments = service.arguments
     if name == "Filesystem" and len(arguments) >= 3:
         mount = {"filesystem": dict(zip(_FILESYSTEM, arguments))}
         return ConvertedResource(mount, Verdict.KEPT, "the same mount, now watched")
@@ -75,7 +76,8 @@ def _convert_service(service: Service, own_scripts: Container[str]) -> Converted
 
 
 def _convert_classic_script(name: str, arguments: tuple[str, ...]) -> ConvertedResource:
-    agent, parameters = name, classic_scripts.build_ocf_parameters(name, arguments)
+    agent = name
+    parameters = classic_scripts.build_ocf_parameters(name, arguments)
     if name in _SUCCESSORS:
         agent, keys = _SUCCESSORS[name]
         parameters = dict(zip(keys, arguments))

@@ -255,6 +255,7 @@ class Problem:
 
     def describe(self) -> dict[str, str | bool]:
         """Return the entry for the status report. ``group`` and ``node`` are empty if they do not apply."""
-        why, group = format_reason(self.code, self.facts), self.facts.get("group", "")
+        why = format_reason(self.code, self.facts)
+        group = self.facts.get("group", "")
         node = self.facts.get("peer") or self.facts.get("node") or self.facts.get("at", "")
         return {"code": self.code, "why": why, "conflict": self.conflict, "group": group, "node": node}

@@ -4,4 +4,5 @@
 
 from __future__ import annotations
 
-OFFSET, LENGTH = 13, 4
+OFFSET = 13
+LENGTH = 4

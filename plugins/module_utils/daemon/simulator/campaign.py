@@ -132,7 +132,8 @@ def shrink(outcome: Outcome, tries: int = 200) -> Outcome:
             attempt = run_plan(replace(best.plan, schedule=shorter))
             tries -= 1
             if attempt.violation is not None:
-                best, changed = attempt, True
+                best = attempt
+                changed = True
             if tries <= 0:
                 break
     return best

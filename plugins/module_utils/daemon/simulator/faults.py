@@ -148,7 +148,8 @@ def _restore_config(world: World, fault: Fault) -> None:
 
 def _make_switch_fault(works: bool) -> Callable[[World, Fault], None]:
     def change(world: World, fault: Fault) -> None:
-        world.switch.works, world.switch.extra_ns = works, fault.value * MS
+        world.switch.works = works
+        world.switch.extra_ns = fault.value * MS
 
     return change
 
@@ -257,7 +258,8 @@ def schedule_repairs(configuration: Configuration, at_ns: int) -> Schedule:
 
 
 def _draw_fault(configuration: Configuration, rng: Random, kind: str) -> Fault:
-    nodes, groups = list(configuration.settings.nodes), [group.key for group in configuration.groups]
+    nodes = list(configuration.settings.nodes)
+    groups = [group.key for group in configuration.groups]
     pings = [ping.name for ping in configuration.settings.pings]
     node = rng.choice(nodes)
     deadtime_ms = configuration.settings.deadtime_ms

@@ -23,7 +23,8 @@ from .transport import LINK
 
 #: The two groups of a sample: an address alone, preferred by the first node, and an address with a service, preferred
 #: by the second.
-VIP, WEB = "10.0.0.9", "10.0.0.8"
+VIP = "10.0.0.9"
+WEB = "10.0.0.8"
 
 
 def build_sample(

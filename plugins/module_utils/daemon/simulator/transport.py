@@ -21,7 +21,8 @@ from ..wire.endpoint import Endpoint
 from ..wire.envelope import Identity
 
 #: The interface of the heartbeat link, and that of the groups' addresses.
-LINK, VIP_DEVICE = "eth1", "eth0"
+LINK = "eth1"
+VIP_DEVICE = "eth0"
 
 #: A plausible wall clock for the ``ts`` field; decisions never depend on it.
 EPOCH_S = 1_700_000_000

@@ -195,19 +195,23 @@ class World:
         machine = self.machines[name]
         if machine.node is None or machine.frozen_since is None:
             return
-        gap, machine.frozen_since = self.now - machine.frozen_since, None
+        gap = self.now - machine.frozen_since
+        machine.frozen_since = None
         self.log(name, f"runs again after {gap // MS} ms")
         self._watcher.on_interruption(self, name)
         self.deliver(machine, ProcessResumed(gap // MS))
-        backlog, machine.backlog = machine.backlog, []
-        reports, machine.reports = machine.reports, []
+        backlog = machine.backlog
+        machine.backlog = []
+        reports = machine.reports
+        machine.reports = []
         for packet, link, sent in backlog:
             self._receive(machine, packet, link, sent)
         for report in reports:
             self.deliver(machine, report)
         self._report_network_state(machine)
         if machine.pending_configuration is not None:
-            configuration, machine.pending_configuration = machine.pending_configuration, None
+            configuration = machine.pending_configuration
+            machine.pending_configuration = None
             self.reload(name, configuration)
 
     def send_command(self, name: str, command: Command) -> None:
@@ -305,7 +309,8 @@ class World:
 
     def _fence(self, machine: Machine, target: str) -> None:
         """Reset ``target`` after a delay. Report the result to the daemon on ``machine`` if it still runs."""
-        run, works = machine.run, self.switch.works
+        run = machine.run
+        works = self.switch.works
         machine.fencing[target] = number = machine.fencing.get(target, 0) + 1
 
         def finish_reset() -> None:
@@ -394,7 +399,8 @@ class World:
     def _schedule_step(self, machine: Machine, key: str, number: int, run: int, queue: list[Step]) -> None:
         if not queue:
             return
-        (delay, change, stage), rest = queue[0], queue[1:]
+        (delay, change, stage) = queue[0]
+        rest = queue[1:]
 
         def finish_step() -> None:
             if machine.operation.get(machine.to_world_key(key)) != number or machine.run != run:

@@ -52,7 +52,8 @@ class PreparedHmac:
 
     def compute(self, data: bytes) -> bytes:
         """Return the raw digest."""
-        inner, outer = self._inner.copy(), self._outer.copy()
+        inner = self._inner.copy()
+        outer = self._outer.copy()
         inner.update(data)
         outer.update(inner.digest())
         return outer.digest()

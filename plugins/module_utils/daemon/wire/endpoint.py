@@ -41,7 +41,8 @@ _SHORTEST_WAIT_MS = 50
 #: decoded datagrams that are cached: the same datagram arrives once on each link
 _CACHE_SIZE = 4
 #: Sequence numbers start below this limit (C programs may use 32 bits), and far apart for two runs.
-_MAX_FIRST_SEQ, _SEQ_MULTIPLIER = 1 << 30, 0x9E3779B1
+_MAX_FIRST_SEQ = 1 << 30
+_SEQ_MULTIPLIER = 0x9E3779B1
 #: After this many silent keepalives, a new incarnation counts as a restart and not as a second machine.
 _RESTART_KEEPALIVES = 4
 _UNLOGGED_REASONS = frozenset({Reason.LOOPBACK, Reason.DUPLICATE, Reason.STALE_STATUS})
@@ -147,15 +148,16 @@ class Endpoint:
         """Return the retransmission requests that must be sent now."""
         self._wall_s = wall_s
         datagrams: list[bytes] = []
-        for name, inbox in self._peers.inboxes.items() if self._may_miss_messages else ():
-            if self._statuses[name] not in ("up", "active"):
-                deadline = inbox.next_deadline()
-                if deadline is not None and deadline <= now_ns:
-                    self._counters["abandoned"] += inbox.give_up_all()
-                continue
-            for seq in inbox.take_due_requests(now_ns, self._interval_ns):
-                datagrams.append(self._sender.encode_unnumbered(_build_rexmit_request(name, seq), wall_s))
-                self._counters["asked-for"] += 1
+        if self._may_miss_messages:
+            for name, inbox in self._peers.inboxes.items():
+                if self._statuses[name] not in ("up", "active"):
+                    deadline = inbox.next_deadline()
+                    if deadline is not None and deadline <= now_ns:
+                        self._counters["abandoned"] += inbox.give_up_all()
+                    continue
+                for seq in inbox.take_due_requests(now_ns, self._interval_ns):
+                    datagrams.append(self._sender.encode_unnumbered(_build_rexmit_request(name, seq), wall_s))
+                    self._counters["asked-for"] += 1
         return tuple(datagrams)
 
     def next_deadline(self) -> int | None:
@@ -223,7 +225,8 @@ class Endpoint:
     def _record_newest_status(
         self, datagram: bytes, message: Message, envelope: Envelope, seq: int, event: Event | None
     ) -> None:
-        peer, token = envelope.src, message.field(TOKEN)
+        peer = envelope.src
+        token = message.field(TOKEN)
         self._tokens[peer] = read_token(datagram), seq
         key = token and find_token_key(self._keys.list_accepted_keys(), token.value, peer, envelope.generation, seq)
         self._keys.record_peer_key(peer, message.get(NEW_KEY), key)

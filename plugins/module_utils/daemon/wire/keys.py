@@ -52,7 +52,9 @@ class Keys:
     def configure(self, ring: KeyRing, peers: Collection[str]) -> None:
         """Start a rotation if authkeys has changed."""
         if ring != self._ring:
-            self._ring, self._former, self._waiting = ring, self.signing, True
+            self._ring = ring
+            self._former = self.signing
+            self._waiting = True
             self.advance_rotation(peers)
 
     def decode(self, datagram: bytes) -> Decoded:
@@ -74,7 +76,8 @@ class Keys:
             self._pending_by_peer.pop(peer, None)
             self._used_by_peer.pop(peer, None)
         else:
-            self._pending_by_peer[peer], self._used_by_peer[peer] = announced, fingerprint_key(used)
+            self._pending_by_peer[peer] = announced
+            self._used_by_peer[peer] = fingerprint_key(used)
 
     def reports_key(self, peer: str) -> bool:
         """Return whether this peer reports its key."""

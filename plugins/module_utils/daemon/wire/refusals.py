@@ -55,7 +55,8 @@ class Refusals:
                 del self._by_source[next(iter(self._by_source))]
             self._by_source[source] = _Series(now_ns, now_ns, rejected)
         else:
-            series.last_ns, series.rejected = now_ns, rejected
+            series.last_ns = now_ns
+            series.rejected = rejected
 
     def clear_replay_warnings(self, peer: str) -> None:
         """Forget suspected replays of a peer whose message has now been accepted."""

@@ -39,11 +39,14 @@ class KnownStatus:
     def __init__(
         self, event: MessageReceived, tail: re.Match[bytes], key: Key, inbox: Inbox, incarnation: Incarnation
     ) -> None:
-        self.peer, self.inbox = event.peer, inbox
-        self._message, self._incarnation = event.message, incarnation
+        self.peer = event.peer
+        self.inbox = inbox
+        self._message = event.message
+        self._incarnation = incarnation
         self._newest = tail.string
         self._number_format = _NUMBER + b"%x" + tail["generation"]
-        self._trailer_format, self._trailer_start = tail["key"] + b"%b,", -len(tail["trailer"])
+        self._trailer_format = tail["key"] + b"%b,"
+        self._trailer_start = -len(tail["trailer"])
         self._hmac = prepare_hmac(key.secret, key.method.value)
         self._results: dict[tuple[str, str], ReceiveResult] = {}
 

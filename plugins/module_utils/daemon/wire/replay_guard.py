@@ -29,7 +29,8 @@ MAX_AGE_S = 10
 _MAX_ACK_LAG = 25
 #: incarnations that are kept for each peer
 _MAX_INCARNATIONS = 8
-_RUN, _HEARD = "sv", "se"
+_RUN = "sv"
+_HEARD = "se"
 #: The field that our own nodes have in each status.
 NATIVE = "sf"
 
@@ -96,7 +97,8 @@ class ReplayGuard:
     def record_own_status(self, status: Message) -> bool:
         """Record the id of this run of our daemon from a status that we send. Return whether it is new."""
         self._stamp = status.get(_RUN)
-        before, self._run = self._run, self._stamp.partition(".")[0]
+        before = self._run
+        self._run = self._stamp.partition(".")[0]
         return before != self._run
 
     def hears_us(self, incarnation: Incarnation) -> bool:
@@ -157,6 +159,7 @@ class ReplayGuard:
         for item in status.get(_HEARD).split(","):
             node, _colon, stamp = item.rpartition(":")
             if node == self._name:
-                incarnation.heard_run, incarnation.heard_stamp = stamp.partition(".")[0], stamp
+                incarnation.heard_run = stamp.partition(".")[0]
+                incarnation.heard_stamp = stamp
         if self.hears_us(incarnation):
             incarnation.heard_us_ns = now_ns

@@ -27,7 +27,11 @@ class Sender:
     """Encodes with one configuration. All methods raise WireError for a message that cannot travel."""
 
     def __init__(self, identity: Identity, settings: Settings, keys: Keys, peers: Peers, outbox: Outbox) -> None:
-        self._identity, self._settings, self._keys, self._peers, self._outbox = identity, settings, keys, peers, outbox
+        self._identity = identity
+        self._settings = settings
+        self._keys = keys
+        self._peers = peers
+        self._outbox = outbox
         self._compression = Compression.of(settings)
         self._last_status: Message | None = None
         self._template: StatusTemplate | None = None
@@ -43,7 +47,8 @@ class Sender:
 
     def encode_numbered(self, message: Message, wall_s: int, load: str) -> bytes:
         """Return the datagram with the next number."""
-        seq, sent = self._outbox.allocate_seq(), message
+        seq = self._outbox.allocate_seq()
+        sent = message
         if message.kind == "status" and message.has(NATIVE):
             new_key = self._keys.get_pending_fingerprint()
             sent = sent.plus((NEW_KEY, new_key)) if new_key else sent

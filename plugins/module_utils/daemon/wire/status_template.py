@@ -19,7 +19,9 @@ class StatusTemplate:
 
     def __init__(self, status: Message, identity: Identity, key: Key, settings: Settings) -> None:
         self.status = status
-        self._identity, self._key, self._ttl = identity, key, settings.ttl()
+        self._identity = identity
+        self._key = key
+        self._ttl = settings.ttl()
         self._has_inner_signature = settings.msgfmt is MessageFormat.CLASSIC
         self._hmac = prepare_hmac(key.secret, key.method.value)
         fields = add_header(status, identity, HeaderFields(None, 0, 0, "", self._ttl)).fields
@@ -34,7 +36,8 @@ class StatusTemplate:
         if (wall_s, load) != self._time_and_load:
             self._encode_tail(wall_s, load)
         token = compute_token(self._key, self._identity.name, self._identity.generation, seq)
-        number, inner = b"seq=%x" % seq, b""
+        number = b"seq=%x" % seq
+        inner = b""
         if self._has_inner_signature:
             lines = b"sx=%b\n%b%b\n%b" % (token, self._body_lines, number, self._tail_lines)
             inner = _encode_field(b"auth=" + self._sign(lines))

@@ -9,7 +9,8 @@ from __future__ import annotations
 
 from .errors import Reason
 
-OK, LOST = "ok", "lost"
+OK = "ok"
+LOST = "lost"
 
 #: reason of refusal -> result. ``own``: our own multicast or broadcast coming back; ``foreign``: authentic, but from a
 #: node that is not configured, or not meant for this link.

@@ -86,7 +86,8 @@ def parse_journal(text: str, node: str) -> list[LogLine]:
             continue
         if not isinstance(entry, dict):
             continue
-        at_us, message = _get_time_us(entry), _decode_message(entry.get("MESSAGE"))
+        at_us = _get_time_us(entry)
+        message = _decode_message(entry.get("MESSAGE"))
         if at_us is not None and message:
             lines.append(LogLine(at_us * 1000, node, message))
     return lines

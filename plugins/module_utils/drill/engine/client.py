@@ -12,7 +12,8 @@ from .types import CONTROLLER, Assess, DrillError, Reply, Request
 
 HEALED_BY_TIMER = "The auto-heal timer healed the fault while it was being measured."
 #: to find out whether a host reaches the service
-_TRY_STEADY_MS, _TRY_TIMEOUT_S = 300, 4
+_TRY_STEADY_MS = 300
+_TRY_TIMEOUT_S = 4
 #: seconds to wait for a steady service before a fault
 _BASELINE_TIMEOUT_S = 30
 #: These kinds write. Before the drill is confirmed, they only open a connection.
@@ -21,7 +22,8 @@ _WRITING_KINDS = ("redis", "session", "elasticsearch", "elasticsearch_master", "
 
 def list_probes(machine: Machine) -> list[ProbeOptions]:
     """Return the user's probes, or those of the system that the client can use. Raises DrillError."""
-    settings, profile = machine.settings, machine.cluster.profile
+    settings = machine.settings
+    profile = machine.cluster.profile
     probes = list(settings.probes or (profile.probes if profile else ()))
     if not probes and settings.vip and not machine.cluster.profile_error:
         probes = [{"name": "ping", "kind": "icmp", "target": settings.vip}]
@@ -48,7 +50,8 @@ def describe_client(machine: Machine) -> str:
 
 def list_candidates(machine: Machine) -> list[str]:
     """Return the hosts that are tried as the client, in this order. Raises DrillError."""
-    settings, cluster = machine.settings, machine.cluster
+    settings = machine.settings
+    cluster = machine.cluster
     probes = _make_read_only(list_probes(machine))
     if settings.client and (settings.probes or not probes):
         machine.client = settings.client
@@ -83,14 +86,17 @@ def request_client_test(machine: Machine, _host: str) -> Request:
 
 def handle_client_test(machine: Machine, host: str, reply: Reply) -> None:
     """Make the host the client if it has reached the service. Otherwise record why it is rejected."""
-    profile, problems = machine.cluster.profile, reply.probe.get("problems", {})
+    profile = machine.cluster.profile
+    problems = reply.probe.get("problems", {})
     optional = profile.optional_probes if profile and not machine.settings.probes else ()
     if reply.error or set(problems) - set(optional) or len(problems) == len(list_probes(machine)):
         machine.rejected_clients["the controller" if host == CONTROLLER else host] = reply.error or _format_problems(
             problems
         )
         return
-    machine.client, machine.dropped_probes, machine.pending = host, list(problems), []
+    machine.client = host
+    machine.dropped_probes = list(problems)
+    machine.pending = []
     machine.messages += [f"Probes left out: {_format_problems(problems)}."] if problems else []
 
 
@@ -113,7 +119,8 @@ def list_probe_hosts(machine: Machine) -> list[str]:
 
 def request_probes(machine: Machine, host: str) -> Request:
     """Give a process its unit, read passwords and certificates on a node, or start the probes."""
-    settings, profile = machine.settings, machine.cluster.profile
+    settings = machine.settings
+    profile = machine.cluster.profile
     if machine.current.process:
         return Request(node={"process": machine.current.process})
     if missing := _list_missing_files(machine):
@@ -192,7 +199,8 @@ def _compute_timeout_s(machine: Machine) -> float:
 
     At twice the budget the verdict is certain. To wait longer would only keep the cluster broken.
     """
-    planned, settings = machine.current.planned, machine.settings
+    planned = machine.current.planned
+    settings = machine.settings
     spare_s = settings.steady_ms / 1000 + 15
     if planned.restarts_unit and not (settings.budgets or planned.step.get("budgets")):
         return min(settings.timeout_seconds, spare_s)

@@ -27,13 +27,16 @@ _UNKNOWN_CLOCK = Clock(offset_ns=0, uncertainty_ns=10**9)
 
 def finish_plan(machine: Machine, _assess: Assess) -> Phase:
     """Print the plan. Raises DrillError if one of its steps must not run."""
-    settings, cluster, probes = machine.settings, machine.cluster, list_probes(machine)
+    settings = machine.settings
+    cluster = machine.cluster
+    probes = list_probes(machine)
     if cluster.profile and cluster.profile.is_one_machine and not (settings.drills or machine.progress):
         machine.queue = [drill for drill in machine.queue if drill["steps"][-1]["fault"] == "service_start"]
     steps: list[PlannedStep] = []
     for drill in machine.queue:
         steps += plan_steps(settings, cluster, drill["steps"], probes, steps[-1].target if steps else "")
-    profile, progress = cluster.profile, machine.progress
+    profile = cluster.profile
+    progress = machine.progress
     lines = [f"{settings.system or 'Cluster'}: {', '.join(settings.nodes)}. {profile.summary if profile else ''}"]
     targets = ", ".join(f"{probe['name']} ({format_target(probe)})" for probe in probes)
     lines.append(f"The client is {describe_client(machine)}. It asks: {targets}.")
@@ -61,7 +64,9 @@ def finish_plan(machine: Machine, _assess: Assess) -> Phase:
 
 def request_verdict(machine: Machine, _host: str) -> Request:
     """Judge the samples, and add them to the report."""
-    settings, measurement, profile = machine.settings, machine.current, machine.cluster.profile
+    settings = machine.settings
+    measurement = machine.current
+    profile = machine.cluster.profile
     if not measurement.samples or measurement.fault is None:
         return Request()
     about = {**settings.about, **machine.about, "client": describe_client(machine)}
@@ -109,7 +114,8 @@ def handle_verdict(machine: Machine, _host: str, reply: Reply) -> None:
 
 def finish_verdict(machine: Machine, _assess: Assess) -> Phase:
     """Go on with the next step, repeat a drill that could not be judged, or end. Raises DrillError."""
-    verdicts, name = machine.step_verdicts, machine.queue[0]["name"]
+    verdicts = machine.step_verdicts
+    name = machine.queue[0]["name"]
     if machine.error:
         # The cluster may have become unhealthy while a fault was left in force for the next step.
         machine.current.samples = ""
@@ -127,7 +133,8 @@ def finish_verdict(machine: Machine, _assess: Assess) -> Phase:
         raise DrillError(f"The drill '{name}' did not pass. The verdicts of its steps: {', '.join(verdicts)}.")
     if machine.progress:
         machine.progress["done"].append(name)
-    machine.attempt, machine.queue = 1, machine.queue[1:]
+    machine.attempt = 1
+    machine.queue = machine.queue[1:]
     return _begin_step(machine) if machine.queue else Phase.END
 
 
@@ -177,8 +184,9 @@ def _check_steps(machine: Machine, steps: Sequence[PlannedStep]) -> None:
     if missing:
         raise DrillError(f"{' '.join(missing)} Check the spelling.")
     for planned in steps:
-        for name in (name for name in {**settings.budgets, **planned.step.get("budgets", {})} if name not in known):
-            raise DrillError(f"A budget has no effect: there is no probe {suggest_word(name, known)}.")
+        for name in {**settings.budgets, **planned.step.get("budgets", {})}:
+            if name not in known:
+                raise DrillError(f"A budget has no effect: there is no probe {suggest_word(name, known)}.")
         # A step with its own max_seconds may be a short interruption on purpose.
         if planned.missed_failover_ms and not planned.step.get("max_seconds"):
             raise DrillError(
@@ -209,7 +217,8 @@ def _get_process(machine: Machine, node: str) -> Optional[Mapping[str, object]]:
 def _begin_step(machine: Machine) -> Phase:
     """Start the next step. All steps of a drill are planned before its first one, while there is no fault."""
     if not machine.step_verdicts:
-        machine.probes, machine.cluster_before = list_probes(machine), machine.cluster
+        machine.probes = list_probes(machine)
+        machine.cluster_before = machine.cluster
         steps = machine.queue[0]["steps"]
         machine.steps = plan_steps(machine.settings, machine.cluster, steps, machine.probes, machine.last_target)
         _check_steps(machine, machine.steps)

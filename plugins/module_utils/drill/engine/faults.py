@@ -26,7 +26,8 @@ def list_fault_host(machine: Machine) -> list[str]:
 
 def request_fault(machine: Machine, host: str) -> Request:
     """Start the fault. Its module arms the auto-heal timer first."""
-    settings, planned = machine.settings, machine.current.planned
+    settings = machine.settings
+    planned = machine.current.planned
     if planned.fault == "heal":
         return _build_heal_request(machine, machine.faults[-1]) if machine.faults else Request()
     consent = planned.step.get("accept_quorum_loss") or settings.accept_quorum_loss
@@ -52,13 +53,16 @@ def request_fault(machine: Machine, host: str) -> Request:
 
 def handle_fault(machine: Machine, host: str, reply: Reply) -> None:
     """Record when the fault began, and which faults are in force now."""
-    measurement, planned, fault = machine.current, machine.current.planned, reply.fault
+    measurement = machine.current
+    planned = machine.current.planned
+    fault = reply.fault
     if reply.error:
         machine.fail(f"'{planned.title}' could not be started on {host}: {reply.error}")
         # The answer may have been lost after the fault began.
         machine.faults += [] if planned.fault in RETURNS else [ActiveFault(measurement.id, planned, 0)]
         return
-    at_ns, uncertainty_ns = reply.at_ns, _UNKNOWN_NS
+    at_ns = reply.at_ns
+    uncertainty_ns = _UNKNOWN_NS
     if "t0" in fault:
         clock = machine.clocks[host]
         at_ns = fault["t0"]["wall_ns"] - clock["offset_ns"]
@@ -114,10 +118,12 @@ def _build_recovery_command(machine: Machine) -> str:
     planned = machine.current.planned
     # Nothing heals these later, so an auto-heal timer for them would fire into the next drill.
     is_over = planned.fault in (*RETURNS, "reboot") or (planned.fault == "process_kill" and not planned.is_healed)
-    unit, cleanup = find_stopped_unit(machine), planned.step.get("heal_command") or planned.cleanup_command
+    unit = find_stopped_unit(machine)
+    cleanup = planned.step.get("heal_command") or planned.cleanup_command
     if is_over or planned.host != planned.target or not (unit or cleanup):
         return ""
-    node, own_unit = shlex.quote(planned.target), get_unit(machine.settings, machine.cluster, planned.target)
+    node = shlex.quote(planned.target)
+    own_unit = get_unit(machine.settings, machine.cluster, planned.target)
     variables = f"export NODE={node} TARGET={node} UNIT={shlex.quote(own_unit)}"
     start = f"systemctl start {shlex.quote(unit)}" if unit else ""
     return "\n".join(filter(None, [variables, start, cleanup]))

@@ -15,7 +15,8 @@ from .steps import Cluster, get_unit
 from .types import Assess, Assessment, NodeArguments, NodeFacts, Reply, Request, StateRequest
 
 #: Nodes are read one after the other, and an address may just be moving. So a disagreement is checked again.
-_ROUNDS, _PAUSE_S = 8, 1.0
+_ROUNDS = 8
+_PAUSE_S = 1.0
 #: seconds that a cluster gets before the first fault
 _FIRST_WAIT_S = 10
 _JOURNAL = (
@@ -93,7 +94,9 @@ def request_settling(machine: Machine, node: str) -> Request:
 
 def request_check(machine: Machine, node: str) -> Request:
     """Wait until a node is healthy, and read what the next drill and the report need."""
-    settings, commands, measurement = machine.settings, machine.settings.get_commands(node), machine.measurement
+    settings = machine.settings
+    commands = machine.settings.get_commands(node)
+    measurement = machine.measurement
     timeout_s = (
         _compute_remaining_timeout(machine, settings.timeout_seconds)
         if measurement
@@ -127,7 +130,8 @@ def request_check(machine: Machine, node: str) -> Request:
 
 def handle_node_reply(machine: Machine, node: str, reply: Reply) -> None:
     """Record the facts, state, log and problems that a node has returned."""
-    facts, measurement = reply.node, machine.measurement
+    facts = reply.node
+    measurement = machine.measurement
     if reply.error or facts.get("problem"):
         machine.round.problems.append(f"{node}: {reply.error or facts['problem']}")
     machine.round.facts[node] = facts
@@ -147,7 +151,8 @@ def handle_node_reply(machine: Machine, node: str, reply: Reply) -> None:
 
 def finish_settling(machine: Machine, assess: Assess) -> Phase:
     """Fail the series if the nodes have not settled. Collect the samples in any case: they show what clients saw."""
-    reading, machine.round = machine.round, Round()
+    reading = machine.round
+    machine.round = Round()
     problems = reading.problems or (assess(reading.states, {}).node_problems if reading.states else ())
     if problems:
         machine.fail(f"The cluster did not settle after '{machine.current.planned.title}': {'; '.join(problems)}")
@@ -156,7 +161,8 @@ def finish_settling(machine: Machine, assess: Assess) -> Phase:
 
 def finish_check(machine: Machine, assess: Assess) -> Phase:
     """Assess the health of the cluster, and return the next phase. Repeat the check while the service is moving."""
-    reading, machine.round = machine.round, Round()
+    reading = machine.round
+    machine.round = Round()
     # What a system chooses for a drill must not depend on the order of the reading.
     reading.states = {node: reading.states[node] for node in machine.settings.nodes if node in reading.states}
     reading.facts = {node: reading.facts[node] for node in machine.settings.nodes if node in reading.facts}
@@ -235,7 +241,8 @@ def _get_settled_command(machine: Machine, node: str) -> str:
 
 
 def _build_arguments(machine: Machine, node: str, wait_command: str, timeout_s: float) -> NodeArguments:
-    measurement, unit = machine.measurement, get_unit(machine.settings, machine.cluster, node)
+    measurement = machine.measurement
+    unit = get_unit(machine.settings, machine.cluster, node)
     environment = {"NODE": node, "UNIT": unit, "TARGET": measurement.planned.target if measurement else node}
     arguments: NodeArguments = {"wait_command": wait_command, "timeout": timeout_s, "environment": environment}
     if measurement:

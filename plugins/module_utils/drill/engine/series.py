@@ -91,7 +91,8 @@ def begin_gameday(settings: Settings, drills: Sequence[Drill]) -> Progress:
 
 
 def _check_step(settings: Settings, step: Step, *, is_first: bool, has_power_switch: bool) -> Iterator[str]:
-    fault, options = step["fault"], step.get("options", {})
+    fault = step["fault"]
+    options = step.get("options", {})
     if step["target"] not in (*_ROLES, *settings.nodes):
         yield f"unknown target {suggest_word(step['target'], (*_ROLES, *settings.nodes))}"
     for peer in set(step.get("from", ())) - {"others", *settings.nodes}:

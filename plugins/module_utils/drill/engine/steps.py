@@ -32,9 +32,11 @@ _SPLITS = ("isolate", "cut", "freeze", "nic_down", "unplug")
 #: These run on ``drill_power_host``.
 _HOOK_FAULTS = ("power_off", "power_on", "unplug")
 #: Seconds until the auto-heal timer heals, beside twice the expected outage; and what a later step needs to begin.
-_SPARE_S, _NEXT_STEP_S = 40, 20
+_SPARE_S = 40
+_NEXT_STEP_S = 20
 #: The same with budgets of the user, if this step heals and if a later one does.
-_DEFAULT_S, _UNTIL_RETURN_S = 60, 600
+_DEFAULT_S = 60
+_UNTIL_RETURN_S = 600
 #: A service may move back only when the node has been reachable for some time. Seconds that the probes wait for that.
 _FAILBACK_S = 10
 
@@ -203,7 +205,9 @@ def _choose_target(settings: Settings, cluster: Cluster, step: Step, last_target
 def _fill_options(
     settings: Settings, cluster: Cluster, step: Step, target: str, previous: Optional[PlannedStep]
 ) -> FaultOptions:
-    options, fault, commands = step.get("options", {}).copy(), step["fault"], settings.get_commands(target)
+    options = step.get("options", {}).copy()
+    fault = step["fault"]
+    commands = settings.get_commands(target)
     if fault in _UNIT_FAULTS and "pattern" not in options and "unit" not in options:
         stopped = previous.options.get("unit") if previous and fault in RETURNS else ""
         options["unit"] = stopped or get_unit(settings, cluster, target)

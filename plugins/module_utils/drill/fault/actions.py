@@ -34,7 +34,8 @@ def format_timestamp(wall_ns: int) -> str:
 def start_fault(arguments: Arguments, state_dir: StateDirectory, dry_run: bool) -> FaultReply:
     """Start a fault. Raises ValidationError, FaultError."""
     prepared = engine.prepare_fault(arguments, state_dir)
-    plan, target = prepared.plan, arguments["target"]
+    plan = prepared.plan
+    target = arguments["target"]
     reply: FaultReply = {
         "changed": True,
         "words": plan.description,
@@ -59,7 +60,9 @@ def start_fault(arguments: Arguments, state_dir: StateDirectory, dry_run: bool) 
 def heal_faults(arguments: Arguments, state_dir: StateDirectory, dry_run: bool) -> FaultReply:
     """Heal one fault, or all faults of this machine. Raises HealError, but only after all were tried."""
     faults = engine.list_faults(state_dir, arguments.get("id"))
-    healed_ids, errors, reply = [], [], FaultReply()
+    healed_ids = []
+    errors = []
+    reply = FaultReply()
     for fault in faults:
         if fault["state"] not in IN_FORCE:
             continue
@@ -71,7 +74,8 @@ def heal_faults(arguments: Arguments, state_dir: StateDirectory, dry_run: bool) 
             )
             healed_ids += [fault["id"]] if was_in_force else []
             if was_in_force and entry:
-                begin, end = entry["healing"]["from"], entry["healing"]["to"]
+                begin = entry["healing"]["from"]
+                end = entry["healing"]["to"]
                 reply = {"t0": begin, "uncertainty_ns": end["monotonic_ns"] - begin["monotonic_ns"]}
         except FaultError as error:
             # Go on, so that the other faults are healed.

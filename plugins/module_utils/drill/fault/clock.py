@@ -125,7 +125,8 @@ def plan_clock_prepare(arguments: Arguments, facts: Facts) -> Plan:
     require_running(unit, facts)
     if not facts["library"]:
         raise ValidationError("There is no libfaketime on this node: install the package libfaketime.")
-    path, drop_in = get_offset_path(unit), _get_drop_in_path(unit)
+    path = get_offset_path(unit)
+    drop_in = _get_drop_in_path(unit)
     environment = {
         "LD_PRELOAD": facts["library"],
         "FAKETIME_TIMESTAMP_FILE": path,

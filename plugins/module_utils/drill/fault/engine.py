@@ -77,9 +77,11 @@ def start_fault(prepared: PreparedFault, state_dir: StateDirectory, payload: byt
 
     ``payload`` is the packed program that the timer runs. Raises FaultError, after healing what was done so far.
     """
-    arguments, plan = prepared.arguments, prepared.plan
+    arguments = prepared.arguments
+    plan = prepared.plan
     record.prune(state_dir)
-    fault_id, seconds = str(arguments["id"]), float(arguments["max_seconds"])
+    fault_id = str(arguments["id"])
+    seconds = float(arguments["max_seconds"])
     entry: Record = {
         "id": fault_id,
         "kind": prepared.kind.name,
@@ -122,7 +124,8 @@ def start_fault(prepared: PreparedFault, state_dir: StateDirectory, payload: byt
 
 def _inject_later(state_dir: StateDirectory, entry: Record, delay_ms: int) -> Record:
     """Let the packed program start the fault after a delay. Return the record with the planned time."""
-    facts, at_ns = state_dir.get_facts(entry["id"]), time.monotonic_ns() + delay_ms * 10**6
+    facts = state_dir.get_facts(entry["id"])
+    at_ns = time.monotonic_ns() + delay_ms * 10**6
     program = [facts["python"], "-I", facts["program"], "inject", state_dir.path, entry["id"], str(at_ns)]
     if state_dir.manager == "systemd":
         # logind may kill a child process when the SSH session ends.
@@ -247,9 +250,10 @@ def heal_fault(
             record.save(state_dir, entry)
             raise FaultError(f"fault {fault_id} is not healed: {'; '.join(errors)}")
         # A record of an older version has no recovery.
-        for step in entry.get("recovery", ()) if recovers else ():
-            with contextlib.suppress(FaultError):
-                execute_step(step)
+        if recovers:
+            for step in entry.get("recovery", ()):
+                with contextlib.suppress(FaultError):
+                    execute_step(step)
         entry["state"] = "healed"
         _close_fault(state_dir, entry, by=by)
         return True, entry
@@ -271,7 +275,9 @@ def _close_fault(state_dir: StateDirectory, entry: Record, *, by: str) -> None:
     """Store the end of a fault, remove its steps from the record, and disarm its auto-heal timer."""
     entry.setdefault("healing", {"from": _read_clocks(), "to": _read_clocks(), "by": by, "errors": []})
     # Hooks may contain secrets, and the steps are no longer needed.
-    entry["start"], entry["heal"], entry["recovery"] = [], [], []
+    entry["start"] = []
+    entry["heal"] = []
+    entry["recovery"] = []
     record.save(state_dir, entry)
     heal_timer.disarm(entry["switch"])
     _remove_files(state_dir, entry)

@@ -144,7 +144,8 @@ def _has_egress_hook(state_dir: StateDirectory) -> bool:
 def _read_disk_space(state_dir: StateDirectory, path: str) -> SpaceFacts:
     if not os.path.isdir(path):
         return {"directory": False, "holds_state": False, "is_root": False, "free": 0}
-    device, free = os.stat(path).st_dev, os.statvfs(path)
+    device = os.stat(path).st_dev
+    free = os.statvfs(path)
     state_path = state_dir.path
     while not os.path.exists(state_path):
         state_path = os.path.dirname(state_path)

@@ -54,7 +54,8 @@ def plan_interface_down(arguments: Arguments, facts: Facts) -> Plan:
     Addresses stay, also those of IPv6 (``keep_addr_on_down``). Healing must not add addresses: the cluster may have
     moved them in the meantime.
     """
-    name, state = arguments["interface"], facts["interface"]
+    name = arguments["interface"]
+    state = facts["interface"]
     if name == "lo":
         raise ValidationError(
             "The interface lo must not be taken down: most services need it. Choose another interface."
@@ -102,7 +103,8 @@ def plan_isolation(arguments: Arguments, facts: Facts) -> Plan:
         raise ValidationError("This node has no interface with an address: nothing would be broken.")
     if not (facts["nft"] and facts["egress"]):
         return _plan_links_down(facts)
-    table, devices = get_table_name(arguments["id"]), ", ".join(f'"{name}"' for name in facts["links"])
+    table = get_table_name(arguments["id"])
+    devices = ", ".join(f'"{name}"' for name in facts["links"])
     lines = [f"create table netdev {table}", f"table netdev {table} {{"]
     for hook, own_end in (("ingress", "d"), ("egress", "s")):
         lines += [f"  chain {hook}_all {{", f"    type filter hook {hook} devices = {{ {devices} }} priority -500"]
@@ -140,7 +142,8 @@ def _list_ssh_rules(connection: Mapping[str, str], own_end: str) -> list[str]:
     """
     if not connection:
         return []
-    server, port = ipaddress.ip_address(connection["server"].partition("%")[0]), connection["port"]
+    server = ipaddress.ip_address(connection["server"].partition("%")[0])
+    port = connection["port"]
     if server.version == 4:
         return [f"ip {own_end}addr {server} tcp {own_end}port {port}", f"arp {own_end}addr ip {server}"]
     # The target address of an advertisement begins at bit 64 (RFC 4861, 4.4).

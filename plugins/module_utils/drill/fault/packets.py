@@ -53,7 +53,8 @@ def get_table_name(fault_id: str) -> str:
 
 def parse_peers(peers: Sequence[Any]) -> tuple[str, ...]:
     """Return addresses and networks in their normal form. Raises ValidationError, which names the invalid ones."""
-    valid, invalid = [], []
+    valid = []
+    invalid = []
     for peer in peers:
         try:
             network = ipaddress.ip_network(str(peer), strict=False)
@@ -153,7 +154,8 @@ def plan_packet_drop(fault_id: str, description: str, match: Match, direction: s
         raise ValidationError(
             f"No interface {', '.join(absent)} on this node; there are: {', '.join(facts['devices'])}."
         )
-    table, egress = get_table_name(fault_id), bool(facts["egress"])
+    table = get_table_name(fault_id)
+    egress = bool(facts["egress"])
     script = build_ruleset(table, match, direction, facts["devices"], egress)
     families = [family for family in ("inet", "netdev") if f"create table {family} {table}\n" in script]
     client = facts["connection"].get("client", "")
@@ -212,7 +214,8 @@ def describe_match(match: Match) -> str:
 
 def plan_cut(arguments: Arguments, facts: Facts) -> Plan:
     """Drop everything from and to the peers, or one direction of it."""
-    match, direction = build_match(arguments), arguments.get("direction") or "both"
+    match = build_match(arguments)
+    direction = arguments.get("direction") or "both"
     if not match.peers:
         raise ValidationError("A cut needs peers. Set the option peers to the addresses that the node must not reach.")
     description = f"cuts {DIRECTION_LABELS[direction]}, {', '.join(match.peers)}{describe_match(match)}"
@@ -244,7 +247,8 @@ def plan_packet_loss(arguments: Arguments, facts: Facts) -> Plan:
     percent = int(arguments["percent"])
     if not 1 <= percent <= 100:
         raise ValidationError(f"percent must be between 1 and 100, not {percent}.")
-    match, direction = build_match(arguments, percent), arguments.get("direction") or "both"
+    match = build_match(arguments, percent)
+    direction = arguments.get("direction") or "both"
     peer_list = f", {', '.join(match.peers)}" if match.peers else ""
     description = f"loses {percent} % of packets, {DIRECTION_LABELS[direction]}{peer_list}{describe_match(match)}"
     return plan_packet_drop(arguments["id"], description, match, direction, facts)

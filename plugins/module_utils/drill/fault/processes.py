@@ -26,7 +26,8 @@ OPTIONS = ("unit", "pattern", "processes", "limit")
 
 def _list_queries(arguments: Arguments) -> Mapping[str, FactQuery]:
     """Return the query for the unit or for the pattern. Raises ValidationError unless exactly one of them is set."""
-    unit, pattern = str(arguments.get("unit") or ""), str(arguments.get("pattern") or "")
+    unit = str(arguments.get("unit") or "")
+    pattern = str(arguments.get("pattern") or "")
     if bool(unit) == bool(pattern):
         raise ValidationError("Select the processes with exactly one of the options unit and pattern.")
     if unit:
@@ -48,7 +49,8 @@ def select_processes(arguments: Arguments, facts: Facts) -> Sequence[Process]:
             return _check_selection(processes, f"{unit} has no process.")
         main = facts["unit"]["main"]
         return _check_selection([main] if main else [], f"{unit} has no main process; try processes: all.")
-    matches, limit = facts["matches"], int(arguments.get("limit") or 1)
+    matches = facts["matches"]
+    limit = int(arguments.get("limit") or 1)
     pattern = arguments["pattern"]
     if len(matches) > limit:
         examples = ", ".join(f"{process['pid']} {process['command'][:40]}" for process in matches[:8])

@@ -24,7 +24,8 @@ RETRY_SECONDS = 5.0
 
 def main(argv: Sequence[str]) -> int:
     """Run one command. Return 0, 1 if it has failed, or 2 if it is unknown."""
-    command, arguments = argv[0], argv[1:]
+    command = argv[0]
+    arguments = argv[1:]
     if command == "heal":
         return _heal_with_retries(arguments[0], arguments[1])
     if command == "hold":

@@ -33,7 +33,8 @@ def _list_cpu_queries(arguments: Arguments) -> Mapping[str, FactQuery]:
 
 def plan_cpu_load(arguments: Arguments, facts: Facts) -> Plan:
     """Keep ``workers`` processes busy. They end after ``max_seconds``, even without the auto-heal timer."""
-    cpus, state_dir = int(facts["cpus"]), facts["state_dir"]
+    cpus = int(facts["cpus"])
+    state_dir = facts["state_dir"]
     workers = int(arguments.get("workers") or DEFAULT_WORKERS_PER_CPU * cpus)
     if not 1 <= workers <= MAX_WORKERS_PER_CPU * cpus:
         raise ValidationError(
@@ -71,7 +72,8 @@ def _list_disk_queries(arguments: Arguments) -> Mapping[str, FactQuery]:
 
 def plan_disk_full(arguments: Arguments, facts: Facts) -> Plan:
     """Fill the filesystem of ``path`` with one file. Leave ``reserve_mb`` free, and use at most ``size_mb``."""
-    space, path = facts["space"], str(arguments["path"]).rstrip("/") or "/"
+    space = facts["space"]
+    path = str(arguments["path"]).rstrip("/") or "/"
     requested_reserve = arguments.get("reserve_mb")
     reserve = DEFAULT_RESERVE_MB if requested_reserve is None else int(requested_reserve)
     if not space["directory"]:

@@ -53,7 +53,8 @@ def _check_quorum(kind: Kind, arguments: Arguments) -> list[str]:
         return [f"accept_quorum_loss must be exactly {ACCEPT_QUORUM_LOSS!r}, not {accepted!r}."]
     if not kind.disables_node:
         return []
-    members, target = list(arguments.get("members") or []), arguments.get("target")
+    members = list(arguments.get("members") or [])
+    target = arguments.get("target")
     if not members:
         if accepted:
             return []

@@ -142,7 +142,8 @@ class DocumentProber(WriteProber):
 
     def _create_index(self) -> list[int]:
         """Create the index, and return a routing value for each shard. Raises OSError."""
-        shards, replicas = self.spec.options.get("shards", 1), self.spec.options.get("replicas", 1)
+        shards = self.spec.options.get("shards", 1)
+        replicas = self.spec.options.get("replicas", 1)
         settings = {"number_of_shards": shards, "number_of_replicas": replicas}
         body = {"settings": settings, "mappings": {"properties": {"number": {"type": "long"}}}}
         problem = ""
@@ -232,7 +233,8 @@ def read_documents(request: ReadRequest) -> list[int]:
     """Return the attempts of which all documents are there, and remove the index. Raises ReadError."""
     shards = request.spec.options.get("shards", 1)
     deadline = time.monotonic() + request.timeout_s
-    nodes, index = list_servers(request.spec), _format_index_name(request.spec, request.run_id)
+    nodes = list_servers(request.spec)
+    index = _format_index_name(request.spec, request.run_id)
     for server in itertools.cycle(nodes):
         try:
             send_request(server, "GET", HAS_MASTER)

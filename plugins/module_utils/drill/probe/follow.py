@@ -139,7 +139,8 @@ class Follower:
                 index, seq, sent_us, late_us, outcome, *rest = row
                 self.streaks[index].add(Sample(seq, sent_us, late_us, Outcome(outcome), *rest))
             elif row["t"] == "header":
-                self._header, self.streaks = row, [Streak(probe) for probe in row["probes"]]
+                self._header = row
+                self.streaks = [Streak(probe) for probe in row["probes"]]
 
     def list_unsteady(self, steady_us: int, since_us: int) -> list[Streak]:
         """Return the probes that have not been answered for ``steady_us`` without a loss."""
@@ -151,7 +152,8 @@ class Follower:
         started = time.monotonic()
         since_us = (time.monotonic_ns() - self._header["mono_ns"]) // 1000 if self._header else 0
         while True:
-            waited_s, unsteady = time.monotonic() - started, self.list_unsteady(steady_us, since_us)
+            waited_s = time.monotonic() - started
+            unsteady = self.list_unsteady(steady_us, since_us)
             has_lost = any(streak.last_lost for streak in self.streaks)
             if not unsteady and (has_lost or waited_s >= timeouts.first_loss_s):
                 return {}

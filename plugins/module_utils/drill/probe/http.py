@@ -50,7 +50,8 @@ class HttpCheck:
         self.server_name = urlsplit(f"//{self.host}").hostname or target
         self.path = options.get("path") or "/"
         self.statuses = frozenset(int(item) for item in options.get("expect_status") or ())
-        body, identify = options.get("expect_body"), options.get("identify")
+        body = options.get("expect_body")
+        identify = options.get("identify")
         self.body = re.compile(body) if body else None
         self.identify = re.compile(identify) if identify else None
         self.keep_session = bool(options.get("session"))

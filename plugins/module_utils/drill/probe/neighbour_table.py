@@ -10,12 +10,17 @@ from typing import Optional
 
 from .neighbour_wire import format_mac
 
-RTM_NEWNEIGH, RTM_GETNEIGH = 28, 30
-NLM_F_REQUEST, NLM_F_DUMP = 0x1, 0x300
-NLMSG_ERROR, NLMSG_DONE = 2, 3
-NDA_DST, NDA_LLADDR = 1, 2
+RTM_NEWNEIGH = 28
+RTM_GETNEIGH = 30
+NLM_F_REQUEST = 0x1
+NLM_F_DUMP = 0x300
+NLMSG_ERROR = 2
+NLMSG_DONE = 3
+NDA_DST = 1
+NDA_LLADDR = 2
 # linux/neighbour.h; an entry that is being resolved or has failed has no valid MAC address.
-NUD_INCOMPLETE, NUD_FAILED = 0x01, 0x20
+NUD_INCOMPLETE = 0x01
+NUD_FAILED = 0x20
 READ_BYTES = 1 << 17
 
 

@@ -10,9 +10,12 @@ from typing import NamedTuple, Optional
 
 ETH_P_ARP = 0x0806
 BROADCAST = b"\xff" * 6
-REQUEST, REPLY = 1, 2
-SOLICITATION, ADVERTISEMENT = 135, 136
-OPTION_SOURCE, OPTION_TARGET = 1, 2
+REQUEST = 1
+REPLY = 2
+SOLICITATION = 135
+ADVERTISEMENT = 136
+OPTION_SOURCE = 1
+OPTION_TARGET = 2
 SOLICITED = 0x40
 
 
@@ -42,7 +45,9 @@ def parse_arp(frame: bytes, address: bytes, our_mac: bytes) -> Optional[Claim]:
     if frame[14:20] != struct.pack("!HHBB", 1, 0x0800, 6, 4):
         return None
     (operation,) = struct.unpack_from("!H", frame, 20)
-    sender_mac, sender, target = frame[22:28], frame[28:32], frame[38:42]
+    sender_mac = frame[22:28]
+    sender = frame[28:32]
+    target = frame[38:42]
     if sender != address or sender_mac == our_mac:
         return None
     # A gratuitous request or reply names the same address twice (RFC 5227, section 3).
@@ -68,7 +73,8 @@ def parse_advertisement(message: bytes, address: bytes) -> Optional[Claim]:
         return None
     offset = 24
     while offset + 8 <= len(message):
-        kind, words = message[offset], message[offset + 1]
+        kind = message[offset]
+        words = message[offset + 1]
         if words == 0:
             return None
         if kind == OPTION_TARGET:

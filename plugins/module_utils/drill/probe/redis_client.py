@@ -49,7 +49,8 @@ def sort_for_refresh(addresses: Sequence[Address], failed: Optional[Address]) ->
 
 class _Connection:
     def __init__(self, sock: socket.socket) -> None:
-        self._socket, self._stream = sock, sock.makefile("rb")
+        self._socket = sock
+        self._stream = sock.makefile("rb")
 
     def close(self) -> None:
         self._stream.close()
@@ -65,7 +66,8 @@ class _Connection:
 
     def _read_reply(self) -> Reply:
         line = self._stream.readline().decode(errors="replace")
-        kind, text = line[:1], line[1:].rstrip("\r\n")
+        kind = line[:1]
+        text = line[1:].rstrip("\r\n")
         if not line.endswith("\n") or kind not in "+-:$*":
             raise OSError("the server has closed the connection" if not line else f"not a Redis reply: {line[:40]!r}")
         if kind in "+-":
@@ -91,7 +93,8 @@ class RedisClient:
         self._refreshing = threading.Lock()
         self._local = threading.local()
         self._tls = create_tls_context(spec.options, checks_name=False)
-        password, user = read_password(spec.options), spec.options.get("username")
+        password = read_password(spec.options)
+        user = spec.options.get("username")
         self._login = ["AUTH", *([user] if user else []), password] if password else []
 
     def find_owner(self, key: str) -> Address:

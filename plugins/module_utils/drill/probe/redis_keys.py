@@ -25,8 +25,11 @@ _EXPIRY_S = 3600
 #: A server that is silent for so many seconds is given up, and the write is repeated.
 _REQUEST_TIMEOUT_S = 0.3
 _READ_TIMEOUT_S = 5.0
-_FIRST_PAUSE_S, _LONGEST_PAUSE_S, _PAUSE_GROWTH = 0.02, 0.5, 1.5
-_DEFAULT_WORKERS, _DEFAULT_WAIT_MS = 64, 200
+_FIRST_PAUSE_S = 0.02
+_LONGEST_PAUSE_S = 0.5
+_PAUSE_GROWTH = 1.5
+_DEFAULT_WORKERS = 64
+_DEFAULT_WAIT_MS = 200
 _BATCH = 500
 #: errors that a repetition does not fix
 _PERMANENT_ERRORS = ("NOAUTH", "WRONGPASS", "NOPERM")
@@ -55,7 +58,8 @@ class RedisProber(WriteProber):
     def open(self) -> None:
         """Create the client, and start the worker threads. Raises OSError if a file cannot be read."""
         options = self.spec.options
-        self._replicas, self._wait_ms = options.get("wait", 0), round(options.get("wait_ms", _DEFAULT_WAIT_MS))
+        self._replicas = options.get("wait", 0)
+        self._wait_ms = round(options.get("wait_ms", _DEFAULT_WAIT_MS))
         self._client = RedisClient(self.spec, _REQUEST_TIMEOUT_S + (self._wait_ms / 1000 if self._replicas else 0))
         #: the attempts that may still be good -> their last error
         self._waiting: dict[int, list[str]] = {}
@@ -82,7 +86,8 @@ class RedisProber(WriteProber):
         self.runner.report_outcome(result.seq, result.outcome, result.detail)
 
     def _write_key(self, seq: int) -> Optional[_Result]:
-        key, pause_s = format_key(self.spec, self.run_id, seq), _FIRST_PAUSE_S
+        key = format_key(self.spec, self.run_id, seq)
+        pause_s = _FIRST_PAUSE_S
         wait: list[Command] = [["WAIT", self._replicas, self._wait_ms]] if self._replicas else []
         errors = self._waiting.get(seq, [])
         errors.append("unanswered")

@@ -122,7 +122,8 @@ class RunDirectory:
             if time.monotonic() > deadline:
                 if stop_signal == signal.SIGKILL:
                     raise RunError(f"the probes of run {self.run_id} still run after SIGKILL")
-                stop_signal, deadline = signal.SIGKILL, time.monotonic() + 5
+                stop_signal = signal.SIGKILL
+                deadline = time.monotonic() + 5
             time.sleep(POLL_SECONDS)
         return True
 

@@ -159,7 +159,8 @@ class ProbeSchedule(RunnerInterface):
         get_age_us = self.get_age_us(seq)
         if outcome is Outcome.OK and get_age_us > self.spec.timeout_us:
             # The answer was not read while this process was stalled. It is unknown whether it came in time.
-            outcome, detail = Outcome.LOCAL, {"why": "the client read the answer too late"}
+            outcome = Outcome.LOCAL
+            detail = {"why": "the client read the answer too late"}
         self._record_sample(seq, AttemptResult(outcome, detail, get_age_us))
 
     def get_age_us(self, seq: int) -> int:

@@ -55,7 +55,8 @@ class SessionCheck(HttpCheck):
                 if outcome is Outcome.OK
                 else (outcome, detail)
             )
-        previous, self.session_id = self.session_id, session
+        previous = self.session_id
+        self.session_id = session
         if previous and previous != session:
             return Outcome.WRONG, {**detail, "lost_session": True, "why": "the session is lost, another one began"}
         return outcome, detail
@@ -91,7 +92,8 @@ class SessionProber(HttpProber, WriteProber):
 
 def read_session(request: ReadRequest) -> list[int]:
     """Ask for ``read_path`` in the session of the probe and return its numbers. Raises ReadError."""
-    spec, run_id = request.spec, request.run_id
+    spec = request.spec
+    run_id = request.run_id
     try:
         with open(get_cookie_path(run_id, spec.name), encoding="utf-8") as file:
             cookies: Mapping[str, str] = json.load(file)

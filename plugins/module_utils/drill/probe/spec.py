@@ -232,7 +232,8 @@ class RunSpec:
 def format_target(probe: ProbeOptions) -> str:
     """Return where a probe asks: an address, with the port if it has one."""
     default_port = (443 if probe.get("tls") else 80) if probe["kind"] in ("http", "session") else 0
-    port, target = probe.get("port") or default_port, probe.get("target") or probe["name"]
+    port = probe.get("port") or default_port
+    target = probe.get("target") or probe["name"]
     return str(Address(target, port)) if port else target
 
 

@@ -93,9 +93,13 @@ def _has_noticed_nothing(measures: Mapping[str, int]) -> bool:
 
 def build_run(drill: RunInput) -> Run:
     """Analyse and judge the samples of one drill, and return them as a run of the report."""
-    recording, header = drill.recording, drill.recording.header
+    recording = drill.recording
+    header = drill.recording.header
     zero_us = (drill.fault.at_ns + drill.client_offset.ns - int(header["wall_ns"])) // 1000
-    probes, rows, shifted_samples, notes = [], [], [], list(drill.notes)
+    probes = []
+    rows = []
+    shifted_samples = []
+    notes = list(drill.notes)
     for index, (spec, samples) in enumerate(zip(recording.probes, recording.samples)):
         interval_us = round(float(spec["interval_ms"]) * 1000)
         shifted = [sample._replace(sent_us=sample.sent_us - zero_us) for sample in samples]

@@ -14,10 +14,14 @@ from .scale import Window, compute_ticks
 from .types import ProbeResult, Run
 
 #: the size of a strip in its own coordinates
-WIDTH, HEIGHT = 1000, 40
+WIDTH = 1000
+HEIGHT = 40
 #: Pixels of a track on a phone and on a wide screen. Labels are placed so that they fit at these widths.
-NARROW_PX, WIDE_PX = 280, 480
-_MARKER_PX, _LABEL_PX, _CHARACTER_PX = 14, 16, 8
+NARROW_PX = 280
+WIDE_PX = 480
+_MARKER_PX = 14
+_LABEL_PX = 16
+_CHARACTER_PX = 8
 
 
 class Box(NamedTuple):
@@ -57,7 +61,8 @@ def draw_latency(probe: ProbeResult, window: Window) -> str:
     top = max(1, 2 * ordered[max(0, len(ordered) * 95 // 100 - 1)])
     path = ""
     for begin_us, us in answered:
-        left, right = window.locate(begin_us) * WIDTH, window.locate(begin_us + step_us) * WIDTH
+        left = window.locate(begin_us) * WIDTH
+        right = window.locate(begin_us + step_us) * WIDTH
         height = max(1.0, min(1.0, us / top) * HEIGHT * 0.6)
         path += f"M{left:.2f} {HEIGHT}V{HEIGHT - height:.1f}H{right:.2f}V{HEIGHT}Z" if right > left else ""
     return path
@@ -68,15 +73,19 @@ def list_outage_labels(probe: ProbeResult, window: Window) -> list[Label]:
     labels: list[Label] = []
     taken: list[tuple[float, float]] = []
     for outage in sorted(probe["outages"], key=lambda outage: -outage["us"])[:3]:
-        left, right = window.locate(outage["begin_us"]), window.locate(outage["end_us"])
+        left = window.locate(outage["begin_us"])
+        right = window.locate(outage["end_us"])
         text = format_duration(outage["us"]) + ("" if outage["recovered"] else " and on")
         width = (_LABEL_PX + _CHARACTER_PX * len(text)) / NARROW_PX
         if right - left > width:
-            label, begin = Label((left + right) / 2, text, "in"), (left + right - width) / 2
+            label = Label((left + right) / 2, text, "in")
+            begin = (left + right - width) / 2
         elif right + width < 1:
-            label, begin = Label(right, text, "after"), right
+            label = Label(right, text, "after")
+            begin = right
         else:
-            label, begin = Label(left, text, "before"), left - width
+            label = Label(left, text, "before")
+            begin = left - width
         if right > left and all(begin >= end or begin + width <= other for other, end in taken):
             labels.append(label)
             taken.append((begin, begin + width))

@@ -37,7 +37,8 @@ def _to_x(window: Window, at_us: float) -> float:
 def _draw_probe(probe: ProbeResult, window: Window, top: int) -> str:
     parts = []
     for begin_us, end_us, state in sorted(probe["segments"], key=lambda segment: segment[2] == "lost"):
-        left, right = _to_x(window, begin_us), _to_x(window, end_us)
+        left = _to_x(window, begin_us)
+        right = _to_x(window, end_us)
         if right > left:
             width = max(right - left, 1.5 if state == "lost" else 0)
             parts.append(f'<rect class="{state}" x="{left:.1f}" y="{top}" width="{width:.1f}" height="{ROW_HEIGHT}"/>')
@@ -48,7 +49,8 @@ def _draw_probe(probe: ProbeResult, window: Window, top: int) -> str:
     interval_text = f"every {format_duration(probe['interval_us'])}"
     parts.append(f'<text class="soft" x="{LEFT - 16}" y="{middle + 15:.0f}" text-anchor="end">{interval_text}</text>')
     for outage in sorted(probe["outages"], key=lambda item: -int(item["us"]))[:2]:
-        left, right = _to_x(window, outage["begin_us"]), _to_x(window, outage["end_us"])
+        left = _to_x(window, outage["begin_us"])
+        right = _to_x(window, outage["end_us"])
         inside = right - left > 80
         at, anchor = ((left + right) / 2, "middle") if inside else (right + 7, "start")
         parts.append(

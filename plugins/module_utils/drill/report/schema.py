@@ -32,7 +32,8 @@ def check_report(document: Any) -> Report:
 
 
 def _find_errors(value: Any, expected: Any, where: str) -> Iterator[str]:
-    origin, arguments = get_origin(expected), get_args(expected)
+    origin = get_origin(expected)
+    arguments = get_args(expected)
     has_keys = hasattr(expected, "__required_keys__")
     if origin is Literal:
         yield from [] if value in arguments else [f"{where} is {value!r}, not {arguments[0]!r}"]

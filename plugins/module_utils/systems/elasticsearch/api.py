@@ -78,7 +78,8 @@ class Client:
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         context.verify_flags |= _PARTIAL_CHAIN
         if self.certificate_error:
-            context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+            context.check_hostname = False
+            context.verify_mode = ssl.CERT_NONE
         elif not ca_file:
             context.load_default_certs()
         elif os.path.isfile(ca_file):
@@ -106,7 +107,8 @@ class Client:
         extra_timeout_s: float = 0,
     ) -> Any:
         """Return the parsed JSON of the response, or its text if it is not JSON. Raises Unreachable, ApiError."""
-        where, credentials = f"{method} {path} at {self.host}:{self.port}", self.credentials
+        where = f"{method} {path} at {self.host}:{self.port}"
+        credentials = self.credentials
         headers = {} if body is None else {"Content-Type": "application/json"}
         if credentials.password:
             login = base64.b64encode(f"{credentials.user}:{credentials.password}".encode())
@@ -121,7 +123,8 @@ class Client:
                 target = path + (f"?{urlencode(query)}" if query else "")
                 connection.request(method, target, None if body is None else json.dumps(body), headers)
                 response = connection.getresponse()
-                status, text = response.status, _read_answer(response)
+                status = response.status
+                text = _read_answer(response)
         except Untrusted:
             raise
         except ssl.SSLCertVerificationError as error:

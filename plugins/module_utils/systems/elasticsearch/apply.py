@@ -121,7 +121,9 @@ def run_test_node(node: Node, config: Config) -> None:
     Elasticsearch has no other test of a configuration. This node has other ports, and joins no cluster.
     """
     staging = node.service.staging_dir
-    work, home, started = disk.make_empty_dir(f"{staging}/test"), config["home"], time.time()
+    work = disk.make_empty_dir(f"{staging}/test")
+    home = config["home"]
+    started = time.time()
     _set_permissions(node.service, f"{work}/config")
     copy_tree(f"{staging}/config", f"{work}/config")
     set_owner(disk.make_empty_dir(f"{work}/logs"), node.service.service_user, node.service.service_group)
@@ -175,7 +177,8 @@ def _list_managed_paths(service: Service, config_dir: str) -> list[str]:
 
 def back_up_and_stop(node: Node) -> None:
     """Keep the files of the node for a rollback, and stop it. Raises ValidationError and HostError."""
-    backup, process = node.service.backup_dir, by_hand.find_process(node)
+    backup = node.service.backup_dir
+    process = by_hand.find_process(node)
     # A unit that runs su is active, although the server is outside of it.
     former_unit = node.service.unit_name
     if process:
@@ -193,8 +196,9 @@ def back_up_and_stop(node: Node) -> None:
         _write_file(
             node.service, f"{backup}/node.json", json.dumps({**locations, "version": read_version(node.home)}).encode()
         )
-        for path in existing_paths if ROLE_MARK not in node.unit_text else ():
-            copy_file(path, path + time.strftime(".%Y-%m-%d@%H:%M:%S~"))
+        if ROLE_MARK not in node.unit_text:
+            for path in existing_paths:
+                copy_file(path, path + time.strftime(".%Y-%m-%d@%H:%M:%S~"))
     if process:
         node.run_checked("systemctl", "stop", process["unit"])
     if replace(node, server=None).unit["ActiveState"] != "inactive":
@@ -206,17 +210,18 @@ def back_up_and_stop(node: Node) -> None:
 
 def install_files(node: Node, config: Config, arguments: str, is_wiped: bool) -> None:
     """Give the stopped node its staged files, and move its data. Raises ValidationError."""
-    config_dir, data_dirs, staging = config["config_dir"], node.data_dirs, node.service.staging_dir
+    config_dir = config["config_dir"]
+    data_dirs = node.data_dirs
+    staging = node.service.staging_dir
     is_upgraded = read_version(node.home) != config["version"]
     if is_upgraded or disk.plan_moves(data_dirs, config["data_dir"])[0]:
         forbid_return("elasticsearch")
     # only the data that the node would start with: its id was confirmed
-    for directory in (
-        disk.read_identities([*disk.plan_moves(data_dirs, config["data_dir"])[0], *config["data_dir"]])
-        if is_wiped
-        else ()
-    ):
-        disk.wipe_data(directory, node.service.account)
+    if is_wiped:
+        for directory in disk.read_identities(
+            [*disk.plan_moves(data_dirs, config["data_dir"])[0], *config["data_dir"]]
+        ):
+            disk.wipe_data(directory, node.service.account)
     files = {path: text.encode() for path, text in list_desired_files(config).items()}
     if config["keystore"] and os.path.exists(f"{staging}/config/{keystore.FILE}"):
         files[f"{config_dir}/{keystore.FILE}"] = read_bytes(f"{staging}/config/{keystore.FILE}")

@@ -33,7 +33,8 @@ def plan_backup(cluster: ElasticsearchCluster) -> Plan:
 def plan_restore_drill(cluster: ElasticsearchCluster) -> Plan:
     """Return the plan that restores a snapshot under other names, and removes it again. Raises ValidationError."""
     master, repository, snapshot = _find_snapshot(cluster)
-    name, indices = snapshot["snapshot"], cluster.shared_params["snapshot_indices"]
+    name = snapshot["snapshot"]
+    indices = cluster.shared_params["snapshot_indices"]
     return Plan(
         steps=[Step("cluster", f"restore {repository}/{name} under other names, and remove it", "a test")],
         tasks=["snapshot"],
@@ -46,7 +47,8 @@ def plan_restore_drill(cluster: ElasticsearchCluster) -> Plan:
 def plan_restore(cluster: ElasticsearchCluster) -> Plan:
     """Return the plan that restores missing and closed indices. Open ones stay. Raises ValidationError."""
     master, repository, snapshot = _find_snapshot(cluster)
-    view, name = cluster.states[master], snapshot["snapshot"]
+    view = cluster.states[master]
+    name = snapshot["snapshot"]
     saved = [index for index in snapshot["indices"] if not index.startswith(".ds-")] + snapshot.get("data_streams", [])
     wanted = sorted(index for index in saved if _is_selected(index, cluster.shared_params["snapshot_indices"]))
     if not wanted:
@@ -82,7 +84,8 @@ def _is_selected(index: str, patterns: Sequence[str]) -> bool:
 
 def _locate_backup(cluster: ElasticsearchCluster) -> tuple[str, str, str]:
     """Return the host of the master, and repository and name from ``ha_backup``. Raises ValidationError."""
-    master, location = find_master(cluster), cluster.request.backup
+    master = find_master(cluster)
+    location = cluster.request.backup
     repositories = list(cluster.states[master]["snapshots"])
     if not repositories:
         raise ValidationError(

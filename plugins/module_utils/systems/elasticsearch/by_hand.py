@@ -49,12 +49,13 @@ def check_restart(node: Node) -> str:
     # No run stops a node that does not answer it.
     with contextlib.suppress(Unreachable, ApiError):
         answer = node.client.call("GET", "/_nodes/_local/settings", query={"flat_settings": "true"})
-        for own in answer["nodes"].values() if process["command"] else ():
-            if names := list_unwritten_settings(own["settings"], node.settings):
-                return (
-                    f"it runs with other values of {', '.join(names)} than {node.config_file} has, and its command "
-                    "line is gone. Write them there, from GET _nodes/_local/settings. Do that before you run adopt"
-                )
+        if process["command"]:
+            for own in answer["nodes"].values():
+                if names := list_unwritten_settings(own["settings"], node.settings):
+                    return (
+                        f"it runs with other values of {', '.join(names)} than {node.config_file} has, and its command "
+                        "line is gone. Write them there, from GET _nodes/_local/settings. Do that before you run adopt"
+                    )
     return ""
 
 
@@ -63,7 +64,8 @@ def list_unwritten_settings(running: Settings, written: Settings) -> list[str]:
     known: Settings = {"cluster.name": "elasticsearch", "node.name": os.uname().nodename, **written}
 
     def is_written(name: str) -> bool:
-        values, expected = to_list(running[name]), to_list(known.get(name))
+        values = to_list(running[name])
+        expected = to_list(known.get(name))
         if name.startswith("path.") and len(values) == len(expected):
             home = str(running.get("path.home", ""))
             values, expected = (

@@ -22,7 +22,8 @@ from ...pipeline.errors import ValidationError
 NEXT_DIR = "next"
 _NAME = re.compile(r"(\*\.)?[A-Za-z0-9]([A-Za-z0-9_.-]*[A-Za-z0-9])?")
 _SUBJECT_NAME = re.compile(r"(?:DNS|IP Address):([^,\s]+)")
-_RENEW_S, _CA_DAYS = 30 * 86400, 3650
+_RENEW_S = 30 * 86400
+_CA_DAYS = 3650
 _NEW_KEY = "genpkey -algorithm ec -pkeyopt ec_paramgen_curve:prime256v1 -out".split()
 #: The CA signs nodes only. A node is both client and server of the others.
 _CA_EXTENSIONS = (
@@ -67,7 +68,8 @@ def format_subject_names(names: Iterable[str]) -> str:
 
 def list_renewal_reasons(directory: str, name: str, names: Iterable[str]) -> list[str]:
     """Return why the certificate of a node has to be made; empty when it is right. Raises ValidationError."""
-    desired_names, crt = format_subject_names(names), f"{directory}/{name}.crt"
+    desired_names = format_subject_names(names)
+    crt = f"{directory}/{name}.crt"
     if name == "ca":
         raise ValidationError("ca.crt is the certificate of the CA. Give this host another name in the inventory")
     missing_ca_files = [path for path in (f"{directory}/ca.crt", f"{directory}/ca.key") if not os.path.exists(path)]
@@ -112,7 +114,8 @@ def rotate_certificate(directory: str, cluster: str, name: str, names: Iterable[
     ``add_ca`` adds a new CA to ca.crt, ``switch_ca`` signs with it, and ``drop_ca`` removes the former one.
     ``renew`` leaves the CA as it is. Each stage can be repeated.
     """
-    next_dir, bundle = Path(directory, NEXT_DIR), Path(directory, "ca.crt")
+    next_dir = Path(directory, NEXT_DIR)
+    bundle = Path(directory, "ca.crt")
     if stage == "add_ca":
         next_dir.mkdir(mode=0o700, exist_ok=True)
         if not (next_dir / "ca.crt").exists():

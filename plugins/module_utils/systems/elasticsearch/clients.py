@@ -34,7 +34,9 @@ _OBJECT_EFFECTS = {
 
 def list_node_effects(cluster: ElasticsearchCluster, host: str) -> list[str]:
     """Return what is different for clients after the restart of a node."""
-    state, config, validation = cluster.states[host], cluster.configs[host], cluster.validations[host]
+    state = cluster.states[host]
+    config = cluster.configs[host]
+    validation = cluster.validations[host]
     effects = list_client_changes(state["settings"], config["settings"])
     major = config["version"].partition(".")[0]
     if state["version"].partition(".")[0] not in ("", major):

@@ -35,8 +35,11 @@ def render_config(host: ElasticsearchHost, render: Render) -> Config:
 
     Raises ValidationError.
     """
-    params, values, service = host.params, host.values, Service.from_options(host.params)
-    version, config_dir = params["version"], params["config_dir"]
+    params = host.params
+    values = host.values
+    service = Service.from_options(host.params)
+    version = params["version"]
+    config_dir = params["config_dir"]
     yml = render(CONFIG, values["config"], f"{config_dir}/elasticsearch.yml")
     settings, lines = parse_config(yml)
     raise_errors(check_required_settings(yml, settings, lines, params["unit_extra"]))
@@ -134,7 +137,9 @@ def list_secrets(host: ElasticsearchHost) -> list[str]:
 
 def _parse_heap(file: RenderedFile, host: ElasticsearchHost) -> int:
     """Return the heap in bytes. Raises ValidationError unless the file sets one size that fits the machine."""
-    size, memory, heap_bytes = "", host.state["memory"], 0
+    size = ""
+    memory = host.state["memory"]
+    heap_bytes = 0
     for number, option in parse_jvm_options(file).items():
         # The start script splits a line at its blanks.
         words = [word for word in option.split() if heap.OPTION.match(word)]

@@ -39,10 +39,8 @@ def read_commit(data: bytes) -> Identity:
         rest = data.partition(bytes([len(key)]) + key.encode())[2]
         return rest[1 : 1 + rest[0]].decode("ascii", "replace") if rest else ""
 
-    accepted, version = (
-        read_text("last_accepted_version"),
-        re.fullmatch(r"(\d)(\d\d)(\d\d)99", read_text("node_version")),
-    )
+    accepted = read_text("last_accepted_version")
+    version = re.fullmatch(r"(\d)(\d\d)(\d\d)99", read_text("node_version"))
     return {
         "node_id": read_text("node_id") or UNKNOWN,
         "accepted": int(accepted) if accepted.isdigit() else -1,
@@ -63,9 +61,9 @@ def _glob_data_dir(directory: str, pattern: str) -> list[str]:
 def read_identities(directories: Iterable[str]) -> dict[str, Identity]:
     """Return data directory -> node id and version from its newest Lucene commit, for those that have data."""
     by_directory = {}
-    for directory in (
-        item for item in directories if _glob_data_dir(item, "_state/*") or _glob_data_dir(item, "indices/*")
-    ):
+    for directory in directories:
+        if not (_glob_data_dir(directory, "_state/*") or _glob_data_dir(directory, "indices/*")):
+            continue
         commits = [read_commit(b"")]
         for path in _glob_data_dir(directory, "_state/segments_*"):
             # a running node may just have replaced it

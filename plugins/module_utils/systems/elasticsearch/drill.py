@@ -13,7 +13,8 @@ from .settings import HTTP_TLS, SECURITY, compute_full_disk_ms, get_http_port
 from .types import State
 
 #: Milliseconds for an election, and to promote replicas. No setting limits them.
-_ELECTION_MS, _PROMOTION_MS = 3000, 1500
+_ELECTION_MS = 3000
+_PROMOTION_MS = 1500
 #: A write that takes longer counts as lost.
 _TIMEOUT_MS = 2000
 

@@ -54,7 +54,8 @@ class Server:
 
 def find_servers(host: Host) -> list[Server]:
     """Return those that run, and then the stopped ones that have a unit."""
-    commands, servers = systemd.list_commands(host.run, "elasticsearch", "opensearch"), []
+    commands = systemd.list_commands(host.run, "elasticsearch", "opensearch")
+    servers = []
     for product, main_class in (("elasticsearch", "Elasticsearch"), ("opensearch", "OpenSearch")):
         for process in host.find_processes("java", argument=f"org.{product}.bootstrap.{main_class}"):
             inspect = partial(_inspect_process, host.run, process, commands.get(process.unit, ()), product)

@@ -168,10 +168,12 @@ def check_health(states: Mapping[str, State]) -> Health:
         )
     notes += [f"{name} shares a host with another node, and was not asked itself" for name in sorted(names - asked)]
     notes += group_by_message({host: state["boot_warnings"] for host, state in states.items()})
-    for view in (view for view in list(joined.values())[:1] if view["closed_indices"]):
-        notes.append(f"clients cannot use the closed index {shorten_reasons(view['closed_indices'])}")
-    for view in (view for view in list(joined.values())[:1] if view["unreadable_indices"]):
-        notes.append(f"clients cannot read {shorten_reasons(view['unreadable_indices'])}. See index.blocks.read")
+    for view in list(joined.values())[:1]:
+        if view["closed_indices"]:
+            notes.append(f"clients cannot use the closed index {shorten_reasons(view['closed_indices'])}")
+    for view in list(joined.values())[:1]:
+        if view["unreadable_indices"]:
+            notes.append(f"clients cannot read {shorten_reasons(view['unreadable_indices'])}. See index.blocks.read")
     health = Health(problems, describe_cluster(states), notes)
     for view in list(joined.values())[:1]:
         health = health.add(Findings(check_write_blocks(view), list_lost_redundancy(view)))

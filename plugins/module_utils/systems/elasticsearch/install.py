@@ -49,7 +49,9 @@ def unpack_program(node: Node, config: Config, scratch: str) -> str:
 
     Raises ValidationError.
     """
-    home, version, download = str(config["home"]), config["version"], config["download"]
+    home = str(config["home"])
+    version = config["version"]
+    download = config["download"]
     if read_version(home) == version:
         return home
     if home != PACKAGE_HOME:
@@ -61,7 +63,8 @@ def unpack_program(node: Node, config: Config, scratch: str) -> str:
             options = ["--no-same-owner", "--strip-components=1", "-C", f"/proc/{os.getpid()}/fd/{directory}"]
             node.run_checked("tar", "-xf", download, *options)
     else:
-        unpacked, is_deb = make_empty_dir(scratch) + home, download.endswith(".deb")
+        unpacked = make_empty_dir(scratch) + home
+        is_deb = download.endswith(".deb")
         if download not in config["sources"]:
             by_dnf = ["dnf", "download", "--enablerepo=steadfast-elasticsearch", f"--arch={os.uname().machine},noarch"]
             by_apt = ["apt-get", "download", f"elasticsearch={version}"]

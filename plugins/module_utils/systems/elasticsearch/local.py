@@ -35,7 +35,9 @@ from .settings import HTTP_CA, HTTP_HOSTS, HTTP_STORES, HTTP_TLS, get_first_sett
 from .types import ServiceOptions, Settings
 
 #: where the vendor's packages have the program, the configuration and the data
-PACKAGE_HOME, PACKAGE_CONFIG, PACKAGE_DATA = "/usr/share/elasticsearch", "/etc/elasticsearch", "/var/lib/elasticsearch"
+PACKAGE_HOME = "/usr/share/elasticsearch"
+PACKAGE_CONFIG = "/etc/elasticsearch"
+PACKAGE_DATA = "/var/lib/elasticsearch"
 #: in the header of each file that the role writes
 ROLE_MARK = "role steadfast.ha"
 #: in the directory of the configuration: the CA that the role has taken from the PKCS#12 files for HTTP

@@ -117,7 +117,8 @@ def _flatten_body(body: object) -> dict[str, list[str]]:
 
 def diff_object(desired_body: object, current_body: object) -> dict[str, tuple[str, str]]:
     """Return dotted key -> present and wanted value, for each key that differs. A missing value is ''."""
-    before, after = _flatten_body(current_body or {}), _flatten_body(desired_body)
+    before = _flatten_body(current_body or {})
+    after = _flatten_body(desired_body)
     keys = [key for key in sorted(before.keys() | after.keys()) if before.get(key) != after.get(key)]
     return {key: (", ".join(before.get(key, [])), ", ".join(after.get(key, []))) for key in keys}
 

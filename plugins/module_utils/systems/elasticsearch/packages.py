@@ -17,8 +17,10 @@ def list_packages(params: Params, config: Config, validation: Validation) -> lis
     requests = [build_request(java, (params["tool_packages"], "elasticsearch_install"))]
     if params["install"] == "repository" and not validation["is_installed"]:
         os_family: OsFamily = "Debian" if config["download"].endswith(".deb") else "RedHat"
-        major, kind = params["version"].partition(".")[0], "apt" if os_family == "Debian" else "yum"
+        major = params["version"].partition(".")[0]
+        kind = "apt" if os_family == "Debian" else "yum"
         package = pin_version("elasticsearch", params["version"], os_family)
-        url, variable = f"{params['repository_url']}/packages/{major}.x/{kind}", "elasticsearch_repository_url"
+        url = f"{params['repository_url']}/packages/{major}.x/{kind}"
+        variable = "elasticsearch_repository_url"
         requests.append(build_request(([package], "elasticsearch_version"), url=url, repository_variable=variable))
     return requests

@@ -101,7 +101,8 @@ def _normalize_variables(raw_variables: Variables) -> Variables:
 
 def _list_tls_secrets(layer: str, tls: TlsOptions) -> dict[str, Optional[str]]:
     """Return the keystore settings for the passwords of PKCS#12 files. An empty one removes an older password."""
-    secrets, prefix = {}, f"xpack.security.{layer}.ssl"
+    secrets = {}
+    prefix = f"xpack.security.{layer}.ssl"
     if tls.get("keystore_file"):
         secrets[f"{prefix}.keystore.secure_password"] = tls.get("keystore_password")
     if tls.get("truststore_file"):
@@ -215,7 +216,8 @@ def _check_sources(variables: Variables) -> list[str]:
 
 def _check_tls_keys(variable: str, tls: TlsOptions) -> list[str]:
     """Return the errors in the combination of PEM files, PKCS#12 files and passwords."""
-    keys, errors = {key for key, value in tls.items() if value}, []
+    keys = {key for key, value in tls.items() if value}
+    errors = []
     if keys & {"cert_file", "key_file", "keystore_file"} not in ({"cert_file", "key_file"}, {"keystore_file"}):
         errors.append(f"{variable} needs cert_file and key_file (PEM), or only keystore_file (PKCS#12)")
     if {"ca_file", "truststore_file"} <= keys:
@@ -228,7 +230,9 @@ def _check_tls_keys(variable: str, tls: TlsOptions) -> list[str]:
 
 
 def _check_security(variables: Variables) -> list[str]:
-    errors, directory, is_enabled = [], variables["config_dir"], variables["security_enabled"]
+    errors = []
+    directory = variables["config_dir"]
+    is_enabled = variables["security_enabled"]
     for key in ("transport_tls", "http_tls"):
         errors += _check_tls_keys(f"elasticsearch_{key}", variables[key]) if variables[key] else []
         errors += [

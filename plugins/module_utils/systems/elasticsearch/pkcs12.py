@@ -29,7 +29,8 @@ def _read_certificates(node: Node, config: Config, setting: str) -> list[re.Matc
 
     Raises ValidationError if its password is wrong, and OSError if it cannot be read for another reason.
     """
-    path, prefix = os.path.join(config["config_dir"], str(config["settings"][setting])), setting.removesuffix("path")
+    path = os.path.join(config["config_dir"], str(config["settings"][setting]))
+    prefix = setting.removesuffix("path")
     password = config["keystore"].get(f"{prefix}secure_password", config["settings"].get(f"{prefix}password"))
     if not os.path.isfile(path):
         raise OSError(f"{path} does not exist. Put it there before the node starts")
@@ -54,7 +55,8 @@ def _read_certificates(node: Node, config: Config, setting: str) -> list[re.Matc
 
 def check_stores(node: Node, config: Config) -> Findings:
     """Return an error for each wrong password, and a warning for each file that is unreadable or expires soon."""
-    errors, warnings = [], []
+    errors = []
+    warnings = []
     check_end = ["openssl", "x509", "-noout", "-checkend", str(WARNING_DAYS * 86400)]
     for setting in filter(_STORE_PATH.fullmatch, config["settings"]):
         try:
@@ -79,7 +81,9 @@ def read_http_ca(node: Node, config: Config) -> str:
     The modules and the drills cannot read PKCS#12.
     """
     roots = []
-    for setting in (name for name in HTTP_STORES if name in config["settings"] and HTTP_CA not in config["settings"]):
+    for setting in HTTP_STORES:
+        if not (setting in config["settings"] and HTTP_CA not in config["settings"]):
+            continue
         try:
             certificates = _read_certificates(node, config, setting)
         except (ValidationError, OSError):

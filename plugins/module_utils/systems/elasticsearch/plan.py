@@ -28,7 +28,9 @@ _ROTATION_ADVICE = (
 
 def plan_change(cluster: ElasticsearchCluster) -> Plan:
     """Return what the run does. Raises ValidationError with every reason against it."""
-    params, states, validations = cluster.shared_params, cluster.states, cluster.validations
+    params = cluster.shared_params
+    states = cluster.states
+    validations = cluster.validations
     members = {member["host"]: member for member in list_members(cluster)}
     staying = [host for host in states if host not in params["leaving"]]
     eligible = [host for host, member in members.items() if is_master_eligible(member)]
@@ -84,13 +86,15 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
     steps = []
     for host in [*together, *rolling_hosts]:
         reasons = ["REMOVE ITS DATA"] * (host == wiped) + ["form a new cluster"] * is_new + validations[host]["reasons"]
-        action, clients = "restart" if states[host]["running"] else "start", "nothing"
+        action = "restart" if states[host]["running"] else "start"
+        clients = "nothing"
         if host in stopped:
             action = "write files, leave stopped"
         elif host in rolling_hosts:
             clients = describe_restart_effect(view, names[host])
         elif host in inside:
-            action, clients = "restart, all at once", "no service until the nodes are back"
+            action = "restart, all at once"
+            clients = "no service until the nodes are back"
         if host in inside:
             effects = list_node_effects(cluster, host)
             clients = "; ".join([*effects, clients] if clients != "nothing" else effects) or clients
@@ -200,7 +204,8 @@ def _check_unsafe_changes(cluster: ElasticsearchCluster, view: NodeView, changin
                 f"would stay behind in {', '.join(validation['left_behind'])}. "
                 "Empty the new directory, or give these indices a replica"
             )
-        port, open_ports = settings.get_http_port(state["settings"]), cluster.params[host]["open_ports"]
+        port = settings.get_http_port(state["settings"])
+        open_ports = cluster.params[host]["open_ports"]
         if state["master"] and host in changing and open_ports is not None and not is_port_open(port, open_ports):
             errors.append(
                 f"the firewall would close port {port} while {host} still serves there. For this run, name the old and "
@@ -216,9 +221,14 @@ def _check_losses(cluster: ElasticsearchCluster, view: NodeView, names: Mapping[
     errors = []
     members = list_members(cluster)
     votes = [item for item in members if is_master_eligible(item) and names[item["host"]] in view["voting"]]
-    for member in (item for item in members if item["host"] in cluster.states):
-        host, name = member["host"], names[member["host"]]
-        params, state, validation = cluster.params[host], cluster.states[host], cluster.validations[host]
+    for member in members:
+        if member["host"] not in cluster.states:
+            continue
+        host = member["host"]
+        name = names[member["host"]]
+        params = cluster.params[host]
+        state = cluster.states[host]
+        validation = cluster.validations[host]
         advice = f"With its old roles, remove {host} by elasticsearch_leaving. Then add it with the new ones"
         is_demoted = name in view["eligible"] and name in view["voting"] and not is_master_eligible(member)
         if is_demoted and 2 * len(votes) <= len(view["voting"]):

@@ -24,8 +24,10 @@ _STAGES = {
 
 def plan_rotate(cluster: ElasticsearchCluster) -> Plan:
     """Return the plan for the secrets in ``ha_secrets``. Raises ValidationError."""
-    master, params = find_master(cluster), cluster.shared_params
-    config, request = cluster.configs[master], cluster.request
+    master = find_master(cluster)
+    params = cluster.shared_params
+    config = cluster.configs[master]
+    request = cluster.request
     http_certificate = config["settings"].get("xpack.security.http.ssl.certificate")
     has_clients = any(file["dest"] == http_certificate for file in config["certificates"])
     default = "certificates" if has_clients and not request.revoke else "ca"
@@ -38,10 +40,8 @@ def plan_rotate(cluster: ElasticsearchCluster) -> Plan:
             raise ValidationError("ha_secrets: rotate the password in a run of its own")
         return _plan_password(cluster, master, hosts)
     _check_own_ca(cluster, hosts)
-    stages, outcome = (
-        ["renew"],
-        f"Each node has a new key. To make the former ones invalid: {_COMMAND} -e ha_secrets=ca",
-    )
+    stages = ["renew"]
+    outcome = f"Each node has a new key. To make the former ones invalid: {_COMMAND} -e ha_secrets=ca"
     if "ca" in names:
         stages, outcome = _choose_ca_stages(cluster, hosts, has_clients)
     effects = {"switch_ca": f"those without the new {params['ca_dir']}/ca.crt cannot connect"} if has_clients else {}
@@ -75,7 +75,8 @@ def _check_own_ca(cluster: ElasticsearchCluster, hosts: list[str]) -> None:
 
 def _choose_ca_stages(cluster: ElasticsearchCluster, hosts: list[str], has_clients: bool) -> tuple[list[str], str]:
     """Return the stages that replace the CA, and the outcome. Clients need time to get the new one."""
-    values, done = cluster.values[hosts[0]], "The nodes use the new CA, and no longer trust the former one."
+    values = cluster.values[hosts[0]]
+    done = "The nodes use the new CA, and no longer trust the former one."
     if not cluster.request.revoke:
         if not has_clients:
             return ["add_ca", "switch_ca", "drop_ca"], done
@@ -94,7 +95,8 @@ def _choose_ca_stages(cluster: ElasticsearchCluster, hosts: list[str], has_clien
 
 
 def _plan_password(cluster: ElasticsearchCluster, master: str, hosts: list[str]) -> Plan:
-    user, is_pending = cluster.shared_params["user"], cluster.states[master]["has_former_password"]
+    user = cluster.shared_params["user"]
+    is_pending = cluster.states[master]["has_former_password"]
     stale = [host for host in hosts if f"keystore: {BOOTSTRAP_PASSWORD}" in cluster.validations[host]["reasons"]]
     steps = [Step("cluster", f"set the password of {user}", "rotation", "the former password stops working at once")]
     steps = steps if is_pending else []

@@ -76,10 +76,13 @@ def list_members(cluster: ElasticsearchCluster) -> list[Member]:
 
 def check_configs(cluster: ElasticsearchCluster) -> Findings:
     """Apply all rules to the files of all hosts."""
-    members, shared = list_members(cluster), cluster.shared_params
-    errors, warnings = {}, {}
+    members = list_members(cluster)
+    shared = cluster.shared_params
+    errors = {}
+    warnings = {}
     for host, config in cluster.configs.items():
-        params, discovery = cluster.params[host], check_discovery(config, members)
+        params = cluster.params[host]
+        discovery = check_discovery(config, members)
         recovery = check_recovery(config, [member for member in members if member["host"] not in shared["leaving"]])
         errors[host] = [
             *check_node(config),
@@ -106,7 +109,8 @@ def locate_setting(config: Config, *names: str) -> str:
 
 def check_node(config: Config) -> list[str]:
     """Return the errors that one elasticsearch.yml has on its own."""
-    settings, version = config["settings"], parse_version(config["version"])
+    settings = config["settings"]
+    version = parse_version(config["version"])
     errors = [
         f"{locate_setting(config, name)}: {name} belongs to an index, not to a node. Put it into an index template"
         for name in settings
@@ -211,8 +215,11 @@ def check_shared_settings(config: Config, first_host: str, first: Config) -> lis
 
 def check_unique_member(config: Config, host: str, members: Sequence[Member]) -> list[str]:
     """Return an error if another node has the same name, or the same transport address."""
-    own, errors = next(member for member in members if member["host"] == host), []
-    for other in (member for member in members if member is not own):
+    own = next(member for member in members if member["host"] == host)
+    errors = []
+    for other in members:
+        if other is own:
+            continue
         hosts = " and ".join(sorted((host, other["host"])))
         if other["name"] == own["name"]:
             errors.append(
@@ -228,7 +235,8 @@ def check_unique_member(config: Config, host: str, members: Sequence[Member]) ->
 
 def check_discovery(config: Config, members: Sequence[Member]) -> Findings:
     """Check that the seed hosts list all master-eligible nodes."""
-    settings, place = config["settings"], locate_setting(config, *SEED_HOSTS)
+    settings = config["settings"]
+    place = locate_setting(config, *SEED_HOSTS)
     eligible = [member for member in members if is_master_eligible(member)]
     port = get_transport_port(settings)
     seeds = [
@@ -263,7 +271,8 @@ def check_recovery(config: Config, members: Sequence[Member]) -> Findings:
 
     After all nodes were down, the cluster opens its indices only when it has so many. Source: "Local gateway".
     """
-    errors, warnings = [], []
+    errors = []
+    warnings = []
     for name, needed, count in list_recovery_limits(config["settings"], members):
         recovery_setting = f"{locate_setting(config, name)}: {name} is {needed}, and the cluster has {count} such nodes"
         if needed > count:
@@ -292,7 +301,8 @@ def check_foreign(params: Params, state: State) -> list[str]:
 
 def check_running_node(config: Config, params: Params, state: State) -> list[str]:
     """Return the errors of a change to an existing node: upgrade path, foreign files, settings that split it off."""
-    settings, present = config["settings"], state["settings"]
+    settings = config["settings"]
+    present = state["settings"]
     errors = check_upgrade_path(config["version"], state["version"]) if state["master"] else []
     errors += [] if errors else check_old_indices(config["version"], state["index_versions"])
     errors += check_foreign(params, state)
@@ -318,7 +328,8 @@ def list_unchecked_settings(config: Config) -> list[str]:
 
 def list_layout_warnings(members: Sequence[Member], separates_hosts: bool) -> list[str]:
     """Return warnings about the number of master-eligible nodes, shared machines, and zones."""
-    count, warnings = sum(map(is_master_eligible, members)), []
+    count = sum(map(is_master_eligible, members))
+    warnings = []
     if count == 2:
         warnings.append(
             "With 2 master-eligible nodes, the loss of one stops the cluster. Add a third; it may be voting_only"

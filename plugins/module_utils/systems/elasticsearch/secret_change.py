@@ -47,7 +47,8 @@ def load_certificates(node: Node, config: Config, texts: Sequence[str]) -> None:
 
 def _read_served_certificate(host: str, port: int, paths: Sequence[str]) -> bytes | None:
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-    context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+    context.check_hostname = False
+    context.verify_mode = ssl.CERT_NONE
     with pin_file(paths[-1], ROOT) as certificate, pin_file(paths[-2], ROOT) as key:
         context.load_cert_chain(certificate, key, password="")
     with contextlib.suppress(OSError), context.wrap_socket(socket.create_connection((host, port), 10)) as secured:

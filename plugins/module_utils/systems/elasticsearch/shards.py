@@ -12,7 +12,10 @@ from .allocation import ALLOCATION, LIMIT
 from .types import ShardSummary, UnassignedShard
 
 #: a copy is on its way; no node may have it; only upgraded nodes may; a fault keeps it away
-MOVING, NO_PLACE, VERSION, STUCK = "moving", "no place", "version", "stuck"
+MOVING = "moving"
+NO_PLACE = "no place"
+VERSION = "version"
+STUCK = "stuck"
 #: there are other data nodes, but allocation rules leave the shard with one copy
 BLOCKED = "blocked"
 #: how the decider "filter" names the settings with which an operator drains a node

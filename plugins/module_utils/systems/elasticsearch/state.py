@@ -34,7 +34,9 @@ _FILTER = (
 )
 #: Elasticsearch's numbers for blocks: of the cluster, with the settings behind them; and of a full or closed index
 _READ_ONLY_BLOCKS = {"6": "cluster.blocks.read_only", "13": "cluster.blocks.read_only_allow_delete"}
-_FLOOD_BLOCK, _CLOSED_BLOCK, _READ_BLOCK = "12", "4", "7"
+_FLOOD_BLOCK = "12"
+_CLOSED_BLOCK = "4"
+_READ_BLOCK = "7"
 _NOT_RECOVERED_BLOCK = "1"
 #: the variables that the module takes
 _OPTIONS = ("user", "password", "service_name", "service_user", "work_dir")
@@ -84,7 +86,8 @@ def build_state_arguments(query: StateQuery[Params]) -> Arguments:
 
 def read_state(node: Node, check: Callable[[NodeView], list[str]], wait_s: float) -> State:
     """Return the state, as soon as ``check`` finds no problems, or after ``wait_s`` seconds."""
-    deadline, service = time.monotonic() + wait_s, node.service
+    deadline = time.monotonic() + wait_s
+    service = node.service
     while True:
         node = replace(node)
         view: NodeView = {**NO_VIEW, "running": systemd.is_running(node.unit)}
@@ -110,10 +113,12 @@ def read_state(node: Node, check: Callable[[NodeView], list[str]], wait_s: float
     not_checked = [f"not checked: {message}" for message in node.not_checked]
     if problems and not view["running"]:
         problems += not_checked
-    data, memory = disk.read_identities([*node.data_dirs, PACKAGE_DATA]), read_memory_limit(read_text)
+    data = disk.read_identities([*node.data_dirs, PACKAGE_DATA])
+    memory = read_memory_limit(read_text)
     # Earlier versions of the role left only their unit.
     joined_unit = node.unit.get("FragmentPath", "") if "/revision" in node.unit_text else ""
-    interfaces, manual_stop = network.read_interfaces(node.run), "" if view["running"] else node.describe_manual_stop()
+    interfaces = network.read_interfaces(node.run)
+    manual_stop = "" if view["running"] else node.describe_manual_stop()
     addresses = [entry["address"] for entries in interfaces.values() for entry in entries if entry["scope"] == "global"]
     return {
         **view,
@@ -194,7 +199,8 @@ def read_view(client: Client) -> View:
     coordination = metadata.get("cluster_coordination", {})
     votes = coordination.get("last_committed_config", [])
     eligible = client.call("GET", "/_nodes/master:true/os", query={"filter_path": "nodes.*.name", "timeout": "5s"})
-    settings, blocks = allocation.read_settings(client), cluster_state.get("blocks", {})
+    settings = allocation.read_settings(client)
+    blocks = cluster_state.get("blocks", {})
     return {
         **view,
         "cluster_uuid": metadata["cluster_uuid"],

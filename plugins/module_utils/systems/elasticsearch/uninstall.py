@@ -28,8 +28,10 @@ class _Variables(TypedDict):
 
 def describe_footprint(variables: _Variables, params: Params, config: Optional[Config]) -> Footprint:
     """Return the footprint. A template or ``elasticsearch_config`` can name other directories than the variables."""
-    service, config_dir = Service.from_options(params), params["config_dir"]
-    is_archive, home = params["install"] == "archive", f"{params['prefix']}/elasticsearch-{params['version']}"
+    service = Service.from_options(params)
+    config_dir = params["config_dir"]
+    is_archive = params["install"] == "archive"
+    home = f"{params['prefix']}/elasticsearch-{params['version']}"
     data = [*config["data_dir"], config["log_dir"]] if config else [*params["data_dir"], variables["log_dir"]]
     directories = config["directories"] if config else variables["repository_paths"]
     is_adopted = params["replace_config"]

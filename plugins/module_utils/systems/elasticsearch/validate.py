@@ -39,7 +39,10 @@ def validate_config(node: Node, config: Config) -> Validation:
         moves, abandoned_dirs = disk.plan_moves(node.data_dirs, config["data_dir"])
         missing_plugins, removed_plugins = install.list_plugin_changes(node.home, config)
     except ValidationError as error:
-        moves, abandoned_dirs, missing_plugins, removed_plugins = {}, [], [], []
+        moves = {}
+        abandoned_dirs = []
+        missing_plugins = []
+        removed_plugins = []
         errors += error.messages
     identity = next(iter(disk.read_identities([*moves, *config["data_dir"]]).values()), Identity())
     errors += disk.check_moves(moves, node.run) + check_upgrade_path(config["version"], identity.get("version", ""))
@@ -93,7 +96,11 @@ def validate_config(node: Node, config: Config) -> Validation:
         else []
     )
     if config["is_leaving"] or (config["is_stopped_by_hand"] and node.is_masked):
-        errors, reasons, steps, finish, diffs = [], [], [], [], {}
+        errors = []
+        reasons = []
+        steps = []
+        finish = []
+        diffs = {}
     changed_objects = (
         [] if config["is_leaving"] or config["is_stopped_by_hand"] else _list_changed_objects(node, config["objects"])
     )
@@ -219,7 +226,8 @@ def _check_other_units(node: Node, config: Config) -> list[str]:
 
     After a change of the unit's name or directory, the old unit would start a second server on the same files.
     """
-    service, admin_dir = node.service, systemd.ADMIN_DIR
+    service = node.service
+    admin_dir = systemd.ADMIN_DIR
     patterns = (f"{service.unit_dir}/*.service", f"{admin_dir}/*.service", f"{admin_dir}/*.wants/*.service")
     paths = {path for pattern in patterns for path in glob.glob(pattern)} | {node.unit.get("FragmentPath", "")}
     own_words = {f"ES_PATH_CONF={config['config_dir']}", *config["data_dir"]}
@@ -247,8 +255,10 @@ def _check_user(node: Node) -> list[str]:
 
     The role does not change the owner of existing data. A running node would lose access to its files.
     """
-    service, user = node.service, node.unit.get("User")
-    old, new = f"{user}:{node.unit.get('Group') or user}", f"{service.service_user}:{service.service_group}"
+    service = node.service
+    user = node.unit.get("User")
+    old = f"{user}:{node.unit.get('Group') or user}"
+    new = f"{service.service_user}:{service.service_group}"
     if not user or old == new or (node.server and not node.server.unit):
         return []
     paths = [path for directory in node.data_dirs for path in glob.glob(f"{directory}/*") if "lost+found" not in path]

@@ -37,7 +37,8 @@ def compute_values(cluster: ElasticsearchCluster) -> dict[str, Values]:
         for host in cluster.members
     ]
     absent = [member for member in members if member["host"] not in cluster.params]
-    values, errors = {}, {}
+    values = {}
+    errors = {}
     for host, params in cluster.params.items():
         try:
             values[host] = _compute_host_values(params, cluster.states[host], members, absent)
@@ -61,7 +62,8 @@ def _describe_present_member(params: Params, state: State) -> Member:
 
 def _describe_absent_member(cluster: ElasticsearchCluster, host: str) -> Member:
     """Return name, roles, transport address and zone of a member that is down, from the inventory."""
-    variables, shared = cluster.inventory.get(host, {}), cluster.shared_params
+    variables = cluster.inventory.get(host, {})
+    shared = cluster.shared_params
     address = str(variables.get("transport_address") or variables.get("address") or "_")
     if address.startswith("_") or address in ANY_ADDRESS:
         raise ValidationError(
@@ -78,7 +80,9 @@ def _describe_absent_member(cluster: ElasticsearchCluster, host: str) -> Member:
 
 def _compute_host_values(params: Params, state: State, members: list[Member], absent: list[Member]) -> Values:
     """Return the addresses, seed hosts, heap and certificates of one host. Raises ValidationError."""
-    host, ca_dir, memory = params["host"], params["ca_dir"], state["memory"]
+    host = params["host"]
+    ca_dir = params["ca_dir"]
+    memory = state["memory"]
     raise_errors(check_foreign(params, state))
     if not params["version"]:
         raise ValidationError("elasticsearch_version is not set. Set it to an exact version, such as 9.5.3")
@@ -123,7 +127,8 @@ def _compute_host_values(params: Params, state: State, members: list[Member], ab
 
 
 def _check_shared_variables(cluster: ElasticsearchCluster) -> list[str]:
-    first, errors = cluster.shared_params, []
+    first = cluster.shared_params
+    errors = []
     for host, params in cluster.params.items():
         keys = [key for key in SHARED_VARIABLES if params.get(key) != first.get(key)]
         keys += [

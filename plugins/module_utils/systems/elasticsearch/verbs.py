@@ -39,11 +39,14 @@ def list_drained(states: Mapping[str, State]) -> list[str]:
 
 def plan_drain(cluster: ElasticsearchCluster) -> Plan:
     """Return the plan that takes shards and vote from a node. Raises ValidationError if the cluster needs them."""
-    master, host = find_master(cluster), cluster.request.node
-    view, name = cluster.states[master], _get_member_name(cluster, master)
+    master = find_master(cluster)
+    host = cluster.request.node
+    view = cluster.states[master]
+    name = _get_member_name(cluster, master)
     others = [other for other in view["members"] if other != name and other not in _list_excluded(view)]
     roles = {cluster.states[other]["name"]: params["node_roles"] for other, params in cluster.params.items()}
-    is_voter, errors = name in view["eligible"], health.check_connections(cluster.states)
+    is_voter = name in view["eligible"]
+    errors = health.check_connections(cluster.states)
     advice = "Start or undrain another node first"
     if is_voter and not any(
         other in view["eligible"] and "voting_only" not in roles.get(other, ()) for other in others
@@ -67,7 +70,8 @@ def plan_drain(cluster: ElasticsearchCluster) -> Plan:
 
 def plan_undrain(cluster: ElasticsearchCluster) -> Plan:
     """Return the plan that lets a node take shards and vote again. Raises ValidationError."""
-    view, host = cluster.states[find_master(cluster)], cluster.request.node
+    view = cluster.states[find_master(cluster)]
+    host = cluster.request.node
     name = cluster.states[host]["name"] or cluster.params[host]["node_name"]
     steps = [Step(host, "let it take shards, and vote", "undrain")] if name in _list_excluded(view) else []
     voters = [name] if name in view["excluded_voters"] else []
@@ -76,9 +80,12 @@ def plan_undrain(cluster: ElasticsearchCluster) -> Plan:
 
 def plan_move(cluster: ElasticsearchCluster) -> Plan:
     """Return the plan that makes a node the elected master. Raises ValidationError."""
-    master, host = find_master(cluster), cluster.request.node
-    view, name = cluster.states[master], _get_member_name(cluster, master)
-    errors, outcome = health.check_connections(cluster.states), f"{host} is the elected master."
+    master = find_master(cluster)
+    host = cluster.request.node
+    view = cluster.states[master]
+    name = _get_member_name(cluster, master)
+    errors = health.check_connections(cluster.states)
+    outcome = f"{host} is the elected master."
     if cluster.request.resource:
         errors.append("ha_resource: only the elected master moves. Remove ha_resource. To move shards, drain a node")
     if name not in view["eligible"] or "voting_only" in cluster.params[host]["node_roles"]:
@@ -95,8 +102,10 @@ def plan_move(cluster: ElasticsearchCluster) -> Plan:
 
 def plan_restart(cluster: ElasticsearchCluster) -> Plan:
     """Return the plan that restarts the running nodes, the elected master last. Raises ValidationError."""
-    master, states = find_master(cluster), cluster.states
-    view, leaving = states[master], cluster.shared_params["leaving"]
+    master = find_master(cluster)
+    states = cluster.states
+    view = states[master]
+    leaving = cluster.shared_params["leaving"]
     chosen = [host for host in states if cluster.request.node in ("", host) and host not in leaving]
     names = {host: states[host]["name"] or cluster.params[host]["node_name"] for host in chosen}
     hosts = [host for host in chosen if not states[host]["manual_stop"] and states[host]["version"]]

@@ -111,7 +111,8 @@ class _YamlReader:
         return self.entries
 
     def read_block_mapping(self, prefix: str) -> None:
-        indent, keys = self.column, set[str]()
+        indent = self.column
+        keys = set[str]()
         while self.column == indent:
             self.require(self.peek(_KEY))
             line = self.line
@@ -148,7 +149,8 @@ class _YamlReader:
             self.read_value(name, line, indent)
 
     def read_block_list(self, name: str) -> list[str]:
-        indent, items = self.column, []
+        indent = self.column
+        items = []
         while self.column == indent and self.consume(f"-{_END}{_GAP}"):
             is_scalar = self.column > indent and not self.peek(rf"[\[{{]|-{_END}|{_KEY}")
             self.require(is_scalar, f"a list of {name} can only contain single values")
@@ -245,7 +247,8 @@ class _YamlReader:
         """Read a multi-line string that starts with ``|`` or ``>``."""
         header = self.consume(r"[|>](?:[1-9][+-]?|[+-][1-9]?)?")
         self.require(self.consume(r"(?:[ \t]+(?:#.*)?)?\n") or self.column < 0)
-        digit, first = header.strip("|>+-"), self.peek(r"(?: *\n)*( *)")
+        digit = header.strip("|>+-")
+        first = self.peek(r"(?: *\n)*( *)")
         depth = indent + int(digit) if digit else max(indent + 1, len(first.group(1)) if first else 0)
         text = re.sub(rf"(?m)^ {{0,{depth}}}", "", self.consume(rf"(?: {{{depth}}}.*\n?| *\n)*"))
         body = text.rstrip("\n")

@@ -49,7 +49,9 @@ def find_moving_addresses(
         holder = get_holders(status).get(group.key) or status["node"]
         stays = new.settings.auto_failback is Failback.OFF or _was_moved_by_hand(group, status, running)
         node = holder if stays else group.preferred
-        for address in (address for address in group.addresses() if address.bare_ip() in devices):
+        for address in group.addresses():
+            if address.bare_ip() not in devices:
+                continue
             if node != status["node"]:
                 moving[address.bare_ip()] = node
             elif address.device and devices[address.bare_ip()] not in ("", address.device):
@@ -76,7 +78,8 @@ def _was_moved_by_hand(group: Group, status: Status, running: Optional[Configura
 
 def _check_keys(old: KeyRing, new: KeyRing) -> list[str]:
     risks = []
-    old_key, new_key = old.signing_key(), new.signing_key()
+    old_key = old.signing_key()
+    new_key = new.signing_key()
     if new.key(old.active) != old_key:
         risks.append(
             f"the cluster signs with key {old.active} ({old_key.method.value}), which the new authkeys does not "
@@ -143,7 +146,8 @@ def find_restarted_services(new: Configuration, status: Status, *, is_restart: b
 
     ``is_restart``: the daemon restarts, so all its groups move.
     """
-    held, ending = list_held_groups(status), find_ending_services(new, status)
+    held = list_held_groups(status)
+    ending = find_ending_services(new, status)
     staying = [] if is_restart else [group for group in new.groups if any(_is_same_group(group, old) for old in held)]
     labels = [service.label() for group in staying for service in group.services()]
     stopped = [

@@ -45,7 +45,8 @@ TEMPLATES = (HA_CF, HARESOURCES, AUTHKEYS, UNIT, METRICS_UNIT, HBCTL)
 
 def render_config(host: HeartbeatHost, render: Render) -> Config:
     """Return all files of one node. Raises ValidationError."""
-    params, sha256 = host.params, host.values["zipapp_sha256"]
+    params = host.params
+    sha256 = host.values["zipapp_sha256"]
     rendered = {} if params["keep_config"] else _render_daemon_files(host, render)
     ha_cf = rendered["ha.cf"]["text"] if rendered else params["present_ha_cf"]
     unit_path = f"{params['unit_dir']}/{params['service_name']}.service"
@@ -99,7 +100,8 @@ def describe_foreign_files(paths: Sequence[str]) -> str:
 
 
 def _render_daemon_files(host: HeartbeatHost, render: Render) -> dict[str, RenderedFile]:
-    params, values = host.params, host.values
+    params = host.params
+    values = host.values
 
     def render_file(template: Template[ComputedT], computed: ComputedT, errors: Sequence[str]) -> RenderedFile:
         """Render one file. If that fails, raise ``errors``: they explain why a key of ``computed`` is missing."""

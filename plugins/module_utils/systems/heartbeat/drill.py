@@ -15,7 +15,8 @@ from .types import State
 #: No timer says how long a service needs to stop and to start. This is what each one gets, in milliseconds.
 _SERVICE_MS = 1500
 #: Linux-HA starts and stops each address by shell scripts, and waits for its peer's timers of one second.
-_LINUX_HA_MS, _LINUX_HA_ADDRESS_MS = 4000, 1500
+_LINUX_HA_MS = 4000
+_LINUX_HA_ADDRESS_MS = 1500
 #: the default of ``heartbeat_monitor_interval``, for a daemon that is too old to report it
 _MONITOR_MS = 2000
 #: agents and units that write to storage which both nodes can reach
@@ -42,7 +43,8 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     if is_linux_ha:
         scripts_ms = _LINUX_HA_MS + _LINUX_HA_ADDRESS_MS * len(service.offer["addresses"])
         move = Bound(scripts_ms + services_ms, "Linux-HA stops the whole group before its peer starts it")
-    deadtime_ms, keepalive_ms = state["timers_ms"]["deadtime"], state["timers_ms"]["keepalive"]
+    deadtime_ms = state["timers_ms"]["deadtime"]
+    keepalive_ms = state["timers_ms"]["keepalive"]
     silence = Bound(
         deadtime_ms + move.outage_ms,
         ", and ".join(filter(None, [format_timer("heartbeat_deadtime", deadtime_ms), restart])),

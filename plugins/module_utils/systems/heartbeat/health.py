@@ -35,7 +35,8 @@ class Expected:
 
 def find_node_problems(status: Status, expected: Expected) -> list[str]:
     """Return what is wrong from the view of one daemon."""
-    node_name, problems = status["node"], []
+    node_name = status["node"]
+    problems = []
     if status["state"] != "active":
         problems.append(f"{node_name} is {status['state']}, not active")
     if expected.configuration_hash and status["configuration_hash"] != expected.configuration_hash:

@@ -157,7 +157,8 @@ def _find_lost_peers(cluster: HeartbeatCluster) -> Iterator[str]:
     interfaces = [entries for state in cluster.states.values() for entries in state["interfaces"].values()]
     addresses = {entry["address"] for entries in interfaces for entry in entries}
     for host, state in cluster.states.items():
-        name, targets = cluster.params[host]["node_name"].lower(), cluster.validations[host]["new_targets"]
+        name = cluster.params[host]["node_name"].lower()
+        targets = cluster.validations[host]["new_targets"]
         if state["running"] and cluster.configs[host]["rendered"] and state["node"] != name:
             yield f"the others do not know {state['node']} by its new name {name}"
         if targets and addresses.isdisjoint(targets):
@@ -220,7 +221,8 @@ def _describe_effect(
 
 def _list_moves(cluster: HeartbeatCluster, host: str) -> list[str]:
     """Return what a reload of this node sends away, or what fails back to it when it starts."""
-    validation, name = cluster.validations[host], cluster.params[host]["node_name"].lower()
+    validation = cluster.validations[host]
+    name = cluster.params[host]["node_name"].lower()
     if validation["action"] == "start":
         moves = [move for entry in cluster.validations.values() for move in entry["moving_addresses"].items()]
         return [f"{address} moves to {name}" for address, target in moves if target == name]
@@ -235,7 +237,8 @@ def _list_moves(cluster: HeartbeatCluster, host: str) -> list[str]:
 
 
 def _describe_step(cluster: HeartbeatCluster, host: str, is_all_at_once: bool) -> Step:
-    state, validation = cluster.states[host], cluster.validations[host]
+    state = cluster.states[host]
+    validation = cluster.validations[host]
     action = validation["action"]
     moved = _list_held_by(cluster, state["node"]) if action == "restart" and state["running"] else []
     removed = [*validation["removed_addresses"], *validation["ending_services"]]

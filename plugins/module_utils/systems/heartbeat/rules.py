@@ -109,9 +109,12 @@ def _list_variable_hints(errors: Collection[str]) -> Iterator[str]:
 
 def check_shared_settings(node: ParsedNode, other_host: str, other: ParsedNode) -> list[str]:
     """Return an error if members, timers, ports, keys or groups differ. The nodes would disagree in a failover."""
-    own_hashes, other_hashes = hash_files(node.configuration), hash_files(other.configuration)
+    own_hashes = hash_files(node.configuration)
+    other_hashes = hash_files(other.configuration)
     errors = []
-    for name in (name for name in own_hashes if own_hashes[name] != other_hashes[name]):
+    for name in own_hashes:
+        if own_hashes[name] == other_hashes[name]:
+            continue
         line, detail = _find_difference(name, node.files[name]["text"], other.files[name]["text"])
         errors.append(
             f"{node.locate(name, line)}: differs from the file of {other_host}{detail}. Make it equal on all members"
@@ -127,7 +130,8 @@ def _find_difference(name: str, text: str, other_text: str) -> tuple[int, str]:
         numbers = {tuple(word.text for word in line.words()): line.number for line in split_lines(content)}
         return {words: number for words, number in numbers.items() if words and words[0] not in _PER_NODE_DIRECTIVES}
 
-    own, other = read_lines(text), read_lines(other_text)
+    own = read_lines(text)
+    other = read_lines(other_text)
     # The lines of the other two files may contain secrets.
     is_shown = name == "ha.cf"
     for words, number in own.items():

@@ -107,7 +107,8 @@ def switch_groups(
 
     Raises SwitchError, TimeoutError, and whatever ``ask`` raises.
     """
-    target, started = target.lower(), clock()
+    target = target.lower()
+    started = clock()
     plan = None
     while plan is None:
         try:

@@ -12,8 +12,10 @@ from .types import ToolsConfig
 
 #: The package's own files, under their own names: the C programs log by them.
 ORIGINALS = "/usr/lib/heartbeat.distrib"
-SHARE, LIBEXEC = "/usr/share/heartbeat", "/usr/libexec/heartbeat"
-CL_STATUS, INIT_SCRIPT = "/usr/bin/cl_status", "/etc/init.d/heartbeat"
+SHARE = "/usr/share/heartbeat"
+LIBEXEC = "/usr/libexec/heartbeat"
+CL_STATUS = "/usr/bin/cl_status"
+INIT_SCRIPT = "/etc/init.d/heartbeat"
 #: The package's files here would fail, or move groups without the daemon.
 DIVERTED = (
     CL_STATUS,
@@ -68,7 +70,8 @@ def get_original_path(path: str) -> str:
 
 def format_script(path: str, config: ToolsConfig) -> str:
     """Return the script for this path."""
-    program, config_dir = config["program"], config["config_dir"]
+    program = config["program"]
+    config_dir = config["config_dir"]
     name = os.path.basename(path)
     command = [*program, "tool", f"--config-dir={config_dir}", name]
     if name.endswith(".py"):  # it is imported, and the package compiles it

@@ -25,7 +25,9 @@ class Tools:
     """The tools on one node. ``root``: as for dpkg."""
 
     def __init__(self, run: Run, config: ToolsConfig, root: str = "") -> None:
-        self._run, self._config, self._root = run, config, root
+        self._run = run
+        self._config = config
+        self._root = root
         lines = read_text(f"{root}/var/lib/dpkg/diversions").splitlines()
         self._diversions = dict(zip(lines[::3], lines[1::3]))
         self._has_dpkg = os.path.isdir(f"{root}/var/lib/dpkg")
@@ -42,9 +44,10 @@ class Tools:
         """Install or remove the scripts. Raises OSError or HostError."""
         for path in self.list_pending():
             (self._install if self._is_present else self._remove)(path)
-        for directory in () if self._is_present else (ORIGINALS, SHARE, LIBEXEC):
-            with contextlib.suppress(OSError):  # only if it is empty
-                os.rmdir(self._root + directory)
+        if not self._is_present:
+            for directory in (ORIGINALS, SHARE, LIBEXEC):
+                with contextlib.suppress(OSError):  # only if it is empty
+                    os.rmdir(self._root + directory)
 
     def _is_ours(self, path: str) -> bool:
         return MARK in read_text(self._root + path)
@@ -53,7 +56,8 @@ class Tools:
         """Return whether a path must stay: it has another diversion, may not be moved, or has replaced our script."""
         if self._diversions.get(path, get_original_path(path)) != get_original_path(path):
             return True
-        full_path, original_path = self._root + path, self._root + get_original_path(path)
+        full_path = self._root + path
+        original_path = self._root + get_original_path(path)
         if not os.path.lexists(full_path) or self._is_ours(path):
             return False
         return path in FILLED_IN or (
@@ -72,7 +76,8 @@ class Tools:
         return self._is_ours(path) or path in self._diversions
 
     def _install(self, path: str) -> None:
-        full_path, original_path = self._root + path, self._root + get_original_path(path)
+        full_path = self._root + path
+        original_path = self._root + get_original_path(path)
         for directory in (os.path.dirname(full_path), os.path.dirname(original_path)):
             os.makedirs(directory, exist_ok=True)
         if path in DIVERTED:
@@ -82,7 +87,8 @@ class Tools:
         write_atomically(full_path, self._format(path).encode(), mode=0o755)
 
     def _remove(self, path: str) -> None:
-        full_path, original_path = self._root + path, self._root + get_original_path(path)
+        full_path = self._root + path
+        original_path = self._root + get_original_path(path)
         if path in DIVERTED and os.path.lexists(original_path):
             if path == CL_STATUS and os.path.exists(full_path) and os.stat(full_path).st_mode & 0o2000:
                 # an upgrade of the package has given the original's group and mode to our script

@@ -23,7 +23,8 @@ class _Variables(TypedDict):
 
 def describe_footprint(variables: _Variables, params: Params, _config: Optional[Config]) -> Footprint:
     """Return the footprint. The module cluster_uninstall itself puts the tools of Linux-HA back."""
-    config_dir, metrics_dir = params["config_dir"], params["metrics_textfile_directory"]
+    config_dir = params["config_dir"]
+    metrics_dir = params["metrics_textfile_directory"]
     units = [f"{params['service_name']}{suffix}.service" for suffix in ("-metrics", "")]
     services = [service for group in variables["vip_groups"] for service in group.get("services", ())]
     writes_config = not params["keep_config"]

@@ -139,7 +139,8 @@ def validate_node(run: Run, ask: Ask, config: Config, is_installed: bool) -> Val
     running = old if old and hash_configuration(old) == daemon.configuration_hash else None
     changes = (old, new) if old and new and daemon.is_running else None
     boot_units = find_boot_units(run, config["config_dir"], new.groups if new else (), config["service_units"])
-    missing, metrics_reasons = support.find_missing(run, config, boot_units), support.find_metrics_reasons(run, config)
+    missing = support.find_missing(run, config, boot_units)
+    metrics_reasons = support.find_metrics_reasons(run, config)
     shown_files = [entry for entry in config["daemon_files"] if not entry["path"][0].endswith("/authkeys")]
     validation: Validation = {
         "errors": errors,
@@ -190,7 +191,8 @@ def _check_files(
     config: Config, is_installed: bool
 ) -> tuple[Optional[Configuration], list[str], list[Unmet], list[str]]:
     """Check the new files as ``hbctl check --live`` does. Return configuration, errors, unmet and warnings."""
-    config_dir, rendered = config["config_dir"], config["rendered"]
+    config_dir = config["config_dir"]
+    rendered = config["rendered"]
     with tempfile.TemporaryDirectory(prefix="heartbeat-") as staging_dir:
         for name, file in rendered.items():
             write_atomically(os.path.join(staging_dir, name), file["text"].encode(), mode=0o600)

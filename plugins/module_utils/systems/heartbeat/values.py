@@ -49,7 +49,8 @@ def compute_values(cluster: HeartbeatCluster) -> dict[str, Values]:
 def describe_member(cluster: HeartbeatCluster, host: str) -> links.Member:
     """Return what is known about a member. For one that is down, that is only what the inventory says."""
     if host in cluster.params:
-        params, state = cluster.params[host], cluster.states[host]
+        params = cluster.params[host]
+        state = cluster.states[host]
         return links.Member(
             host, state["interfaces"], state["default_interface"], params["link_addresses"], params["cluster_address"]
         )

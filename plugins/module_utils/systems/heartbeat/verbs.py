@@ -24,7 +24,8 @@ def plan_drain(cluster: HeartbeatCluster) -> Plan:
 
     Raises ValidationError, as all plans here do.
     """
-    nodes, host = _read_nodes(cluster), cluster.request.node
+    nodes = _read_nodes(cluster)
+    host = cluster.request.node
     nodes.require_running(host)
     outcome = vip_verbs.describe_drained(_SYSTEM, host)
     if host in nodes.drained and not nodes.held[host]:
@@ -42,7 +43,8 @@ def plan_drain(cluster: HeartbeatCluster) -> Plan:
 
 def plan_undrain(cluster: HeartbeatCluster) -> Plan:
     """Let the node take groups again."""
-    nodes, host = _read_nodes(cluster), cluster.request.node
+    nodes = _read_nodes(cluster)
+    host = cluster.request.node
     nodes.require_running(host)
     outcome = f"{host} is not drained."
     if host not in nodes.drained:
@@ -53,7 +55,8 @@ def plan_undrain(cluster: HeartbeatCluster) -> Plan:
 
 def plan_move(cluster: HeartbeatCluster) -> Plan:
     """Let the target ask for the groups. The node that hands one over does not take it back by a failback."""
-    nodes, host = _read_nodes(cluster), cluster.request.node
+    nodes = _read_nodes(cluster)
+    host = cluster.request.node
     nodes.require_running(host)
     state = cluster.states[host]
     groups = _select_groups(state, cluster.request.resource)
@@ -74,7 +77,8 @@ def plan_move(cluster: HeartbeatCluster) -> Plan:
 
 def plan_restart(cluster: HeartbeatCluster) -> Plan:
     """Restart one daemon at a time, after it has handed over."""
-    nodes, expected = _read_nodes(cluster), _build_expected(cluster)
+    nodes = _read_nodes(cluster)
+    expected = _build_expected(cluster)
     order = nodes.order_restarts(cluster.request.node)
     vip_verbs.require_no_pending_changes(_SYSTEM, {host: cluster.validations[host]["reasons"] for host in order})
     steps = nodes.describe_restarts({host: _list_returning(cluster.states[host]) for host in order})

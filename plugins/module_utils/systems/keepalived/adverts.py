@@ -50,9 +50,11 @@ def parse_advert(packet: bytes) -> Optional[Advert]:
         return None
     family = packet[0] >> 4
     if family == 4 and len(packet) >= 20 and packet[9] == PROTOCOL:
-        source, body = packet[12:16], packet[(packet[0] & 15) * 4 :]
+        source = packet[12:16]
+        body = packet[(packet[0] & 15) * 4 :]
     elif family == 6 and len(packet) >= _IPV6_HEADER_BYTES and packet[6] == PROTOCOL:
-        source, body = packet[8:24], packet[_IPV6_HEADER_BYTES:]
+        source = packet[8:24]
+        body = packet[_IPV6_HEADER_BYTES:]
     else:
         return None
     if len(body) < 3 or body[0] & 15 != _ADVERTISEMENT:

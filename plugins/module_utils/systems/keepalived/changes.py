@@ -162,13 +162,15 @@ def _list_global_restart_reasons(old: Document, new: Document) -> list[str]:
 
 def _describe_differences(old: Document, new: Document) -> list[str]:
     """Return a few words for each block that differs. They never contain a value, which might be secret."""
-    before, after = _index_blocks(old), _index_blocks(new)
+    before = _index_blocks(old)
+    after = _index_blocks(new)
     differences = [f"new {title}" for title in after if title not in before]
     differences += [f"no {title} any more" for title in before if title not in after]
-    for title in (title for title in before if title in after and before[title] != after[title]):
-        keywords = dict.fromkeys(statement.keyword for statement in [*before[title], *after[title]])
-        changed = [word for word in keywords if find_all(before[title], word) != find_all(after[title], word)]
-        differences.append(f"{title.split()[-1]} changes {', '.join(changed or ['the order of its lines'])}")
+    for title in before:
+        if title in after and before[title] != after[title]:
+            keywords = dict.fromkeys(statement.keyword for statement in [*before[title], *after[title]])
+            changed = [word for word in keywords if find_all(before[title], word) != find_all(after[title], word)]
+            differences.append(f"{title.split()[-1]} changes {', '.join(changed or ['the order of its lines'])}")
     return differences
 
 

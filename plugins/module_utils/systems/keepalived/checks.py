@@ -19,7 +19,8 @@ _PROGRAM_CHECKS = {"track_script": ("vrrp_script", "script"), "track_process": (
 
 def list_sections(document: Document, instance: str) -> list[Statement]:
     """Return the block of an instance, and that of its sync group with the blocks of the other instances there."""
-    names, groups = {instance}, []
+    names = {instance}
+    groups = []
     for group in find_all(document.statements, "vrrp_sync_group"):
         members = {word for line in merge_blocks(group.block, "group") for word in line.words}
         if instance in members:
@@ -57,7 +58,8 @@ def find_unchecked_instances(document: Document) -> list[str]:
 
 def describe_checks(document: Document, instance: str) -> set[str]:
     """Return what an instance depends on, each with the settings that decide whether it passes."""
-    sections, checks = list_sections(document, instance), set()
+    sections = list_sections(document, instance)
+    checks = set()
     script_user = get_value(merge_blocks(document.statements, "global_defs"), "script_user")
     for keyword in (*TRACK_DEFINITIONS, "track_interface"):
         for name in {entry.keyword for section in sections for entry in merge_blocks(section.block, keyword)}:
@@ -94,9 +96,10 @@ def compute_check_s(document: Document, instance: str) -> float:
     sections = list_sections(document, instance)
     tracked = {entry.keyword for section in sections for entry in merge_blocks(section.block, "track_script")}
     seconds = [0.0]
-    for script in (entry for entry in find_all(document.statements, "vrrp_script") if entry.value in tracked):
-        interval = get_number(script, "interval", 1)
-        seconds.append(interval * get_number(script, "fall", 1) + get_number(script, "timeout", interval))
+    for script in find_all(document.statements, "vrrp_script"):
+        if script.value in tracked:
+            interval = get_number(script, "interval", 1)
+            seconds.append(interval * get_number(script, "fall", 1) + get_number(script, "timeout", interval))
     return max(seconds)
 
 

@@ -48,7 +48,8 @@ def describe_unsafe_includes(text: str, path: str, config_id: str) -> str:
 
 def run_config_test(run: Run, config: Config, config_id: str) -> list[str]:
     """Return keepalived's errors. The user and the check script that the role has yet to install do not count."""
-    text, config_dir = config["conf"]["text"], os.path.dirname(config["conf"]["path"])
+    text = config["conf"]["text"]
+    config_dir = os.path.dirname(config["conf"]["path"])
     text = _RELATIVE_INCLUDE.sub(lambda match: f"{match[1]}{config_dir}/", text).replace("${_PWD}", config_dir)
     if not has_user(config["user"]):
         text = re.sub(r"(?m)^([ \t]*script_user) .*$", r"\1 root", text)

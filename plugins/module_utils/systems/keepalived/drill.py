@@ -13,7 +13,8 @@ from .types import State
 def describe_drill(query: DrillQuery[State]) -> Profile:
     """Return the profile of one VRRP instance. Raises ValidationError."""
     service = choose_vip({node: state["offers"] for node, state in query.states.items()}, query)
-    name, state = service.offer["name"], query.states[service.holder]
+    name = service.offer["name"]
+    state = query.states[service.holder]
     instances = {
         node: node_state["instances"][name]
         for node, node_state in query.states.items()
@@ -23,7 +24,8 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     backups.sort(key=lambda node: -instances[node]["effective_priority"])
     # The backup with the highest priority has the shortest skew, and takes over.
     successor = instances[(backups or [service.holder])[0]]
-    advert_s, check_s = successor["advert_interval"], state["check_seconds"].get(name, 0)
+    advert_s = successor["advert_interval"]
+    check_s = state["check_seconds"].get(name, 0)
     limits = compute_bounds(advert_s, successor["version"], successor["effective_priority"], check_s, REACTION_MS)
     skew = f"a backup with priority {successor['effective_priority']} waits {limits['clean_stop'] - REACTION_MS:.0f} ms"
     advert = format_timer("advert_interval", advert_s * 1000)

@@ -67,7 +67,8 @@ def _request_file(
     paths = (f"/proc/{pid}/root/{directory}/{name}" for directory in _DUMP_DIRECTORIES)
     versions = {path: _read_inode_and_mtime(path) for path in paths}
     os.kill(pid, signal_number)
-    deadline, last_error = time.monotonic() + timeout_s, None
+    deadline = time.monotonic() + timeout_s
+    last_error = None
     while time.monotonic() < deadline:
         time.sleep(0.05)
         for path in (path for path, version in versions.items() if _read_inode_and_mtime(path) not in (None, version)):

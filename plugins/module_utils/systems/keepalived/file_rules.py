@@ -33,7 +33,9 @@ def check_file(document: Document, routers: Sequence[Router]) -> list[str]:
 
 def _check_router(router: Router, earlier: Sequence[Router]) -> Iterator[str]:
     """Yield errors for the values of an instance, and for a name, id or address that an earlier one has."""
-    name, number, seconds = router["name"], router["virtual_router_id"], router["advert_int"]
+    name = router["name"]
+    number = router["virtual_router_id"]
+    seconds = router["advert_int"]
     if not 1 <= number <= 255:
         location = get_location(router, "virtual_router_id")
         yield f"{location}: {name}: virtual_router_id must be between 1 and 255, not {number}"

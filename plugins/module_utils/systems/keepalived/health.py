@@ -101,21 +101,22 @@ def check_standby(node: str, states: Mapping[str, State]) -> Iterator[str]:
     A master that listens only at the VIP is not compared: some programs bind an address when it appears.
     """
     held = {offer["name"]: offer for state in states.values() for offer in state["offers"]}
-    for offer in states[node]["standby_offers"] if not states[node]["is_in_maintenance"] else ():
-        yield from _check_web_ports(node, offer, held[offer["name"]]) if offer["name"] in held else ()
-        for service, sockets in offer["listeners"].items():
-            at_master = held[offer["name"]]["listeners"].get(service, []) if offer["name"] in held else []
-            missing = [
-                address
-                for address in offer["addresses"]
-                if any(is_listening_at(entry, address) and entry["address"] != address for entry in at_master)
-                and not any(is_listening_at(entry, address) for entry in sockets)
-            ]
-            if missing:
-                yield (
-                    f"{node} could not serve {offer['name']}: {service} does not listen at {', '.join(missing)} there. "
-                    "Let it listen on all addresses, as on the master"
-                )
+    if not states[node]["is_in_maintenance"]:
+        for offer in states[node]["standby_offers"]:
+            yield from _check_web_ports(node, offer, held[offer["name"]]) if offer["name"] in held else ()
+            for service, sockets in offer["listeners"].items():
+                at_master = held[offer["name"]]["listeners"].get(service, []) if offer["name"] in held else []
+                missing = [
+                    address
+                    for address in offer["addresses"]
+                    if any(is_listening_at(entry, address) and entry["address"] != address for entry in at_master)
+                    and not any(is_listening_at(entry, address) for entry in sockets)
+                ]
+                if missing:
+                    yield (
+                        f"{node} could not serve {offer['name']}: {service} does not listen at {', '.join(missing)} "
+                        "there. Let it listen on all addresses, as on the master"
+                    )
 
 
 def _check_web_ports(node: str, offer: Offer, at_master: Offer) -> Iterator[str]:
@@ -162,7 +163,8 @@ def _check_instance(name: str, states: Mapping[str, State]) -> list[str]:
     if len(masters) > 1:
         advice = "Check the cables, and that firewalls let VRRP through (IP protocol 112)"
         return [*problems, f"{name} has {len(masters)} masters: {', '.join(masters)}. {advice}"]
-    master, macs = masters[0], states[masters[0]]["macs"]
+    master = masters[0]
+    macs = states[masters[0]]["macs"]
     return problems + [
         f"{node} finds {address} of {name} at {mac}, which is not {master}'s"
         for node, state in states.items()

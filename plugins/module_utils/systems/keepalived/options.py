@@ -14,7 +14,8 @@ from ...host.process import read_arguments
 from ...host.process_table import is_root_process
 
 #: keepalived's built-in defaults
-DEFAULT_CONFIG_DIR, _DEFAULT_PID_FILE = "/etc/keepalived", "/run/keepalived.pid"
+DEFAULT_CONFIG_DIR = "/etc/keepalived"
+_DEFAULT_PID_FILE = "/run/keepalived.pid"
 
 
 @dataclass(frozen=True)

@@ -155,12 +155,14 @@ def _check_sections(variables: Variables) -> Iterator[str]:
             yield f"{where}: arp_check is too slow for an advert_interval below 1. Change one of them"
     names = [instance["name"] for instance in variables["instances"]]
     for group in variables["sync_groups"]:
-        for name in (name for name in group["instances"] if name not in names):
-            yield f"keepalived_sync_groups {group['name']}: there is no instance {suggest(name, names)}"
+        for name in group["instances"]:
+            if name not in names:
+                yield f"keepalived_sync_groups {group['name']}: there is no instance {suggest(name, names)}"
     for variable, section in ((name, entry) for name in ("instances", "sync_groups") for entry in variables[name]):
         where = f"keepalived_{variable} {section['name']}"
-        for event in (event for event in section["notify"] if event not in _EVENTS):
-            yield f"{where}: notify has no event {suggest(event, _EVENTS)}"
+        for event in section["notify"]:
+            if event not in _EVENTS:
+                yield f"{where}: notify has no event {suggest(event, _EVENTS)}"
         for key in _TRACK_LISTS:
             if any(isinstance(entry, Mapping) and "name" not in entry for entry in section[key]):
                 yield f"{where}, {key}: each entry is a name, or a dictionary with 'name' and 'weight'"
@@ -181,7 +183,8 @@ def _check_lvs(variables: Variables) -> Iterator[str]:
 
 def _find_warnings(variables: Variables) -> Iterator[str]:
     for instance in variables["instances"]:
-        password, versions = instance["auth"].get("password", ""), _list_versions(instance)
+        password = instance["auth"].get("password", "")
+        versions = _list_versions(instance)
         if password and 3 in versions:
             yield (
                 f"{instance['name']}: VRRP version 3 has no authentication (RFC 5798, 9), so auth is left out there. "

@@ -52,7 +52,8 @@ class TurnArguments(TypedDict):
 
 def plan_change(cluster: KeepalivedCluster) -> Plan:
     """Return the plan. Raises ValidationError with every reason against it."""
-    validations, is_unsafe_allowed = cluster.validations, cluster.shared_params["allow_unsafe_change"]
+    validations = cluster.validations
+    is_unsafe_allowed = cluster.shared_params["allow_unsafe_change"]
     new_addresses = vips.check_new_addresses(
         _describe_vip_source(cluster),
         [probe for validation in validations.values() for probe in validation["new_addresses"]],
@@ -253,12 +254,11 @@ def _describe_step(cluster: KeepalivedCluster, host: str, is_all_at_once: bool) 
 
 def _describe_effect(cluster: KeepalivedCluster, host: str, is_all_at_once: bool) -> str:
     """Return what clients will notice."""
-    state, validation = cluster.states[host], cluster.validations[host]
-    held, remaining_instances, new_vips = (
-        state["held_here"],
-        _list_remaining_instances(cluster, host),
-        set(list_vips(validation["routers"])),
-    )
+    state = cluster.states[host]
+    validation = cluster.validations[host]
+    held = state["held_here"]
+    remaining_instances = _list_remaining_instances(cluster, host)
+    new_vips = set(list_vips(validation["routers"]))
     ending = [
         name
         for name in held

@@ -148,5 +148,6 @@ def _expand_braces(pattern: str) -> list[str]:
     match = _ALTERNATIVES.search(pattern)
     if match is None:
         return [pattern]
-    before, after = pattern[: match.start()], pattern[match.end() :]
+    before = pattern[: match.start()]
+    after = pattern[match.end() :]
     return [result for part in match[1].split(",") for result in _expand_braces(before + part + after)]

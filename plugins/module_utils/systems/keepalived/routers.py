@@ -52,7 +52,8 @@ class Router(TypedDict):
 def read_routers(document: Document) -> tuple[list[Router], list[str]]:
     """Return the instances, and a message for each part of the document that is not understood."""
     global_defs = merge_blocks(document.statements, "global_defs")
-    routers, unreadable = [], list(document.unreadable)
+    routers = []
+    unreadable = list(document.unreadable)
     for statement in find_all(document.statements, "vrrp_instance"):
         try:
             routers.append(_read_router(statement, global_defs))

@@ -97,7 +97,8 @@ def check_agreement(routers: Routers) -> Iterator[str]:
 
 def _check_priorities(routers: Routers, states: Mapping[str, State]) -> Findings:
     """Return equal priorities. If the nodes run with them already, that is a warning: the higher address wins."""
-    errors, warnings = list[str](), list[str]()
+    errors = list[str]()
+    warnings = list[str]()
     for name, by_host in _index_routers(routers).items():
         for (host, router), (other_host, other) in itertools.combinations(by_host.items(), 2):
             if router["priority"] == other["priority"]:
@@ -151,7 +152,8 @@ def _check_segments(routers: Routers, states: Mapping[str, State]) -> Iterator[s
 
 
 def _check_interfaces(cluster: KeepalivedCluster, host: str) -> Iterator[str]:
-    validation, interfaces = cluster.validations[host], cluster.states[host]["interfaces"]
+    validation = cluster.validations[host]
+    interfaces = cluster.states[host]["interfaces"]
     if validation["has_dynamic_interfaces"] or "network" in cluster.pending_prerequisites:
         return
     local_addresses = [entry["address"] for entries in interfaces.values() for entry in entries]

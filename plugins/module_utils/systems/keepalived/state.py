@@ -29,9 +29,11 @@ from .routers import list_vips, read_routers
 from .types import Params, State
 
 #: Seconds to wait for the dump. Without VRRP, as for virtual servers alone, there is no process that writes one.
-_DUMP_TIMEOUT_S, _SHORT_DUMP_TIMEOUT_S = 5.0, 1.0
+_DUMP_TIMEOUT_S = 5.0
+_SHORT_DUMP_TIMEOUT_S = 1.0
 #: Seconds to wait for an answer at a VIP. During an election no node answers, and a long wait would miss its end.
-_NEIGHBOUR_TIMEOUT_S, _SHORT_NEIGHBOUR_TIMEOUT_S = 3.0, 0.2
+_NEIGHBOUR_TIMEOUT_S = 3.0
+_SHORT_NEIGHBOUR_TIMEOUT_S = 0.2
 #: Seconds that an election takes at most with the default interval. After them, a slow network gets the long wait.
 _ELECTION_S = 5.0
 #: What move.yml writes into the maintenance file. A drain writes 1.
@@ -74,16 +76,12 @@ def _is_healthy_or_stopped(state: State) -> bool:
 def _read_current_state(run: Run, arguments: StateArguments, holds: Sequence[str], neighbour_timeout_s: float) -> State:
     name = arguments["service_name"]
     unit = systemd.read_unit(run, f"{name}.service", "ActiveState", "MainPID", "UnitFileState")
-    pid, is_enabled = (
-        systemd.get_main_pid(unit) if systemd.is_running(unit) else 0,
-        unit.get("UnitFileState") == "enabled",
-    )
+    pid = systemd.get_main_pid(unit) if systemd.is_running(unit) else 0
+    is_enabled = unit.get("UnitFileState") == "enabled"
     options = read_options(pid, f"{arguments['config_dir']}/keepalived.conf")
     content = read_text(options.config_file)
-    header, document = (
-        parse_header(content),
-        parse_config(content, options.config_file, options.config_id, read_matching_files),
-    )
+    header = parse_header(content)
+    document = parse_config(content, options.config_file, options.config_id, read_matching_files)
     routers, unreadable = read_routers(document)
     maintenance_file = find_maintenance_file(document)
     links = network.read_links(run)

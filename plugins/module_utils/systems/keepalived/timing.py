@@ -14,7 +14,9 @@ from .values import compute_priorities
 #: what daemon, kernel and network may add to the timers
 REACTION_MS = 100
 #: The defaults of the role. An inventory uses this module without them; a test compares both.
-PRIORITY_START, PRIORITY_STEP, SCRIPT_INTERVAL_S = 100, 10, 3
+PRIORITY_START = 100
+PRIORITY_STEP = 10
+SCRIPT_INTERVAL_S = 3
 #: what steadfast-check needs to restart a service, as in keepalived.conf.j2
 _RESTART_S = 2
 

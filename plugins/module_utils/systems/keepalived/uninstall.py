@@ -20,7 +20,8 @@ class _Variables(TypedDict):
 
 def describe_footprint(variables: _Variables, params: Params, _config: Optional[Config]) -> Footprint:
     """Return the footprint."""
-    unit, account = f"{params['service_name']}.service", params["script_user"].split()
+    unit = f"{params['service_name']}.service"
+    account = params["script_user"].split()
     return Footprint(
         units=[unit],
         last_units=["steadfast-keepalived-restart@*.path"],

@@ -63,7 +63,8 @@ def validate_node(run: Run, config: Config, is_check_mode: bool, earlier: Option
         change["reasons"] = [f"{path} differs" for path in _list_differing_files(config)]
         change["action"] = "write" if change["reasons"] else "none"
 
-    is_installed, is_changing = os.path.exists(config["binary"]), change["action"] != "none"
+    is_installed = os.path.exists(config["binary"])
+    is_changing = change["action"] != "none"
     unsafe = _check_files_of_root(config, options.config_id) if is_changing else []
     can_test = is_installed and is_changing and not unsafe
     errors, unmet = _describe_test_errors(config, run_config_test(run, config, options.config_id) if can_test else [])
@@ -95,7 +96,8 @@ def validate_node(run: Run, config: Config, is_check_mode: bool, earlier: Option
         for name in restart_units.masked
     ]
     missing = _list_missing(config, unit, restart_units)
-    header, passwords = parse_header(content), [*list_passwords(old_document), *list_passwords(new_document)]
+    header = parse_header(content)
+    passwords = [*list_passwords(old_document), *list_passwords(new_document)]
     diffs = [
         *diff_entries([*config["support_files"], config["drop_in"]]),
         diff_texts(conf["path"], content, conf["content"], _SECRET_KEYWORDS),
@@ -186,7 +188,8 @@ def find_blocked_scripts(run: Run, document: Document, role_files: Sequence[str]
     default_user = get_value(merge_blocks(document.statements, "global_defs"), "script_user", "root")
     warnings = []
     for check in find_all(document.statements, "vrrp_script"):
-        script, user = find_last(check.block, "script"), get_value(check.block, "user", default_user)
+        script = find_last(check.block, "script")
+        user = get_value(check.block, "user", default_user)
         if script is None or (program := script.value.partition(" ")[0]) in role_files:
             continue
         path = shutil.which(program)

@@ -35,7 +35,8 @@ def compute_values(cluster: KeepalivedCluster) -> dict[str, Values]:
         error for host, params in cluster.params.items() for error in _check_vips(params, cluster.states[host])
     )
     member_addresses = sorted({address for node in nodes.values() for address in _list_addresses(node)})
-    other_routers, salt = list(_list_other_routers(cluster)), secrets.token_hex(16)
+    other_routers = list(_list_other_routers(cluster))
+    salt = secrets.token_hex(16)
     values: dict[str, Values] = {}
     errors: list[str] = []
     for host, params in cluster.params.items():
@@ -59,7 +60,8 @@ def compute_priorities(instance: InstanceParams, members: Sequence[str], start: 
 
     The instance's own ``priorities`` win. Raises ValidationError for equal priorities and for unknown names.
     """
-    where, preferred = f"keepalived_instances {instance['name']}", instance["preferred"]
+    where = f"keepalived_instances {instance['name']}"
+    preferred = instance["preferred"]
     if preferred and preferred not in members:
         raise ValidationError(f"{where}: preferred is not one of the members: {suggest(preferred, members)}")
     unknown = [name for name in instance["priorities"] if name not in members]
@@ -81,7 +83,8 @@ def compute_priorities(instance: InstanceParams, members: Sequence[str], start: 
 
 def _describe_node(cluster: KeepalivedCluster, member: str) -> _Node:
     if member in cluster.params:
-        params, state = cluster.params[member], cluster.states[member]
+        params = cluster.params[member]
+        state = cluster.states[member]
         return _Node(member, params["instances"], params["addresses"], state["interfaces"], state["default_interface"])
     variables = cluster.inventory.get(member, {})
     instances = [parse_instance(instance) for instance in variables.get("instances") or ()]

@@ -20,7 +20,8 @@ _SYSTEM = "keepalived"
 
 def plan_drain(cluster: KeepalivedCluster) -> Plan:
     """Write the file that keepalived tracks. Raises ValidationError, as all plans here do."""
-    nodes, host = _read_nodes(cluster), cluster.request.node
+    nodes = _read_nodes(cluster)
+    host = cluster.request.node
     outcome = vip_verbs.describe_drained(_SYSTEM, host)
     if _stays_drained(cluster, host) and not nodes.held[host]:
         return Plan(outcome=outcome)
@@ -42,7 +43,8 @@ def plan_undrain(cluster: KeepalivedCluster) -> Plan:
 
 def plan_move(cluster: KeepalivedCluster) -> Plan:
     """Drain all other nodes until the target is master. VRRP has no message that asks for an address."""
-    nodes, target = _read_nodes(cluster), cluster.request.node
+    nodes = _read_nodes(cluster)
+    target = cluster.request.node
     leftovers = [host for host, state in cluster.states.items() if state["is_drained_by_move"]]
     nodes.require_running(target)
     wanted = _select_instances(cluster)
@@ -128,7 +130,8 @@ def _require_maintenance_file(cluster: KeepalivedCluster, host: str) -> None:
 
 def _select_instances(cluster: KeepalivedCluster) -> list[str]:
     """Return the instances that ``ha_resource`` names, by name or address. Both IP versions move together."""
-    resource, instances = cluster.request.resource, cluster.states[cluster.request.node]["instances"]
+    resource = cluster.request.resource
+    instances = cluster.states[cluster.request.node]["instances"]
     names = {key: name.removesuffix("_6") for name, entry in instances.items() for key in (name, *entry["addresses"])}
     if resource and resource not in names:
         raise ValidationError(f"ha_resource: unknown instance {suggest(resource, names)}")

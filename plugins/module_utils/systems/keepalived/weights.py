@@ -88,7 +88,8 @@ def find_useless_checks(
 ) -> Iterator[str]:
     """Yield a warning for each check of a node that cannot move an address. ``others``: the other nodes' instances."""
     for check in checks:
-        name, where = check["instance"], f"{check['location']}: {check['instance']}: {check['name']} has a weight"
+        name = check["instance"]
+        where = f"{check['location']}: {check['instance']}: {check['name']} has a weight"
         peer_routers = [router for router in others if router["name"] == name]
         priorities = [router["priority"] for router in routers if router["name"] == name]
         sizes = [other["size"] for other in checks if other["instance"] == name]

@@ -39,7 +39,8 @@ def choose_mode(path: str) -> int:
 
 def write_file(path: str, text: str) -> None:
     """Replace a file of the operator, and keep its permissions and its SELinux label. An empty text removes it."""
-    target, content = Path(path).resolve(), text.translate(_FROM_PRIVATE).encode(errors="surrogateescape")
+    target = Path(path).resolve()
+    content = text.translate(_FROM_PRIVATE).encode(errors="surrogateescape")
     if not text:
         target.unlink(missing_ok=True)
         return

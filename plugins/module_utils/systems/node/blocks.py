@@ -8,9 +8,11 @@ from collections.abc import Iterable, Sequence
 
 from ...pipeline.templates import format_mark
 
-BEGIN, END = "# BEGIN steadfast.ha.node", "# END steadfast.ha.node"
+BEGIN = "# BEGIN steadfast.ha.node"
+END = "# END steadfast.ha.node"
 #: Version 0.1 has other words after these.
-_BEGIN_PREFIX, _END_PREFIX = "# BEGIN steadfast.ha", "# END steadfast.ha"
+_BEGIN_PREFIX = "# BEGIN steadfast.ha"
+_END_PREFIX = "# END steadfast.ha"
 #: In front of those lines of the operator that our block replaces.
 DISABLED = "#steadfast# "
 
@@ -22,7 +24,8 @@ def format_own_file(lines: Sequence[str]) -> str:
 
 def split_block(text: str) -> tuple[list[str], list[str]]:
     """Return the lines outside and inside of our block. A block that has lost a marker counts as the operator's."""
-    lines, begin = text.splitlines(), None
+    lines = text.splitlines()
+    begin = None
     for number, line in enumerate(lines):
         if line.startswith(_BEGIN_PREFIX):
             begin = number

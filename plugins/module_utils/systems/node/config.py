@@ -43,7 +43,8 @@ def render_config(host: NodeHost, _render: Render) -> Config:
 
 
 def _find_changes(host: NodeHost) -> dict[str, Change]:
-    params, wanted = host.params, host.values["wanted"]
+    params = host.params
+    wanted = host.values["wanted"]
     state: State = {
         **host.state,
         "is_unsafe_allowed": params["allow_unsafe_change"],
@@ -51,7 +52,9 @@ def _find_changes(host: NodeHost) -> dict[str, Change]:
     }
     errors = disks.check_shared_disks(params, state, host.values["own_disks"])
     changes = {}
-    for name in (name for name in PREREQUISITES if name in wanted or name in list_recorded(state)):
+    for name in PREREQUISITES:
+        if not (name in wanted or name in list_recorded(state)):
+            continue
         try:
             change = compute_change(name, wanted.get(name) or {}, state)
         except ValidationError as error:

@@ -19,7 +19,8 @@ States = Mapping[str, State]
 
 def describe_status(state: State) -> dict[str, Observation]:
     """Return what an operator wants to know about each recorded prerequisite."""
-    recorded, observations = get_recorded(state), {}
+    recorded = get_recorded(state)
+    observations = {}
     if "disks" in recorded:
         observations["disks"] = disks.describe_status(recorded["disks"], state)
     if "network" in recorded:

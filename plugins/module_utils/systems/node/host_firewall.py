@@ -27,7 +27,8 @@ _UFW_OUTGOING = re.compile(r"(?m)^### tuple ### (?:allow|limit)\S* (\S+) (\S+) (
 _VRRP = re.compile(r"(-p|l4proto|protocol|nexthdr) (\{[^}]*)?\b(vrrp|112)\b")
 _VRRP_GROUP = re.compile(r"224\.0\.0\.(18\b|0/)|ff02::12\b|pkttype multicast")
 #: A kernel sends one such answer per second to each address.
-_ATTEMPTS, _ATTEMPT_SECONDS = 3, 1.1
+_ATTEMPTS = 3
+_ATTEMPT_SECONDS = 1.1
 _PARALLEL_PROBES = 32
 _PROHIBITED = (errno.EHOSTUNREACH, errno.EACCES)
 

@@ -81,7 +81,8 @@ class _FirewallNeeds(TypedDict, total=False):
 def parse_params(host_input: HostInput) -> Params:
     """Return the checked variables, each in one spelling. Raises ValidationError with the first error of each topic."""
     raise_errors(host_input.variables["play"]["errors"])
-    params, errors = {**host_input.variables, "absent_members": []}, []
+    params = {**host_input.variables, "absent_members": []}
+    errors = []
     for parse_topic in (_parse_identity, _parse_firewall, _parse_networks, _parse_disks, _parse_needs, _parse_services):
         try:
             params.update(parse_topic(host_input))
@@ -139,10 +140,12 @@ def _parse_address_with_prefix(variable: str, value: str) -> str:
 
 def _parse_identity(host_input: HostInput) -> IdentityParams:
     variables = host_input.variables
-    name, addresses = variables["name"], variables["addresses"]
+    name = variables["name"]
+    addresses = variables["addresses"]
     if variables["host"] not in variables["members"]:
         # The firewall would shut out the others.
-        members, groups = ", ".join(variables["members"]) or "empty", ", ".join(host_input.group_names) or "none"
+        members = ", ".join(variables["members"]) or "empty"
+        groups = ", ".join(host_input.group_names) or "none"
         raise ValidationError(
             f"node_members: {variables['host']} is not one of them ({members}). Name the inventory group of your nodes "
             f"in SYSTEM_group, e.g. heartbeat_group or keepalived_group. Groups of this host: {groups}"
@@ -203,7 +206,8 @@ def _parse_firewall(host_input: HostInput) -> FirewallParams:
 
 def _parse_networks(host_input: HostInput) -> NetworkParams:
     variables = host_input.variables
-    address, interfaces = variables["cluster_address"] or "", variables["cluster_interfaces"]
+    address = variables["cluster_address"] or ""
+    interfaces = variables["cluster_interfaces"]
     address = address and _parse_address_with_prefix("node_cluster_address", address)
     mode = _check_choice("node_bond_mode", variables["bond_mode"], _BOND_MODES)
     networks = [_parse_network("node_networks", entry, mode) for entry in variables["networks"] or ()]
@@ -301,7 +305,8 @@ def _parse_role_needs(role: str, declared: Variables) -> Needs:
             raise ValidationError(f"{role}_{name}: must be a dictionary")
         return [(f"{role}_{name}", key, value) for key, value in entries.items()]
 
-    sysctl, selinux = {}, {}
+    sysctl = {}
+    selinux = {}
     for variable, name, value in list_entries("sysctl"):
         text = _check_format(f"{variable} {name}", "value", int(value) if isinstance(value, bool) else value)
         sysctl[_check_format(variable, "kernel setting", name)] = " ".join(text.split())

@@ -42,11 +42,14 @@ def plan_change(cluster: NodeCluster) -> Plan:
     ]
     # A package can bring files that the other steps change, so the nodes are read again.
     install_tasks = ["install", "replan"] if install_steps else []
-    tasks, steps_before_replan = [], install_steps or _list_steps(cluster, lambda change: change["is_early"])
+    tasks = []
+    steps_before_replan = install_steps or _list_steps(cluster, lambda change: change["is_early"])
     if "network" in pending:
         steps_before_replan = [*_list_steps(cluster, lambda change: bool(change["guard"])), *steps_before_replan]
         # The package archive may be reached by the new network only.
-        tasks, install_steps, install_tasks = ["network", *install_tasks], [], []
+        tasks = ["network", *install_tasks]
+        install_steps = []
+        install_tasks = []
     if any(config["early"] for config in configs.values()):
         tasks += ["early", "replan"]
     if any(config["apply"] for config in configs.values()):

@@ -20,7 +20,8 @@ from .types import Params, State
 #: SSH and Cockpit are open on a new machine.
 _ADMIN_PORTS = (22, 9090)
 #: These are asked where no rule names the traffic. They are open if the firewall trusts the sender with everything.
-_WEB_PORT, _DISCARD_PORT = 80, 9
+_WEB_PORT = 80
+_DISCARD_PORT = 9
 _LONGEST_RANGE = 16
 
 
@@ -60,18 +61,21 @@ def list_probes(sender_addresses: Sequence[str], target: Target, is_client: bool
     closed = openings.list_closed(members.read_openings(target.state))
     required -= {opening["name"] for opening in closed if not set(sender_addresses) <= set(opening["sources"])}
     probes: list[Probe] = []
-    for opening in resolved if not target.is_opened else ():
-        # A daemon that runs does not answer a datagram, just as a firewall that drops it.
-        can_tell = opening["protocol"] != "udp" or not is_running
-        if opening["name"] in required and can_tell and set(opening["sources"]) & set(sender_addresses):
-            probes += _list_peer_probes(opening, target)
+    if not target.is_opened:
+        for opening in resolved:
+            # A daemon that runs does not answer a datagram, just as a firewall that drops it.
+            can_tell = opening["protocol"] != "udp" or not is_running
+            if opening["name"] in required and can_tell and set(opening["sources"]) & set(sender_addresses):
+                probes += _list_peer_probes(opening, target)
     if is_client and not is_running:
         probes += _list_client_probes(resolved if target.is_opened else [], target)
     return probes
 
 
 def _list_peer_probes(opening: ResolvedOpening, target: Target) -> Iterator[Probe]:
-    protocol, host, name = opening["protocol"], target.params["host"], target.firewall["name"]
+    protocol = opening["protocol"]
+    host = target.params["host"]
+    name = target.firewall["name"]
 
     def build_probe(addresses: list[str], ports: list[int], traffic: str) -> Probe:
         error = (
@@ -82,19 +86,24 @@ def _list_peer_probes(opening: ResolvedOpening, target: Target) -> Iterator[Prob
 
     # VRRP itself cannot be the probe: it has no ports, so each node would take the other's probe for its answer.
     if protocol == "vrrp" and not (target.params["has_multicast"] and target.firewall["names_vrrp_group"]):
-        for version in (version for version in (4, 6) if version not in target.firewall["vrrp_versions"]):
-            addresses = [address for address in target.addresses if ipaddress.ip_address(address).version == version]
-            if addresses:
-                yield build_probe(addresses, [_DISCARD_PORT], f"VRRP (protocol 112) over IPv{version}")
+        for version in (4, 6):
+            if version not in target.firewall["vrrp_versions"]:
+                addresses = [
+                    address for address in target.addresses if ipaddress.ip_address(address).version == version
+                ]
+                if addresses:
+                    yield build_probe(addresses, [_DISCARD_PORT], f"VRRP (protocol 112) over IPv{version}")
     # A system uses only some ports of a range.
-    for ports in opening["ports"] if protocol in ("tcp", "udp") else ():
-        numbers = range(int(ports.split("-")[0]), int(ports.split("-")[-1]) + 1)
-        yield build_probe(target.addresses, list(numbers[:_LONGEST_RANGE]), f"{protocol}/{ports}")
+    if protocol in ("tcp", "udp"):
+        for ports in opening["ports"]:
+            numbers = range(int(ports.split("-")[0]), int(ports.split("-")[-1]) + 1)
+            yield build_probe(target.addresses, list(numbers[:_LONGEST_RANGE]), f"{protocol}/{ports}")
 
 
 def _list_client_probes(opened: Sequence[ResolvedOpening], target: Target) -> Iterator[Probe]:
     """A port that any rule names counts as open: the rule may be for the VIP, or for the clients' network only."""
-    params, ranges = target.params, target.firewall["tcp_ranges"]
+    params = target.params
+    ranges = target.firewall["tcp_ranges"]
     own = [
         opening for opening in opened if opening["name"] not in {entry["name"] for entry in params["system_openings"]}
     ]

@@ -39,7 +39,8 @@ def _check_updates(cluster: NodeCluster) -> Iterator[str]:
 def _check_client_sources(cluster: NodeCluster) -> Iterator[str]:
     hosts_by_system: dict[str, list[str]] = {}
     for host in cluster.members:
-        params, firewall = cluster.params[host], cluster.states[host]["host_firewall"]
+        params = cluster.params[host]
+        firewall = cluster.states[host]["host_firewall"]
         if firewall["name"] and not all(is_named(port, firewall) for port in params["client_ports"]):
             for system in params["systems_without_clients"]:
                 hosts_by_system.setdefault(system, []).append(host)

@@ -27,7 +27,8 @@ from .prerequisites.networks import find_differences
 from .state import GUARD_DIR, read_links
 from .types import Command, Guard, Link, PlannedChange
 
-ROLLBACK_UNIT, CHANGE_UNIT = "steadfast-network-rollback", "steadfast-network-change"
+ROLLBACK_UNIT = "steadfast-network-rollback"
+CHANGE_UNIT = "steadfast-network-change"
 _TIMER, _SERVICE = (f"/etc/systemd/system/{ROLLBACK_UNIT}.{kind}" for kind in ("timer", "service"))
 _DISARM = (
     ["systemctl", "disable", "--now", f"{ROLLBACK_UNIT}.timer"],

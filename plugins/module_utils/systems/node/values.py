@@ -28,7 +28,8 @@ def compute_values(cluster: NodeCluster) -> dict[str, Values]:
         peers = _get_members(cluster, host)
         errors[host] = _check_members_agree(cluster, host)
         try:
-            wanted, own_probes = _compute_wanted(cluster, host), _list_probes(cluster, host)
+            wanted = _compute_wanted(cluster, host)
+            own_probes = _list_probes(cluster, host)
         except ValidationError as error:
             errors[host] += error.messages
             continue
@@ -46,7 +47,8 @@ def compute_values(cluster: NodeCluster) -> dict[str, Values]:
 
 
 def _compute_wanted(cluster: NodeCluster, host: str) -> Wanted:
-    params, state = cluster.params[host], cluster.states[host]
+    params = cluster.params[host]
+    state = cluster.states[host]
     wanted = _merge_needs(params, state)
     if params["networks"]:
         manager = networks.choose_manager(params["network_manager"], state)
@@ -107,10 +109,15 @@ def _list_probes(cluster: NodeCluster, host: str) -> list[Probe]:
 
     Raises ValidationError if its own firewall would not let the cluster's traffic out.
     """
-    hosts, own_probes, errors = list(cluster.members), list[Probe](), list[str]()
+    hosts = list(cluster.members)
+    own_probes = list[Probe]()
+    errors = list[str]()
     own_state = cluster.states[host]
-    for name in (name for name in hosts if name != host):
-        params, state = cluster.params[name], cluster.states[name]
+    for name in hosts:
+        if name == host:
+            continue
+        params = cluster.params[name]
+        state = cluster.states[name]
         if not state["host_firewall"]["name"] and "outgoing_rules" not in own_state["host_firewall"]:
             continue
         sources = {member: _list_sources(cluster, member) for member in _get_members(cluster, name)}
@@ -123,7 +130,9 @@ def _list_probes(cluster: NodeCluster, host: str) -> list[Probe]:
 
 
 def _compute_ssh_trust(cluster: NodeCluster, host: str) -> SshWanted:
-    params, state, peers = cluster.params[host], cluster.states[host], _get_members(cluster, host)
+    params = cluster.params[host]
+    state = cluster.states[host]
+    peers = _get_members(cluster, host)
     identities = [
         trust.Identity(
             member=name,
@@ -172,9 +181,10 @@ def _find_sources(cluster: NodeCluster, host: str) -> dict[str, list[str]]:
     sources = {name: _list_sources(cluster, name) for name in cluster.params if name in names}
     recorded = members.read_openings(cluster.states[host]).get("hosts", {})
     unknown = names.intersection(cluster.params[host]["members"]).difference(sources, recorded)
-    for peer in _get_members(cluster, host) if unknown else ():
-        known = members.read_openings(cluster.states[peer]).get("hosts", {})
-        sources.update({name: addresses for name, addresses in known.items() if name in unknown})
+    if unknown:
+        for peer in _get_members(cluster, host):
+            known = members.read_openings(cluster.states[peer]).get("hosts", {})
+            sources.update({name: addresses for name, addresses in known.items() if name in unknown})
     return sources
 
 
@@ -204,7 +214,8 @@ def _merge_needs(params: Params, state: State) -> Wanted:
     if selinux and state["has_selinux"]:
         wanted["selinux"] = selinux
     if any("time" in needs for needs in all_needs):
-        servers, max_offset = params["time_servers"], params["time_max_offset"]
+        servers = params["time_servers"]
+        max_offset = params["time_max_offset"]
         wanted["time"] = {"is_chrony": "time" in own, "servers": servers, "max_offset": max_offset}
     modules = [module for needs in all_needs for module in needs.get("watchdog", ())]
     if modules and ("watchdog" in own or "watchdog" in state["record"] or not state["watchdog"]["has_device"]):
@@ -221,7 +232,9 @@ def _compute_updates(cluster: NodeCluster, host: str) -> UpdatesWanted:
 
 def _check_members_agree(cluster: NodeCluster, host: str) -> list[str]:
     """Return the variables of this host that contradict those of another member. Each pair is compared once."""
-    params, state, errors = cluster.params[host], cluster.states[host], []
+    params = cluster.params[host]
+    state = cluster.states[host]
+    errors = []
     wwids = {disk["name"]: disk["wwid"] for disk in params["shared_disks"]}
     initiator = _get_initiator(params, state)
     for name, peer in _get_members(cluster, host).items():

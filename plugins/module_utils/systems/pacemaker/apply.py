@@ -28,7 +28,8 @@ from .state import is_managed
 
 def write_files(layout: Layout, content: str, authkey: str) -> tuple[bool, list[str]]:
     """Write corosync.conf and the key (base64). Return whether anything has changed, and the dated copies."""
-    config_path, key_path = get_config_path(layout), get_key_path(layout)
+    config_path = get_config_path(layout)
+    key_path = get_key_path(layout)
     copies = [] if is_managed(read_text(config_path)) else _make_dated_copies(config_path, key_path)
     copies += _rename_nodes_on_disk(layout, content)
     if not os.path.isdir(layout["cib_dir"]):
@@ -44,7 +45,8 @@ def write_files(layout: Layout, content: str, authkey: str) -> tuple[bool, list[
 
 def _rename_nodes_on_disk(layout: Layout, content: str) -> list[str]:
     """Give the CIB on disk the node names of the new corosync.conf, if Pacemaker is stopped. Return the backups."""
-    cib, path = read_cib_from_disk(layout), get_cib_path(layout)
+    cib = read_cib_from_disk(layout)
+    path = get_cib_path(layout)
     names = {str(node_id): node.name for node_id, node in index_nodes(parse_config(content).keys).items()}
     is_stopped = "pacemaker-based" in daemons.find_missing_daemons(
         daemons.list_programs(read_processes(), layout["user"])

@@ -20,14 +20,19 @@ from .types import PacemakerCluster, Params, Values
 
 def check_configs(cluster: PacemakerCluster) -> Findings:
     """Return the errors and warnings in the rendered files. Each names host, file and line."""
-    errors, warnings = {}, {}
+    errors = {}
+    warnings = {}
     for host, config in cluster.configs.items():
-        file, params, values = config["corosync_conf"], cluster.params[host], cluster.values[host]
+        file = config["corosync_conf"]
+        params = cluster.params[host]
+        values = cluster.values[host]
         parsed = parse_rendered(file)
-        file_errors, tolerated = list(rules.find_errors(parsed)), list[Finding]()
+        file_errors = list(rules.find_errors(parsed))
+        tolerated = list[Finding]()
         if params["adopted"] and cluster.states[host]["quorate"] and config["change"]["action"] in ("none", "write"):
             # The cluster runs with these settings.
-            file_errors, tolerated = [], file_errors
+            tolerated = file_errors
+            file_errors = []
         # a broken nodelist would only add misleading errors about members
         findings = file_errors or [
             *_check_members(parsed, values),
@@ -55,7 +60,8 @@ def _format_findings(file: RenderedFile, findings: Iterable[Finding]) -> list[st
 def _compare_with_coordinator(cluster: PacemakerCluster, host: str) -> list[str]:
     """Return an error if the rendered corosync.conf of a host differs from that of the coordinator."""
     coordinator = cluster.values[host]["coordinator"]
-    file, reference = cluster.configs[host]["corosync_conf"], cluster.configs[coordinator]["corosync_conf"]
+    file = cluster.configs[host]["corosync_conf"]
+    reference = cluster.configs[coordinator]["corosync_conf"]
     pairs = itertools.zip_longest(file["text"].split("\n"), reference["text"].split("\n"))
     line = next((number for number, (own, other) in enumerate(pairs, start=1) if own != other), None)
     if line is None:
@@ -68,7 +74,8 @@ def _compare_with_coordinator(cluster: PacemakerCluster, host: str) -> list[str]
 
 def _check_members(config: Config, values: Values) -> Iterator[Finding]:
     """Yield an error for each node that is only in the nodelist, or only in the inventory."""
-    nodes, members = index_nodes(config.keys).values(), {node["name"]: node["host"] for node in values["nodes"]}
+    nodes = index_nodes(config.keys).values()
+    members = {node["name"]: node["host"] for node in values["nodes"]}
     for node in nodes:
         if node.name not in members:
             message = f"the node {node.name} is not a member. Remove it, or add its host to the inventory group"
@@ -86,7 +93,8 @@ def _check_node_ids(config: Config, values: Values) -> Iterator[Finding]:
     known_ids = {node["host"]: node["id"] for node in known_nodes if node["is_member"]}
     owners = {node["id"]: node["name"] for node in known_nodes}
     for node_id, node in index_nodes(config.keys).items():
-        line, known_id = find_node_line(config, node, "nodeid"), known_ids.get(hosts.get(node.name, ""))
+        line = find_node_line(config, node, "nodeid")
+        known_id = known_ids.get(hosts.get(node.name, ""))
         if known_id is not None and known_id != node_id:
             message = (
                 f"{node.name} has nodeid {node_id}, but the cluster knows it as {known_id}. "
@@ -100,7 +108,8 @@ def _check_node_ids(config: Config, values: Values) -> Iterator[Finding]:
 
 def _check_against_variables(config: Config, params: Params) -> Iterator[Finding]:
     """Yield an error where corosync.conf contradicts the variables: cluster name, key file and signing."""
-    keys, key_path = config.keys, get_key_path(params["layout"])
+    keys = config.keys
+    key_path = get_key_path(params["layout"])
     if keys.get("totem.cluster_name", params["cluster_name"]) != params["cluster_name"]:
         message = (
             f"cluster_name is {keys['totem.cluster_name']}, but pacemaker_cluster_name is {params['cluster_name']}. "
@@ -128,7 +137,8 @@ def _check_firewall_ports(config: Config, params: Params) -> Iterator[Finding]:
         return
     for link in sorted({link for node in index_nodes(config.keys).values() for link in node.addresses}):
         prefix = f"totem.interface.{link}."
-        protocol, port = config.keys.get(f"{prefix}knet_transport", "udp"), get_link_port(config.keys, link)
+        protocol = config.keys.get(f"{prefix}knet_transport", "udp")
+        port = get_link_port(config.keys, link)
         if not any(first <= port <= last for first, last in open_ports.get(protocol, ())):
             message = (
                 f"link {link} uses {protocol} port {port}, which the firewall would block. "

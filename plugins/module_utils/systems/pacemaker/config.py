@@ -37,7 +37,8 @@ PacemakerHost = Host[Params, State, Values]
 
 def render_config(host: PacemakerHost, render: Render) -> Config:
     """Return the files of a host, and the action they need. Raises ValidationError for invalid syntax."""
-    params, values = host.params, host.values
+    params = host.params
+    values = host.values
     corosync_conf = render(COROSYNC_CONF, CorosyncValues(nodes=values["nodes"]), get_config_path(params["layout"]))
     environment = render(ENVIRONMENT, NoValues(), params["environment_file"])
     try:
@@ -45,7 +46,9 @@ def render_config(host: PacemakerHost, render: Render) -> Config:
     except ParseError as error:
         raise ValidationError(f"{format_location(environment, error.line)}: {error}") from None
     keys = parse_rendered(corosync_conf).keys
-    nodes, state, configuration = index_nodes(keys), host.state, _adapt_fencing(host, keys)
+    nodes = index_nodes(keys)
+    state = host.state
+    configuration = _adapt_fencing(host, keys)
     online_ids = {
         node_id
         for node_id, node in index_nodes(state["corosync"]["loaded"]).items()
@@ -87,7 +90,8 @@ def _adapt_fencing(host: PacemakerHost, keys: Keys) -> Configuration:
 
     Only in a pair whose halves both fence does it matter which one is faster.
     """
-    configuration, nodes = host.params["configuration"], index_nodes(keys).values()
+    configuration = host.params["configuration"]
+    nodes = index_nodes(keys).values()
     if not do_both_halves_fence(keys, str(configuration["properties"].get("no-quorum-policy"))):
         return {**configuration, "fence_delay": 0}
     links = [address for node in nodes if node.name == host.params["node_name"] for address in node.addresses.values()]
@@ -118,7 +122,9 @@ def _list_secret_values(pairs: object) -> list[str]:
 
 def _derive_change(host: PacemakerHost, keys: Keys, content: str) -> NodeChange:
     """Return what the new corosync.conf needs on one node: the action, the services, and the nodes to remove."""
-    params, state, values = host.params, host.state, host.values
+    params = host.params
+    state = host.state
+    values = host.values
     nodes = index_nodes(keys)
     action, reasons = _choose_action(host, keys, content)
     # a node that has missed a change restarts alone
@@ -174,7 +180,8 @@ def _choose_action(host: PacemakerHost, keys: Keys, content: str) -> tuple[Actio
 def _compare_services(host: PacemakerHost, services: list[str]) -> Iterator[str]:
     """Yield a message for each service that is stopped, or wrongly enabled or disabled at boot."""
     for service in services:
-        unit, name = host.state["units"][service], host.params["layout"]["services"][service].removesuffix(".service")
+        unit = host.state["units"][service]
+        name = host.params["layout"]["services"][service].removesuffix(".service")
         if not unit["pid"]:
             yield f"{name} does not run"
         elif unit["is_enabled"] != host.params["enabled"]:

@@ -12,7 +12,9 @@ from .types import LocalResource, State
 
 #: Estimates for which there is no timer, in ms: one action of an agent with the scheduler's run before it, the
 #: stop or start of a systemd unit (Pacemaker asks every two seconds whether it is done), and the election of a DC.
-_ACTION_MS, _UNIT_MS, _ELECTION_MS = 500, 2000, 1000
+_ACTION_MS = 500
+_UNIT_MS = 2000
+_ELECTION_MS = 1000
 #: fence_ipmilan switches off and on, waits two seconds after each (``power_wait``), and asks for the state.
 _FENCING_MS = 6000
 
@@ -21,7 +23,8 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     """Return the drill profile of one VIP and the resources that run with it. Raises ValidationError."""
     service = choose_vip({node: state["offers"] for node, state in query.states.items()}, query)
     state = query.states[service.holder]
-    timers, containers = state["cib"]["timers_ms"], set(state["local"][service.offer["name"]]["containers"])
+    timers = state["cib"]["timers_ms"]
+    containers = set(state["local"][service.offer["name"]]["containers"])
     members = [local for local in state["local"].values() if containers & set(local["containers"])]
     start_ms = sum(_UNIT_MS if local["unit"] else _ACTION_MS for local in members)
     start_ms += _UNIT_MS if len(members) == 1 and service.offer["has_services"] else 0

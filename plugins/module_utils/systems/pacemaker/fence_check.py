@@ -32,14 +32,19 @@ class FenceCheck(NamedTuple):
 
 def check_fence_devices(cli: Cli, state: State) -> FenceCheck:
     """Find the peers that this node could not fence. Raises HostError."""
-    own_name, online = get_own_name(state), [name for name, node in state["nodes"].items() if node["online"]]
+    own_name = get_own_name(state)
+    online = [name for name, node in state["nodes"].items() if node["online"]]
     if not state["fencing"]["enabled"] or own_name not in online or state["maintenance_mode"]:
         return FenceCheck({}, [])
     cib = cli.query_cib()
     targets = find_existing_objects(cib).fence_devices
     elements = {get_id(resource): resource for resource in find_resources(cib)}
-    failures, warnings, answers = {}, [], dict[str, Optional[bool]]()
-    for peer in (name for name in online if name != own_name):
+    failures = {}
+    warnings = []
+    answers = dict[str, Optional[bool]]()
+    for peer in online:
+        if peer == own_name:
+            continue
         devices = [
             name
             for name, nodes in targets.items()
@@ -75,7 +80,8 @@ def _monitor_fence_device(cli: Cli, device: Element) -> Optional[bool]:
 
     ``stonith_admin --query`` is not enough: it monitors a device only on the node where that is started.
     """
-    agent, parameters = device.get("type", ""), read_pairs(device, "instance_attributes")
+    agent = device.get("type", "")
+    parameters = read_pairs(device, "instance_attributes")
     has_rules = any(map(has_rule, device.findall("instance_attributes")))
     if not agent.startswith("fence_") or has_rules or _HIDDEN_VALUE in parameters.values():
         return None

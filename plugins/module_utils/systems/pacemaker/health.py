@@ -256,12 +256,14 @@ def _format_reason(failure: Failure) -> str:
 def check_corosync(state: State, expected: Collection[str]) -> Iterator[Finding]:
     """Yield the problems of corosync: links that are down, a file that is not loaded, a lost quorum device."""
     corosync = state["corosync"]
-    keys, file = corosync["loaded"], corosync["file"]
+    keys = corosync["loaded"]
+    file = corosync["file"]
     nodes = index_nodes(keys)
     for link, node_id in corosync["links_down"]:
         if node_id not in nodes or nodes[node_id].name not in expected:
             continue
-        name, port = nodes[node_id].name, get_link_port(keys, link)
+        name = nodes[node_id].name
+        port = get_link_port(keys, link)
         is_online = name in state["nodes"] and state["nodes"][name]["online"]
         yield Finding(
             # for a missing node, this is the cause

@@ -108,7 +108,8 @@ def identify_cluster(cluster: PacemakerCluster) -> Identity:
     node_ids = (
         _match_node_ids(cluster, cluster_machines[0].nodes, machines, cluster_machines) if cluster_machines else {}
     )
-    resets, errors = {}, []
+    resets = {}
+    errors = []
     for machine in machines:
         host = machine.host
         leftovers = _describe_leftovers(machine, cluster_machines, is_member=host in node_ids)
@@ -260,7 +261,8 @@ def _format_version(cib: CibSummary) -> str:
 
 def _describe_leftovers(machine: Machine, cluster_machines: Sequence[Machine], *, is_member: bool) -> str:
     """Describe the old files of a machine that would disturb the cluster or replace its CIB; '' if it has none."""
-    cib, layout = machine.cib, machine.params["layout"]
+    cib = machine.cib
+    layout = machine.params["layout"]
     details = (
         f"{get_cib_path(layout)}: version {_format_version(cib)}, resources {', '.join(cib['resources']) or 'none'}"
     )

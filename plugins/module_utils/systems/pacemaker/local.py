@@ -49,7 +49,9 @@ def list_offers(cib: Element, active_vips: Collection[str], sockets: Sequence[Li
         if not entry.get("score", "").startswith("-")
     ]
     offers = []
-    for vip in (primitive for primitive in primitives if primitive.name in active_vips):
+    for vip in primitives:
+        if vip.name not in active_vips:
+            continue
         partners = set(vip.containers).union(*(names for names in colocations if not names.isdisjoint(vip.containers)))
         services = [
             primitive.agent

@@ -73,7 +73,8 @@ def parse_params(host_input: HostInput) -> Params:
     errors += _check_node_services(configuration, variables.get("node_services") or {})
     raise_errors(errors)
 
-    layout, request = select_keys(Layout, variables), host_input.request
+    layout = select_keys(Layout, variables)
+    request = host_input.request
     if request.verb == "uninstall":
         raise_errors(check_former_files(layout, host_input.read_node_file))
     return {

@@ -29,16 +29,20 @@ def verify_password(password: str, password_hash: str) -> bool:
     if not password_hash.startswith("$") or not library:
         return False
     crypt = ctypes.CDLL(library).crypt
-    crypt.argtypes, crypt.restype = (ctypes.c_char_p, ctypes.c_char_p), ctypes.c_char_p
+    crypt.argtypes = (ctypes.c_char_p, ctypes.c_char_p)
+    crypt.restype = ctypes.c_char_p
     return bool((crypt(password.encode(), password_hash.encode()) or b"").decode() == password_hash)
 
 
 def check_pcs_setup(cli: Cli, config: Config) -> Optional[str]:
     """Return why pcs has to be set up on this node (a new password, or missing tokens), or None."""
-    params, hosts, pcsd = config["params"], config["pcs_hosts"], config["units"]["pcsd"]
+    params = config["params"]
+    hosts = config["pcs_hosts"]
+    pcsd = config["units"]["pcsd"]
     if params["node_name"] in config["values"]["present_nodes"] and params["node_name"] not in hosts:
         return None
-    user, password = params["layout"]["user"], params["hacluster_password"]
+    user = params["layout"]["user"]
+    password = params["hacluster_password"]
     if password and not verify_password(password, read_password_hash(user)):
         return NEW_PASSWORD.format(user=user)
     if "password" in params["rotates"]:

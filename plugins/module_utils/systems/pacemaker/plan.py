@@ -135,7 +135,8 @@ def _plan_rolling_restarts(cluster: PacemakerCluster, restarts_all: bool) -> dic
     for host in sorted(
         cluster.configs, key=lambda host: cluster.states[host]["dc"] == cluster.params[host]["node_name"]
     ):
-        change, validation = cluster.configs[host]["change"], cluster.validations[host]
+        change = cluster.configs[host]["change"]
+        validation = cluster.validations[host]
         if cluster.values[host]["stays_stopped"]:
             continue
         services = []
@@ -153,7 +154,8 @@ def _plan_rolling_restarts(cluster: PacemakerCluster, restarts_all: bool) -> dic
 
 
 def _describe_restart(cluster: PacemakerCluster, host: str, services: list[str]) -> Step:
-    validation, units = cluster.validations[host], cluster.params[host]["layout"]["services"]
+    validation = cluster.validations[host]
+    units = cluster.params[host]["layout"]["services"]
     reasons = [*(f"a newer {package}" for package in validation["upgrades"]), *validation["restart_reasons"]]
     names = ", ".join(units[service].removesuffix(".service") for service in services)
     return Step(host, f"restart {names}", shorten_reasons(reasons) or "its settings change")
@@ -168,7 +170,9 @@ def _select_reloading_hosts(change: ClusterChange) -> list[str]:
 
 def _plan_node(cluster: PacemakerCluster, host: str, restarts_all: bool) -> Iterator[_PhaseStep]:
     """Yield the steps of one node, each with its phase: prepare, stop, write corosync.conf, start, set up pcs."""
-    change, validation, state = cluster.configs[host]["change"], cluster.validations[host], cluster.states[host]
+    change = cluster.configs[host]["change"]
+    validation = cluster.validations[host]
+    state = cluster.states[host]
     if validation["link_agent_differs"]:
         yield Phase.PREPARE, Step(host, "install the link monitor", "it is missing, or has another version")
     if validation["boot_delay_differs"]:
@@ -269,7 +273,8 @@ def _list_warnings(change: ClusterChange) -> Iterator[str]:
     )
     yield from health.list_stopped_helpers(cluster.states)
     for host, config in cluster.configs.items():
-        name, host_name = cluster.params[host]["node_name"], cluster.states[host]["host_name"]
+        name = cluster.params[host]["node_name"]
+        host_name = cluster.states[host]["host_name"]
         old_name = change.state["cib"]["nodes"].get(str(config["change"]["node_id"]), name)
         if old_name != name and not change.config["values"]["reset_reason"]:
             yield f"{old_name} is renamed to {name}. Check that your fence devices and agents know the new name"

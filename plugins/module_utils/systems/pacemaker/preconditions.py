@@ -66,7 +66,8 @@ class ClusterChange:
 
     def has_quorum(self, keys: Keys, node_ids: Collection[int], *, after_restart: bool = False) -> bool:
         """Return whether these nodes have quorum under a configuration, by the rules of votequorum(5)."""
-        nodes, is_two_node = index_nodes(keys), get_number(keys, "quorum.two_node")
+        nodes = index_nodes(keys)
+        is_two_node = get_number(keys, "quorum.two_node")
         if after_restart and get_number(keys, "quorum.wait_for_all", is_two_node):
             return set(nodes) <= set(node_ids)
         device_votes = count_device_votes(keys)
@@ -113,9 +114,11 @@ def _check_manual_stops(change: ClusterChange) -> Iterator[str]:
 
 def _check_machines(change: ClusterChange) -> Iterator[str]:
     """Yield an error for a host with a missing address, the name of another node, or a foreign corosync.conf."""
-    cluster, nodes = change.cluster, index_nodes(change.keys)
+    cluster = change.cluster
+    nodes = index_nodes(change.keys)
     for host, config in cluster.configs.items():
-        params, state = cluster.params[host], cluster.states[host]
+        params = cluster.params[host]
+        state = cluster.states[host]
         binds_again = config["change"]["action"] == "start" or change.restarts_corosync
         for address in nodes[config["change"]["node_id"]].addresses.values():
             is_needed = binds_again or address not in state["corosync"]["loaded"].values()
@@ -163,7 +166,8 @@ def _check_replacements(change: ClusterChange) -> Iterator[str]:
     """
     state = change.state
     for node in change.config["values"]["known_nodes"]:
-        host, name = node["host"], node["name"]
+        host = node["host"]
+        name = node["name"]
         if not (node["is_member"] and host in change.cluster.values and change.cluster.values[host]["is_replacement"]):
             continue
         explanation = f"{host} has no files of this cluster, so it would replace the node {name}"
@@ -182,7 +186,8 @@ def _check_removed_nodes(change: ClusterChange) -> Iterator[str]:
     """Yield an error for each node that cannot be removed, because it may still run resources."""
     state = change.state
     for node in change.config["change"]["removed_nodes"]:
-        name, host = node["name"], node["host"]
+        name = node["name"]
+        host = node["host"]
         resources = list_resources_on(state, name)
         # an interrupted run has passed this check before it stopped the cluster
         if not state["running"] and not state["cib"]["in_run_maintenance"]:

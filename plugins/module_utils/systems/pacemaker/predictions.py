@@ -116,7 +116,8 @@ def _select_primitives(status: Status, resource: str) -> dict[str, str]:
 
 def _remove_constraints(cib: Element, resources: Iterable[str]) -> list[str]:
     """Remove the constraints of our own moves, and return the resources that had one."""
-    section, ids = ensure_section(cib, "constraints"), {MOVE_ID_PREFIX + name for name in resources}
+    section = ensure_section(cib, "constraints")
+    ids = {MOVE_ID_PREFIX + name for name in resources}
     constraints = [element for element in section if get_id(element) in ids]
     for element in constraints:
         section.remove(element)

@@ -134,10 +134,13 @@ def _check_unknown_options(config: Config) -> Iterator[Finding]:
             f"not checked: the role reloads corosync when '{section}' changes, but cannot tell whether that is enough"
         )
         yield Finding(config.find_line(section), message)
-    for key in (key for key in keys if key.startswith(COMPARED_SECTIONS) and not is_known_key(key)):
-        nearest = find_nearest(key.rpartition(".")[2], list_section_options(key))
-        advice = f"Did you mean {nearest}?" if nearest else "Check its name and its section"
-        yield Finding(config.find_line(key), f"not checked: corosync 3.1 has no option {key}, and ignores it. {advice}")
+    for key in keys:
+        if key.startswith(COMPARED_SECTIONS) and not is_known_key(key):
+            nearest = find_nearest(key.rpartition(".")[2], list_section_options(key))
+            advice = f"Did you mean {nearest}?" if nearest else "Check its name and its section"
+            yield Finding(
+                config.find_line(key), f"not checked: corosync 3.1 has no option {key}, and ignores it. {advice}"
+            )
 
 
 def get_transport(keys: Keys) -> str:
@@ -175,7 +178,8 @@ def _check_totem(config: Config) -> Iterator[Finding]:
     elif cipher != "none" and digest == "none":
         yield Finding(crypto_line, f"crypto_cipher {cipher} needs a crypto_hash", "pacemaker_crypto_hash")
     totem = {key.removeprefix("totem."): parse_number(value) for key, value in keys.items() if key.startswith("totem.")}
-    node_count, consensus = len(list_nodes(keys)), totem.get("consensus")
+    node_count = len(list_nodes(keys))
+    consensus = totem.get("consensus")
     token = timers.compute_token_timeout(totem, node_count)
     minimum = -(-token * 6 // 5)
     if consensus is not None and consensus < minimum:
@@ -194,7 +198,8 @@ def _check_nodes(config: Config) -> Iterator[Finding]:
     for section in config.root.find_sections("nodelist")[1:]:
         yield Finding(section.line, "this nodelist overwrites the first one. Put all nodes into one nodelist")
     for node_id, node in nodes:
-        line, first = find_node_line(config, node), nodes[0][1]
+        line = find_node_line(config, node)
+        first = nodes[0][1]
         if not _NAME.fullmatch(node.name):
             message = f"invalid node name {node.name!r}. {_NAME_HINT}"
             yield Finding(find_node_line(config, node, "name"), message, "pacemaker_node_name")
@@ -262,7 +267,8 @@ def _check_links(config: Config) -> Iterator[Finding]:
 
 def _check_quorum(config: Config) -> Iterator[Finding]:
     """Yield the errors in the section quorum: a wrong provider, or options that contradict each other."""
-    keys, nodes = config.keys, [node for _id, node in list_nodes(config.keys)]
+    keys = config.keys
+    nodes = [node for _id, node in list_nodes(config.keys)]
 
     def make_quorum_finding(option: str, message: str) -> Finding:
         return Finding(config.find_line(f"quorum.{option}"), f"{option} {message}", "pacemaker_quorum")
@@ -278,9 +284,10 @@ def _check_quorum(config: Config) -> Iterator[Finding]:
     for option, switch in _DEPENDENT_OPTIONS.items():
         if f"quorum.{option}" in keys and not _is_option_enabled(keys, f"quorum.{switch}"):
             yield make_quorum_finding(option, f"has no effect without {switch}. Enable that, or remove it")
-    for option in _CONFLICTS_WITH_DEVICE if qdevice.has_device(keys) else ():
-        if _is_option_enabled(keys, f"quorum.{option}"):
-            yield make_quorum_finding(option, "cannot be used together with a quorum device. Remove it")
+    if qdevice.has_device(keys):
+        for option in _CONFLICTS_WITH_DEVICE:
+            if _is_option_enabled(keys, f"quorum.{option}"):
+                yield make_quorum_finding(option, "cannot be used together with a quorum device. Remove it")
     total = sum(node.votes for node in nodes) + count_device_votes(keys)
     if get_number(keys, "quorum.expected_votes", total) != total:
         yield make_quorum_finding(
@@ -294,7 +301,8 @@ def count_device_votes(keys: Keys) -> int:
 
 
 def _check_quorum_device(config: Config) -> Iterator[Finding]:
-    keys, line = config.keys, config.find_line("quorum.device.")
+    keys = config.keys
+    line = config.find_line("quorum.device.")
     if not qdevice.has_device(keys):
         return
     if not keys.get("quorum.device.net.host"):

@@ -118,7 +118,8 @@ def check_declared_resources(state: State, expected: Mapping[str, str]) -> Itera
     """Yield how the cluster differs from the declared resources. ``expected``: name -> its address, or ''."""
     advice = "Run steadfast.ha.pacemaker"
     for name, address in expected.items():
-        resource, local = state["resources"].get(name), state["local"].get(name)
+        resource = state["resources"].get(name)
+        local = state["local"].get(name)
         if resource is None:
             yield Finding("resources", f"{name} is declared, but the cluster does not have it. {advice}")
         elif address and local and local["address"] != address:

@@ -36,13 +36,15 @@ def read_state(cli: Cli, layout: Layout) -> State:
     """Return the state of this node, with empty ``problems`` and ``notes``. Raises ValidationError."""
     cib: Optional[Element]
     try:
-        status, cib = cli.read_status(), cli.query_cib()
+        status = cli.read_status()
+        cib = cli.query_cib()
         status["missing_daemons"] = daemons.find_missing_daemons(
             daemons.list_programs(read_processes(), layout["user"])
         )
         status["unfenced"] = find_unfenced_members(cib) if status["fencing"]["enabled"] else []
     except HostError:
-        status, cib = make_stopped_status(), read_cib_from_disk(layout)
+        status = make_stopped_status()
+        cib = read_cib_from_disk(layout)
     by_name = systemd.read_units(
         cli.run,
         list(layout["services"].values()),
@@ -133,9 +135,13 @@ def is_managed(text: str) -> bool:
 def summarize_file(text: str, checksum: str) -> ConfigFile:
     """Return the parsed settings of a corosync.conf without its inline key, or its syntax error."""
     try:
-        keys, secret_keys, error = _drop_inline_authkey(parse_config(text).keys), find_secret_keys(text), ""
+        keys = _drop_inline_authkey(parse_config(text).keys)
+        secret_keys = find_secret_keys(text)
+        error = ""
     except ParseError as parse_error:
-        keys, secret_keys, error = {}, [], f"line {parse_error.line}: {parse_error}"
+        keys = {}
+        secret_keys = []
+        error = f"line {parse_error.line}: {parse_error}"
     return ConfigFile(checksum=checksum, is_managed=is_managed(text), keys=keys, secret_keys=secret_keys, error=error)
 
 
@@ -148,7 +154,8 @@ def _read_corosync(cli: Cli, layout: Layout, started_at: float) -> CorosyncState
     cmap = _drop_inline_authkey(parse_cmap(cli.try_output("corosync-cmapctl")))
     link_status = cli.try_output("corosync-cfgtool", "-s")
     own_id = re.search(r"Local node ID (\d+)", link_status)
-    config_path, key_path = get_config_path(layout), get_key_path(layout)
+    config_path = get_config_path(layout)
+    key_path = get_key_path(layout)
     return CorosyncState(
         file=summarize_file(read_text(config_path), hash_file(config_path)),
         loaded={key: value for key, value in cmap.items() if key.startswith(COMPARED_SECTIONS)},

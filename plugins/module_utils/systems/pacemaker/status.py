@@ -39,7 +39,8 @@ def parse_status(output: str) -> Status:
     status = make_stopped_status()
     status["running"] = True
     for dc in root.findall("summary/current_dc"):
-        status["quorate"], status["dc"] = _is_true(dc, "with_quorum"), dc.get("name", "")
+        status["quorate"] = _is_true(dc, "with_quorum")
+        status["dc"] = dc.get("name", "")
     for options in root.findall("summary/cluster_options"):
         status["maintenance_mode"] = _is_true(options, "maintenance-mode")
         status["symmetric"] = options.get("symmetric-cluster") != "false"
@@ -188,7 +189,8 @@ def parse_moves(output: str) -> list[Move]:
     moves = []
     for element in parse_tool_output("crm_simulate", output).findall("actions/*"):
         if element.tag == "node_action" and element.get("task", "").lower().startswith("fence"):
-            node, reason = element.get("node", ""), element.get("reason", "")
+            node = element.get("node", "")
+            reason = element.get("reason", "")
             message = f"node {node} would be fenced" + (f" ({reason})" if reason else "")
             moves.append(Move(resource=node, action="fence", source=node, target="", reason=reason, message=message))
         elif element.tag == "rsc_action" and element.get("action", "").lower() != "leave":
@@ -197,8 +199,10 @@ def parse_moves(output: str) -> list[Move]:
 
 
 def _parse_resource_action(element: Element) -> Move:
-    resource, action = element.get("resource", ""), element.get("action", "").lower()
-    source, target = element.get("source", ""), element.get("dest", "")
+    resource = element.get("resource", "")
+    action = element.get("action", "").lower()
+    source = element.get("source", "")
+    target = element.get("dest", "")
     if not source and not target:
         node = element.get("node", "")
         source, target = ("", node) if action in ("start", "promote") else (node, "")

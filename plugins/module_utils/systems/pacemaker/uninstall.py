@@ -25,7 +25,8 @@ _SET_PROPERTY = ["crm_attribute", "--type=crm_config"]
 def describe_footprint(_variables: object, params: Params, _config: Optional[Config]) -> Footprint:
     """Return the footprint."""
     layout = params["layout"]
-    services, cib_dir = layout["services"], layout["cib_dir"]
+    services = layout["services"]
+    cib_dir = layout["cib_dir"]
     files = [
         paths.get_config_path(layout),
         paths.get_boot_delay_path(layout),

@@ -11,7 +11,8 @@ def list_declared_units(configuration: Configuration) -> list[str]:
     """Return the systemd units that the resources start."""
     units = [server["unit"] for server in configuration["web_servers"]]
     for resource in configuration["resources"]:
-        service, agent = resource.get("service"), resource.get("agent") or ""
+        service = resource.get("service")
+        agent = resource.get("agent") or ""
         if service or agent.startswith("systemd:"):
             units.append(service["unit"] if service else agent.removeprefix("systemd:"))
     return units

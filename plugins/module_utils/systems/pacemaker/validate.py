@@ -42,7 +42,8 @@ _LOG_NOISE = re.compile(r"(?m)^(\w{3} +\d+ [\d:.]+ )?\w+ +\[\w+ *\] |Corosync Cl
 
 def validate_node(cli: Cli, config: Config, *, check_mode: bool) -> Validation:
     """Test the new configuration on this node, and return errors and pending changes. Raises HostError."""
-    params, file = config["params"], config["corosync_conf"]
+    params = config["params"]
+    file = config["corosync_conf"]
     keys = parse_config(file["text"]).keys
     cluster_packages = config["packages"]["cluster"]
     missing = find_missing(cli.run, cluster_packages + config["packages"]["agents"], detect_os_family())
@@ -182,8 +183,10 @@ def check_certificate(cli: Cli, database: str, qnetd_ca: str, cluster_name: str)
 
 def _validate_cib(cli: Cli, config: Config, validation: Validation) -> None:
     """Check that this node has the declared agents. On the coordinator, also compare the CIB with the variables."""
-    params, values = config["params"], config["values"]
-    scope, members = Scope(params["scope"]), list(config["node_names"].values())
+    params = config["params"]
+    values = config["values"]
+    scope = Scope(params["scope"])
+    members = list(config["node_names"].values())
     patcher = CibPatcher(cli, config["configuration"], params["secrets"], scope, members)
     try:
         try:
@@ -205,7 +208,8 @@ def _validate_cib(cli: Cli, config: Config, validation: Validation) -> None:
 def compare_cib(patcher: CibPatcher, live: Element, config: Config, validation: Validation) -> None:
     """Add CIB changes, predicted moves and broken rules to the validation. Raises ValidationError, HostError."""
     report, _patch = patcher.compare(live)
-    merged, keys = patcher.merge(live).cib, parse_config(config["corosync_conf"]["text"]).keys
+    merged = patcher.merge(live).cib
+    keys = parse_config(config["corosync_conf"]["text"]).keys
     can_predict = config["joining_nodes"] and not config["values"]["reset_reason"] and are_tools_installed()
     join_moves = patcher.predict_join(merged, config["joining_nodes"]) if can_predict else []
     errors, warnings = check_change(Setup(live, config["current_keys"]), Setup(merged, keys))

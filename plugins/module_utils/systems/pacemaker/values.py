@@ -60,7 +60,8 @@ def compute_values(cluster: PacemakerCluster) -> dict[str, Values]:
 
 def is_key_loaded(cluster: PacemakerCluster, host: str) -> bool:
     """A file that is newer than corosync has its key if a node that has loaded the same bytes hears this one."""
-    name, key = get_own_name(cluster.states[host]), cluster.params[host]["current_authkey"]
+    name = get_own_name(cluster.states[host])
+    key = cluster.params[host]["current_authkey"]
     return any(
         other == host or (name in state["nodes"] and state["nodes"][name]["online"])
         for other, state in cluster.states.items()
@@ -96,7 +97,8 @@ def _describe_node(cluster: PacemakerCluster, identity: Identity, host: str) -> 
 
     The id of a new node is 0, unless it is declared. The rules refuse a declared id that cannot work.
     """
-    name, known_id = get_node_name(cluster, host), max(0, identity.node_ids.get(host, 0))
+    name = get_node_name(cluster, host)
+    known_id = max(0, identity.node_ids.get(host, 0))
     if host in cluster.params:
         params = cluster.params[host]
         node_id = params["node_id"] or known_id

@@ -30,7 +30,8 @@ class _InfoArguments(TypedDict):
 
 def plan_drain(cluster: PacemakerCluster) -> Plan:
     """Put the node into standby. Raises ValidationError, as all plans here do."""
-    nodes, host = _read_nodes(cluster), cluster.request.node
+    nodes = _read_nodes(cluster)
+    host = cluster.request.node
     is_done = host in nodes.drained and not nodes.held[host]
     if not is_done:
         nodes.require_successor(host)
@@ -40,7 +41,8 @@ def plan_drain(cluster: PacemakerCluster) -> Plan:
 
 def plan_undrain(cluster: PacemakerCluster) -> Plan:
     """End the standby of the node."""
-    nodes, host = _read_nodes(cluster), cluster.request.node
+    nodes = _read_nodes(cluster)
+    host = cluster.request.node
     return _plan_operation(cluster, "unstandby", [""] if host in nodes.drained else [], f"{host} is not drained.")
 
 
@@ -76,7 +78,8 @@ def plan_rotate(cluster: PacemakerCluster) -> Plan:
     vip_verbs.require_no_pending_changes(
         _SYSTEM, {host: _list_other_changes(cluster, host) for host in cluster.configs}
     )
-    plan, params = plan_change(cluster), cluster.shared_params
+    plan = plan_change(cluster)
+    params = cluster.shared_params
     changed = {
         "key": any(own["current_authkey"] != cluster.values[host]["authkey"] for host, own in cluster.params.items()),
         "tokens of pcs": "pcs" in plan.tasks,
@@ -114,7 +117,8 @@ def _read_nodes(cluster: PacemakerCluster) -> Nodes:
 def _plan_operation(cluster: PacemakerCluster, action: str, resources: list[str], outcome: str) -> Plan:
     """Return the plan that runs the module pacemaker_node once for each of ``resources``; '' stands for the node."""
     host = cluster.request.node
-    state, step = cluster.states[host], _build_step(cluster, host)
+    state = cluster.states[host]
+    step = _build_step(cluster, host)
     plan = Plan(expected=dict.fromkeys(cluster.states, _build_expected(state)), outcome=outcome)
     turns = [
         Turn(name or host, {host: {"action": action, "node": get_own_name(state), "resource": name}}, ["operation"])
@@ -125,7 +129,8 @@ def _plan_operation(cluster: PacemakerCluster, action: str, resources: list[str]
 
 def _build_step(cluster: PacemakerCluster, host: str) -> Step:
     """Return the step of a host. Raises ValidationError if the prediction speaks against it."""
-    state, verb = cluster.states[host], cluster.request.verb
+    state = cluster.states[host]
+    verb = cluster.request.verb
     if not state["quorate"] and verb != "undrain":
         raise ValidationError(f"{host} has no quorum, so no resource can move. steadfast.ha.pacemaker_verify says why")
     raise_errors(state["prediction"]["errors"])
@@ -156,7 +161,8 @@ def _has_new_password(cluster: PacemakerCluster, host: str) -> bool:
 
 def _list_other_changes(cluster: PacemakerCluster, host: str) -> list[str]:
     """Return what the plan of the main playbook would change on a host, beside the secrets to rotate."""
-    params, validation = cluster.params[host], cluster.validations[host]
+    params = cluster.params[host]
+    validation = cluster.validations[host]
     has_new_key = params["current_authkey"] != cluster.values[host]["authkey"]
     changes = {
         "the configuration differs": validation["diffs"] or validation["cib_changes"],

@@ -82,7 +82,9 @@ def plan_request(request: Request, status: Status, cib: Element) -> Operation:
 
 def run_request(cli: Cli, request: Request, outcome: Outcome, *, check_mode: bool) -> None:
     """Run an action of pacemaker_node. ``outcome`` is filled step by step, so it is also valid after an error."""
-    action, resource, timeout_s = request.action, request.resource, request.wait_timeout
+    action = request.action
+    resource = request.resource
+    timeout_s = request.wait_timeout
     if action in _FOR_FORMER_NODES:
         poll(cli.read_status, lambda status: not operations.may_run_resources(request.node, status), timeout_s, 1)
     operation = plan_request(request, cli.read_status(), cli.query_cib())

@@ -116,8 +116,10 @@ def find_user_changes(
     Without ``tested``, passwords and rights are not compared. A user whose variables change gets the new passwords and
     rights, but stays off or deleted. The user ``default`` belongs to the role, because replicas log in with it.
     """
-    loaded_users, desired_users = index_users(loaded_text.splitlines()), index_users(wanted_text.splitlines())
-    running_users, expected_users = index_users(current), index_users(tested)
+    loaded_users = index_users(loaded_text.splitlines())
+    desired_users = index_users(wanted_text.splitlines())
+    running_users = index_users(current)
+    expected_users = index_users(tested)
     enabled_names = {user.name for user in parse_acl(loaded_text).users if user.is_on}
     commands = {}
     for name in sorted({*running_users, *desired_users} - {"default"}):
@@ -140,8 +142,11 @@ def find_user_changes(
 def check_logins(loaded_text: str, current: Sequence[str]) -> Findings:
     """Report the users of the ACL file that cannot log in. One that is locked out as a whole is only a warning."""
     running = parse_acl("\n".join(current))
-    errors, warnings = [], []
-    for user in (user for user in parse_acl(loaded_text).users if user.is_on):
+    errors = []
+    warnings = []
+    for user in parse_acl(loaded_text).users:
+        if not user.is_on:
+            continue
         actual = running.find(user.name)
         if actual is None or not actual.is_on:
             change = "switched off" if actual else "deleted"

@@ -24,7 +24,8 @@ class BackupShard(TypedDict):
 
 def plan_backup(cluster: RedisCluster) -> Plan:
     """Fetch a snapshot of each master. The cluster does not have to be healthy: then it needs its backup most."""
-    directory, shards = _get_directory(cluster), _list_shards(cluster)
+    directory = _get_directory(cluster)
+    shards = _list_shards(cluster)
     snapshots = {
         host: [int(port) for port, instance in state["instances"].items() if instance["slots"]]
         for host, state in cluster.states.items()
@@ -41,7 +42,9 @@ def plan_backup(cluster: RedisCluster) -> Plan:
 
 def plan_restore(cluster: RedisCluster) -> Plan:
     """Copy the keys of a backup into the running cluster."""
-    directory, shards, params = _get_directory(cluster), _list_shards(cluster), cluster.shared_params
+    directory = _get_directory(cluster)
+    shards = _list_shards(cluster)
+    params = cluster.shared_params
     replaces = params["restore_replaces"]
     clients = "missing keys appear" + ("; keys get their former values" if replaces else "")
     return Plan(

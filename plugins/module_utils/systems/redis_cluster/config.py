@@ -48,7 +48,8 @@ RedisHost = Host[Params, State, Values]
 
 def render_config(host: RedisHost, render: Render) -> NodeConfig:
     """Return the files of all instances of a host. Raises ValidationError if a template fails."""
-    params, values = host.params, host.values
+    params = host.params
+    values = host.values
     instances = [_render_instance(host, render, instance["port"]) for instance in params["instances"]]
     tmpfiles = render(TMPFILES, NoValues(), params["tmpfiles_path"])
     renamed = parse_config(instances[0]["config"]["text"]).renamed_commands if instances else {}
@@ -91,7 +92,8 @@ def _list_other_passwords(host: RedisHost) -> list[str]:
 
 def _render_instance(host: RedisHost, render: Render, port: int) -> InstanceConfig:
     """Render redis.conf, the ACL file and the systemd unit of one instance."""
-    params, layout = host.params, host.params["layout"]
+    params = host.params
+    layout = host.params["layout"]
     computed = InstanceValues(
         port=port,
         password=host.values["password"],
@@ -113,7 +115,8 @@ def _render_instance(host: RedisHost, render: Render, port: int) -> InstanceConf
 
 def _compute_maxmemory(host: RedisHost) -> int:
     """Return the default maxmemory in bytes: an instance's share of the node's memory, limited by MemoryMax."""
-    total, percent = host.state["memory"]["bytes"], host.params["memory_percent"]
+    total = host.state["memory"]["bytes"]
+    percent = host.params["memory_percent"]
     share = memory.compute_share(total, percent, len(host.params["instances"]))
     limit = memory.parse_unit_limit(host.params["memory_max"], total)
     return min(share, memory.compute_share(limit, percent, 1)) if limit else share
@@ -140,7 +143,8 @@ def _list_required_directives(params: Params, port: int, password: str) -> dict[
 
 def _describe_server(params: Params, os_family: OsFamily) -> Server:
     """Return the program, user, version and packages of the server on this OS family."""
-    flavour, source = params["flavour"], params["source"]
+    flavour = params["flavour"]
+    source = params["source"]
     packages = params["build_packages"] if source else params["packages"]
     return Server(
         flavour=flavour,

@@ -113,10 +113,12 @@ def find_clones(cluster: RedisCluster, instances: Sequence[PlannedInstance]) -> 
 
 def check_starts(cluster: RedisCluster, instances: Sequence[PlannedInstance]) -> StartPlan:
     """Compare the keys of all instances, and return what has to be done so that no start loses keys."""
-    clones, holders = find_clones(cluster, instances), []
+    clones = find_clones(cluster, instances)
+    holders = []
     for instance in instances:
         if data := instance.validation["data"]:
-            params, is_stopped = cluster.params[instance.host], data["is_stopped"]
+            params = cluster.params[instance.host]
+            is_stopped = data["is_stopped"]
             holders.append(
                 DataHolder(
                     instance.name,
@@ -134,7 +136,8 @@ def check_change(
     cluster: RedisCluster, instances: Sequence[PlannedInstance], preview: Preview, starts: StartPlan
 ) -> list[str]:
     """Return every reason against the change."""
-    params, clones = cluster.shared_params, find_clones(cluster, instances)
+    params = cluster.shared_params
+    clones = find_clones(cluster, instances)
     by_instance = {}
     for instance in instances:
         unsafe = [] if params["allow_unsafe_change"] else list(_find_unsafe_changes(cluster, instance))
@@ -196,7 +199,9 @@ def _find_blocking_errors(params: Params, instance: PlannedInstance, original: s
 
 def _find_unsafe_changes(cluster: RedisCluster, instance: PlannedInstance) -> Iterator[str]:
     """Yield the changes of an instance that lose keys or interrupt clients, and so need consent."""
-    params, state, switch = cluster.shared_params, instance.state, instance.validation["tls_switch"]
+    params = cluster.shared_params
+    state = instance.state
+    switch = instance.validation["tls_switch"]
     yield from instance.validation["unsafe"]
     if switch and switch["locked_out"]:
         yield (

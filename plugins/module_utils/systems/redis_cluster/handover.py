@@ -33,9 +33,11 @@ def select_failovers(cluster: RedisCluster) -> tuple[str, list[str]]:
 def plan_drain(cluster: RedisCluster) -> Plan:
     """Hand the masters of a node over, and keep its replicas from being elected."""
     node = cluster.request.node
-    instances, ports = cluster.states[node]["instances"], []
+    instances = cluster.states[node]["instances"]
+    ports = []
     for instance in cluster.configs[node]["instances"]:
-        config, state = parse_config(instance["config"]["text"]), instances[str(instance["port"])]
+        config = parse_config(instance["config"]["text"])
+        state = instances[str(instance["port"])]
         if config.get(DIRECTIVE) == "no" or config.renamed_commands.get("CONFIG") == "":
             raise ValidationError(
                 f"{node}:{instance['port']}: a drain needs the command CONFIG, and a redis.conf without "
@@ -78,7 +80,8 @@ def plan_undrain(cluster: RedisCluster) -> Plan:
 def plan_move(cluster: RedisCluster) -> Plan:
     """Make instances of a node the masters of their shards."""
     node = cluster.request.node
-    instances, targets = _collect_running(cluster, node), cluster.values[node]["goal"]["targets"]
+    instances = _collect_running(cluster, node)
+    targets = cluster.values[node]["goal"]["targets"]
     return replace(
         _plan_failovers(cluster, is_needed=not all(instances[name]["is_master"] for name in targets)),
         outcome=f"Master now: {', '.join(targets)}. To spread the masters, run steadfast.ha.redis_cluster_spread",
@@ -110,7 +113,8 @@ def _collect_running(cluster: RedisCluster, *hosts: str) -> dict[str, InstanceSt
 
 def _select_new_masters(cluster: RedisCluster, own: dict[str, InstanceState]) -> list[str]:
     """Return one instance of the node for each shard to move. ``ha_resource`` is any instance of a shard."""
-    node, resource = cluster.request.node, cluster.request.resource
+    node = cluster.request.node
+    resource = cluster.request.resource
     # Of several in one shard, the last one counts: the named one, or else the master.
     ranked = sorted(own, key=lambda name: (name == resource, own[name]["is_master"]))
     by_shard = {own[name]["shard_id"]: name for name in ranked}

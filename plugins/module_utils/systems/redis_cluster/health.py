@@ -59,7 +59,8 @@ def _list_cluster_warnings(states: Mapping[str, State]) -> list[str]:
 
 def list_cluster_problems(states: Mapping[str, State]) -> list[str]:
     """Return what the nodes find wrong with the cluster, apart from the members that were stopped by hand."""
-    stopped, problems = set(find_stopped_members(states).values()), []
+    stopped = set(find_stopped_members(states).values())
+    problems = []
     has_cluster = any(state["cluster"] and state["cluster"]["created"] for state in states.values())
     for state in states.values():
         report = state["cluster"]
@@ -106,7 +107,8 @@ def list_foreign(states: Mapping[str, State]) -> list[str]:
 
 def check_foreign(cluster: RedisCluster) -> list[str]:
     """Return an error if there are instances that the role did not make, unless this run may take them over."""
-    names, params = list_foreign(cluster.states), cluster.shared_params
+    names = list_foreign(cluster.states)
+    params = cluster.shared_params
     declared = {f"{host}:{entry['port']}" for host, own in cluster.params.items() for entry in own["instances"]}
     if not names or (
         params["replace_config"] and declared >= set(names) and not (params["state"] or cluster.request.verb)

@@ -253,7 +253,8 @@ def _check_passwords(variables: _Variables) -> Iterator[str]:
 
 def _check_users(variables: _Variables) -> Iterator[str]:
     for user in variables["users"]:
-        where, hashes = f"redis_cluster_users: user {user['name']}", user.get("password_hashes", ())
+        where = f"redis_cluster_users: user {user['name']}"
+        hashes = user.get("password_hashes", ())
         if user["name"] == "default":
             yield f"{where} is set by redis_cluster_password. Choose another name"
         if not re.fullmatch(r"[A-Za-z0-9_.@-]+", user["name"]):

@@ -168,7 +168,9 @@ def parse_config(text: str, path: str = "", read_include: Optional[IncludeReader
 
 def split_words(line: str) -> list[str]:
     """Split a line into words, and resolve quotes and escapes. Raises ValueError for unbalanced quotes."""
-    data, words, position = line.encode("utf-8", "surrogateescape"), [], 0
+    data = line.encode("utf-8", "surrogateescape")
+    words = []
+    position = 0
     while (blanks := _BLANKS.match(data, position)) and blanks.end() < len(data):
         match = _WORD.match(data, blanks.end())
         if match is None:
@@ -206,7 +208,8 @@ def _parse_lines(
             words = split_words(line)
             if not words:
                 continue
-            name, arguments = ALIASES.get(words[0].lower(), words[0].lower()), words[1:]
+            name = ALIASES.get(words[0].lower(), words[0].lower())
+            arguments = words[1:]
             if name in _MULTI_ARGUMENT and len(arguments) == 1 and arguments[0]:
                 arguments = split_words(arguments[0])
         except ValueError as error:

@@ -29,7 +29,8 @@ def list_rotated(request: Request) -> Sequence[str]:
 
 def choose_passwords(cluster: RedisCluster) -> tuple[str, list[str]]:
     """Return the password that replicas and the role use, and the lines of ``rotation``. Raises ValidationError."""
-    declared, request = cluster.shared_params["password"], cluster.request
+    declared = cluster.shared_params["password"]
+    request = cluster.request
     stored = sorted({params["stored_password"] for params in cluster.params.values()} - {""})
     rotation = max((params["stored_rotation"] for params in cluster.params.values()), key=len)
     if not cluster.shared_params["password_enabled"]:

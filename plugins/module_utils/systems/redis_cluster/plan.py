@@ -84,10 +84,12 @@ def plan_change(cluster: RedisCluster) -> Plan:
     """Return what the run does. Raises ValidationError with every reason against it."""
     params = cluster.shared_params
     coordinator = cluster.values[params["host"]]["coordinator"]
-    instances, preview = list_instances(cluster), cluster.validations[coordinator]["preview"]
+    instances = list_instances(cluster)
+    preview = cluster.validations[coordinator]["preview"]
     starts = check_starts(cluster, instances)
     raise_errors(check_change(cluster, instances, preview, starts))
-    install, change = _plan_install(cluster), _TaskList()
+    install = _plan_install(cluster)
+    change = _TaskList()
     details = Details(coordinator=coordinator)
     report = _plan_snapshots(cluster, instances, change, details)
     writers = [host for host, validation in cluster.validations.items() if validation["writes_password"]]
@@ -152,7 +154,8 @@ def _build_health_arguments(values: Values) -> Arguments:
 
 def _plan_install(cluster: RedisCluster) -> _TaskList:
     """Return the tasks that install the server and write the support files."""
-    installs, preparations = [], []
+    installs = []
+    preparations = []
     for host, validation in cluster.validations.items():
         if not validation["is_installed"]:
             reason = add_packages("it is not installed", cluster.configs[host]["server"]["packages"])
@@ -217,7 +220,9 @@ def _plan_tls_switch(instances: Sequence[PlannedInstance], change: _TaskList, de
     if not switches:
         return
     first = next(instance for instance in instances if instance.name in switches)
-    details["tls_switches"], details["tls_host"], details["tls_port"] = switches, first.host, first.port
+    details["tls_switches"] = switches
+    details["tls_host"] = first.host
+    details["tls_port"] = first.port
     closed = ", ".join(sorted({port for switch in switches.values() for port in switch["closed_ports"]}))
     notice = f"port {closed} stops accepting its present protocol" if closed else "nothing"
     change.add("switch_tls", [Step("all", "switch TLS, all at once", "the cluster bus has one protocol", notice)])
@@ -303,7 +308,8 @@ def _describe_restart(cluster: RedisCluster, instance: PlannedInstance) -> Step:
 
 def _plan_turn(cluster: RedisCluster, instance: PlannedInstance) -> Turn:
     """Return the tasks for one instance in the rolling restart: fail over, restart, wait, fail back."""
-    params, values = cluster.shared_params, cluster.values[instance.host]
+    params = cluster.shared_params
+    values = cluster.values[instance.host]
     expected = {**_build_health_arguments(values), "ports": [instance.port], "write_test": False}
     # Also a replica fails over: it may have become a master since the plan.
     tasks = ["fail_over"] if has_failover(params) else []

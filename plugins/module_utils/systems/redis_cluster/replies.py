@@ -63,7 +63,8 @@ def parse_nodes(text: str, parsed: dict[str, NodeLine] | None = None) -> tuple[N
 
     All members of a cluster report nearly the same. With one ``parsed`` for all their replies, they share equal lines.
     """
-    parsed, lines = {} if parsed is None else parsed, []
+    parsed = {} if parsed is None else parsed
+    lines = []
     for line in filter(str.strip, text.splitlines()):
         words = line.split()
         without_times = " ".join(words[:4] + words[6:])

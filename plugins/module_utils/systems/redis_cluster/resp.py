@@ -235,7 +235,8 @@ class Client:
 
     def _read_reply(self) -> Any:
         line = self._read_line()
-        kind, rest = line[:1], line[1:]
+        kind = line[:1]
+        rest = line[1:]
         if kind == "+":
             return rest
         if kind == "-":

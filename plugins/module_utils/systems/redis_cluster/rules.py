@@ -69,7 +69,8 @@ def check_configs(cluster: RedisCluster) -> Findings:
     warnings: dict[str, list[str]] = {}
     configs: dict[str, Config] = {}
     for host, node in cluster.configs.items():
-        errors[host], warnings[host] = [], []
+        errors[host] = []
+        warnings[host] = []
         by_port = {
             entry["port"]: parse_config(entry["config"]["text"], entry["config"]["path"]) for entry in node["instances"]
         }
@@ -212,7 +213,8 @@ def check_acl(acl: Acl, password: str) -> Iterator[FileError]:
 
 def check_service(service: Service, node: NodeConfig, instance: InstanceConfig) -> Iterator[FileError]:
     """Yield an error for each setting of the unit that differs from what the role relies on."""
-    start, user = service.find("ExecStart"), service.find("User")
+    start = service.find("ExecStart")
+    user = service.find("User")
     own_file = f"{instance['required']['dir']}/redis.conf"
     command = [node["server"]["binary"], own_file, "--include", instance["config"]["path"]]
     options = [word for word in start.words[len(command) :] if word.startswith("--")]
@@ -247,10 +249,8 @@ def check_restart_delay(config: Config, service: Service) -> Iterator[FileError]
     """
     if config.get("cluster-enabled") != "yes" or config.get("appendonly") == "yes":
         return
-    node_timeout, delay = (
-        config.get("cluster-node-timeout", SHARED_DEFAULTS["cluster-node-timeout"]),
-        service.find("RestartSec"),
-    )
+    node_timeout = config.get("cluster-node-timeout", SHARED_DEFAULTS["cluster-node-timeout"])
+    delay = service.find("RestartSec")
     if service.find("Restart").value in ("", "no") or not node_timeout.isdigit():
         return
     needed = 2 * int(node_timeout) + 2000
@@ -284,7 +284,8 @@ def check_logfile(config: Config, service: Service) -> Iterator[FileError]:
 
 def check_memory_limit(config: Config, service: Service) -> Iterator[FileError]:
     """Yield an error if ``maxmemory`` is not below an absolute ``MemoryMax``."""
-    maxmemory, memory_max = config.get("maxmemory", "0"), service.find("MemoryMax")
+    maxmemory = config.get("maxmemory", "0")
+    memory_max = service.find("MemoryMax")
     try:
         size = memory.parse_size(maxmemory)
     except ValueError as error:
@@ -319,7 +320,8 @@ def find_config_warnings(config: Config) -> Iterator[FileError]:
 def _find_differences(config: Config, first_name: str, first: Config) -> Iterator[FileError]:
     """Yield a warning for each cluster-wide directive that has another value than on the first instance."""
     for name, default in SHARED_DEFAULTS.items():
-        value, first_value = config.get(name, default), first.get(name, default)
+        value = config.get(name, default)
+        first_value = first.get(name, default)
         if value != first_value:
             yield config.make_error(name, f"{name} is {value}, but {first_value} on {first_name}. Make it equal on all")
 
@@ -335,7 +337,8 @@ def _check_node_memory(cluster: RedisCluster, host: str) -> list[str]:
     files = [instance["config"] for instance in cluster.configs[host]["instances"]]
     configs = [parse_config(file["text"]) for file in files]
     needed_bytes = sum(memory.parse_size(config.get("maxmemory", "0")) for config in configs)
-    available, percent = cluster.states[host]["memory"], cluster.params[host]["memory_percent"]
+    available = cluster.states[host]["memory"]
+    percent = cluster.params[host]["memory_percent"]
     return [
         f"{format_location(files[0], configs[0].make_error('maxmemory', error).line)}: {error}"
         for error in memory.check_total_memory(available["bytes"], available["source"], percent, needed_bytes)

@@ -92,7 +92,8 @@ def plan_starts(holders: Sequence[DataHolder], allowed: Collection[str]) -> Star
 
     ``allowed`` is ``redis_cluster_allowed_repairs``.
     """
-    starts, refused_ids = StartPlan(), set()
+    starts = StartPlan()
+    refused_ids = set()
     current = [_isolate_former_master(starts, holders, holder) for holder in holders]
     for name in [holder.name for holder in sorted(holders, key=lambda holder: (-holder.keys, holder.is_stopped))]:
         replica = next(holder for holder in current if holder.name == name)
@@ -112,13 +113,14 @@ def _isolate_former_master(starts: StartPlan, holders: Sequence[DataHolder], hol
     A takeover by hand does not always get the higher epoch. Return the holder after that.
     """
     data = holder.data
-    for other in holders if holder.is_stopped and not data["master_id"] else ():
-        is_successor = other.data["id"] in data["shard_ids"] and data["id"] not in other.data["shard_ids"]
-        is_rival = not other.data["master_id"] and parse_ranges(other.data["ranges"]) & parse_ranges(data["ranges"])
-        if is_successor and is_rival and other.data["epoch"] <= data["epoch"]:
-            reason = f"it would take its slots back from {other.name}, and delete later writes"
-            starts.add_preparation(holder, "remove_nodes_conf", "start outside the cluster", reason)
-            return replace(holder, data={**data, "id": "", "shard_ids": [], "ranges": ""})
+    if holder.is_stopped and not data["master_id"]:
+        for other in holders:
+            is_successor = other.data["id"] in data["shard_ids"] and data["id"] not in other.data["shard_ids"]
+            is_rival = not other.data["master_id"] and parse_ranges(other.data["ranges"]) & parse_ranges(data["ranges"])
+            if is_successor and is_rival and other.data["epoch"] <= data["epoch"]:
+                reason = f"it would take its slots back from {other.name}, and delete later writes"
+                starts.add_preparation(holder, "remove_nodes_conf", "start outside the cluster", reason)
+                return replace(holder, data={**data, "id": "", "shard_ids": [], "ranges": ""})
     return holder
 
 
@@ -139,7 +141,8 @@ def _find_wrong_master(holders: Sequence[DataHolder], replica: DataHolder) -> Op
 
 def _find_sync_source(holders: Sequence[DataHolder], holder: DataHolder) -> tuple[Optional[DataHolder], int]:
     """Return the instance whose data will replace that of ``holder``, and the number of keys that are lost by that."""
-    slots, owners = parse_ranges(holder.data["ranges"]), _find_slot_owners(holders)
+    slots = parse_ranges(holder.data["ranges"])
+    owners = _find_slot_owners(holders)
     owner_by_slot = {slot: owners[slot].name for slot in slots if slot in owners and owners[slot].name != holder.name}
     wrong_master = _find_wrong_master(holders, holder)
     if owner_by_slot:
@@ -147,11 +150,9 @@ def _find_sync_source(holders: Sequence[DataHolder], holder: DataHolder) -> tupl
         source = next(other for other in holders if other.name == name)
         masters = {owner.name: owner for owner in owners.values() if owner.name != holder.name}.values()
     elif wrong_master and wrong_master.is_stopped and not holder.is_stopped:
-        source, masters, owner_by_slot = (
-            wrong_master,
-            {wrong_master.name: wrong_master}.values(),
-            dict.fromkeys(slots, wrong_master.name),
-        )
+        source = wrong_master
+        masters = {wrong_master.name: wrong_master}.values()
+        owner_by_slot = dict.fromkeys(slots, wrong_master.name)
     else:
         return None, 0
     if not (holder.is_stopped or holder.is_changed or source.is_stopped):
@@ -206,7 +207,8 @@ def _plan_takeover(
     is_master = source.data["id"] == replica.data["master_id"]
     if _is_rollback(replica, source) or (not is_master and source is not _find_wrong_master(holders, replica)):
         return holders
-    slots, key_count = parse_ranges(replica.data["ranges"]), _format_key_count(unique_keys, replica, source)
+    slots = parse_ranges(replica.data["ranges"])
+    key_count = _format_key_count(unique_keys, replica, source)
     missing = _count_unique_in_slots(source, [replica], slots)
     is_behind = (source.lacks_aof and not replica.is_stopped) or source.data["has_lost_writes"]
     is_outdated = is_master and is_behind and bool(slots & replica.keys_by_slot.keys())

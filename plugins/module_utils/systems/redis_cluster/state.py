@@ -91,7 +91,8 @@ def read_state(run: Run, arguments: InfoArguments) -> State:
     # While the service user changes, the instances of a node have different ones.
     members = [*foreign.values(), *(LocalInstance(layout, port) for port in (list_ports(layout) if member else ()))]
     uids = {local.account.uid for local in members if local.is_proven or local.account.name in users}
-    cluster, problems_of_reachable = None, list[str]()
+    cluster = None
+    problems_of_reachable = list[str]()
     try:
         cluster, problems_of_reachable = _read_cluster(arguments, member, uids)
     except (CommandError, OSError) as error:
@@ -159,7 +160,9 @@ def create_stopped_instance(node_id: str = "") -> InstanceState:
 
 def _read_instance(run: Run, local: LocalInstance, *, write_test: bool = False) -> tuple[InstanceState, Findings]:
     """Return the state of an instance, and what is wrong with it."""
-    logins, errors, warnings = Findings(), list[str](), list[str]()
+    logins = Findings()
+    errors = list[str]()
+    warnings = list[str]()
     saved = local.read_nodes()
     state = create_stopped_instance(next((line.id for line in saved if line.is_myself), ""))
     state["is_drained"] = state["starts_drained"] = starts_drained = drain.starts_drained(local)
@@ -210,7 +213,9 @@ def _read_instance(run: Run, local: LocalInstance, *, write_test: bool = False) 
 
 def _compare_with_files(client: Client, local: LocalInstance) -> tuple[list[str], list[str]]:
     """Return errors and warnings for running settings that differ from redis.conf, and matter in a failover."""
-    config, errors, warnings = local.written.config, [], []
+    config = local.written.config
+    errors = []
+    warnings = []
     password = client.call("CONFIG", "GET", "masterauth")[-1]
     is_changed = password not in (config.get("masterauth"), local.started.config.get("masterauth"))
     if local.is_foreign:
@@ -309,7 +314,8 @@ def _read_cluster(
             desired = parse_desired_topology(arguments)
         except ValidationError as error:
             relaxed: InfoArguments = {**arguments, "anti_affinity": "preferred"}
-            desired, layout_errors = parse_desired_topology(relaxed), error.messages
+            desired = parse_desired_topology(relaxed)
+            layout_errors = error.messages
         credentials = member.read_peer_credentials() if member and member.is_foreign else build_credentials(arguments)
         if member and not credentials.renamed:
             credentials = replace(credentials, renamed=member.started.config.renamed_commands)
@@ -354,5 +360,6 @@ def _infer_topology(lines: tuple[NodeLine, ...], *, allows_failed: bool) -> Desi
         for line in lines
         if line.host and "noaddr" not in line.flags
     ]
-    masters, replicas = sum(bool(line.slots) for line in lines), sum(line.is_replica for line in lines)
+    masters = sum(bool(line.slots) for line in lines)
+    replicas = sum(line.is_replica for line in lines)
     return DesiredTopology(tuple(instances), masters, int(replicas >= masters), needs_anti_affinity=False)

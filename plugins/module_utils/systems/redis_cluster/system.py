@@ -50,7 +50,9 @@ def shorten_state(state: State) -> State:
         return state
     report = state["cluster"].copy()
     report["nodes"] = {name: node for name, node in report["nodes"].items() if not node["reachable"]}
-    report["shards"], report["restart_order"], report["masters_by_machine"] = [], [], {}
+    report["shards"] = []
+    report["restart_order"] = []
+    report["masters_by_machine"] = {}
     return {**state, "cluster": report}
 
 

@@ -22,7 +22,9 @@ class _Variables(TypedDict):
 
 def describe_footprint(variables: _Variables, params: Params, config: Optional[NodeConfig]) -> Footprint:
     """Return the footprint."""
-    layout, config_dir, data_dir = params["layout"], params["config_dir"], params["data_dir"]
+    layout = params["layout"]
+    config_dir = params["config_dir"]
+    data_dir = params["data_dir"]
     ports = [instance["port"] for instance in variables["instances"]]
     units = [f"{layout['service_name']}@{port}.service" for port in ports]
     build = f"{params['flavour']}-{params['source'].get('version')}"

@@ -58,11 +58,14 @@ class Service:
 def parse_service(text: str, port: int, path: str = "") -> Service:
     """Parse the unit of the instance at ``port``. Like systemd, it skips lines that are not assignments."""
     settings: list[Setting] = []
-    section, continued, first_line = "", "", 0
+    section = ""
+    continued = ""
+    first_line = 0
     for number, raw_line in enumerate(text.split("\n"), 1):
         if raw_line.lstrip().startswith(("#", ";")):
             continue
-        line, first_line = continued + raw_line.strip(), first_line if continued else number
+        line = continued + raw_line.strip()
+        first_line = first_line if continued else number
         continued = f"{line[:-1]} " if line.endswith("\\") else ""
         if continued:
             continue

@@ -102,7 +102,8 @@ def check_version(server: str) -> list[str]:
 
 def preview_topology(config: NodeConfig) -> Preview:
     """Return what is wrong with the cluster, and what the module redis_cluster would do."""
-    goal, preview = config["goal"], create_empty_preview()
+    goal = config["goal"]
+    preview = create_empty_preview()
     desired = parse_desired_topology(config["connection"], goal)
     # The firewall may still drop packets for a new instance, so those that are known to be stopped are not asked.
     instances = [replace(instance, is_stopped=instance.name in config["stopped"]) for instance in desired.instances]
@@ -121,7 +122,8 @@ def preview_topology(config: NodeConfig) -> Preview:
     elif goal["state"] in ("balanced", "spread", "failover"):
         try:
             plan = plan_goal(desired, topology, goal)
-            preview["steps"], preview["warnings"] = plan.descriptions, list(plan.risks)
+            preview["steps"] = plan.descriptions
+            preview["warnings"] = list(plan.risks)
         except ValidationError as error:
             preview["errors"] = error.messages
     preview["cluster_problems"] = report["problems"]
@@ -152,7 +154,8 @@ def _validate_node_files(run: Run, config: NodeConfig, validation: Validation) -
         if not os.access(python, os.X_OK)
     ]
 
-    is_enabled, is_new = is_unit_enabled(config["layout"], server["package_unit"]), not list_ports(config["layout"])
+    is_enabled = is_unit_enabled(config["layout"], server["package_unit"])
+    is_new = not list_ports(config["layout"])
     is_active = (is_enabled or is_new) and run(["systemctl", "is-active", server["package_unit"]])[0] == 0
     validation["disables_package_unit"] = is_enabled and not is_active
     if is_new and is_active and not config["foreign_ports"]:
@@ -208,7 +211,9 @@ def _check_certificates(run: Run, config: NodeConfig) -> list[str]:
 def diff_instance_files(config: NodeConfig) -> Iterator[str]:
     """Yield a diff for each file of each instance, without secrets. It is empty for a file that stays."""
     for instance in config["instances"]:
-        conf, acl, unit = instance["config"], instance["acl"], instance["unit"]
+        conf = instance["config"]
+        acl = instance["acl"]
+        unit = instance["unit"]
         yield diff_texts(conf["path"], read_text(conf["path"]), conf["content"], _SECRET_DIRECTIVES)
         yield _ACL_SECRET.sub("***", diff_texts(acl["path"], read_text(acl["path"]), acl["content"]))
         yield diff_texts(unit["path"], read_text(unit["path"]), unit["content"])

@@ -46,7 +46,8 @@ def compute_values(cluster: RedisCluster) -> dict[str, Values]:
     has_unlinked = not all(instance["is_linked"] or name in left_stopped for name, instance in instances.items())
     is_applying = not operation and cluster.request.verb in ("", "restart", "rotate")
     needs_repair = operation == "present" and has_unlinked
-    coordinator, has_drained = _choose_coordinator(cluster), bool(list_drained(cluster.states))
+    coordinator = _choose_coordinator(cluster)
+    has_drained = bool(list_drained(cluster.states))
     stopped = [name for name, instance in instances.items() if instance["stopped"]]
     return {
         host: Values(
@@ -139,11 +140,14 @@ def _is_ip_address(text: str) -> bool:
 def _list_nodes(cluster: RedisCluster, member: str) -> list[NodeArgument]:
     """Return the instances of a member. For an absent member they come from the inventory."""
     params = cluster.params.get(member, cluster.shared_params)
-    address, machine, instances = params["address"], params["machine"], params["instances"]
+    address = params["address"]
+    machine = params["machine"]
+    instances = params["instances"]
     if member not in cluster.params:
         variables = cluster.inventory.get(member, {})
         address = variables.get("address") or variables.get("ansible_host", "")
-        machine, instances = variables.get("machine", member), variables.get("instances", instances)
+        machine = variables.get("machine", member)
+        instances = variables.get("instances", instances)
         address = address if _is_ip_address(address) else ""
     if not address:
         raise ValidationError(

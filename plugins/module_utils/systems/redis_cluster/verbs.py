@@ -31,7 +31,8 @@ def plan_restart(cluster: RedisCluster) -> Plan:
     if not has_failover(cluster.shared_params):
         raise ValidationError("No replica can take over, so clients would not be served. Raise redis_cluster_replicas")
     _refuse_other_changes(cluster, ())
-    cluster, names = replace(cluster, validations=copy.deepcopy(cluster.validations)), []
+    cluster = replace(cluster, validations=copy.deepcopy(cluster.validations))
+    names = []
     for instance in list_instances(cluster):
         if instance.state["running"] and instance.action == "none" and cluster.request.node in ("", instance.host):
             instance.validation.update({"action": "restart", "reasons": ["you asked for it"]})
@@ -98,7 +99,8 @@ def _plan_revoke(cluster: RedisCluster, plan: Plan) -> Plan:
 
 def _refuse_other_changes(cluster: RedisCluster, secrets: Collection[str]) -> None:
     """Raise ValidationError if the run would also apply the inventory. It may start what an interruption has left."""
-    errors, has_starts = {}, any(instance.action == "start" for instance in list_instances(cluster))
+    errors = {}
+    has_starts = any(instance.action == "start" for instance in list_instances(cluster))
     for host, validation in cluster.validations.items():
         reasons = [
             text for own in validation["instances"].values() if own["action"] != "start" for text in own["reasons"]

@@ -19,14 +19,23 @@ from typing import Optional
 
 from ...host.peers import check_local_peer
 
-CPING, FORWARD, GET = 10, 2, 2
-CPONG, SEND_HEADERS, BODY_CHUNK, END_RESPONSE = 9, 4, 3, 5
-REQUEST_ATTRIBUTE_QUERY, REQUEST_ATTRIBUTE_SECRET = 0x05, 0x0C
+CPING = 10
+FORWARD = 2
+GET = 2
+CPONG = 9
+SEND_HEADERS = 4
+BODY_CHUNK = 3
+END_RESPONSE = 5
+REQUEST_ATTRIBUTE_QUERY = 0x05
+REQUEST_ATTRIBUTE_SECRET = 0x0C
 END = 0xFF
 #: Common headers are sent as a code of two bytes, which starts with this one.
 HEADER_CODE = 0xA0
-HOST, COOKIE, SET_COOKIE = b"\xa0\x0b", b"\xa0\x09", b"\xa0\x07"
-DEFAULT_PACKET_SIZE, MAX_PACKET_SIZE = 8192, 65536
+HOST = b"\xa0\x0b"
+COOKIE = b"\xa0\x09"
+SET_COOKIE = b"\xa0\x07"
+DEFAULT_PACKET_SIZE = 8192
+MAX_PACKET_SIZE = 65536
 #: The status with which a connector answers a wrong secret.
 FORBIDDEN = 403
 #: Any user can listen on the port of a stopped Tomcat, and answer without an end.

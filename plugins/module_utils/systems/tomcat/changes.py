@@ -36,9 +36,12 @@ def list_changes(files: FileSet, secret_file: str = "") -> list[str]:
 
 def compare_texts(path: str, before: str, after: str) -> list[str]:
     """Return the kinds of change between two versions of a file, and its path if there is any other. Pure."""
-    before, after, changes = _IGNORED.sub("", before), _IGNORED.sub("", after), []
+    before = _IGNORED.sub("", before)
+    after = _IGNORED.sub("", after)
+    changes = []
     for kind, pattern in _KINDS.items():
         if re.findall(pattern, before) != re.findall(pattern, after):
             changes.append(kind)
-        before, after = re.sub(pattern, "", before), re.sub(pattern, "", after)
+        before = re.sub(pattern, "", before)
+        after = re.sub(pattern, "", after)
     return changes if before.split() == after.split() else [*changes, path]

@@ -20,9 +20,11 @@ TEMPLATES = (*catalina.TEMPLATES, *mod_jk.TEMPLATES)
 
 def render_config(host: Host[Params, State, Values], render: Render) -> Config:
     """Return the files of a host, and what it has to serve with them. Raises ValidationError."""
-    params, values = host.params, host.values
+    params = host.params
+    values = host.values
     tomcat = _render_tomcat(host, params["tomcat"], render) if params["tomcat"] else None
-    balancer, expected_balancer = None, None
+    balancer = None
+    expected_balancer = None
     if params["balancer"]:
         balancer, expected_balancer = mod_jk.render_balancer(params["balancer"], values["steps"], render)
         if state := host.state["balancer"]:
@@ -61,7 +63,8 @@ def _select_lasting_activations(
 
 
 def _render_tomcat(host: Host[Params, State, Values], tomcat: TomcatParams, render: Render) -> TomcatConfig:
-    params, values = host.params, host.values
+    params = host.params
+    values = host.values
     unit_path = f"{params['unit_dir']}/{params['service_name']}@.service"
     unit = render(catalina.UNIT, catalina.UnitValues(home=tomcat["home"]), unit_path)
     instances = {}
@@ -92,7 +95,8 @@ def _render_tomcat(host: Host[Params, State, Values], tomcat: TomcatParams, rend
 
 def list_secrets(host: Host[Params, State, Values]) -> list[str]:
     """Return the present and the new AJP secrets, and those of workers outside of the inventory."""
-    params, balancer = host.params, host.params["balancer"]
+    params = host.params
+    balancer = host.params["balancer"]
     secrets = [host.values["secret"], *params["declared_secrets"].values(), *params["stored_secrets"].values()]
     if balancer:
         secrets += [entry["secret"] for entry in balancer["live_secrets"]]

@@ -23,7 +23,8 @@ from .verbs import list_down_balancers, refuse_other_changes, require_setup
 def plan_drain(cluster: TomcatCluster) -> Plan:
     """Send the users of a host's Tomcats to the others. Say what that cannot do for a balancer."""
     require_setup(cluster)
-    node, plan = cluster.request.node, Plan(expected=build_expected(cluster))
+    node = cluster.request.node
+    plan = Plan(expected=build_expected(cluster))
     if cluster.params[node]["tomcat"]:
         plan = _WorkerChange(cluster).plan_drain()
     if not cluster.params[node]["balancer"]:
@@ -74,7 +75,8 @@ class _WorkerChange(RollingChange):
     def plan_drain(self) -> Plan:
         """Return the plan. Raises ValidationError."""
         self._check_drain()
-        states, consent = self._cluster.states, ""
+        states = self._cluster.states
+        consent = ""
         if self._is_pending:
             if self.rollout.list_served_paths(self._ids):
                 self._plan_membership_wait(self._node)

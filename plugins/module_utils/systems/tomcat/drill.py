@@ -52,7 +52,8 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     if not workers:
         raise ValidationError(f"No Tomcat of the inventory serves {page['path']}. Start one before the drill")
     places = [worker["instance"].split("/") for worker in workers]
-    holder, timeout_ms = places[0][0], workers[0]["timeout_ms"]
+    holder = places[0][0]
+    timeout_ms = workers[0]["timeout_ms"]
     peer_timeout_ms = instances[workers[0]["instance"]]["peer_timeout_ms"]
     ping = format_timer("mod_jk's ping_timeout + socket_connect_timeout", timeout_ms)
     peer_wait = (

@@ -47,11 +47,13 @@ def list_restart_effects(
             if is_forced and not workers[host].keys().isdisjoint(worker.members):
                 yield "its users get 503 until it is back (sticky_session_force)"
     for name in batch.start:
-        state, target = rollout.find_serving_state(name), rollout.targets[name]
-        for application in state["applications"] if state else ():
-            # Sessions belong to the name with its version, not to the path.
-            if application not in target["applications"] and to_context_path(application) in target["paths"]:
-                yield f"sessions of {application} end"
+        state = rollout.find_serving_state(name)
+        target = rollout.targets[name]
+        if state:
+            for application in state["applications"]:
+                # Sessions belong to the name with its version, not to the path.
+                if application not in target["applications"] and to_context_path(application) in target["paths"]:
+                    yield f"sessions of {application} end"
         listeners = [listener for listener, _line in instances[name].server.listeners]
         if any(listener.kind == "http" and not is_loopback(listener.address) for listener in listeners):
             yield "connections to its HTTP port end"
@@ -59,13 +61,15 @@ def list_restart_effects(
 
 def list_reload_effects(cluster: TomcatCluster, host: str) -> Iterator[str]:
     """Yield what clients notice when a balancer gets its new files."""
-    state, config = cluster.states[host]["balancer"], cluster.configs[host]
+    state = cluster.states[host]["balancer"]
+    config = cluster.configs[host]
     if cluster.validations[host]["apache_action"] == "restart":
         yield "connections end"
     yield from (f"no answer from the site {name}" for name in cluster.validations[host]["ending_sites"])
     if not state or not config["balancer"] or not config["expected"]["balancer"]:
         return
-    parsed, pages = parse_rendered(config["balancer"]["steps"][0]), [page for page in state["pages"] if page["members"]]
+    parsed = parse_rendered(config["balancer"]["steps"][0])
+    pages = [page for page in state["pages"] if page["members"]]
     if cluster.params[host]["former_units"] and not any(site.mounts for site in parsed.sites):
         # The adoption has left the mounts where they were.
         pages = []

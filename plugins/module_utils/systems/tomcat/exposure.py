@@ -115,8 +115,9 @@ def _list_site_addresses(balancer: ParsedBalancer, site: ParsedSite) -> list[str
 def list_planned_exposures(config: Config, _validation: object) -> list[Exposure]:
     """Return the exposures of a host with its new files."""
     exposures = list_balancer_exposures(parse_rendered(config["balancer"]["steps"][-1])) if config["balancer"] else []
-    for instance in config["tomcat"]["instances"].values() if config["tomcat"] else ():
-        environment = instance["environment"]["text"]
-        server = parse_server(instance["server_xml"]["text"], environment)
-        exposures += list_tomcat_exposures(server, get_java_options(parse_environment(environment)))
+    if config["tomcat"]:
+        for instance in config["tomcat"]["instances"].values():
+            environment = instance["environment"]["text"]
+            server = parse_server(instance["server_xml"]["text"], environment)
+            exposures += list_tomcat_exposures(server, get_java_options(parse_environment(environment)))
     return exposures

@@ -172,7 +172,8 @@ def _check_requested_pages(states: Mapping[str, State]) -> Findings:
     served_paths = sorted(
         {f"{path}/" for instance in collect_instances(states).values() for path in instance["serves"]}
     )
-    warnings, unverified = {}, {}
+    warnings = {}
+    unverified = {}
     for host, state in states.items():
         balancer = state["balancer"]
         if not (balancer and balancer["running"]):

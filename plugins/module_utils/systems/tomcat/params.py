@@ -15,7 +15,8 @@ def parse_params(host_input: HostInput) -> Params:
     """Return the params of one host. The variables of the role mod_jk keep their prefix. Raises ValidationError."""
     variables = host_input.variables
     host = variables["host"]
-    is_tomcat, is_balancer = host in variables["members"], host in variables["mod_jk_members"]
+    is_tomcat = host in variables["members"]
+    is_balancer = host in variables["mod_jk_members"]
     # Without any group, verify asks the hosts of the play what they are.
     assumed = [] if variables["members"] or variables["mod_jk_members"] else variables.get("play_hosts", [])
     if not is_tomcat and not is_balancer and not assumed:

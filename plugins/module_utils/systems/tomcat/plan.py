@@ -110,7 +110,8 @@ def _list_warnings(cluster: TomcatCluster, change: RollingChange) -> list[str]:
 
 def list_packages(params: Params, config: Config, validation: Validation) -> list[PackageRequest]:
     """Return what the run installs on a node."""
-    tomcat, balancer = params["tomcat"], params["balancer"]
+    tomcat = params["tomcat"]
+    balancer = params["balancer"]
     of_apache = config["balancer"]["packages"] if config["balancer"] else []
     variables = "tomcat_packages" if tomcat and tomcat["archive"] else "tomcat_packages or tomcat_version"
     return [

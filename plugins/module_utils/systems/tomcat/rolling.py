@@ -114,7 +114,8 @@ class RollingChange:
         states = {host: cluster.states[host] for host in cluster.members if host in cluster.states}
         self.rollout = Rollout(states, targets, workers, self._reasons)
         values = next(iter(cluster.values.values()))
-        order, self._peers = values["order"], values["peers"]
+        order = values["order"]
+        self._peers = values["peers"]
         self.rollout.batches.sort(key=lambda batch: min(map(order.index, batch.start)))
         self.has_cluster = all(target["replication"] for target in targets.values())
         self.not_replicated = self._list_unreplicated_applications()
@@ -133,7 +134,8 @@ class RollingChange:
 
     def plan(self) -> None:
         """Fill ``steps`` and ``turns``. Raises ValidationError."""
-        rollout, leaving = self.rollout, self._find_leaving_instances()
+        rollout = self.rollout
+        leaving = self._find_leaving_instances()
         if not self._is_unsafe:
             safety.check_removals(rollout, list(leaving))
             safety.check_active_workers(self._cluster, rollout)
@@ -167,7 +169,8 @@ class RollingChange:
 
         A host that has only got another name does not leave.
         """
-        cluster, rollout = self._cluster, self.rollout
+        cluster = self._cluster
+        rollout = self.rollout
         own_addresses = {name for state in cluster.states.values() for name in ("127.0.0.1", *state["names"])}
         own_addresses.update(instance["address"] for instance in next(iter(cluster.values.values()))["instances"])
         leaving = {
@@ -205,10 +208,13 @@ class RollingChange:
         for hosts in filter(None, [starting, *running]):
             arguments = {host: LoadTurn(step=self._get_files_index(host)) for host in hosts}
             self.turns.append(Turn(", ".join(hosts), arguments, ["load_apache"]))
-            for host in (host for host in hosts if actions[host] != "none"):
-                action = "activate workers" if actions[host] == "activate" else f"{actions[host]} Apache"
-                reason = shorten_reasons(self._cluster.validations[host]["apache_reasons"])
-                self.steps.append(Step(host, action, reason, join_effects([*list_reload_effects(self._cluster, host)])))
+            for host in hosts:
+                if actions[host] != "none":
+                    action = "activate workers" if actions[host] == "activate" else f"{actions[host]} Apache"
+                    reason = shorten_reasons(self._cluster.validations[host]["apache_reasons"])
+                    self.steps.append(
+                        Step(host, action, reason, join_effects([*list_reload_effects(self._cluster, host)]))
+                    )
 
     def _build_drain_arguments(self, names: list[str], url: str, needs_spare: bool) -> DrainTurn:
         """Return the arguments with which mod_jk_worker drains these workers.
@@ -254,12 +260,11 @@ class RollingChange:
             acting_host = host if host in cluster.params else cluster.shared_params["host"]
             self.turns.append(Turn(", ".join(ids), {acting_host: arguments}, ["remove_instances"]))
             if self._is_unsafe:
-                action, clients = "stop", "its sessions may end"
+                action = "stop"
+                clients = "its sessions may end"
             else:
-                action, clients = (
-                    "drain, stop",
-                    join_effects([*self._check_session_write_loss(ids), self._describe_session_loss(ids)]),
-                )
+                action = "drain, stop"
+                clients = join_effects([*self._check_session_write_loss(ids), self._describe_session_loss(ids)])
             self.steps.append(Step(", ".join(ids), action, "no longer in the inventory", clients))
         for name in leaving:
             self.rollout.instances.pop(name, None)
@@ -292,7 +297,8 @@ class RollingChange:
 
     def _list_new_filter_losses(self, name: str) -> list[str]:
         """Return the new filters with which an instance would drop attributes that it copies now."""
-        state, target = self.rollout.find_serving_state(name), self.rollout.targets.get(name)
+        state = self.rollout.find_serving_state(name)
+        target = self.rollout.targets.get(name)
         if not (state and target and state["replication"]):
             return []
         return [
@@ -374,7 +380,8 @@ class RollingChange:
 
     def _plan_restart(self, batch: Batch) -> None:
         """Add the turns that drain and restart one batch of instances. Raises ValidationError if that is unsafe."""
-        rollout, name = self.rollout, ", ".join(batch.start)
+        rollout = self.rollout
+        name = ", ".join(batch.start)
         balancers = {host: parse_rendered(config["steps"][0]) for host, config in self._balancers.items()}
         effects = [
             *list_restart_effects(rollout, batch, self._parsed, balancers),

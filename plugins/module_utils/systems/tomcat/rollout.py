@@ -44,7 +44,8 @@ class Rollout:
     ) -> None:
         """``targets``: each instance as it is at the end. ``workers``: those of each balancer at the end."""
         self.instances = collect_instances(states)
-        self.targets, self.workers = targets, workers
+        self.targets = targets
+        self.workers = workers
         self.live_workers: list[WorkerState] = [
             worker for state in states.values() if state["balancer"] for worker in state["balancer"]["workers"].values()
         ]
@@ -89,7 +90,8 @@ class Rollout:
 
     def has_new_replication(self, name: str) -> bool:
         """Return whether an instance will get other settings for session replication."""
-        state, target = self.find_serving_state(name), self.targets[name]
+        state = self.find_serving_state(name)
+        target = self.targets[name]
         return state is not None and (state["replication"], state["receiver"]) != (
             target["replication"],
             target["receiver"],

@@ -27,7 +27,8 @@ from .types import TomcatCluster
 
 def parse_instances(cluster: TomcatCluster) -> dict[str, ParsedInstance]:
     """Return the instances of this run with their parsed server.xml. Raises ValidationError."""
-    instances, errors = {}, []
+    instances = {}
+    errors = []
     for instance in next(iter(cluster.values.values()))["instances"]:
         config = cluster.configs[instance["host"]]["tomcat"] if instance["host"] in cluster.configs else None
         if config:
@@ -48,13 +49,15 @@ def check_configs(cluster: TomcatCluster) -> Findings:
     host_errors: dict[str, list[str]] = {host: [] for host in cluster.params}
     host_warnings = {host: list(params["warnings"]) for host, params in cluster.params.items()}
     for host, config in cluster.configs.items():
-        tomcat, balancer = cluster.params[host]["tomcat"], config["balancer"]
+        tomcat = cluster.params[host]["tomcat"]
+        balancer = config["balancer"]
         if tomcat and config["tomcat"]:
             host_errors[host] += catalina.check_host_files(config["tomcat"])
             own = [parsed for parsed in instances.values() if parsed.instance["host"] == host]
             findings += [catalina.check_server(parsed, tomcat["settings"]["cluster_enabled"]) for parsed in own]
         if balancer:
-            backends, is_adopted = cluster.values[host]["steps"][0], bool(cluster.params[host]["former_units"])
+            backends = cluster.values[host]["steps"][0]
+            is_adopted = bool(cluster.params[host]["former_units"])
             balancer_findings = _check_balancer(host, balancer, backends, instances, is_adopted)
             host_errors[host] += balancer_findings.errors
             host_warnings[host] += balancer_findings.warnings
@@ -77,7 +80,8 @@ def _check_balancer(
     own = mod_jk.check_balancer(parsed, format_location(files["conf"]), files["workers"]["path"])
     if own.errors:
         return own
-    errors, warnings = list[str](), list(own.warnings)
+    errors = list[str]()
+    warnings = list(own.warnings)
     # What an adopted cluster has run with so far is no reason to refuse it.
     risks = warnings if is_adopted else errors
     used = list_used_workers(parsed, config["instances"])
@@ -121,8 +125,9 @@ def check_same_archives(cluster: TomcatCluster) -> Findings:
     """Warn if hosts have different archives of one application, so that a failover would change its version."""
     hosts_by_checksum: dict[str, dict[str, str]] = {}
     for host, params in cluster.params.items():
-        for name, archive in params["tomcat"]["archives"].items() if params["tomcat"] else ():
-            hosts_by_checksum.setdefault(name, {}).setdefault(archive["sha256"], host)
+        if params["tomcat"]:
+            for name, archive in params["tomcat"]["archives"].items():
+                hosts_by_checksum.setdefault(name, {}).setdefault(archive["sha256"], host)
     return Findings(
         warnings=[
             f"{' and '.join(hosts.values())} have different archives of {name}. A failover changes its version"
@@ -186,7 +191,8 @@ def _explain_missing_worker(
     host: str, config: BalancerConfig, balancer: ParsedBalancer, backend: Backend, tomcat: ParsedInstance
 ) -> list[str]:
     """Return the errors for a Tomcat that no worker matches. They name a worker with its jvmRoute, if there is one."""
-    route, engine = tomcat.server.route, tomcat.locate(tomcat.server.engine_line)
+    route = tomcat.server.route
+    engine = tomcat.locate(tomcat.server.engine_line)
     for worker in balancer.workers.workers.values():
         if worker.type == "ajp13" and worker.route == route and worker.name not in config["instances"]:
             errors = _check_connection(worker, tomcat, is_host_of(worker.endpoint[0], backend, host)).errors
@@ -205,7 +211,8 @@ def _explain_missing_worker(
 
 def compare_worker(worker: Worker, balancer: ParsedBalancer, tomcat: ParsedInstance) -> list[str]:
     """Return where route, secret and packet size of a worker differ from the server.xml of its Tomcat."""
-    server, errors = tomcat.server, []
+    server = tomcat.server
+    errors = []
     connector = tomcat.locate(server.connector_line)
     # Only a balancer looks at routes.
     is_member = any(worker.name in other.members for other in balancer.workers.workers.values() if other.type == "lb")
@@ -228,7 +235,8 @@ def compare_worker(worker: Worker, balancer: ParsedBalancer, tomcat: ParsedInsta
 
 
 def _check_connection(worker: Worker, tomcat: ParsedInstance, is_known_host: bool) -> Findings:
-    (host, port), server = worker.endpoint, tomcat.server
+    (host, port) = worker.endpoint
+    server = tomcat.server
     connector = tomcat.locate(server.connector_line)
     if port != server.port:
         error = (

@@ -36,7 +36,8 @@ def check_removals(rollout: Rollout, leaving: Sequence[str]) -> None:
 def check_active_workers(cluster: TomcatCluster, rollout: Rollout) -> None:
     """Refuse a change that leaves a running balancer without an active worker."""
     for host, workers in rollout.workers.items():
-        state, changes = cluster.states[host]["balancer"], cluster.validations[host]["apache_action"] != "none"
+        state = cluster.states[host]["balancer"]
+        changes = cluster.validations[host]["apache_action"] != "none"
         if state and state["workers"] and changes and all(use["activation"] != "active" for use in workers.values()):
             raise ValidationError(
                 f"{host} would have no active worker, and users would get 503. Remove an activation from "
@@ -47,7 +48,8 @@ def check_active_workers(cluster: TomcatCluster, rollout: Rollout) -> None:
 def check_firewall(cluster: TomcatCluster, rollout: Rollout) -> None:
     """Refuse a change in which the role node would close a port that a Tomcat uses until its restart."""
     for name in rollout.targets:
-        state, tomcat = rollout.find_serving_state(name), cluster.params[name.rpartition("/")[0]]["tomcat"]
+        state = rollout.find_serving_state(name)
+        tomcat = cluster.params[name.rpartition("/")[0]]["tomcat"]
         if state is None or tomcat is None or tomcat["open_ports"] is None or is_loopback(state["address"]):
             continue
         target = rollout.targets[name]
@@ -102,7 +104,8 @@ def check_intermediate_files(host: str, config: BalancerConfig, step: int, rollo
     errors = check_balancer(parsed, format_location(files["conf"]), files["workers"]["path"]).errors
     raise_errors(f"{host}: between two restarts of this change: {error}. Correct it, {_ACCEPT}" for error in errors)
     for name, use in rollout.workers[host].items():
-        worker, state = parsed.workers.workers.get(name), rollout.find_serving_state(use["instance"])
+        worker = parsed.workers.workers.get(name)
+        state = rollout.find_serving_state(use["instance"])
         if worker is None or state is None or worker.activation == "stopped" or use["instance"] not in rollout.targets:
             continue
         raise_errors(

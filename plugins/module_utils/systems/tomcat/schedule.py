@@ -113,7 +113,8 @@ def compute_steps(
 ) -> tuple[list[list[Backend]], list[ScheduleEntry]]:
     """Return a balancer's backends in each distinct step of a rolling change, and the steps for each restart."""
     final = [_keep_secret_if_down(cluster, params, backend) for backend in backends]
-    steps, schedule = [final], []
+    steps = [final]
+    schedule = []
     has_serving = any(state["answers"] for host in cluster.states.values() for state in host["instances"].values())
     if not has_serving or any(host_params["allow_unsafe_change"] for host_params in cluster.params.values()):
         # All instances start at once.

@@ -59,7 +59,8 @@ class Query:
 
 def read_state(run: Run, query: Query) -> State:
     """Return the state of this node."""
-    state, node = _read_own_state(run, query), Node(run)
+    state = _read_own_state(run, query)
+    node = Node(run)
     has_nothing = query.expected is None and not state["instances"] and not state["balancer"]
     discovers = query.discovers and has_nothing
     tomcats = find_tomcats(node) if discovers or query.former_units else []
@@ -114,7 +115,8 @@ def _read_own_state(run: Run, query: Query) -> State:
     members = check_membership(expected, instances, query.absent) if expected else Findings()
     problems += members.errors
 
-    layout, not_checked = query.layout, list(members.warnings)
+    layout = query.layout
+    not_checked = list(members.warnings)
     disabled = [
         format_unit(query.service_name, name) for name, unit in units.items() if unit.pid and not unit.is_enabled
     ]
@@ -201,7 +203,8 @@ def _is_apache_stopped(run: Run, layout: Layout) -> bool:
 
 def check_membership(expected: Expected, instances: Mapping[str, InstanceState], absent: Sequence[str]) -> Findings:
     """Check that each instance of this node lists all others as members, except for ``absent`` ones."""
-    errors, warnings = [], []
+    errors = []
+    warnings = []
     for name, instance in instances.items():
         others = [peer for peer in expected["peers"] if peer["id"] != f"{expected['host']}/{name}"]
         if others == expected["peers"] or not instance["answers"]:

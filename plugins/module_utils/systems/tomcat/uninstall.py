@@ -44,7 +44,8 @@ class _Variables(TypedDict):
 
 def describe_footprint(variables: _Variables, params: Params, config: Optional[Config]) -> Footprint:
     """Return the footprint of a Tomcat, a balancer, or a host that is both."""
-    tomcat, balancer = params["tomcat"], params["balancer"]
+    tomcat = params["tomcat"]
+    balancer = params["balancer"]
     bases = [f"{variables['base_dir']}/{instance['name']}" for instance in variables["instances"] if tomcat]
     apache = [balancer["layout"]["service_name"]] if balancer else []
     paths = [

@@ -72,7 +72,8 @@ def validate(run: Run, config: Config) -> Validation:
 
 
 def _check_installation(config: TomcatConfig, validation: Validation) -> None:
-    installation, missing = config["installation"], validation["missing"]
+    installation = config["installation"]
+    missing = validation["missing"]
     if not all(map(os.path.exists, installation["programs"])):
         missing.append("Tomcat")
         validation["packages"] += installation["packages"]
@@ -106,7 +107,8 @@ def _has_directories(entry: FileEntry, tomcat_uid: int) -> bool:
 def _check_instances(run: Run, config: TomcatConfig, validation: Validation) -> None:
     units = find_instances(run, config["service_name"])
     for name, instance in config["instances"].items():
-        file_set, pid = files.collect_files(config, name), units[name].pid if name in units else 0
+        file_set = files.collect_files(config, name)
+        pid = units[name].pid if name in units else 0
         reasons = files.list_restart_reasons(instance, instance["home"], file_set.list_differing_paths(), pid)
         validation["errors"] += unpacked.check_mounts(config, name, validation["applications"])
         validation["warnings"] += unpacked.describe_mounts(instance["base"])
@@ -233,13 +235,15 @@ def _test_start_if_changed(config: TomcatConfig, instance: InstanceConfig, valid
 
 
 def _check_apache(run: Run, config: BalancerConfig, validation: Validation) -> None:
-    apache, service_name = Apache(run, config), config["layout"]["service_name"]
+    apache = Apache(run, config)
+    service_name = config["layout"]["service_name"]
     findings = check_certificates(apache.parsed.sites, config["certificates"])
     validation["errors"] += findings.errors
     validation["warnings"] += findings.warnings
     pid = apache.read_pid()
     action, reasons = apache.decide_action(pid)
-    validation["apache_action"], validation["apache_reasons"] = action, reasons
+    validation["apache_action"] = action
+    validation["apache_reasons"] = reasons
     validation["ending_sites"] = apache.list_sites_to_disable() if pid else []
     if not apache.is_installed:
         validation["missing"].append("Apache")

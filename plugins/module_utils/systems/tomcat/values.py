@@ -106,7 +106,8 @@ def _check_hosts(cluster: TomcatCluster) -> None:
     balancers = {host: params["balancers"] for host, params in cluster.params.items()}
     errors = _check_same_members("tomcats", "tomcat", tomcats) + _check_same_members("balancers", "mod_jk", balancers)
     for host, params in cluster.params.items():
-        state, tomcat = cluster.states[host], params["tomcat"]
+        state = cluster.states[host]
+        tomcat = params["tomcat"]
         errors += [
             f"{host}: {name} was {before} in the last run, and the instances still use that. Set it back. To change "
             f"it, stop and disable the instances of this host, and remove {tomcat['base_dir']} and "
@@ -164,7 +165,8 @@ def _get_settings(cluster: TomcatCluster, host: str) -> HostSettings:
 
 def _describe_backend(cluster: TomcatCluster, instance: TomcatInstance, settings: HostSettings) -> Backend:
     """Return what balancers know of an instance, as yet without the values that all hosts must agree on."""
-    host, is_present = instance["host"], instance["host"] in cluster.states
+    host = instance["host"]
+    is_present = instance["host"] in cluster.states
     applications = [entry for entry in settings["applications"] if entry["name"] in instance["applications"]]
     # The archives of a host that is down are not read. It must not switch off the check of the others.
     pages = {
@@ -222,7 +224,9 @@ def _choose_route(instance: TomcatInstance, settings: HostSettings, declared: Ma
 
 def _choose_secret(cluster: TomcatCluster, in_workers: Sources) -> str:
     """Return the secret of the inventory, or else the one that the nodes have, or else a new one."""
-    declared, on_tomcats, on_balancers = dict(in_workers), Sources(), Sources()
+    declared = dict(in_workers)
+    on_tomcats = Sources()
+    on_balancers = Sources()
     for host, params in cluster.params.items():
         declared.update({f"{variable} on {host}": value for variable, value in params["declared_secrets"].items()})
         stored = on_tomcats if params["tomcat"] else on_balancers

@@ -93,7 +93,8 @@ def refuse_other_changes(cluster: TomcatCluster, secrets: Collection[str] = (), 
     require_setup(cluster)
     errors = {}
     for host, validation in cluster.validations.items():
-        state, expected = cluster.states[host], cluster.configs[host]["expected"]
+        state = cluster.states[host]
+        expected = cluster.configs[host]["expected"]
         changes = [*validation["apache_changes"], *(validation["tomcat_changes"] if restarts else ())]
         if state["tomcats"].keys() != expected["tomcats"].keys():
             changes.append("the list of Tomcats")

@@ -26,7 +26,8 @@ def test_only_the_named_nodes_change_in_ha_cf() -> None:
 
 def test_messages_come_in_pieces_and_between_junk() -> None:
     stream = b"junk>>>\nt=half\n>>>\nt=a\nx=1=2\n(2)y=1\nz=\0\n<<<\n>>>\nt=" + b"x" * 9000 + b"\n<<<\n>>>\nt=b\n<<<\n"
-    buffer, found = bytearray(), []
+    buffer = bytearray()
+    found = []
     for start in range(0, len(stream), 7):
         buffer += stream[start : start + 7]
         found += extract_messages(buffer)

@@ -28,7 +28,8 @@ def list_messages(result: LoadResult) -> list[str]:
 
 
 def test_both_forms_and_both_kinds(directory: Write, tmp_path: Path) -> None:
-    bmc, glue = tmp_path / "bmc", tmp_path / "glue"
+    bmc = tmp_path / "bmc"
+    glue = tmp_path / "glue"
     bmc.write_text("# the board of node2\nip=10.0.0.5\n\npassword=a b\nhostlist=node2\n")
     glue.write_text("# hostlist\nnode3 secret\nnothing\n")
     for path in (bmc, glue):

@@ -64,7 +64,8 @@ def test_defaults_of_the_table_are_those_of_the_settings() -> None:
         if item.kind is Kind.OPTION and item.default and " " not in item.default and item.default != "deadtime"
     ]
     assert len(lines) > 20
-    implied, spelled = parse_ha_cf(base).draft, parse_ha_cf(base + "".join(lines)).draft
+    implied = parse_ha_cf(base).draft
+    spelled = parse_ha_cf(base + "".join(lines)).draft
     implied.parameters.clear()
     spelled.parameters.clear()
     assert implied == spelled

@@ -57,7 +57,8 @@ def value(page: str) -> Any:
 
 
 def test_every_sample_belongs_to_the_family_above_it(page: str) -> None:
-    family, announced = "", []
+    family = ""
+    announced = []
     for line in page.splitlines():
         if line.startswith("# HELP "):
             family = line.split()[2]

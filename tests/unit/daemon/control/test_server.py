@@ -120,7 +120,8 @@ def test_a_client_that_leaves_before_its_answer_does_no_harm(service: Service) -
 
 def connect_client(service: Service, sends: bytes = b"") -> socket.socket:
     """A client that the server has accepted, and whose request it has seen, if there was one."""
-    before, seen = len(service.server._connections), len(service.seen)
+    before = len(service.server._connections)
+    seen = len(service.seen)
     client = socket.socket(socket.AF_UNIX)
     client.settimeout(5)
     client.connect(str(service.path))
@@ -132,7 +133,8 @@ def connect_client(service: Service, sends: bytes = b"") -> socket.socket:
 
 def read_to_end(service: Service, client: socket.socket) -> bytes:
     """What a client can read until the server closes its end."""
-    instance, ended = bytearray(), False
+    instance = bytearray()
+    ended = False
     client.setblocking(False)
 
     def read() -> bool:
@@ -231,7 +233,8 @@ class SlowService(Service):
         self.clock = SlowService.Clock()
         self.path = directory / "control.sock"
         self.loop = Loop(self.clock)
-        self.seen, self.later = [], []
+        self.seen = []
+        self.later = []
         self.server = ControlServer(self.loop, self.serve)
         self.server.open(str(self.path))
 
@@ -259,7 +262,9 @@ def test_however_much_is_asked_at_once_heartbeats_get_their_turn(tmp_path: Path,
         client.setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, 1 << 20)
         client.send(LINES[shape] * lines)
         service.loop.run_once(lambda: service.clock.now, lambda late: None, lambda: None)  # accepted
-    longest, answers, begin = 0, 0, service.clock.now
+    longest = 0
+    answers = 0
+    begin = service.clock.now
     for _turn in range(20_000):
         before = service.clock.now
         service.loop.run_once(lambda: service.clock.now, lambda late: None, lambda: None)  # a heartbeat is always due

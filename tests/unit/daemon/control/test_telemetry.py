@@ -29,7 +29,8 @@ def test_a_failing_hook_is_not_an_event() -> None:
 
 
 def test_every_reason_to_move_a_group_is_an_event() -> None:
-    begin, end = list(CATALOGUE).index("peer-silent"), list(CATALOGUE).index("group-found")
+    begin = list(CATALOGUE).index("peer-silent")
+    end = list(CATALOGUE).index("group-found")
     quiet = {"claimed", "claim-withdrawn", "interface-back", "retry", "stop-again"}
     assert {code for code in list(CATALOGUE)[begin:end] if code not in KINDS} == quiet
 

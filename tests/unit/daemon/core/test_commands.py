@@ -8,7 +8,9 @@ from daemon.core.commands import Requests, resolve_group_key, resolve_scope
 from daemon.protocol.events import Command, Verb
 from daemon.simulator.samples import VIP, WEB, build_sample_groups
 
-BOTH, MINE, YOURS = (VIP, WEB), (VIP,), (WEB,)
+BOTH = (VIP, WEB)
+MINE = (VIP,)
+YOURS = (WEB,)
 
 
 @pytest.mark.parametrize(

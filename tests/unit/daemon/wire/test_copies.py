@@ -36,7 +36,8 @@ def test_a_copy_from_another_link_is_not_verified_again_unless_the_keys_have_cha
         return decode(datagram, keyring)
 
     monkeypatch.setattr("daemon.wire.keys.decode", record_decode)
-    n1, n2 = make_endpoint("n1"), make_endpoint("n2")
+    n1 = make_endpoint("n1")
+    n2 = make_endpoint("n2")
     status = Message.of(("t", "status"), ("st", "active"), ("dt", "7d0"), ("protocol", "1"))
     (datagram,) = n1.send(status, 0, 0x6B002F0D, "0.1")
     assert isinstance(n2.receive(datagram, "eth1", 0).event, MessageReceived)

@@ -48,7 +48,8 @@ def list_messages(result: ReceiveResult) -> list[MessageReceived]:
 @pytest.fixture
 def pair() -> tuple[Endpoint, Endpoint]:
     """n1 and n2, which know each other."""
-    n1, n2 = make_endpoint("n1"), make_endpoint("n2")
+    n1 = make_endpoint("n1")
+    n2 = make_endpoint("n2")
     for sender, receiver in ((n1, n2), (n2, n1)):
         assert list_messages(receiver.receive(send(sender), "eth1", 0))
     return n1, n2
@@ -438,7 +439,8 @@ def test_three_endpoints_lose_a_third_of_everything_and_still_get_all_of_it() ->
                 pending.append((name, send(endpoint, Message.of(("t", "resource")) if step else STATUS, now)))
             pending += [(name, request) for request in endpoint.build_due_requests(now, WALL)]
         generator.shuffle(pending)
-        batch, pending = pending, []
+        batch = pending
+        pending = []
         for sender, datagram in batch:
             deliver(sender, datagram)
         if step == 4:  # each node has a status of all others from here on

@@ -36,7 +36,8 @@ def send(endpoint: Endpoint) -> bytes:
 @pytest.fixture
 def pair() -> tuple[Endpoint, Endpoint]:
     """A sender, and a receiver that takes the shortcut."""
-    sender, receiver = make_endpoint("n1", generation=7), make_endpoint("n2")
+    sender = make_endpoint("n1", generation=7)
+    receiver = make_endpoint("n2")
     send(receiver)
     events = [receiver.receive(send(sender), "eth0", 0).event for _beat in range(4)]
     assert events[2] is events[3]
@@ -55,7 +56,8 @@ def test_a_repeat_has_the_bytes_of_a_new_message(method: Method, msgfmt: Message
     configuration = Configuration(
         replace(CONFIGURATION.settings, msgfmt=msgfmt), KeyRing(12, (Key(12, method, b"k"),)), ()
     )
-    repeating, plain = make_endpoint("n1", configuration), make_endpoint("n1", configuration)
+    repeating = make_endpoint("n1", configuration)
+    plain = make_endpoint("n1", configuration)
     for beat in range(270):
         moment = 0, 1 + beat // 7, "1" * (beat % 3)
         assert repeating.send(STATUS, *moment) == plain.send(Message(STATUS.fields), *moment)

@@ -28,8 +28,10 @@ class Incarnation:
     """One run of a daemon. It sends statuses, which list the peers that it hears."""
 
     def __init__(self, name: str, rng: random.Random, generation: int, *, late_s: int = 0, native: bool = True) -> None:
-        self.name, self.other = name, "n2" if name == "n1" else "n1"
-        self.late_s, self.native = late_s, native
+        self.name = name
+        self.other = "n2" if name == "n1" else "n1"
+        self.late_s = late_s
+        self.native = native
         self.endpoint = Endpoint(Identity(name, rng.randbytes(16), generation), CONFIGURATION, rng.randint)
         self.endpoint.set_peer_status(self.other, "active")
         self.run = f"{rng.getrandbits(60):x}"
@@ -88,7 +90,8 @@ def exchange_statuses(
 def test_each_new_installation_is_taken_in_and_none_of_the_former_ones_comes_back(seed: int, native: bool) -> None:
     """Runs of one peer with clocks that are right, behind or ahead, and everything ever sent is replayed."""
     rng = random.Random(seed)
-    n1, now = Incarnation("n1", rng, 100), 0
+    n1 = Incarnation("n1", rng, 100)
+    now = 0
     former: list[bytes] = []
     generations = rng.sample(range(1, 1000), 6)
     for generation in generations:
@@ -105,7 +108,9 @@ def test_each_new_installation_is_taken_in_and_none_of_the_former_ones_comes_bac
 @pytest.mark.parametrize("seed", SEEDS)
 def test_a_node_that_has_just_started_does_not_believe_a_recording_for_long(seed: int, native: bool) -> None:
     rng = random.Random(seed)
-    before, n2, now = Incarnation("n1", rng, 100), Incarnation("n2", rng, 100, native=native), 0
+    before = Incarnation("n1", rng, 100)
+    n2 = Incarnation("n2", rng, 100, native=native)
+    now = 0
     now, _ = exchange_statuses(before, n2, now, rng.randint(1, 60))
     if rng.random() < 0.5:  # n2 goes on alone, and reports that it hears no peer
         n2.peer_version = ""
@@ -125,7 +130,8 @@ def test_a_node_that_has_just_started_does_not_believe_a_recording_for_long(seed
 
 def test_a_peer_that_cannot_hear_us_is_alive_and_causes_a_warning() -> None:
     rng = random.Random(1)
-    n1, n2 = Incarnation("n1", rng, 100), Incarnation("n2", rng, 100)
+    n1 = Incarnation("n1", rng, 100)
+    n2 = Incarnation("n2", rng, 100)
     now, accepted = exchange_statuses(n1, n2, 0, 3 * TIMEOUT_KEEPALIVES, cannot_hear_us=True)
     assert accepted
     assert "does not hear this node" in n1.endpoint.list_warnings(now)[0]
@@ -151,11 +157,13 @@ def test_a_removed_peer_causes_no_warning() -> None:
 @pytest.mark.parametrize("late_s", [0, 3600, -3600])
 def test_a_classic_peer_shows_by_its_acknowledgements_that_it_lives(late_s: int) -> None:
     rng = random.Random(1)
-    n1, n2 = Incarnation("n1", rng, 100), Incarnation("n2", rng, 100, late_s=late_s, native=False)
+    n1 = Incarnation("n1", rng, 100)
+    n2 = Incarnation("n2", rng, 100, late_s=late_s, native=False)
     now, accepted = exchange_statuses(n1, n2, 0, 3 * TIMEOUT_KEEPALIVES)
     assert accepted
     assert n1.endpoint.list_warnings(now) == []
-    recording, restarted = n2.recording, Incarnation("n1", rng, 101)
+    recording = n2.recording
+    restarted = Incarnation("n1", rng, 101)
     later = now + 3600 * SECOND
     restarted.send(later)
     for _ in range(50):  # this node has sent more by now than what the recording acknowledges
@@ -171,7 +179,9 @@ def test_a_classic_peer_shows_by_its_acknowledgements_that_it_lives(late_s: int)
 def test_a_second_machine_with_the_name_of_a_peer_is_not_followed_while_the_first_speaks(generation: int) -> None:
     """A clone, or the same names in another cluster with the same key. To take it for a restart frees the groups."""
     rng = random.Random(generation)
-    n1, n2, clone = Incarnation("n1", rng, 100), Incarnation("n2", rng, 100), Incarnation("n2", rng, generation)
+    n1 = Incarnation("n1", rng, 100)
+    n2 = Incarnation("n2", rng, 100)
+    clone = Incarnation("n2", rng, generation)
     now, _ = exchange_statuses(n1, n2, 0, 20)
     refused = ""
     for _ in range(3 * TIMEOUT_KEEPALIVES):
@@ -192,7 +202,8 @@ def test_a_second_machine_with_the_name_of_a_peer_is_not_followed_while_the_firs
 
 def test_a_peer_that_crashes_and_starts_at_once_is_believed_after_a_pause() -> None:
     rng = random.Random(1)
-    n1, n2 = Incarnation("n1", rng, 100), Incarnation("n2", rng, 100)
+    n1 = Incarnation("n1", rng, 100)
+    n2 = Incarnation("n2", rng, 100)
     now, _ = exchange_statuses(n1, n2, 0, 20)
     restarted = Incarnation("n2", rng, 101)
     now, accepted = exchange_statuses(n1, restarted, now, 1)
@@ -213,13 +224,15 @@ def test_a_clone_of_this_node_with_its_saved_state_is_reported() -> None:
 def partition_pair(late_s: int) -> tuple[Incarnation, Incarnation, int]:
     """Return two nodes that have declared each other dead, and the time. Only what was lost is in their recordings."""
     rng = random.Random(1)
-    n1, n2 = Incarnation("n1", rng, 100), Incarnation("n2", rng, 100, late_s=late_s)
+    n1 = Incarnation("n1", rng, 100)
+    n2 = Incarnation("n2", rng, 100, late_s=late_s)
     now, _ = exchange_statuses(n1, n2, 0, 120)
     for node in (n1, n2):
         node.recording.clear()
         for beat in range(1, 31):
             if beat == 10:
-                node.version, node.peer_version = 2, ""
+                node.version = 2
+                node.peer_version = ""
                 node.endpoint.set_peer_status(node.other, "dead")
             node.send(now + beat * KEEPALIVE)
     return n1, n2, now + 30 * KEEPALIVE

@@ -16,7 +16,8 @@ from daemon.protocol.token import LENGTH, OFFSET
 from daemon.wire.endpoint import Endpoint
 from daemon.wire.envelope import Identity
 
-OLD, NEW = Key(1, Method.SHA1, b"the-old-secret"), Key(2, Method.SHA256, b"the-new-secret")
+OLD = Key(1, Method.SHA1, b"the-old-secret")
+NEW = Key(2, Method.SHA256, b"the-new-secret")
 SETTINGS = Settings(nodes=("n1", "n2"), media=())
 STATUS = Message.of(("t", "status"), ("st", "active"), ("dt", "7d0"), ("protocol", "1"), ("sf", "1"), ("sv", "1.1"))
 
@@ -58,7 +59,8 @@ def test_another_key_gives_other_tokens() -> None:
 
 def test_no_tokens_are_predicted_for_peers_that_send_none() -> None:
     ring = KeyRing(1, (OLD,))
-    n1, n2 = make_endpoint("n1", ring), make_endpoint("n2", ring)
+    n1 = make_endpoint("n1", ring)
+    n2 = make_endpoint("n2", ring)
     assert n1.predict_tokens("n2", 32) == ()
     n1.receive(send(n2, STATUS.without(["sf"])), "eth0", 0)  # a C daemon, or the classic dialect
     assert n1.predict_tokens("n2", 32) == ()

@@ -42,7 +42,8 @@ def test_every_reason_has_a_result() -> None:
 
 
 def test_the_same_message_over_two_links_is_ok_once_and_a_duplicate_once() -> None:
-    n1, n2 = make_endpoint("n1"), make_endpoint("n2")
+    n1 = make_endpoint("n1")
+    n2 = make_endpoint("n2")
     datagram = send(n1)
     for link in ("eth0", "eth1"):
         n2.receive(datagram, link, 0)
@@ -50,7 +51,8 @@ def test_the_same_message_over_two_links_is_ok_once_and_a_duplicate_once() -> No
 
 
 def test_missing_messages_are_lost_once_each_and_belong_to_no_link() -> None:
-    n1, n2 = make_endpoint("n1"), make_endpoint("n2")
+    n1 = make_endpoint("n1")
+    n2 = make_endpoint("n2")
     n2.receive(send(n1), "eth0", 0)
     for _lost in range(3):
         send(n1)
@@ -66,7 +68,8 @@ def test_missing_messages_are_lost_once_each_and_belong_to_no_link() -> None:
     ],
 )
 def test_what_is_not_authentic_counts_for_no_peer_whatever_it_claims(ring: KeyRing, result: str) -> None:
-    foreign_host, n2 = make_endpoint("n1", ring), make_endpoint("n2")
+    foreign_host = make_endpoint("n1", ring)
+    n2 = make_endpoint("n2")
     n2.receive(send(foreign_host), "eth0", 0)
     n2.receive(b"noise", "eth0", 0)
     assert read_counts(n2) == {("", "eth0", result): 1, ("", "eth0", "malformed"): 1}
@@ -79,7 +82,8 @@ def test_our_own_echo_is_neither_ok_nor_an_error() -> None:
 
 
 def test_an_acknowledgement_counts_as_ok_and_a_wrong_one_as_malformed() -> None:
-    n1, n2 = make_endpoint("n1"), make_endpoint("n2")
+    n1 = make_endpoint("n1")
+    n2 = make_endpoint("n2")
     send(n2)
     n2.receive(send(n1), "eth1", 0)
     for seq in ("1", "ffffffff"):

@@ -35,7 +35,9 @@ def test_one_kernel_has_one_clock() -> None:
 
 
 def test_a_kernel_is_known_by_its_boot_id_or_by_its_counters() -> None:
-    us, same, other = KernelIdentity("boot", (100, 7)), KernelIdentity("boot", ()), KernelIdentity("else", (50, 7))
+    us = KernelIdentity("boot", (100, 7))
+    same = KernelIdentity("boot", ())
+    other = KernelIdentity("else", (50, 7))
     assert is_same_kernel([(us, same, us)])
     assert not is_same_kernel([(us, other, us)] * 3)
     assert not is_same_kernel([(KernelIdentity(), KernelIdentity(), KernelIdentity())] * 3)

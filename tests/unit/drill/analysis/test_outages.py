@@ -39,7 +39,8 @@ def test_the_estimate_is_off_by_less_than_an_interval_and_the_lateness(
 
 @given(st.lists(st.tuples(st.booleans(), st.integers(1, 50_000)), max_size=60))
 def test_outages_are_apart_ordered_and_hold_all_that_was_lost(rows: list[tuple[bool, int]]) -> None:
-    samples, at = [], 0
+    samples = []
+    at = 0
     for seq, (good, step) in enumerate(rows):
         at += step
         samples.append(Sample(seq, at, 0, Outcome.OK if good else Outcome.REFUSED, 1))

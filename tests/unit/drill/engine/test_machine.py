@@ -219,7 +219,8 @@ def test_a_killed_service_is_started_again_unless_the_cluster_watches_it(is_watc
 
 
 def test_a_cable_is_pulled_from_the_controller_and_the_hook_learns_the_node() -> None:
-    world, hooks = World(), {"off_command": ["off"], "on_command": ["on"]}
+    world = World()
+    hooks = {"off_command": ["off"], "on_command": ["on"]}
     world.play(drills=group_steps([{"fault": "unplug", "target": "holder", "options": hooks}]))
     assert [host for host, request in world.requests if request.fault] == ["localhost", "localhost"]
     assert world.list_faults()[0]["options"]["off_command"] == ["env", "NODE=n1", "off"]

@@ -307,7 +307,8 @@ def test_a_record_is_written_atomically(state_dir: StateDirectory) -> None:
 def test_a_fault_of_a_drill_leaves_no_file(
     state_dir: StateDirectory, victim: dict[str, Any], wait: Wait, healer: str
 ) -> None:
-    kind, seconds = ("process_kill" if healer == "none" else "freeze"), (3.0 if healer == "switch" else 300.0)
+    kind = "process_kill" if healer == "none" else "freeze"
+    seconds = 3.0 if healer == "switch" else 300.0
     actions.start_fault(build_arguments(kind=kind, max_seconds=seconds, keep_record=False), state_dir, False)
     if healer == "operator":
         assert "t0" in actions.heal_faults({"id": "a"}, state_dir, False)

@@ -131,7 +131,9 @@ def test_every_number_is_read_back_over_pages_and_lost_ones_are_not(
 
 
 def test_an_attempt_needs_every_shard(index: Index) -> None:
-    index.shards, index.loses, runner = 3, {4}, FakeRunner()
+    index.shards = 3
+    index.loses = {4}
+    runner = FakeRunner()
     prober = DocumentProber(build_spec(index, shards=3), runner)
     prober.open()
     for seq in range(3):
@@ -146,7 +148,8 @@ def test_an_attempt_needs_every_shard(index: Index) -> None:
 
 
 def test_a_failed_node_gets_writes_again_only_when_it_has_a_master(index: Index) -> None:
-    other, runner = Index(), FakeRunner()
+    other = Index()
+    runner = FakeRunner()
     with serve_http(other.respond) as other.port:
         prober = DocumentProber(build_spec(index, seeds=[f"127.0.0.1:{other.port}"]), runner)
         prober.open()

@@ -111,7 +111,8 @@ def test_a_late_answer_of_one_attempt_does_not_count_for_another(
     prober.send(1)
     assert prober.abandon(1) is not None
     for node in nodes:
-        node.delay, node.master = 0.0, ""
+        node.delay = 0.0
+        node.master = ""
     prober.send(2)
     time.sleep(0.5)
     runner.run_until(lambda: 2 in prober._reasons)
@@ -164,7 +165,8 @@ def test_without_a_master_the_health_is_unknown(
 ) -> None:
     prober, runner = health_probe
     for node in nodes:
-        node.master, node.colour = "", "red"
+        node.master = ""
+        node.colour = "red"
     prober.send(1)
     runner.run_until(lambda: 1 in prober._reasons)
     answer = prober.abandon(1)

@@ -11,7 +11,8 @@ from module_utils.systems.elasticsearch import drill
 from module_utils.systems.elasticsearch.local import choose_host
 
 #: reserved for documentation, so no address of this machine
-SITE, ROUTER = "203.0.113.7", "203.0.113.1"
+SITE = "203.0.113.7"
+ROUTER = "203.0.113.1"
 
 
 @pytest.mark.parametrize(

@@ -36,8 +36,9 @@ def build(version: str = "9.5.3", **changes: Any) -> FoundCluster[Any]:
             "shards": list_copies("es1", "es2"), "backups": [BACKUP], "expiring": [], "deprecations": [],
             "disks": [{"node": name, "disk.total": "100", "disk.avail": "50", "disk.indices": "50"} for name in HOSTS],
         }  # fmt: skip
-        for key, own in changes.items() if host == "es1" else ():
-            details[key] = {**details[key], **own} if isinstance(own, dict) else own
+        if host == "es1":
+            for key, own in changes.items():
+                details[key] = {**details[key], **own} if isinstance(own, dict) else own
         members.append(Member(details, ["u1"], "steadfast", host=host, pid=1, units=["es.service"], version=version))
     return build_cluster("elasticsearch", members)
 

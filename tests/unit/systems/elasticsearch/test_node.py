@@ -57,7 +57,8 @@ class FakeMachine:
     def make_config(self, **variables: Any) -> dict[str, Any]:
         """Return the config of es1, with all paths below the test's directory, and an archive of its version."""
         config = dict(FakeCluster(**variables).start_run().render().configs["es1"])
-        version, root = config["version"], self.root
+        version = config["version"]
+        root = self.root
         config.update(home=f"{root}/opt/{version}", config_dir=f"{root}{config['config_dir']}", ports=[])
         config.update(data_dir=[f"{root}{item}" for item in config["data_dir"]], download=f"{root}/scratch/archive")
         config["files"] = {f"{root}{path}": text.replace('"/', f'"{root}/') for path, text in config["files"].items()}
@@ -216,7 +217,8 @@ def test_a_run_warns_of_a_users_certificate_that_expires_soon(
     machine: FakeMachine, days: int, is_own: bool, count: int
 ) -> None:
     certificate.issue_certificate(str(machine.root / "ca"), "a", "es1", ["es1"], days)
-    config, path = machine.make_config(**BASE_VARIABLES), str(machine.root / "ca/es1.crt")
+    config = machine.make_config(**BASE_VARIABLES)
+    path = str(machine.root / "ca/es1.crt")
     config["settings"]["xpack.security.http.ssl.certificate"] = path
     config["certificates"] = [{"dest": path, "sum": ""}] if is_own else []
     warnings = validate.validate_config(machine.read_node(), config)["warnings"]

@@ -53,7 +53,8 @@ def build_pair(directory: Path, old: str = "", new: str = "", details: Any = ())
     member.details.update(details)
     members = [copy.deepcopy(member) for _host in "abc"]
     for member, host in zip(members, "abc"):
-        member.host, member.pid = host, 7
+        member.host = host
+        member.pid = 7
     members[2].details["channels"] = {"eth0": "broadcast, port 694"}
     return build_cluster("heartbeat", members[:2], members[2:])
 
@@ -74,7 +75,8 @@ def test_a_rule_fires(tmp_path: Path, name: str) -> None:
     ],
 )
 def test_only_what_has_to_be_equal_is_compared(tmp_path: Path, old: str, new: str, names: list[str]) -> None:
-    first, second = build_pair(tmp_path).members[0].shared, build_pair(tmp_path, old, new).members[0].shared
+    first = build_pair(tmp_path).members[0].shared
+    second = build_pair(tmp_path, old, new).members[0].shared
     assert [Path(path).name for path in first if first[path] != second[path]] == names
 
 

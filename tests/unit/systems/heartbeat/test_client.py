@@ -23,7 +23,8 @@ from module_utils.systems.heartbeat.health import Expected
 from module_utils.systems.heartbeat.status import get_holders, list_active_peers, list_held_groups, read_status
 
 RECORDED = Path(__file__).resolve().parent / "recorded"
-WEB, PAGE = "IPaddr::10.81.244.200/24/eth0", "IPaddr::10.81.244.201/24/eth0"
+WEB = "IPaddr::10.81.244.200/24/eth0"
+PAGE = "IPaddr::10.81.244.201/24/eth0"
 
 
 @pytest.fixture
@@ -99,7 +100,9 @@ class Daemon:
     """Answers like the daemon of node1; moves a group some polls after it was asked to."""
 
     def __init__(self, status: dict[str, Any], polls: int = 2, refusal: str = "") -> None:
-        self.status, self.polls, self.refusal = copy.deepcopy(status), polls, refusal
+        self.status = copy.deepcopy(status)
+        self.polls = polls
+        self.refusal = refusal
         self.requests: list[dict[str, Any]] = []
         self.now = 0.0
 
@@ -199,7 +202,10 @@ def test_a_peer_that_has_just_started_is_waited_for(status: dict[str, Any], seen
         def sleep(self, seconds: float) -> None:
             super().sleep(seconds)
             if self.refusal and self.now >= 1:
-                self.status["peers"][0]["state"], self.refusal, self.requests, self.polls = "active", "", [], 2
+                self.status["peers"][0]["state"] = "active"
+                self.refusal = ""
+                self.requests = []
+                self.polls = 2
 
     status["peers"][0]["state"] = seen_as
     daemon = Late(status, polls=1000, refusal=f"{WEB}: no peer is able to take it")
@@ -227,7 +233,9 @@ def test_an_impossible_move_is_refused(
         Daemon(status).switch(group, node)
 
 
-NONE, RELOAD, RESTART = "none", "reload", "restart"
+NONE = "none"
+RELOAD = "reload"
+RESTART = "restart"
 
 
 @pytest.mark.parametrize(
@@ -257,7 +265,9 @@ def make_configuration(media: str, active: int, *keys: tuple[int, str]) -> Confi
     return Configuration(parsed.settings, ring, ())
 
 
-ETH0, ETH1, PORT = "ucast eth0 192.0.2.2", "ucast eth1 192.0.2.2", "udpport 700\nucast eth0 192.0.2.2"
+ETH0 = "ucast eth0 192.0.2.2"
+ETH1 = "ucast eth1 192.0.2.2"
+PORT = "udpport 700\nucast eth0 192.0.2.2"
 
 
 @pytest.mark.parametrize(

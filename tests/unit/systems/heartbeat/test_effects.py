@@ -114,7 +114,8 @@ class ServingPair(Pair):
 
     def __init__(self, directory: Path, **variables: Any) -> None:
         super().__init__(directory=directory)
-        self.running_variables, self.units = {**RUNNING, **variables}, dict[str, Any]()
+        self.running_variables = {**RUNNING, **variables}
+        self.units = dict[str, Any]()
         self.change()
         for host, config in self.start_run().render().configs.items():
             self._install(host, config)
@@ -162,12 +163,14 @@ class ServingPair(Pair):
     def stop(self, host: str, manual_stop: str = "") -> None:
         """Stop the daemon of a node that holds nothing."""
         self.states[host] = {**self.make_idle(host), "node": host, "manual_stop": manual_stop}
-        for state in (state for state in self.states.values() if state["running"]):
-            state["status"]["peers"] = [{"name": host, "state": "dead"}]
-            state["problems"] = health.find_node_problems(state["status"], health.Expected())
+        for state in self.states.values():
+            if state["running"]:
+                state["status"]["peers"] = [{"name": host, "state": "dead"}]
+                state["problems"] = health.find_node_problems(state["status"], health.Expected())
 
     def _validate(self, host: str, config: Any) -> Any:
-        self.current, state = self.units[host], self.states[host]
+        self.current = self.units[host]
+        state = self.states[host]
 
         def run(command: Sequence[str]) -> tuple[int, str, str]:
             unit = "UnitFileState=enabled" if "boots.service" in command else "LoadState=loaded"

@@ -11,7 +11,8 @@ from module_utils.systems.heartbeat.health import Expected, check_health, find_n
 def test_a_drill_goes_on_and_verify_names_the_cause() -> None:
     state = Pair().states["n2"]
     status = state["status"]
-    status["groups"][0]["holder"], status["peers"][0]["state"] = None, "dead"
+    status["groups"][0]["holder"] = None
+    status["peers"][0]["state"] = "dead"
     assert find_node_problems(status, Expected(["n1"])) == [f"n2 knows no holder of group {KEY}"]
     status["problems"] = [{"code": "machine-alive", "group": KEY, "node": "n1", "why": "n1 still answers"}]
     assert find_node_problems(status, Expected(["n1"])) == []

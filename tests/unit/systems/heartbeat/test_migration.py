@@ -190,7 +190,8 @@ def test_files_that_the_daemon_has_not_read_are_refused(pair: Pair) -> None:
 
 
 def test_a_new_daemon_that_does_not_work_can_be_taken_back(pair: Pair, monkeypatch: pytest.MonkeyPatch) -> None:
-    pair.views["n2"], pair.errors = make_view(OURS, sees=False), ["dopd cannot work"]
+    pair.views["n2"] = make_view(OURS, sees=False)
+    pair.errors = ["dopd cannot work"]
     with pytest.raises(ValidationError, match="dopd"):
         pair.plan()
     assert [turn.name for turn in pair.plan("back").turns] == ["n2"]
@@ -283,7 +284,8 @@ def test_the_gate_waits_for_a_failback_whose_services_stop_slowly(pair: Pair, st
 
     variables = {"cluster_turn": {"held": [VIP]}}
     for task in yaml.safe_load((ROLE / "tasks/migrate_wait.yml").read_text())[0]["block"]:
-        name, arguments = "n2" if "delegate_to" in task else "n1", task["steadfast.ha.heartbeat_migration"]
+        name = "n2" if "delegate_to" in task else "n1"
+        arguments = task["steadfast.ha.heartbeat_migration"]
         node = Node(lambda _command: (0, "", ""), dict, pair.configuration(), name, 60, lambda: sum(slept), sleep)
         step = {"join": node.wait_joined, "wait": node.wait}[arguments.pop("step")]
         seen = step(**{key: NativeEnvironment().from_string(text).render(variables) for key, text in arguments.items()})

@@ -58,7 +58,8 @@ def test_link_addresses_override_the_facts() -> None:
     assert list_link_lines({"device": "eth0"}, nodes) == ["eth0 198.51.100.2"]
 
 
-VIP, VIP6 = "192.0.2.100", "2001:db8::100"
+VIP = "192.0.2.100"
+VIP6 = "2001:db8::100"
 
 
 @pytest.mark.parametrize("link", [{}, {"device": "eth0"}, {"network": "192.0.2.0/24"}, {"network": "2001:db8::/64"}])
@@ -79,7 +80,8 @@ def test_no_link_leads_to_an_address_that_moves(link: dict[str, Any], is_known: 
         return  # nothing marks it
     nodes = {"a": make_node("eth0 192.0.2.1 eth0", "eth0 2001:db8::1")}
     nodes["b"] = make_node(*peer, *([f"eth0 {VIP6}"] if is_known else []), "eth0 2001:db8::2")
-    expected, moving = "2001:db8::2" if ":" in link.get("network", "") else "192.0.2.2", [VIP, VIP6] * is_known
+    expected = "2001:db8::2" if ":" in link.get("network", "") else "192.0.2.2"
+    moving = [VIP, VIP6] * is_known
     assert list_link_lines(link, nodes, moving=moving) == [f"eth0 {expected}"]
     # seen from the node that has it
     assert list_link_lines(link, {"a": nodes["b"], "b": nodes["a"]}, moving=moving) == [f"eth0 {expected[:-1]}1"]

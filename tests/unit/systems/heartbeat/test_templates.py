@@ -149,7 +149,8 @@ def test_an_inventory_has_every_setting_of_its_tutorial(tmp_path: Path, name: st
 
 
 def test_hostile_characters_arrive_unharmed(tmp_path: Path) -> None:
-    secret, command = "a\"b'c$d%e`f{{g}}h\\i!j", "/bin/echo \"a b\" '$HOME' 50% {{x}}"
+    secret = "a\"b'c$d%e`f{{g}}h\\i!j"
+    command = "/bin/echo \"a b\" '$HOME' 50% {{x}}"
     variables = {"heartbeat_key": secret, "heartbeat_respawns": [{"user": "root", "command": command}]}
     write_files(tmp_path, {"a": variables, "b": variables})
     configuration = load(tmp_path, "a").configuration

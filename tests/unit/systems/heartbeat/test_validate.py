@@ -23,8 +23,11 @@ class Node:
     """A machine with a directory for its files. ``units``: the properties of its systemd units."""
 
     def __init__(self, directory: Path) -> None:
-        self.directory, self.units, self.status = directory, dict[str, dict[str, str]](), dict[str, Any]()
-        unit, metrics_path = add_revision("[Service]\n"), f"{directory}/metrics.service"
+        self.directory = directory
+        self.units = dict[str, dict[str, str]]()
+        self.status = dict[str, Any]()
+        unit = add_revision("[Service]\n")
+        metrics_path = f"{directory}/metrics.service"
         self.metrics = {"path": [metrics_path], "content": add_revision("ExecStart=hbctl metrics --textfile /m\n")}
         self.config: dict[str, Any] = {
             "config_dir": str(directory), "node_name": "n1", "support_files": [], "hook_files": [], "hooks": {},
@@ -98,7 +101,8 @@ def test_a_bare_node_has_to_start(node: Node) -> None:
 
 
 def test_another_directory_needs_the_files_of_the_daemon_that_runs(node: Node) -> None:
-    running, directory = ["python3", "heartbeat.pyz", "run", "--config-dir", "/etc/ha.d"], str(node.directory)
+    running = ["python3", "heartbeat.pyz", "run", "--config-dir", "/etc/ha.d"]
+    directory = str(node.directory)
     assert check_moved_files("/etc/ha.d", running) == check_moved_files(directory, []) == []
     assert check_moved_files(directory, running)[0].endswith(f"cp -a /etc/ha.d/. {directory}")
     node.write()
@@ -151,7 +155,8 @@ def test_a_node_that_runs_what_is_written_needs_nothing(node: Node, monkeypatch:
     node.status["groups"] = [{"key": "x", "state": "held", "holder": "n1", "addresses": ["192.0.2.9/24 dev lo"]}]
     assert node.validate()["removed_addresses"] == ["192.0.2.9"]
     # a daemon that another unit has started
-    running, node.units["unit.service"] = node.units["unit.service"], {}
+    running = node.units["unit.service"]
+    node.units["unit.service"] = {}
     assert "runs outside of unit.service" in node.list_errors()[0]
     node.units["unit.service"] = running
     node.units["unit.service"]["FragmentPath"] = "/lib/systemd/system/heartbeat.service"
@@ -186,7 +191,8 @@ def test_missing_accounts_support_files_and_units_are_reported(node: Node) -> No
 
 @pytest.mark.needs_root
 def test_metrics_come_and_go(node: Node, monkeypatch: pytest.MonkeyPatch) -> None:
-    absent_unit, node.config["metrics_unit"] = node.config["metrics_unit"], node.metrics
+    absent_unit = node.config["metrics_unit"]
+    node.config["metrics_unit"] = node.metrics
     assert node.validate()["metrics_reasons"] == ["its unit differs"]
     node.write()
     assert node.validate()["metrics_reasons"] == ["it does not run"]

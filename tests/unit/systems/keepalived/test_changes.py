@@ -107,9 +107,11 @@ def test_a_check_of_an_unknown_service_is_found() -> None:
 
 @pytest.mark.parametrize("loaded", ["Nice=1", "Nice=2"])
 def test_a_unit_that_an_interrupted_run_has_written_needs_a_restart(loaded: str) -> None:
-    old, new = systemd.add_revision(loaded), systemd.add_revision("Nice=2")
+    old = systemd.add_revision(loaded)
+    new = systemd.add_revision("Nice=2")
     config: Any = {"conf": {"path": PATH}, "version": "", "drop_in": {"path": ["/nonexistent"], "content": new}}
-    command, environment = ["/bin/sh", "-c", "echo; read line"], {systemd.REVISION: systemd.parse_revision(old)}
+    command = ["/bin/sh", "-c", "echo; read line"]
+    environment = {systemd.REVISION: systemd.parse_revision(old)}
     with subprocess.Popen(command, env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as daemon:
         assert daemon.stdout is not None
         daemon.stdout.readline()

@@ -73,7 +73,9 @@ def build_pair(text: str, details: Any = ()) -> Any:
     members = []
     for host, content in (("n1", text), ("n2", text), ("n3", TEXT.replace("id 51", "id 52").replace(".10/", ".20/"))):
         member = describe_member(Node(lambda _command: (1, "", "")), parse_config(content, PATH, host), PATH)
-        member.host, member.pid, member.units = host, 7, ["keepalived.service"]
+        member.host = host
+        member.pid = 7
+        member.units = ["keepalived.service"]
         member.details.update({**dict(details), "config_id": host, "binary": "/usr/sbin/keepalived"})
         members.append(member)
     cluster = build_cluster("keepalived", members[:2], members[2:])

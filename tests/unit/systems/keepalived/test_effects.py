@@ -196,7 +196,8 @@ class ServingGroup(Group):
         self.states[host] = {**make_idle(host), "manual_stop": manual_stop}
 
     def _validate(self, host: str, config: Any) -> Any:
-        self.host, self.current = host, self.installed[host]
+        self.host = host
+        self.current = self.installed[host]
 
         def run(command: Sequence[str]) -> tuple[int, str, str]:
             is_stopped = "other.service" in command or (

@@ -116,7 +116,8 @@ def test_lvs_is_rendered_and_the_unit_may_load_its_module() -> None:
     ],
 )
 def test_an_instance_that_cannot_work_is_refused(changes: dict[str, Any], message: str) -> None:
-    scripts, files = [{"name": "chk_nginx", "service": "nginx.service"}], [{"name": "flag", "file": "/run/flag"}]
+    scripts = [{"name": "chk_nginx", "service": "nginx.service"}]
+    files = [{"name": "flag", "file": "/run/flag"}]
     assert message in Group(2, instances=[{**WEB, **changes}], scripts=scripts, track_files=files).get_error()
 
 

@@ -51,7 +51,8 @@ def test_a_restart_takes_the_master_last_and_no_stopped_node() -> None:
 
 
 def test_a_rotation_changes_only_the_password() -> None:
-    group, instance = Group(2).start(), {**WEB, "auth": {"password": "n3w-pass"}}
+    group = Group(2).start()
+    instance = {**WEB, "auth": {"password": "n3w-pass"}}
     assert not group.plan(verb="rotate").steps
     group.set_variables(instances=[instance])
     assert group.plan(verb="rotate").tasks == ["load_together"]

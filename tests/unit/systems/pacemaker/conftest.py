@@ -201,7 +201,8 @@ def settle(programs: Cli, tmp_path: Path) -> Callable[..., Element]:
     """Return a function that gives a CIB as it is after the cluster has acted. It takes options of crm_simulate."""
 
     def run(cib: Element, *events: str) -> Element:
-        before, after = tmp_path / "before.xml", tmp_path / "after.xml"
+        before = tmp_path / "before.xml"
+        after = tmp_path / "after.xml"
         cib.attrib.update({"have-quorum": "1", "dc-uuid": "1"})
         before.write_text(elements.to_text(cib), encoding="utf-8")
         programs.check_output("crm_simulate", "--simulate", f"--xml-file={before}", f"--save-output={after}", *events)

@@ -99,7 +99,8 @@ def build(**fault: Any) -> Any:
         state["corosync"].update(fault.get("corosync", {}))
         member = describe_member(Node(None), state, fromstring(cib), "/etc/corosync/corosync.conf", conf)
         member.details.update({"expected_votes": 2, **fault.get("details", {})})
-        member.host, member.pid = f"node{number}", 1
+        member.host = f"node{number}"
+        member.pid = 1
         members.append(member)
     return build_cluster("pacemaker", members)
 
@@ -129,7 +130,8 @@ def test_a_fence_device_needs_its_files_on_each_node(name: str, is_needed: bool)
 
 
 def adopt(**fault: Any) -> Any:
-    conf, variables = CONF.replace(*fault.get("conf", ("", ""))), Export(fromstring(CIB), is_exact=True).to_variables()
+    conf = CONF.replace(*fault.get("conf", ("", "")))
+    variables = Export(fromstring(CIB), is_exact=True).to_variables()
     export = {"corosync_conf": conf, "packages": [], "variables": variables, "notes": [], "refusal": ""}
     return adopt_cluster(build(**fault), {"node1": export, "node2": export})
 
@@ -206,7 +208,8 @@ def test_a_peer_proves_that_a_newer_key_file_is_loaded(
     key: str, is_old: bool, is_online: bool, is_loaded: bool
 ) -> None:
     states = {member.host: member.details["state"] for member in build(corosync={"is_key_loaded": False}).members}
-    states["node1"]["corosync"]["is_key_loaded"], states["node1"]["nodes"]["node2"]["online"] = is_old, is_online
+    states["node1"]["corosync"]["is_key_loaded"] = is_old
+    states["node1"]["nodes"]["node2"]["online"] = is_online
     cluster = Mock(states=states, params={"node1": {"current_authkey": "a"}, "node2": {"current_authkey": key}})
     assert values.is_key_loaded(cluster, "node2") == is_loaded
 

@@ -255,10 +255,8 @@ def test_a_missing_failover_target_is_an_error_unless_it_is_intended(
     state["resources"]["app"] = {"nodes": ["db1"], "cloned": False, "managed": True}
     monkeypatch.setattr(Cli, "query_cib", lambda _cli: running_cib)
     assert check_failover(programs, state) == Findings()
-    constraints, db2 = (
-        running_cib.find("configuration/constraints"),
-        running_cib.find("configuration/nodes/node[@id='2']"),
-    )
+    constraints = running_cib.find("configuration/constraints")
+    db2 = running_cib.find("configuration/nodes/node[@id='2']")
     if cause == "capacity":
         db2.find("utilization/nvpair").set("value", "0")
     elif cause == "standby":

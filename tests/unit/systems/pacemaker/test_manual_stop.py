@@ -21,7 +21,8 @@ def stop_nodes(count: int, stopped: int = 1, **changes: Any) -> Simulator:
     """Return a cluster whose last nodes were stopped by hand."""
     cluster = Simulator(count)
     for machine in cluster.machines[-stopped:]:
-        machine.loaded, machine.manual_stop = {}, STOP_MESSAGE
+        machine.loaded = {}
+        machine.manual_stop = STOP_MESSAGE
     cluster.variables.update(changes)
     return cluster
 
@@ -34,7 +35,8 @@ def plan_with_validation(cluster: Simulator, **validation: Any) -> Plan:
 
 def test_a_stopped_node_is_a_warning_unless_it_is_unclean() -> None:
     cluster = stop_nodes(3)
-    plan, states = cluster.plan(), cluster.check().states
+    plan = cluster.plan()
+    states = cluster.check().states
     assert (plan.steps, plan.expected["db1"]) == ([], {"expected_nodes": ["db1", "db2"]})
     assert f"db3: {STOP_MESSAGE}" in set(plan.warnings) & set(PACEMAKER.check_health(states).warnings)
     assert "db3" not in "".join(PACEMAKER.check_health(states).problems)
@@ -69,7 +71,8 @@ def test_a_helper_that_was_stopped_alone_stays_stopped(service: str) -> None:
     plan_input = cluster.check(
         {"stopped_helpers": {service: STOP_MESSAGE}, "corosync/device": "Connected" * (service == "pcsd")}
     )
-    config, health = plan_input.configs["db1"], PACEMAKER.check_health(plan_input.states)
+    config = plan_input.configs["db1"]
+    health = PACEMAKER.check_health(plan_input.states)
     assert ("qdevice" in config["change"]["services"], bool(config["pcs_hosts"])) == (
         service == "pcsd",
         service != "pcsd",

@@ -15,7 +15,8 @@ from module_utils.systems.pacemaker.cli import Cli
 
 RECORDED = Path(__file__).parent / "recorded"
 #: In the recorded output of crm_mon, the group runs on node2.
-CURRENT_NODE, OTHER_NODE = "node2", "node1"
+CURRENT_NODE = "node2"
+OTHER_NODE = "node1"
 MOVE_CONSTRAINT = '<rsc_location id="steadfast-move-web" rsc="web" node="{}" score="INFINITY"/>'
 #: the action that crm_simulate predicts without that constraint
 MOVE_BACK = f'<rsc_action action="Move" resource="vip" source="{CURRENT_NODE}" dest="{OTHER_NODE}"/>'

@@ -100,7 +100,8 @@ def test_no_leftover_of_an_old_cluster_replaces_the_cluster(data: st.DataObject)
         draw_one(1, 2, 3), draw_one("x", "db"), 9, cluster_name=draw_one("lab", "former"), authkey=draw_one("", AUTHKEY)
     )
     new_machine = draw_one(*former_cluster.machines)
-    new_machine.name, new_machine.cib["version"] = "db7", draw_one([0, 1], [0, 10], [0, 5000], [1, 0])
+    new_machine.name = "db7"
+    new_machine.cib["version"] = draw_one([0, 1], [0, 10], [0, 5000], [1, 0])
     new_machine.cib["checksum"] = "other"
     for name, empty_value in [("loaded", {}), ("conf", ""), ("key", "")][: draw_one(0, 1, 2, 3)]:
         setattr(new_machine, name, empty_value)
@@ -133,7 +134,8 @@ def test_a_new_cluster_does_not_adopt_the_old_cib_of_one_machine() -> None:
 def test_stopped_machines_with_new_names_and_addresses_are_identified_only_by_their_old_address() -> None:
     cluster = Simulator()
     for machine in cluster.machines:
-        machine.name, machine.addresses = f"{machine.name}new", [f"{address}0" for address in machine.addresses]
+        machine.name = f"{machine.name}new"
+        machine.addresses = [f"{address}0" for address in machine.addresses]
     cluster.run(4)
     with pytest.raises(ValidationError, match="do not reset"):
         cluster.plan()
@@ -168,7 +170,8 @@ def test_a_member_that_has_missed_a_new_key_restarts_alone() -> None:
 
 def test_the_newest_cib_of_a_member_wins_only_while_the_cluster_is_down() -> None:
     cluster = Simulator()
-    cluster.machines[0].loaded, cluster.machines[0].cib["version"] = {}, [0, 11]
+    cluster.machines[0].loaded = {}
+    cluster.machines[0].cib["version"] = [0, 11]
     with pytest.raises(ValidationError, match=r"db1 has a CIB .* that would replace"):
         cluster.plan()
     cluster.machines[1].loaded = {}

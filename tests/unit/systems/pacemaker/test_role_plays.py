@@ -63,7 +63,8 @@ def make_sandbox(directory: Path) -> PlaySandbox:
 def test_a_restart_of_all_nodes_stops_when_one_node_fails(
     last_call: int, answer: dict[str, Any], tmp_path: Path
 ) -> None:
-    sandbox, cluster = make_sandbox(tmp_path), Simulator(2)
+    sandbox = make_sandbox(tmp_path)
+    cluster = Simulator(2)
     cluster.variables["cluster_name"] = "other"
     play = {
         "hosts": "pacemaker",
@@ -86,7 +87,8 @@ def test_a_restart_of_all_nodes_stops_when_one_node_fails(
 
 
 def test_a_rescue_keeps_all_hosts_when_a_resource_does_not_start(tmp_path: Path) -> None:
-    sandbox, play = make_sandbox(tmp_path), {"hosts": "all", "gather_facts": False, "vars_files": VARIABLE_FILES}
+    sandbox = make_sandbox(tmp_path)
+    play = {"hosts": "all", "gather_facts": False, "vars_files": VARIABLE_FILES}
     rescue_block = {"block": [{"include_role": {"name": "cluster"}}], "rescue": [{"debug": {}}]}
     next_task = {"debug": {"msg": "{{ ansible_play_hosts | join('+') }}"}}
     sandbox.write(json.dumps([{**play, "tasks": [task]} for task in (rescue_block, next_task)]), "play.yml")

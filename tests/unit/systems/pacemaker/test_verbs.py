@@ -52,7 +52,8 @@ def test_a_restart_keeps_the_quorum() -> None:
     cluster = Simulator()
     cluster.request = Request("restart")
     assert len(cluster.plan(NO_OBJECTION).turns) == 3
-    cluster.machines[2].loaded, cluster.machines[2].manual_stop = {}, "stopped by hand"
+    cluster.machines[2].loaded = {}
+    cluster.machines[2].manual_stop = "stopped by hand"
     with pytest.raises(ValidationError, match="loses its quorum"):
         cluster.plan(NO_OBJECTION)
 
@@ -68,7 +69,8 @@ def test_the_last_node_is_not_drained() -> None:
 @pytest.mark.parametrize("steps", range(11))
 def test_an_interrupted_rotation_is_finished(steps: int) -> None:
     cluster = Simulator()
-    former, cluster.request = cluster.machines[0].key, Request("rotate")
+    former = cluster.machines[0].key
+    cluster.request = Request("rotate")
     cluster.run(steps)
     cluster.run()
     (key,) = {machine.key for machine in cluster.machines}

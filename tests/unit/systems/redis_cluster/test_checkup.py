@@ -39,7 +39,8 @@ f 192.0.2.11:7001@17001 slave c 0 0 3 connected
 
 def build(old: str = "", new: str = "", **changes: Any) -> FoundCluster[Any]:
     """Return the cluster with a replacement in CLUSTER NODES. ``changes`` are for the details of all members."""
-    nodes, members = NODES.replace(old, new), []
+    nodes = NODES.replace(old, new)
+    members = []
     for node_id, address, flags, *_rest in map(str.split, nodes.splitlines()):
         details: dict[str, Any] = {
             "nodes": nodes.replace(f"{address} ", f"{address} myself,"),

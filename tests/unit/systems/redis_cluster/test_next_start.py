@@ -51,7 +51,8 @@ def test_a_start_needs_its_paths(line: str, count: int, tmp_path: Path) -> None:
 
 
 def test_users_are_compared_with_the_files_and_between_members() -> None:
-    config, users = parse_config("user a on >b +get"), ["user default on nopass", f"user a on #{hash_password('b')}"]
+    config = parse_config("user a on >b +get")
+    users = ["user default on nopass", f"user a on #{hash_password('b')}"]
     assert not read.find_unsaved_users(config, "", users)
     assert set(read.find_unsaved_users(config, "user c", ["user a on", "user d"])) == {"user a", "user c", "user d"}
     assert read.describe_users(users[:1], "7").items() - read.describe_users(users, "7").items()

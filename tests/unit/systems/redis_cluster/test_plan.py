@@ -48,7 +48,8 @@ def make_plan(
 
     ``instance_changes`` applies to the state and the validation of every instance.
     """
-    states, validations = {}, {}
+    states = {}
+    validations = {}
     for host in HOSTS:
         instances = {
             port: {

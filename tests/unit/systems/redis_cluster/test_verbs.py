@@ -18,7 +18,8 @@ from module_utils.systems.redis_cluster.system import REDIS_CLUSTER
 from module_utils.systems.redis_cluster.topology.reconcile import create_empty_preview
 from redis_world import HOSTS, PORTS, make_run, make_state
 
-OLD, NEW = "the former password", "quite another password"
+OLD = "the former password"
+NEW = "quite another password"
 RUNNING = {**create_stopped_instance(), "running": True, "stopped": False, "is_linked": True, "server": "redis 7.0.15"}
 UNCHANGED = {
     "action": "none", "reasons": [], "unsafe": [], "is_volatile": False, "id": "", "known_address": "",
@@ -30,7 +31,8 @@ def make_cluster(
     request: Request, drained: str = "", stored: Any = (OLD,) * 3, rotation: Any = (), **variables: Any
 ) -> Any:
     """Only n1 has the file ``rotation``, as after an interruption."""
-    states, validations = {}, {}
+    states = {}
+    validations = {}
     files = {host: {"/etc/steadfast-redis/password": text.encode()} for host, text in zip(HOSTS, stored)}
     files["n1"]["/etc/steadfast-redis/rotation"] = "".join(f"{line}\n" for line in rotation).encode()
     for number, host in enumerate(HOSTS):

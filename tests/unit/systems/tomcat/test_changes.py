@@ -144,7 +144,8 @@ def start_model() -> ClusterModel:
 
 def describe_change(changes: dict[str, Any], **more: Any) -> str:
     """Return what the plan says that clients will notice. If that is nothing, check it on the model."""
-    model, variables = copy.copy(start_model()), make_inventory("12", **more)
+    model = copy.copy(start_model())
+    variables = make_inventory("12", **more)
     model.running = dict(model.running)
     for name, value in changes.items():
         is_own = name in ("tomcat_address", "tomcat_cluster_address")
@@ -154,9 +155,10 @@ def describe_change(changes: dict[str, Any], **more: Any) -> str:
     except ValidationError as error:
         return f"refused: {' '.join(error.messages)}"
     effects = "; ".join(sorted({step.clients for step in plan.steps} - {"nothing"}))
-    for action in [] if effects else model.list_actions(plan):
-        model.apply_action(*action)
-        model.check()
+    if not effects:
+        for action in model.list_actions(plan):
+            model.apply_action(*action)
+            model.check()
     return effects or "nothing"
 
 
@@ -200,7 +202,8 @@ def test_a_site_that_is_disabled_is_named() -> None:
 
 
 def test_effects_that_take_two_variables() -> None:
-    restart, port = {"tomcat_java_options": "-Xmx1g"}, {"tomcat_ports": {"ajp": 8010}}
+    restart = {"tomcat_java_options": "-Xmx1g"}
+    port = {"tomcat_ports": {"ajp": 8010}}
     assert "get 503" in describe_change({**restart, "mod_jk_balancer_options": {"sticky_session_force": True}})
     assert "an interruption" in describe_change({**restart, "tomcat_allow_unsafe_change": True})
     assert "the firewall would close port 8009" in describe_change(port, node_manage_firewall=True)

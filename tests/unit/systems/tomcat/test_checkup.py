@@ -111,7 +111,9 @@ def build(root: Path, edits: dict[str, str]) -> tuple[Any, Any]:
         path.write_text(edit(text))
         return path
 
-    members, exports, node = {}, {}, Node(lambda _command: (0, "", ""))
+    members = {}
+    exports = {}
+    node = Node(lambda _command: (0, "", ""))
     for number, port in enumerate(("45000", "45000", "46000"), 1):
         host = f"app{number}"
         write(f"{host}/conf/server.xml", SERVER.replace("@", str(number)).replace("45000", port))
@@ -121,14 +123,13 @@ def build(root: Path, edits: dict[str, str]) -> tuple[Any, Any]:
             archive.writestr("WEB-INF/web.xml", edit("<web-app><distributable/></web-app>"))
         node.interfaces = build_machine(host, number)["interfaces"]
         tomcat = FoundTomcat(str(root / host), "/opt/tomcat", "tomcat.service", os.getpid(), ["-Dajp=8009"])
-        members[host], exports[host] = (
-            read.describe_tomcat(node, tomcat),
-            {"tomcat": export.export_tomcat(node, tomcat)},
-        )
+        members[host] = read.describe_tomcat(node, tomcat)
+        exports[host] = {"tomcat": export.export_tomcat(node, tomcat)}
     for name, text in APACHE.items():
         write(name, text)
     apache = read_apache("apache2.service", 0, str(root / "apache2.conf"), str(root))
-    members["lb"], exports["lb"] = read.describe_apache(node, apache), {"apache": export.export_apache(apache)}
+    members["lb"] = read.describe_apache(node, apache)
+    exports["lb"] = {"apache": export.export_apache(apache)}
     for host, member in members.items():
         member.host = host
     other = members.pop("app3")

@@ -222,7 +222,8 @@ def test_no_tomcat_stops_without_consent_after_a_cut(after: Inventory, monkeypat
 def test_the_plan_names_what_the_running_tomcats_do_not_copy(
     running: dict[str, list[str]], effect: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    model, after = ClusterModel(make_inventory("12")), make_inventory("12", java_options="-Xmx1g")
+    model = ClusterModel(make_inventory("12"))
+    after = make_inventory("12", java_options="-Xmx1g")
     states = model.read_states(list(after["hosts"]))
     states["app2"]["instances"]["main"].update(running)
     monkeypatch.setattr(model, "read_states", lambda _hosts: states)

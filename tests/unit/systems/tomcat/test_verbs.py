@@ -15,7 +15,8 @@ from module_utils.systems.tomcat.system import TOMCAT
 from tomcat_cluster import make_run
 from tomcat_model import ClusterModel, Inventory, make_inventory
 
-TWO, THREE = make_inventory("12"), make_inventory("123")
+TWO = make_inventory("12")
+THREE = make_inventory("123")
 
 
 def play(model: ClusterModel, inventory: Inventory, request: Request, idle: str = "") -> Plan:
@@ -85,7 +86,8 @@ def test_a_generated_secret_is_generated_again() -> None:
 
 
 def test_a_secret_of_the_inventory_is_rotated_to_its_new_value() -> None:
-    model, inventory = ClusterModel(TWO), {**TWO, "ajp_secret": "new"}
+    model = ClusterModel(TWO)
+    inventory = {**TWO, "ajp_secret": "new"}
     play(model, inventory, Request("rotate"))
     assert model.server("app1/main").secret == "new"
     assert not model.plan(inventory, Request("rotate")).tasks

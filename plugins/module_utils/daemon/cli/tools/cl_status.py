@@ -11,7 +11,10 @@ from typing import Any
 from ...control.client import NotRunning, fetch_public_status
 from .call import VERSION, Call, Result
 
-FAILED, BAD_PARAMETER, TIMEOUT, OTHER_ERROR = 1, 11, 12, 13
+FAILED = 1
+BAD_PARAMETER = 11
+TIMEOUT = 12
+OTHER_ERROR = 13
 View = dict[str, Any]
 Options = dict[str, str]
 
@@ -139,7 +142,9 @@ def _format_overview(view: View, options: Options) -> tuple[str, ...]:
 def _format_nodes(view: View, options: Options) -> tuple[str, ...]:
     types = [kind for option, kind in (("-n", "normal"), ("-p", "ping")) if option in options] or ["normal", "ping"]
     lines = ["The nodes are as follow:"] if "-m" in options else []
-    for node in (node for node in reversed(view["nodes"]) if node["type"] in types):
+    for node in reversed(view["nodes"]):
+        if node["type"] not in types:
+            continue
         verbose_lines = [
             "",
             f"{node['name']}\t{node['status']}\t(nodetype: {node['type']})",

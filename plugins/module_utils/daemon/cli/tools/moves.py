@@ -21,7 +21,8 @@ _TIMEOUT_S = 2.0
 
 def run(call: Call) -> Result:
     """Request the standby or takeover from the daemon, and wait briefly for its reply."""
-    path, scope = f"{SHARE}/{call.name}", call.arguments[0] if call.arguments else "all"
+    path = f"{SHARE}/{call.name}"
+    scope = call.arguments[0] if call.arguments else "all"
     if len(call.arguments) > 1 or scope not in SCOPES:
         error = "too many arguments" if len(call.arguments) > 1 else f"wrong resources({scope})."
         lines = ("usage:",) if call.arguments == ["--help"] else (f"{path}: {error}", "usage:")

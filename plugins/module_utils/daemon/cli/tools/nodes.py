@@ -94,7 +94,8 @@ def _edit_and_reload(call: Call, names: Sequence[str]) -> str:
 
 def _write_atomically(path: str, content: bytes) -> None:
     """Replace a file in one step. Keep its owner and mode, because it may hold passwords."""
-    temporary, old_stat = f"{path}.{os.getpid()}", os.stat(path)
+    temporary = f"{path}.{os.getpid()}"
+    old_stat = os.stat(path)
     with open(os.open(temporary, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as file:
         file.write(content)
         file.flush()

@@ -36,7 +36,9 @@ class Conflicts:
     """``report(stable)`` sends our ``resource`` message."""
 
     def __init__(self, protocol: ClassicState, report: Callable[[bool], None]) -> None:
-        self._protocol, self._context, self._report = protocol, protocol.context, report
+        self._protocol = protocol
+        self._context = protocol.context
+        self._report = report
         self._contested = False
         self._restart_until = self._echo_until = 0
         self._statuses = 0  # statuses with inconsistent reports since the peer last answered
@@ -54,7 +56,8 @@ class Conflicts:
 
     def on_peer_status(self, peer: str) -> bool:
         """Query the peer while reports are inconsistent. If it is deaf, release all groups and return True."""
-        protocol, context = self._protocol, self._context
+        protocol = self._protocol
+        context = self._context
         if not self._are_reports_inconsistent():
             self.reset()
             return False
@@ -84,7 +87,8 @@ class Conflicts:
 
     def resolve(self, peer: str, *, moving: bool) -> bool:
         """Resolve shared and orphaned classes once both nodes are stable. Return True if our classes have changed."""
-        protocol, before = self._protocol, self._protocol.own_classes
+        protocol = self._protocol
+        before = self._protocol.own_classes
         peer_does_not_act = self._answers >= MAX_ANSWERS and not moving
         lost = protocol.get_shared_classes() & (Holding.ALL if peer_does_not_act else Holding.FOREIGN)
         if lost and self._context.now >= self._restart_until:
@@ -103,7 +107,8 @@ class Conflicts:
 
     def on_timer(self) -> None:
         """Announce what is here again, until the other node has released it."""
-        protocol, context = self._protocol, self._context
+        protocol = self._protocol
+        context = self._context
         if (
             protocol.is_peer_stopping
             and protocol.find_peer() is not None
@@ -115,7 +120,8 @@ class Conflicts:
 
     def _announce_during_conflict(self, peer: str) -> None:
         """Announce what stays here, during a conflict and at its end: clients may have learnt the other node."""
-        protocol, contested = self._protocol, bool(self._protocol.get_shared_classes())
+        protocol = self._protocol
+        contested = bool(self._protocol.get_shared_classes())
         if contested or self._contested:
             for key in protocol.announce(protocol.own_classes):
                 if contested is not self._contested:

@@ -27,7 +27,10 @@ from .state import SETTLED, ClassicState, Phase
 
 #: an operator's request is answered after this long at the latest
 ANSWER_NS = 30 * SECOND
-ANSWER, FAILED_START, LISTEN, RETRY = "classic-answer", "classic-failed-start", "classic-listen", "classic-retry"
+ANSWER = "classic-answer"
+FAILED_START = "classic-failed-start"
+LISTEN = "classic-listen"
+RETRY = "classic-retry"
 #: a group that failed to start here is offered to the other node this soon, and not again within a minute
 FAILED_START_NS = SECOND
 FAILED_START_PAUSE_NS = 60 * SECOND
@@ -265,7 +268,8 @@ class ClassicDialect:
         """Return this node if it holds the group, else the peer if it has reported the group's class."""
         if key in self._context.table and self._context.get_group(key).is_held():
             return self._context.name
-        peer, theirs = self._protocol.find_peer(), self._protocol.peer_classes
+        peer = self._protocol.find_peer()
+        theirs = self._protocol.peer_classes
         if peer is None or theirs is None:
             return None
         return peer if self._protocol.get_class(key) & theirs.to_peer_view() else None
@@ -273,7 +277,8 @@ class ClassicDialect:
     def list_holders(self, key: str) -> tuple[str, ...]:
         """Return this node if it keeps the group, and the peer if it has reported the group's class."""
         is_held_here = key in self._context.table and self._context.get_group(key).state in (State.HELD, State.STUCK)
-        peer, theirs = self._protocol.find_peer(), self._protocol.peer_classes
+        peer = self._protocol.find_peer()
+        theirs = self._protocol.peer_classes
         is_held_by_peer = (
             peer is not None and theirs is not None and bool(self._protocol.get_class(key) & theirs.to_peer_view())
         )

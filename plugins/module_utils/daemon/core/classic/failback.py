@@ -26,7 +26,8 @@ from .state import SETTLED, ClassicState, Phase, PhaseInput
 #: how long the C daemon waits for the other node to become stable before it takes its own groups
 TRANSITION_NS = 10 * SECOND
 RETRY_NS = SECOND
-TRANSITION, FAILBACK = "classic-transition", "classic-failback"
+TRANSITION = "classic-transition"
+FAILBACK = "classic-failback"
 
 
 class FailbackMode:
@@ -137,7 +138,8 @@ class FailbackMode:
 
     def on_resource_report(self, peer: str, message: Message) -> None:
         """Record which classes the peer holds, resolve conflicts and advance the phase."""
-        protocol, held = self._protocol, parse_holding(message.get("rsc_hold"))
+        protocol = self._protocol
+        held = parse_holding(message.get("rsc_hold"))
         if not self._context.membership.peers[peer].is_alive():
             return  # it is asked as soon as its status is heard
         if held is None or self._is_outdated(message) or not protocol.advance_phase(PhaseInput.RESOURCE):
@@ -148,7 +150,8 @@ class FailbackMode:
             protocol.peer_classes = (protocol.peer_classes or Holding.NONE) | held
         stable = message.get("isstable")
         if message.get("info") == "shutdown" and len(self._context.membership.peers) == 1:
-            protocol.is_peer_stopping, protocol.take_reason = True, ("peer-gave-up", peer)
+            protocol.is_peer_stopping = True
+            protocol.take_reason = ("peer-gave-up", peer)
             self.conflicts.on_peer_stopping(peer)
         moving = self.standby.state is not HandoverState.IDLE
         changed = stable == "1" and protocol.is_stable() and self.conflicts.resolve(peer, moving=moving)
@@ -202,7 +205,8 @@ class FailbackMode:
 
         The first of two nodes waits three keepalives, so that both do not report at the same time.
         """
-        context, protocol = self._context, self._protocol
+        context = self._context
+        protocol = self._protocol
         limit = context.get_timer(TRANSITION)
         limit = context.now + TRANSITION_NS if limit is None else limit
         peer = protocol.find_peer()
@@ -279,7 +283,8 @@ class FailbackMode:
 
     def fail_back(self) -> None:
         """Return the foreign groups to their preferred node if failback is on. Retry in a second if that is refused."""
-        protocol, context = self._protocol, self._context
+        protocol = self._protocol
+        context = self._context
         wanted = context.configuration.settings.auto_failback is Failback.ON and protocol.need_failback
         if not wanted or Holding.FOREIGN not in protocol.own_classes or protocol.phase is Phase.SHUTDOWN:
             return

@@ -64,7 +64,8 @@ class Ipfail:
 
     def on_timer(self) -> None:
         """Start the scheduled hand-over. Schedule it again if it is refused."""
-        classes, self._pending = self._pending, None
+        classes = self._pending
+        self._pending = None
         if classes is None:
             return
         error = self._offer(classes, "failback" if classes is Holding.FOREIGN else "ping-better")
@@ -75,7 +76,8 @@ class Ipfail:
     def _compare_ping_counts(self, peer: str, text: str) -> None:
         if _COUNT.fullmatch(text) is None:
             return
-        ours, theirs = self._count_pings_up(), int(text)
+        ours = self._count_pings_up()
+        theirs = int(text)
         if ours > theirs:
             self._context.send(*messages.build_you_are_dead(peer))
         elif ours < theirs:

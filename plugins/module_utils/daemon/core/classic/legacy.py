@@ -73,7 +73,9 @@ class LegacyMode:
 
     def on_ip_request(self, peer: str, message: Message) -> None:
         """Release the peer's groups, and answer when the requested one has stopped."""
-        context, protocol, key = self._context, self._protocol, message.get("ipaddr")
+        context = self._context
+        protocol = self._protocol
+        key = message.get("ipaddr")
         if key not in context.table or context.is_preferred_here(key) or protocol.phase is Phase.SHUTDOWN:
             self._send_response(peer, key, owned=False)
             return

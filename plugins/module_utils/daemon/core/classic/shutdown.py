@@ -78,7 +78,8 @@ class Shutdown:
     # --- steps --------------------------------------------------------------------------------------------
 
     def _give_up_groups(self) -> None:
-        context, protocol = self._context, self._protocol
+        context = self._context
+        protocol = self._protocol
         self._releasing = True
         if self._sends_reports and context.status == ACTIVE:
             protocol.own_classes = protocol.own_classes.NONE

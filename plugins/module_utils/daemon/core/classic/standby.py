@@ -46,7 +46,8 @@ class HandoverInput(enum.Enum):
     CANCEL = "cancel"
 
 
-_S, _I = HandoverState, HandoverInput
+_S = HandoverState
+_I = HandoverInput
 
 TABLE: dict[tuple[HandoverState, HandoverInput], tuple[HandoverState, str]] = {
     (_S.IDLE, _I.WE_OFFER): (_S.OFFERED, "operator, failback or a lost ping node"),
@@ -102,7 +103,8 @@ class Standby:
 
     def offer(self, classes: Holding, code: str) -> str:
         """Offer these classes to the peer. Return an error message or an empty string. ``code``: the reason to log."""
-        error, peer = self.check_can_start(), self._protocol.find_peer()
+        error = self.check_can_start()
+        peer = self._protocol.find_peer()
         if error or peer is None:
             return error
         self._start_handover(HandoverInput.WE_OFFER, classes, peer, ANSWER_NS)
@@ -112,7 +114,8 @@ class Standby:
 
     def on_message(self, peer: str, message: Message) -> None:
         """Handle an ``ask_resources`` message."""
-        info, classes = message.get("info"), parse_holding(message.get("rsc_hold"))
+        info = message.get("info")
+        classes = parse_holding(message.get("rsc_hold"))
         if classes is None:
             return
         trigger = {
@@ -158,7 +161,8 @@ class Standby:
     # --- A: giving ----------------------------------------------------------------------------------------
 
     def _start_giving(self) -> None:
-        protocol, context = self._protocol, self._context
+        protocol = self._protocol
+        context = self._context
         self._apply_transition(HandoverInput.PEER_ACCEPTS, WORK_NS)
         protocol.release(self._classes, self._code, self._peer)
         self._report(False, "standby")
@@ -219,7 +223,8 @@ class Standby:
     # --- state machine ------------------------------------------------------------------------------------
 
     def _start_handover(self, trigger: HandoverInput, classes: Holding, peer: str, limit_ns: int) -> None:
-        self._classes, self._peer = classes, peer
+        self._classes = classes
+        self._peer = peer
         self._apply_transition(trigger, limit_ns)
         self._protocol.is_peer_stable = False
 

@@ -40,7 +40,8 @@ class PhaseInput(enum.Enum):
     LEAVE = "leave"
 
 
-_P, _T = Phase, PhaseInput
+_P = Phase
+_T = PhaseInput
 
 TABLE: dict[tuple[Phase, PhaseInput], tuple[Phase, str]] = {
     (_P.INIT, _T.ACTIVATED): (_P.STARTING, "start-up is complete: ask what the other node holds"),
@@ -213,17 +214,16 @@ class ClassicState:
 
     def retry_failed_groups(self) -> None:
         """Retry the groups that failed to start or stop."""
-        for key in tuple(self.context.table.states) if self.phase is not Phase.SHUTDOWN else ():
-            state, ours = (
-                self.context.get_group(key).state,
-                key in self.context.table.groups and self.get_class(key) & self.own_classes,
-            )
-            if state is State.FAILED and ours:
-                self.context.clear_failure(key, "retry")
-            elif state is State.STUCK and ours:
-                self.context.keep(key, "stop-failed-kept")
-            elif state is State.STUCK:
-                self.context.release(key, "stop-again", peer=self.find_peer() or "?")
+        if self.phase is not Phase.SHUTDOWN:
+            for key in tuple(self.context.table.states):
+                state = self.context.get_group(key).state
+                ours = key in self.context.table.groups and self.get_class(key) & self.own_classes
+                if state is State.FAILED and ours:
+                    self.context.clear_failure(key, "retry")
+                elif state is State.STUCK and ours:
+                    self.context.keep(key, "stop-failed-kept")
+                elif state is State.STUCK:
+                    self.context.release(key, "stop-again", peer=self.find_peer() or "?")
 
     def mark_all_pending(self) -> None:
         """Make the next reconciliation check all groups."""
@@ -252,7 +252,8 @@ class ClassicState:
                 self._release_group(key)
 
     def _take_group(self, key: str) -> None:
-        context, state = self.context, self.context.get_group(key).state
+        context = self.context
+        state = self.context.get_group(key).state
         code, origin = self.take_reason
         if state is State.LEFTOVER:
             code = "adopted"
@@ -280,7 +281,8 @@ class ClassicState:
             context.keep(key, "target-gone", peer=context.get_group(key).to or "?")
 
     def _release_group(self, key: str) -> None:
-        context, state = self.context, self.context.get_group(key).state
+        context = self.context
+        state = self.context.get_group(key).state
         code, peer = self.release_reason
         if state in (State.HELD, State.TAKING):
             context.release(key, code, to=peer or None, peer=peer or "?")

@@ -33,7 +33,8 @@ class CandidateBuilder:
 
     def list_candidates(self, key: str) -> tuple[Candidate, tuple[Candidate, ...]]:
         """Return this node and its live peers as candidates for one group."""
-        context, preferred = self.context, self.context.get_preferred_node(key)
+        context = self.context
+        preferred = self.context.get_preferred_node(key)
         me = Candidate(
             name=context.name,
             rank=context.membership.get_rank(context.name),
@@ -77,7 +78,9 @@ class CandidateBuilder:
         """Return the state of a group as this node reports it to its peers."""
         local_state = self.context.get_group(key)
         claim = self.claims.get(key, 0) if local_state.is_held() or local_state.state is State.CLAIMING else 0
-        lost, group, isolation = self.context.carrier_lost, self.context.table.groups[key], self.conditions.isolation
+        lost = self.context.carrier_lost
+        group = self.context.table.groups[key]
+        isolation = self.conditions.isolation
         is_unfit = self.context.resetting or (bool(lost) and any(item.device in lost for item in group.addresses()))
         is_unfit |= self.conditions.is_address_flapping(key) or isolation.is_unlinked(group, self.views.list_running)
         is_former_here = not local_state.is_held() and self.context.table.has_stopping_predecessor(key)

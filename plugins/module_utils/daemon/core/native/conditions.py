@@ -166,7 +166,8 @@ class ConditionTracker:
         relayed_holder: str | None = None,
     ) -> Conditions:
         """Return the current conditions of one group."""
-        local_state, keepalive = self._context.get_group(key), self._get_keepalive_ns()
+        local_state = self._context.get_group(key)
+        keepalive = self._get_keepalive_ns()
         settings = self._context.configuration.settings
         held = me.is_holder() or any(candidate.is_holder() for candidate in others)
         if held:

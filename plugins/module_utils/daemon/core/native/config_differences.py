@@ -62,7 +62,8 @@ def find_differences(peer: str, ours: ConfigSummary, theirs: ConfigSummary) -> t
 def _compare_groups(ours: Group, theirs: Group) -> Iterator[tuple[str, str, str]]:
     if ours.preferred != theirs.preferred:
         yield "the preferred node", ours.preferred, theirs.preferred
-    here, there = _list_resource_names(ours), _list_resource_names(theirs)
+    here = _list_resource_names(ours)
+    there = _list_resource_names(theirs)
     if here != there:
         yield "the order" if sorted(here) == sorted(there) else "the list of resources", " ".join(here), " ".join(there)
     others = {address.ip: address for address in theirs.addresses()}

@@ -106,7 +106,8 @@ class NativeDialect:
             self._mark_orphaned_groups(peer, self._views.record_shutdown(peer), "peer-gave-up")
         if message.kind != "status":
             return
-        previous, update = self._views.get(peer), self._views.record_status(peer, message)
+        previous = self._views.get(peer)
+        update = self._views.record_status(peer, message)
         if update is None:
             return
         view, affected_keys = update
@@ -351,7 +352,8 @@ class NativeDialect:
     def _reconcile_group(self, key: str) -> None:
         me, others = self._builder.list_candidates(key)
         me = self._hold_times.add_hold_time(key, me, others)
-        claimed, relayed_holder = self._views.get_greatest_claim(key) > 0, self._views.find_relayed_holder(key)
+        claimed = self._views.get_greatest_claim(key) > 0
+        relayed_holder = self._views.find_relayed_holder(key)
         decision = decide(me, others, self._conditions.compute_conditions(key, me, others, claimed, relayed_holder))
         self._reannouncer.announce_if_needed(
             key, me, others, self._conditions.is_due, departing=decision.action in (Action.RELEASE, Action.GIVE)
@@ -365,7 +367,9 @@ class NativeDialect:
         self._execute_decision(key, decision)
 
     def _execute_decision(self, key: str, decision: Decision) -> None:
-        context, peer, code = self._context, decision.peer or "?", decision.code
+        context = self._context
+        peer = decision.peer or "?"
+        code = decision.code
         if decision.action is Action.CLAIM:
             self._raise_claim(key)
             context.claim(key, code)
@@ -379,7 +383,8 @@ class NativeDialect:
             self._reannouncer.givers[key] = peer if code == "handed" else ""
             self._requests.on_group_taken(key)
         elif decision.action is Action.GIVE:
-            ours, theirs = str(self._builder.count_pings()), str(self._views[peer].pings)
+            ours = str(self._builder.count_pings())
+            theirs = str(self._views[peer].pings)
             context.give(key, peer, code, peer=peer, ours=ours, theirs=theirs)
             self._requests.on_group_given(key, code)
         elif decision.action is Action.KEEP:
@@ -399,8 +404,9 @@ class NativeDialect:
 
     def _mark_orphaned_groups(self, peer: str, view: Gossip | None, code: str) -> None:
         """Record that the groups of a peer have lost their holder, with the reason code."""
-        for key in self._views.list_held_groups(view) if view is not None else ():
-            self._conditions.record_lost_holder(key, peer, code)
+        if view is not None:
+            for key in self._views.list_held_groups(view):
+                self._conditions.record_lost_holder(key, peer, code)
 
     def _set_timers(self) -> None:
         deadline = self._pending.next_deadline(self._context.now)

@@ -20,7 +20,8 @@ class HoldTimes:
     """The hold times of this node. ``reported_ms``: group key -> hold time, for the groups in conflict."""
 
     def __init__(self, context: Context, isolation: IsolationDetector) -> None:
-        self._context, self._isolation = context, isolation
+        self._context = context
+        self._isolation = isolation
         self._taken_ns: dict[str, int] = {}
         self.reported_ms: dict[str, int] = {}
 

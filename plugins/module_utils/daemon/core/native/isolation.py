@@ -38,7 +38,8 @@ class IsolationDetector:
     """Tracks interruptions of the local network. ``is_due(time_ns)`` checks a deadline, and schedules it if not due."""
 
     def __init__(self, context: Context, is_due: Callable[[int], bool]) -> None:
-        self._context, self._is_due = context, is_due
+        self._context = context
+        self._is_due = is_due
         self._carrier_lost_ns: dict[str, int] = {}  # interface -> since when it has no carrier
         self._carrier_back_ns: dict[str, int] = {}  # interface -> since when it has its carrier again
         self._silent: dict[str, frozenset[str]] = {}  # interface -> peers that were dead before it was lost
@@ -85,7 +86,8 @@ class IsolationDetector:
             return self._has_fault(group)
         if self._has_fault(group):
             return True
-        before, self._pings_lost = self._pings_lost, self.has_lost_pings_and_peers()
+        before = self._pings_lost
+        self._pings_lost = self.has_lost_pings_and_peers()
         if self._pings_lost and not before:
             self._context.log(Level.WARNING, "cut-off")
         return self._pings_lost
@@ -121,7 +123,8 @@ class IsolationDetector:
 
         If a peer was heard for longer, the ping nodes themselves have failed.
         """
-        pings, peers = self._context.membership.pings.values(), self._context.membership.peers.values()
+        pings = self._context.membership.pings.values()
+        peers = self._context.membership.peers.values()
         last_reply_ns = max((ping.silent_since_ns for ping in pings), default=self._context.now)
         if self._context.now <= last_reply_ns + self._get_deadtime_ns() // 2:
             return False

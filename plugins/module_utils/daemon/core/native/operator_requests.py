@@ -76,17 +76,19 @@ class OperatorRequests:
 
     def _switch_drain(self, command: Command, list_candidates: CandidateLookup) -> None:
         """Begin or end the drain, and answer before the groups have moved."""
-        context, keys = self._context, tuple(self._context.table.groups)
+        context = self._context
+        keys = tuple(self._context.table.groups)
         if command.verb is Verb.UNDRAIN:
             # A restart during the drain clears these flags, too. A failback must not depend on that.
             self._clear_flags(self.standby, keys if context.is_drained else ())
             text = "this node takes groups again"
         else:
-            for key in (key for key in keys if context.get_group(key).is_held()):
-                others = list_candidates(key)[1]
-                if choose_target(others, skip_standby=False) is None:
-                    context.answer(command.request, False, f"{key}: {_explain_no_target(others)}")
-                    return
+            for key in keys:
+                if context.get_group(key).is_held():
+                    others = list_candidates(key)[1]
+                    if choose_target(others, skip_standby=False) is None:
+                        context.answer(command.request, False, f"{key}: {_explain_no_target(others)}")
+                        return
             self._clear_flags(self.asked, keys)
             self._requests.close_all(False, "this node is drained", Verb.TAKEOVER)
             text = "this node hands its groups over, and takes none. To end that: hbctl undrain"

@@ -72,7 +72,8 @@ class OwnState:
         body = gossip.encode_body(self._groups, pings, leaving, extensions)
         if body == self._body:
             return False
-        self._body, self.version = body, self.version + 1
+        self._body = body
+        self.version = self.version + 1
         for key, entry in entries.items():
             if entry.state in gossip.CONTENDERS:
                 self._claimed.setdefault(key, self.version)

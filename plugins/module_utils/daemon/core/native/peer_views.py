@@ -62,7 +62,8 @@ class PeerViews:
         view = gossip.decode(message)
         if view is None or self._left.get(peer) == view.stamp[0]:
             return None
-        previous, has_new_summary = self._views.get(peer), self._configs.add_peer_summary(view.extensions)
+        previous = self._views.get(peer)
+        has_new_summary = self._configs.add_peer_summary(view.extensions)
         if previous is not None and previous.stamp[0] == view.stamp[0] and previous.stamp[1] > view.stamp[1]:
             return None  # a newer status has already arrived
         if previous == view and not has_new_summary:
@@ -108,7 +109,8 @@ class PeerViews:
         for peer, view in self._views.items():
             for key in self.ids:
                 self.record_claim(key, self.get_entry(view, key).claim)
-            before, current = self._differences.get(peer, ()), self._configs.list_differences(peer, view.extensions)
+            before = self._differences.get(peer, ())
+            current = self._configs.list_differences(peer, view.extensions)
             self._differences[peer] = current
             for item in current:
                 if item not in before:
@@ -171,13 +173,14 @@ class PeerViews:
         live_peers = {peer.name for peer, _view in self.list_live_peers()} | {self._context.name}
         for _peer, view in self.list_live_peers():
             holders = view.extensions.relayed_holders
-            for group_id in self._configs.find_peer_ids(view.extensions.digest, key) if holders else ():
-                if (
-                    group_id in holders
-                    and holders[group_id] not in live_peers
-                    and not self._has_direct_evidence(holders[group_id], key)
-                ):
-                    return holders[group_id]
+            if holders:
+                for group_id in self._configs.find_peer_ids(view.extensions.digest, key):
+                    if (
+                        group_id in holders
+                        and holders[group_id] not in live_peers
+                        and not self._has_direct_evidence(holders[group_id], key)
+                    ):
+                        return holders[group_id]
         return None
 
     def _has_direct_evidence(self, node: str, key: str) -> bool:
@@ -190,7 +193,8 @@ class PeerViews:
 
     def build_extensions(self, *, links_stable: bool, hold_times: dict[str, int]) -> GossipExtensions:
         """Build the extension fields of our status."""
-        live_peers, keepalive = self.list_live_peers(), self._context.configuration.settings.keepalive_ms * MS
+        live_peers = self.list_live_peers()
+        keepalive = self._context.configuration.settings.keepalive_ms * MS
         heard = [(peer.name, view.echoes) for peer, view in live_peers]
         unheard = [
             (peer.name, view) for peer, view in live_peers if any(peer.name not in (n, *echoes) for n, echoes in heard)

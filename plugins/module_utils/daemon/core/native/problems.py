@@ -26,7 +26,9 @@ class NativeProblems:
     """Lists the problems of peers, and explains why a group has no holder."""
 
     def __init__(self, context: Context, views: PeerViews, conditions: ConditionTracker) -> None:
-        self._context, self._views, self._conditions = context, views, conditions
+        self._context = context
+        self._views = views
+        self._conditions = conditions
         self._since: dict[str, int] = {}  # key -> since when the group has no holder (ns)
         self._logged: dict[str, str] = {}  # key -> the reason that was logged last
 
@@ -56,8 +58,10 @@ class NativeProblems:
 
     def explain_no_holder(self, key: str, me: Candidate, others: tuple[Candidate, ...]) -> Problem:
         """Return the reason why no node holds a group."""
-        context, facts = self._context, {"group": key}
-        group, candidates = context.table.groups[key], (me, *others)
+        context = self._context
+        facts = {"group": key}
+        group = context.table.groups[key]
+        candidates = (me, *others)
         stopping = [candidate.name for candidate in candidates if candidate.entry.state is WireState.RELEASING]
         if stopping:
             return Problem("no-holder-stopping", {**facts, "peer": stopping[0]})
@@ -82,16 +86,18 @@ class NativeProblems:
 
     def list_all(self) -> list[Problem]:
         """Return the problems that follow from the statuses of the peers."""
-        name, problems = self._context.name, []
+        name = self._context.name
+        problems = []
         for peer, view in self._views.list_live_peers():
             if name not in view.echoes:
                 problems.append(Problem("peer-deaf", {"peer": peer.name}))
             if view.leaving:
                 problems.append(Problem("node-not-active", {"node": peer.name, "state": "leaving"}))
-            for key in self._context.table.groups if view.entries else ():
-                entry = self._views.get_entry(view, key)
-                if entry.state in _PEER_CODES:
-                    problems.append(Problem(_PEER_CODES[entry.state], {"group": key, "node": peer.name}))
-                elif entry.cannot_serve:
-                    problems.append(Problem("peer-unable", {"group": key, "peer": peer.name}))
+            if view.entries:
+                for key in self._context.table.groups:
+                    entry = self._views.get_entry(view, key)
+                    if entry.state in _PEER_CODES:
+                        problems.append(Problem(_PEER_CODES[entry.state], {"group": key, "node": peer.name}))
+                    elif entry.cannot_serve:
+                        problems.append(Problem("peer-unable", {"group": key, "peer": peer.name}))
         return problems + [Problem("files-differ", facts) for facts in self._views.list_differences()]

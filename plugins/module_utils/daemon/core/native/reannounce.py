@@ -22,7 +22,8 @@ class Reannouncer:
     """Tracks other holders of our groups. ``raise_claim(key)`` makes our claim on a group the greatest."""
 
     def __init__(self, context: Context, raise_claim: Callable[[str], None]) -> None:
-        self._context, self._raise_claim = context, raise_claim
+        self._context = context
+        self._raise_claim = raise_claim
         self._other_holders: dict[str, set[str]] = {}
         self._next_announcement: dict[str, int] = {}
         #: Key -> the node that handed the group to us. While that node releases it, there is no conflict.

@@ -61,7 +61,8 @@ class AddressConflicts:
     """Tracks which machines have the group addresses."""
 
     def __init__(self, name: str, foreign_daemons: ForeignDaemons) -> None:
-        self._name, self._foreign_daemons = name, foreign_daemons
+        self._name = name
+        self._foreign_daemons = foreign_daemons
         self._local_report = AddressReport()
         self._peers: dict[str, _PeerAddresses] = {}
         self._observed_macs: dict[str, frozenset[str]] = {}  # peer -> hardware addresses; kept after its death
@@ -166,7 +167,8 @@ class AddressConflicts:
 
     def _check_group(self, group: Group, dialect: Dialect, membership: Membership) -> Iterable[Finding]:
         suspects = [address.ip for address in group.addresses() if address.ip in self._suspects]
-        key, holder = group.key, dialect.find_holder(group.key) if suspects else None
+        key = group.key
+        holder = dialect.find_holder(group.key) if suspects else None
         for ip in suspects:
             for item in self._local_report.unmanaged:
                 if item.ip == ip and item.own:
@@ -188,7 +190,8 @@ class AddressConflicts:
         return self._peers.get(peer, _PeerAddresses()).macs or self._observed_macs.get(peer, frozenset())
 
     def _rebuild_indexes(self) -> None:
-        here, known = self._local_report, {name: self._get_macs(name) for name in (*self._peers, *self._observed_macs)}
+        here = self._local_report
+        known = {name: self._get_macs(name) for name in (*self._peers, *self._observed_macs)}
         self.machines = known
         # those of an interface that was replaced may have answered a moment ago
         self._cluster_macs = self._cluster_macs.union(here.macs, *known.values())
@@ -205,7 +208,10 @@ def _find_left_addresses(
     group: Group, dialect: Dialect, left: Sequence[tuple[str, frozenset[str]]]
 ) -> Iterable[Finding]:
     """Yield the group's addresses on machines whose daemon is dead, unless its services still run there."""
-    for peer, ips in left if not group.services() or dialect.find_holder(group.key) is not None else ():
-        for address in group.addresses():
-            if address.ip in ips:
-                yield Finding("address-left", group.key, address.ip, peer, dialect.find_holder(group.key) is not None)
+    if not group.services() or dialect.find_holder(group.key) is not None:
+        for peer, ips in left:
+            for address in group.addresses():
+                if address.ip in ips:
+                    yield Finding(
+                        "address-left", group.key, address.ip, peer, dialect.find_holder(group.key) is not None
+                    )

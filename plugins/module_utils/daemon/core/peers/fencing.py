@@ -59,7 +59,8 @@ class Fencing:
         """Schedule the next attempt after a failure. Return None if fencing is no longer needed."""
         request = self.pending.get(peer)
         if request is not None:
-            request.is_busy, request.detail = False, detail
+            request.is_busy = False
+            request.detail = detail
             request.next_ns = now + min(PAUSE_NS << min(request.tries - 1, 8), LONGEST_PAUSE_NS)
         return request
 

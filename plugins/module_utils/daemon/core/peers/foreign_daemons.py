@@ -30,7 +30,8 @@ class ForeignDaemons:
 
     def expire(self, now: int) -> bool:
         """Remove the expired entries. Return True if there were any."""
-        before, self._until = self._until, {kind: until for kind, until in self._until.items() if until > now}
+        before = self._until
+        self._until = {kind: until for kind, until in self._until.items() if until > now}
         return len(before) != len(self._until)
 
     def next_deadline(self) -> int | None:

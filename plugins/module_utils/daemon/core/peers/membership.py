@@ -18,7 +18,11 @@ from ...config.model import Settings
 from ...protocol.clock import MS, NEVER, find_earliest
 from ..dialect import PeerDialect
 
-INIT, UP, ACTIVE, DEAD, PING = "init", "up", "active", "dead", "ping"
+INIT = "init"
+UP = "up"
+ACTIVE = "active"
+DEAD = "dead"
+PING = "ping"
 
 #: The statuses that a peer may announce. ``dead`` follows only from a timeout or from ``shutdone``.
 ANNOUNCED = frozenset({INIT, UP, ACTIVE})
@@ -196,7 +200,9 @@ class Membership:
         if peer is None:
             return False
         link_state = peer.links.setdefault(link, Link())
-        came_up, link_state.up, link_state.last_ns = not link_state.up, True, now
+        came_up = not link_state.up
+        link_state.up = True
+        link_state.last_ns = now
         return came_up
 
     def record_status(
@@ -204,12 +210,17 @@ class Membership:
     ) -> tuple[str, int]:
         """Record a peer's status. Return its previous status and its silence (ns; 0 if it has just come up)."""
         peer = self.peers[name]
-        before, silence = peer.status, now - peer.silent_since_ns
+        before = peer.status
+        silence = now - peer.silent_since_ns
         if restarted or not peer.is_alive():
-            peer.alive_since_ns, peer.has_left, silence = now, False, 0
+            peer.alive_since_ns = now
+            peer.has_left = False
+            silence = 0
         if record_status == ACTIVE and (restarted or before != ACTIVE):
             peer.active_since_ns = now
-        peer.status, peer.last_status_ns, peer.silent_since_ns = record_status, now, now
+        peer.status = record_status
+        peer.last_status_ns = now
+        peer.silent_since_ns = now
         peer.dead_time_ns = (self.settings.deadtime_ms if dt_ms is None else dt_ms) * MS
         return before, silence
 
@@ -218,13 +229,17 @@ class Membership:
         ping = self.pings.get(self._member_of.get(name, name))
         if ping is None:
             return False
-        before, ping.status, ping.silent_since_ns = ping.status, PING, now
+        before = ping.status
+        ping.status = PING
+        ping.silent_since_ns = now
         ping.limit_ns = self.settings.deadping_ms * MS
         return before != PING
 
     def apply_timeouts(self, now: int) -> Timeouts:
         """Mark the peers, links and ping nodes whose deadline has passed as dead, and return them."""
-        peers, links, pings = [], [], []
+        peers = []
+        links = []
+        pings = []
         for peer in self.peers.values():
             for device, link in peer.links.items():
                 if link.up and link.last_ns + peer.dead_time_ns <= now:

@@ -94,7 +94,8 @@ class SilentPeers:
         if peer is None:
             return False
         if isinstance(event, MachineAnswered):
-            is_new, was_visible = (peer, event.ip) not in self._answers, self._is_visible(peer, event.device)
+            is_new = (peer, event.ip) not in self._answers
+            was_visible = self._is_visible(peer, event.device)
             first, last = self._networks.get((peer, event.device), (context.now, context.now))
             has_gap = context.now - last > context.membership.get_deadtime_ns() // 2
             self._networks[peer, event.device] = context.now if has_gap else first, context.now
@@ -176,13 +177,14 @@ class SilentPeers:
         ``known_only``: ignore peers whose service state is unknown.
         """
         alive = self._list_alive()
-        for peer in (
-            self._context.membership.list_dead() if alive and self._context.services.list_exclusive(group) else ()
-        ):
-            if peer.name not in alive or self._context.fencing.is_confirmed(peer.name):
-                continue
-            if self._had_service(peer.name, group) or (not known_only and self._is_service_state_unknown(peer, group)):
-                return peer.name
+        if alive and self._context.services.list_exclusive(group):
+            for peer in self._context.membership.list_dead():
+                if peer.name not in alive or self._context.fencing.is_confirmed(peer.name):
+                    continue
+                if self._had_service(peer.name, group) or (
+                    not known_only and self._is_service_state_unknown(peer, group)
+                ):
+                    return peer.name
         return None
 
     def map_service_hosts(self) -> dict[str, str]:
@@ -224,23 +226,25 @@ class SilentPeers:
         A machine counts as stopped once it was dead and another node has taken its services. After a reboot it may
         answer long before its daemon starts.
         """
-        context, alive = self._context, self._list_alive()
+        context = self._context
+        alive = self._list_alive()
         groups = [context.table.groups[keys[0]] for keys in context.services.groups.values()]
-        for peer in context.membership.list_dead() if groups else ():
-            is_off = context.fencing.is_confirmed(peer.name)
-            if is_off or peer.name not in alive:
-                live_peers = [other.name for other in context.membership.list_alive()]
-                is_stopped = context.services.forget_replaced(peer.name, live_peers) or is_off
-            elif any(self._had_service(peer.name, group) for group in groups):
-                self.unstopped.add(peer.name)
-                self.stopped.discard(peer.name)
-                continue
-            else:
-                is_stopped = peer.name in context.services.peers and peer.name not in self._missed
-            if is_stopped:
-                self.unstopped.discard(peer.name)
-                self.doubted.discard(peer.name)
-                self.stopped.add(peer.name)
+        if groups:
+            for peer in context.membership.list_dead():
+                is_off = context.fencing.is_confirmed(peer.name)
+                if is_off or peer.name not in alive:
+                    live_peers = [other.name for other in context.membership.list_alive()]
+                    is_stopped = context.services.forget_replaced(peer.name, live_peers) or is_off
+                elif any(self._had_service(peer.name, group) for group in groups):
+                    self.unstopped.add(peer.name)
+                    self.stopped.discard(peer.name)
+                    continue
+                else:
+                    is_stopped = peer.name in context.services.peers and peer.name not in self._missed
+                if is_stopped:
+                    self.unstopped.discard(peer.name)
+                    self.doubted.discard(peer.name)
+                    self.stopped.add(peer.name)
 
     def _list_alive(self) -> set[str]:
         return {peer for peer, _ip in self._answers}.union(self._dropped)

@@ -73,7 +73,8 @@ class Recovery:
     def on_service_report(self, event: ServiceReport) -> None:
         """Store the service states that the host has reported, and log the faults."""
         context = self._context
-        before, context.services.here = context.services.here, dict(event.states)
+        before = context.services.here
+        context.services.here = dict(event.states)
         self._started.update(label for label, state in before.items() if state in SERVING & OWNED)
         self._started &= {label for label, state in event.states.items() if state in OWNED | {ServiceState.WAITING}}
         for label, state in event.states.items():
@@ -126,16 +127,18 @@ class Recovery:
                 context.log(Level.WARNING, "service-unwanted", service=strip_arguments(label))
                 context.add_effect(StopService(label))
         for label, keys in context.services.groups.items():
-            for key in keys if context.services.here.get(label) in _NOT_RUNNING else ():
-                if context.get_group(key).state is State.HELD and not dialect.is_leaving():
-                    self._restart_or_move(key, label, dialect)
+            if context.services.here.get(label) in _NOT_RUNNING:
+                for key in keys:
+                    if context.get_group(key).state is State.HELD and not dialect.is_leaving():
+                        self._restart_or_move(key, label, dialect)
         for key in context.table.list_removed():
             if context.get_group(key).state is State.STUCK and not dialect.is_leaving() and self._is_stop_due(key):
                 context.release(key, "stop-again")
 
     def find_blocker(self, label: str) -> str | None:
         """Return the peer that prevents the service from starting here, or None."""
-        context, services = self._context, self._context.services
+        context = self._context
+        services = self._context.services
         if services.is_shared(label):
             return None
         blocking = set(OWNED)
@@ -154,7 +157,8 @@ class Recovery:
         return next(filter(None, runners), None)
 
     def _decide_start(self, label: str, dialect: Dialect) -> None:
-        context, settings = self._context, self._context.configuration.settings
+        context = self._context
+        settings = self._context.configuration.settings
         if context.services.is_paused() and label in self._restarting:
             return  # the operator has stopped it, and then the daemon was restarted or reloaded
         blocker = self.find_blocker(label)
@@ -198,7 +202,8 @@ class Recovery:
                     context.abandon(key, "service-gave-up", detail=f"{strip_arguments(label)} gives no status")
 
     def _restart_or_move(self, key: str, label: str, dialect: Dialect) -> None:
-        context, settings = self._context, self._context.configuration.settings
+        context = self._context
+        settings = self._context.configuration.settings
         if settings.service_restarts is None:
             return
         failures = self._failures.setdefault(key, _Failures())
@@ -220,7 +225,8 @@ class Recovery:
 
     def _is_unwanted(self, label: str, state: ServiceState, dialect: Dialect) -> bool:
         """Return whether the service must be stopped because none of its groups is on this node."""
-        context, keys = self._context, self._context.services.groups.get(label, ())
+        context = self._context
+        keys = self._context.services.groups.get(label, ())
         if state is ServiceState.STRAY:
             may_stop = context.configuration.settings.service_restarts is not None and not context.services.is_paused()
             is_ours = may_stop and any(

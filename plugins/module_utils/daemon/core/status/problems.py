@@ -58,17 +58,16 @@ def find_problems(context: Context, dialect: Dialect, recovery: Recovery) -> lis
 
 def explain_obstacle(context: Context, key: str) -> Problem | None:
     """Return why a silent peer prevents this node from taking a group, or None if none does."""
-    obstacle, unfenced_peer = (
-        context.silent_peers.find_obstacle(context.table.groups[key]),
-        context.find_unfenced_peer(),
-    )
+    obstacle = context.silent_peers.find_obstacle(context.table.groups[key])
+    unfenced_peer = context.find_unfenced_peer()
     if obstacle is not None:
         return Problem(obstacle.code, {"group": key, "peer": obstacle.peer})
     return None if unfenced_peer is None else Problem("no-holder-unfenced", {"group": key, "peer": unfenced_peer})
 
 
 def _check_group(context: Context, dialect: Dialect, group: Group) -> Iterator[Problem]:
-    key, local_state = group.key, context.get_group(group.key)
+    key = group.key
+    local_state = context.get_group(group.key)
     holders = dialect.list_holders(key)
     if len(holders) > 1:
         yield Problem("two-holders", {"group": key, "nodes": " and ".join(holders)}, conflict=True)
@@ -138,7 +137,8 @@ def _is_overdue(context: Context, last_heard_ns: int) -> bool:
 
 
 def _check_links(context: Context) -> Iterator[Problem]:
-    settings, peers = context.configuration.settings, context.membership.list_alive()
+    settings = context.configuration.settings
+    peers = context.membership.list_alive()
     vip_devices = {address.device for group in context.table.groups.values() for address in group.addresses()}
     for device in sorted(context.carrier_lost):
         yield Problem("carrier-down", {"device": device})

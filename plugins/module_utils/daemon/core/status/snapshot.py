@@ -74,7 +74,8 @@ def _describe_peer(peer: Peer, now: int) -> Json:
 
 
 def _describe_group(context: Context, dialect: Dialect, key: str, now: int) -> Json:
-    group, local_state = context.table.groups[key], context.get_group(key)
+    group = context.table.groups[key]
+    local_state = context.get_group(key)
     addresses = [_format_address(address) for address in group.addresses()]
     return {
         "key": key,
@@ -95,10 +96,8 @@ def _describe_group(context: Context, dialect: Dialect, key: str, now: int) -> J
 
 def _compute_failback_in_ms(context: Context, key: str, now: int) -> int | None:
     """Return how long a group of this node still waits for its preferred node, or None if it does not."""
-    settings, preferred = (
-        context.configuration.settings,
-        context.membership.peers.get(context.table.groups[key].preferred),
-    )
+    settings = context.configuration.settings
+    preferred = context.membership.peers.get(context.table.groups[key].preferred)
     is_held = context.get_group(key).state is State.HELD
     if not is_held or settings.auto_failback is Failback.OFF or preferred is None or preferred.status != ACTIVE:
         return None

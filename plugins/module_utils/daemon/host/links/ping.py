@@ -25,9 +25,13 @@ if TYPE_CHECKING:
     from ..loop import Loop
     from .udp import SocketAddress
 
-_ECHO_REPLY, _ECHO_REQUEST = 0, 8
-_ECHO6_REQUEST, _ECHO6_REPLY = 128, 129
-_SOL_RAW, _ICMP_FILTER = 255, 1  # raw(7)
+_ECHO_REPLY = 0
+_ECHO_REQUEST = 8
+_ECHO6_REQUEST = 128
+_ECHO6_REPLY = 129
+# From raw(7).
+_SOL_RAW = 255
+_ICMP_FILTER = 1
 _ICMP6_FILTER = 1  # RFC 3542 section 3.2
 _MAX_PER_ITERATION = 64
 
@@ -49,8 +53,11 @@ class Pings:
         verify it. ``has_carrier_to(address)`` checks the outgoing interface. Without carrier nothing is sent, see
         :meth:`.udp.Links.send`.
         """
-        self._loop, self._build_payload = loop, build_payload
-        self._on_reply, self._on_error, self._has_carrier_to = on_reply, on_error, has_carrier_to
+        self._loop = loop
+        self._build_payload = build_payload
+        self._on_reply = on_reply
+        self._on_error = on_error
+        self._has_carrier_to = has_carrier_to
         self._id = os.getpid() & 0xFFFF
         self._seq = 0
         self._sockets: dict[int, socket.socket] = {}
@@ -71,7 +78,8 @@ class Pings:
                     targets.append((node, family, address))
                 except OSError as error:
                     problems.append(f"{node.kind} {member}: {error.strerror or error}")
-        self._targets, self._nodes = targets, tuple(nodes)
+        self._targets = targets
+        self._nodes = tuple(nodes)
         return problems
 
     def send_requests(self) -> None:
@@ -143,11 +151,13 @@ def build_echo_request(family: int, echo_id: int, seq: int, payload: bytes) -> b
 def parse_echo_reply(family: int, packet: bytes, echo_id: int) -> bytes | None:
     """Return the payload if the packet is an echo reply with this id, else None. IPv4 packets include the header."""
     if family == socket.AF_INET6:
-        offset, reply_type = 0, _ECHO6_REPLY
+        offset = 0
+        reply_type = _ECHO6_REPLY
     else:
         if not packet:
             return None
-        offset, reply_type = (packet[0] & 0x0F) * 4, _ECHO_REPLY
+        offset = (packet[0] & 0x0F) * 4
+        reply_type = _ECHO_REPLY
     if len(packet) < offset + 8 or packet[offset] != reply_type:
         return None
     if struct.unpack_from("=H", packet, offset + 4)[0] != echo_id:

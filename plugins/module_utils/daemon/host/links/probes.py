@@ -29,9 +29,15 @@ FRAMES_PER_PROBE = 64
 #: So many source addresses of one peer are kept.
 SOURCES_PER_PEER = 16
 
-_ETH_P_IP, _ETH_P_IPV6 = 0x0800, 0x86DD
-_LOAD_BYTE, _LOAD_HALF, _LOAD_HEADER_LENGTH, _LOAD_HALF_BEHIND = 0x30, 0x28, 0xB1, 0x48
-_JUMP_EQUAL, _RETURN, _HEADER_BYTES = 0x15, 0x06, 40
+_ETH_P_IP = 0x0800
+_ETH_P_IPV6 = 0x86DD
+_LOAD_BYTE = 0x30
+_LOAD_HALF = 0x28
+_LOAD_HEADER_LENGTH = 0xB1
+_LOAD_HALF_BEHIND = 0x48
+_JUMP_EQUAL = 0x15
+_RETURN = 0x06
+_HEADER_BYTES = 40
 
 
 def build_filter(port: int, *, ipv6: bool) -> Program:
@@ -56,7 +62,9 @@ class Probes:
         send_probe: Callable[[str, str], None],
         on_event: Callable[[MachineAnswered | HeartbeatsDropped], None],
     ) -> None:
-        self._loop, self._send_probe, self._on_event = loop, send_probe, on_event
+        self._loop = loop
+        self._send_probe = send_probe
+        self._on_event = on_event
         self._ports: dict[str, int] = {}
         self._ucast_addresses: frozenset[str] = frozenset()
         self._sources: dict[str, frozenset[str]] = {}  # peer -> the addresses that it has sent from
@@ -67,7 +75,8 @@ class Probes:
 
     def configure(self, ports: Mapping[str, int], ucast_addresses: Iterable[str]) -> None:
         """Set the UDP port of each heartbeat interface, and the possible addresses of peers that were never heard."""
-        self._ports, self._ucast_addresses = dict(ports), frozenset(ucast_addresses)
+        self._ports = dict(ports)
+        self._ucast_addresses = frozenset(ucast_addresses)
         self.close()
 
     def restore_sources(self, sources: Mapping[str, frozenset[str]]) -> None:
@@ -106,7 +115,8 @@ class Probes:
         devices = sorted({*self._ports, *(device for _ip, device in vips)})
         for ip, device in (*vips, *((ip, device) for ip in sorted(addresses) for device in devices)):
             self._send_probe(ip, device)
-        received, self._received = self._received, set()
+        received = self._received
+        self._received = set()
         frames = {frame for device in self._ports for ipv6 in (False, True) for frame in self._read_tap(device, ipv6)}
         for mac in sorted({mac for mac, _ip in frames} - {mac for mac, ip in frames if ip in received}):
             self._on_event(HeartbeatsDropped(mac))

@@ -32,15 +32,27 @@ class ReceiveQueue(enum.IntEnum):
     FOREIGN = 2
 
 
-_SO_ATTACH_FILTER, _SO_ATTACH_REUSEPORT_CBPF = 26, 51
-_LOAD_WORD, _LOAD_HALF, _JUMP_EQUAL, _JUMP_NOT_LESS, _JUMP, _RETURN = 0x20, 0x28, 0x15, 0x35, 0x05, 0x06
-_LOAD_HEADER_LENGTH, _LOAD_HALF_BEHIND = 0xB1, 0x48
+_SO_ATTACH_FILTER = 26
+_SO_ATTACH_REUSEPORT_CBPF = 51
+_LOAD_WORD = 0x20
+_LOAD_HALF = 0x28
+_JUMP_EQUAL = 0x15
+_JUMP_NOT_LESS = 0x35
+_JUMP = 0x05
+_RETURN = 0x06
+_LOAD_HEADER_LENGTH = 0xB1
+_LOAD_HALF_BEHIND = 0x48
 _NETWORK_HEADER = (1 << 32) - 0x100000  # SKF_NET_OFF
 #: Where the source address stands in the IP header, and how long that header is: IPv4, IPv6.
-_SOURCE, _LENGTH = (12, 8), (20, 40)
-_PORT, _SIZE, _HEADER = 0, 4, 8  # of UDP: source port, size (which counts this header), its length
+_SOURCE = (12, 8)
+_LENGTH = (20, 40)
+# Of the UDP header: where the source port and the size (which counts this header) stand, and its length.
+_PORT = 0
+_SIZE = 4
+_HEADER = 8
 _INSTRUCTION = struct.Struct("=HBBI")
-_ACCEPT, _REFUSE = 0xFFFFFFFF, 0
+_ACCEPT = 0xFFFFFFFF
+_REFUSE = 0
 
 Instruction = tuple[int, int, int, int]  # code, skip if true, skip if false, operand
 Program = tuple[Instruction, ...]

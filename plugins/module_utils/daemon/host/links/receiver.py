@@ -46,13 +46,15 @@ _FLOWS_PER_PEER = 2
 _UPDATE_INTERVAL_NS = 100 * MS
 #: Tokens are renewed when only so many of a peer are left, or half of them. In a flood they are renewed after each
 #: message, because the attacker copies them. Then fewer are computed.
-_SPARE_TOKENS, _FLOOD_TOKENS = 24, 32
+_SPARE_TOKENS = 24
+_FLOOD_TOKENS = 32
 _FLOOD_NS = 10 * SECOND
 #: This many useless datagrams with a valid token in one loop iteration count as a flood.
 _FLOOD_THRESHOLD = 16
 #: The limit for the tokens of all peers: a filter must fit into net.core.optmem_max. If this leaves a peer fewer than
 #: the minimum, peers are identified by their flows.
-_MAX_TOKENS, _MIN_TOKENS_PER_PEER = 240, 8
+_MAX_TOKENS = 240
+_MIN_TOKENS_PER_PEER = 8
 
 #: Gets a datagram and its source address. Returns the peer if this is a peer's newest message, else None.
 DatagramHandler = Callable[[bytes, str], "str | None"]
@@ -76,12 +78,10 @@ class Receiver:
         ipv6: bool = False,
     ) -> None:
         """Open the sockets. ``peers``: the expected source addresses of peers. Raises OSError."""
-        self._loop, self._on_datagram, self._predict_tokens, self._on_error = (
-            loop,
-            on_datagram,
-            predict_tokens,
-            on_error,
-        )
+        self._loop = loop
+        self._on_datagram = on_datagram
+        self._predict_tokens = predict_tokens
+        self._on_error = on_error
         self._ipv6 = ipv6
         self._peers = self._select_addresses(peers)
         self._flows: dict[str, deque[Flow]] = {}
@@ -136,7 +136,8 @@ class Receiver:
 
     def _read_queue(self, queue: ReceiveQueue) -> None:
         """Read and handle the datagrams of one queue. Pause the queue if it has more than its share."""
-        start_ns, useless = self._loop.now(), 0
+        start_ns = self._loop.now()
+        useless = 0
         for _batch in range(_MAX_PER_ITERATION // _BATCH_SIZE):
             if queue not in self._sockets:
                 return  # the handler of a datagram has closed the receiver

@@ -21,7 +21,8 @@ if TYPE_CHECKING:
     from ...config.model import Serial
     from ..loop import Loop, Timer
 
-_START, _END = b">>>\n", b"\n<<<\n"
+_START = b">>>\n"
+_END = b"\n<<<\n"
 _MAX_QUEUED = 8
 _MAX_MESSAGE_BYTES = 1 << 16
 #: An adapter that was pulled out may be put in again.
@@ -37,7 +38,9 @@ class SerialLines:
         """Store the callbacks ``on_message(text, device)`` and ``on_error(device, reason)``. Errors have no rate
         limit.
         """
-        self._loop, self._on_message, self._on_error = loop, on_message, on_error
+        self._loop = loop
+        self._on_message = on_message
+        self._on_error = on_error
         self._lines: dict[Serial, _SerialLine] = {}
 
     def __bool__(self) -> bool:
@@ -77,7 +80,10 @@ class _SerialLine:
         on_message: Callable[[bytes, str], object],
         on_error: Callable[[str, str], None],
     ) -> None:
-        self._loop, self._serial, self._on_message, self._on_error = loop, serial, on_message, on_error
+        self._loop = loop
+        self._serial = serial
+        self._on_message = on_message
+        self._on_error = on_error
         self._descriptor = -1
         self._timer: Timer | None = None
         self._receive_buffer = bytearray()
@@ -179,7 +185,8 @@ def _configure_terminal(descriptor: int, baud: int) -> None:
     iflag = (iflag & ~(termios.PARMRK | termios.ISTRIP | termios.BRKINT)) | termios.IGNCR
     cflag = (cflag & ~(termios.CSIZE | termios.PARENB)) | termios.CS8 | termios.CREAD | termios.CLOCAL | termios.CRTSCTS
     lflag &= ~(termios.ICANON | termios.ECHO | termios.ISIG | termios.IEXTEN)
-    characters[termios.VMIN], characters[termios.VTIME] = 1, 0
+    characters[termios.VMIN] = 1
+    characters[termios.VTIME] = 0
     speed = getattr(termios, f"B{baud}")
     settings = [iflag, oflag & ~termios.OPOST, cflag, lflag, speed, speed, characters]
     termios.tcsetattr(descriptor, termios.TCSANOW, settings)

@@ -87,7 +87,8 @@ def build_socket_address(host: str, port: int, device: str, names: Mapping[str, 
         scope = f"%{device}" if ":" in host and "%" not in host and ipaddress.ip_address(host).is_link_local else ""
     except ValueError:
         scope = ""
-    kind, flags = socket.SOCK_DGRAM, socket.AI_NUMERICHOST
+    kind = socket.SOCK_DGRAM
+    flags = socket.AI_NUMERICHOST
     try:
         results = socket.getaddrinfo(host + scope, port, type=kind, proto=socket.IPPROTO_UDP, flags=flags)
     except socket.gaierror:
@@ -125,7 +126,9 @@ class Links:
         ``on_datagram(data, link, source address)`` returns the peer if the datagram is a peer's newest message.
         ``on_error(medium as text, reason)`` is called for every failed open or send, without a rate limit.
         """
-        self._loop, self._on_datagram, self._on_error = loop, on_datagram, on_error
+        self._loop = loop
+        self._on_datagram = on_datagram
+        self._on_error = on_error
         self._predict_tokens = predict_tokens
         self._names: Mapping[str, str] = {}
         self._local_addresses = LocalAddresses()
@@ -151,7 +154,8 @@ class Links:
         A ucast line for an address of this machine only receives: all nodes usually have the same ha.cf.
         ``implicit``: media that are not in ha.cf. Their errors are not reported.
         """
-        self._names, self._implicit = dict(names), frozenset(implicit)
+        self._names = dict(names)
+        self._implicit = frozenset(implicit)
         media = (*media, *implicit)
         problems: list[str] = []
         self._index = {name: device.index for name, device in devices.items()}
@@ -217,10 +221,8 @@ class Links:
 
     def set_local_addresses(self, local_addresses: LocalAddresses) -> None:
         """Update the machine's own addresses, and choose the source address of each medium again."""
-        self._local_addresses, self._own_ips = (
-            local_addresses,
-            frozenset(item.ip for item in local_addresses.addresses if item.ip not in local_addresses.vips),
-        )
+        self._local_addresses = local_addresses
+        self._own_ips = frozenset(item.ip for item in local_addresses.addresses if item.ip not in local_addresses.vips)
         for sender in self._senders.values():
             if sender.udp is not None:
                 self._choose_source(sender)
@@ -282,7 +284,8 @@ class Links:
     def _open_sender(self, sender: _Sender) -> None:
         medium = sender.medium
         if isinstance(medium, Bcast):
-            family, sender.target = int(socket.AF_INET), (_LIMITED_BROADCAST, medium.port)
+            family = int(socket.AF_INET)
+            sender.target = (_LIMITED_BROADCAST, medium.port)
         else:
             host = medium.address if isinstance(medium, Ucast) else medium.group
             family, sender.target = build_socket_address(host, medium.port, medium.device, self._names)
@@ -301,7 +304,8 @@ class Links:
         except OSError:
             udp.close()
             raise
-        sender.udp, sender.family = udp, int(family)
+        sender.udp = udp
+        sender.family = int(family)
         self._choose_source(sender)
 
     def _choose_source(self, sender: _Sender) -> None:

@@ -58,7 +58,9 @@ class Addresses:
         """Store the callbacks. ``on_leftover(address)`` reports that an unused address of an earlier run was
         removed.
         """
-        self._netlink, self._on_lost, self._on_leftover = netlink, on_lost, on_leftover
+        self._netlink = netlink
+        self._on_lost = on_lost
+        self._on_leftover = on_leftover
         self._configured: dict[str, tuple[Placement, ...]] = {}
         self._placements: dict[str, tuple[Placement, ...]] = {}  # the same without the addresses of other machines
         self._excluded: AbstractSet[str] = frozenset()
@@ -94,7 +96,8 @@ class Addresses:
 
     def prepare(self, placements: Mapping[str, tuple[Placement, ...]], devices: Mapping[str, rtnl.Device]) -> None:
         """Set the VIPs and build their netlink requests. Added addresses stay, even if their group was removed."""
-        self._configured, self._devices = dict(placements), dict(devices)
+        self._configured = dict(placements)
+        self._devices = dict(devices)
         self.missing_interfaces = {key: device for key, device in self.missing_interfaces.items() if key in placements}
         groups = (*self._up.items(), *placements.items())
         self._owners = {
@@ -150,7 +153,8 @@ class Addresses:
             if wanted is not self._placements.get(key, ()):  # at first, and after a reload
                 wanted = self._placements.get(key, ())
                 remaining = [placement for placement in wanted if placement not in results]
-            batch, remaining = remaining[:BATCH_SIZE], remaining[BATCH_SIZE:]
+            batch = remaining[:BATCH_SIZE]
+            remaining = remaining[BATCH_SIZE:]
             up.update(dict.fromkeys(batch))
             self._up[key] = tuple(up)
             problem = self._add_batch(key, batch, results)

@@ -80,7 +80,9 @@ class Announcer:
         opener: Opener = open_packet_socket,
     ) -> None:
         """Store the callbacks. ``on_error(device, text)`` is called for each failed send."""
-        self._loop, self._on_error, self._opener = loop, on_error, opener
+        self._loop = loop
+        self._on_error = on_error
+        self._opener = opener
         self._sockets: dict[str, socket.socket] = {}
         self._devices: dict[str, Device] = {}
         self._announcements: dict[str, _Announcement] = {}
@@ -147,7 +149,8 @@ class Announcer:
         self._suppressed_devices -= {
             name for _ip, name in announcement.targets if name in self._devices and self._devices[name].carrier
         }
-        announcement.began_ns, announcement.step = self._loop.now(), 0
+        announcement.began_ns = self._loop.now()
+        announcement.step = 0
         self._start_round(announcement)
         self._schedule_repeat(key, announcement)
 
@@ -155,7 +158,8 @@ class Announcer:
         """Announce once that another machine has an address, unless its group is announced as ours.
 
         The frames come from our own hardware address: switches must not learn the holder's on our port."""
-        announcement, device = self._announcements.get(key), self._devices.get(name)
+        announcement = self._announcements.get(key)
+        device = self._devices.get(name)
         if announcement is not None and announcement.timer is None and device is not None:
             for frame in build_announcement(ip, holder, is_router=":" in ip and is_ipv6_router(name)):
                 self._send_frame(name, frame[:6] + device.mac + frame[12:])

@@ -21,7 +21,8 @@ from .netlink import Netlink
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-_IFLA_AF_SPEC, _IFLA_INET_CONF = 26, 1
+_IFLA_AF_SPEC = 26
+_IFLA_INET_CONF = 1
 _PROMOTE_SECONDARIES = 20  # IPV4_DEVCONF_PROMOTE_SECONDARIES, counted from 1
 _HOST_PREFIX = 32  # a /32 is a network of its own
 

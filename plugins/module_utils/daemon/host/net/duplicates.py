@@ -34,7 +34,8 @@ if TYPE_CHECKING:
 PAUSE_NS = 2 * SECOND
 BATCH = 20
 #: The time for an answer, and how many probes in a row may get none.
-ANSWER_NS, MAX_UNANSWERED = 200 * MS, 3
+ANSWER_NS = 200 * MS
+MAX_UNANSWERED = 3
 #: The pause between two batches of ``probe_again``.
 URGENT_NS = 5 * MS
 #: A peer's source address is forgotten when it was not used for this long.
@@ -42,7 +43,8 @@ PEER_SOURCE_TTL_NS = 10 * SECOND
 _ETH_P_ARP = 0x0806
 _SO_ATTACH_FILTER = 26
 _ICMPV6_FILTER = 1
-_NEIGHBOUR_ADVERTISEMENT, _SOLICITED = 136, 0x40
+_NEIGHBOUR_ADVERTISEMENT = 136
+_SOLICITED = 0x40
 #: Classic BPF: load the operation of the ARP packet; take the whole packet if it is a reply, else nothing.
 _ONLY_REPLIES = ((0x28, 0, 0, 20), (0x15, 0, 1, 2), (0x06, 0, 0, 0xFFFF), (0x06, 0, 0, 0))
 
@@ -58,7 +60,8 @@ class DuplicateDetector:
     """
 
     def __init__(self, loop: Loop, on_change: Callable[[], None]) -> None:
-        self._loop, self._on_change = loop, on_change
+        self._loop = loop
+        self._on_change = on_change
         self._devices: dict[str, Device] = {}
         self._targets: list[Target] = []
         self._names: dict[Target, str] = {}  # -> what the configuration calls the address
@@ -143,7 +146,8 @@ class DuplicateDetector:
     def _probe_urgent_batch(self) -> None:
         if self._urgent_timer is not None:
             self._urgent_timer.cancel()
-        batch, self._urgent = self._urgent[:BATCH], self._urgent[BATCH:]
+        batch = self._urgent[:BATCH]
+        self._urgent = self._urgent[BATCH:]
         for target in batch:
             self.send_probe(*target)
         if self._urgent:
@@ -256,13 +260,15 @@ class DuplicateDetector:
 
     def _update_results(self) -> None:
         """Compute ``answers`` and ``peers`` without ARP proxies, and call ``on_change`` if they have changed."""
-        own, wanted = set(self._own.values()), {ip for ip, _name in self._targets}
+        own = set(self._own.values())
+        wanted = {ip for ip, _name in self._targets}
         self._proxies = {mac for ip, mac, _name in self._answer_times if ip in own}
         replies = [answer for answer in self._answer_times if answer[1] not in self._proxies]
         answers = frozenset((self.get_name(ip, name), mac) for ip, mac, name in replies if ip in wanted)
         peers = self._find_peer_macs([answer for answer in replies if answer[0] not in wanted])
         if (answers, peers) != (self.answers, self.peers):
-            self.answers, self.peers = answers, peers
+            self.answers = answers
+            self.peers = peers
             self._on_change()
 
     def _find_peer_macs(self, replies: Iterable[Answer]) -> frozenset[tuple[str, str]]:

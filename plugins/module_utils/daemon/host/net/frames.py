@@ -15,8 +15,10 @@ import struct
 _BROADCAST = b"\xff" * 6
 _ALL_NODES_MAC = b"\x33\x33\x00\x00\x00\x01"
 _ALL_NODES = socket.inet_pton(socket.AF_INET6, "ff02::1")
-_ETH_ARP, _ETH_IPV6 = 0x0806, 0x86DD
-_ROUTER, _OVERRIDE = 0x80000000, 0x20000000
+_ETH_ARP = 0x0806
+_ETH_IPV6 = 0x86DD
+_ROUTER = 0x80000000
+_OVERRIDE = 0x20000000
 
 
 def build_announcement(ip: str, mac: bytes, *, is_router: bool = False) -> tuple[bytes, ...]:

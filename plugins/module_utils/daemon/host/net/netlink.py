@@ -165,7 +165,9 @@ class Monitor:
         that notifications were lost, so the caller must read everything again.
         Addresses that ``own_port`` has added are left out: to parse them would double the time of a large takeover.
         """
-        self._on_device, self._on_address, self._on_overrun = on_device, on_address, on_overrun
+        self._on_device = on_device
+        self._on_address = on_address
+        self._on_overrun = on_overrun
         self._own_port = own_port
         flags = socket.SOCK_RAW | socket.SOCK_CLOEXEC | socket.SOCK_NONBLOCK
         self.socket = socket.socket(socket.AF_NETLINK, flags, socket.NETLINK_ROUTE)

@@ -30,7 +30,9 @@ class Redirects:
     """Announces VIPs for another machine. ``send_probe(address, interface)`` finds that machine."""
 
     def __init__(self, loop: Loop, announcer: Announcer, send_probe: Callable[[str, str], None]) -> None:
-        self._loop, self._announcer, self._send_probe = loop, announcer, send_probe
+        self._loop = loop
+        self._announcer = announcer
+        self._send_probe = send_probe
         self._waiting: dict[Target, str] = {}  # -> group
         self._probed: dict[Target, tuple[str, int]] = {}  # -> group, and until when an answer counts
         self._slots = BURST

@@ -55,7 +55,9 @@ class Clients:
     """All respawn clients."""
 
     def __init__(self, loop: Loop, runner: KillingRunner, log: Callable[[Level, str, Mapping[str, str]], None]) -> None:
-        self._loop, self._runner, self._log = loop, runner, log
+        self._loop = loop
+        self._runner = runner
+        self._log = log
         self._systemd = False
         self._clients: list[_Client] = []
         self._environment: tuple[tuple[str, str], ...] = ()
@@ -92,7 +94,8 @@ class Clients:
         if self._clients:
             self._terminate(self._clients[-1])
         elif self._on_all_stopped is not None:
-            done, self._on_all_stopped = self._on_all_stopped, None
+            done = self._on_all_stopped
+            self._on_all_stopped = None
             done()
 
     def _terminate(self, client: _Client) -> None:

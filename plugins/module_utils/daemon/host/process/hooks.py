@@ -42,12 +42,14 @@ class Hooks:
     """The allowed rc.d scripts and the queue of their calls."""
 
     def __init__(self, runner: Runner, log: Callable[[Level, str, Mapping[str, str]], None]) -> None:
-        self._runner, self._log = runner, log
+        self._runner = runner
+        self._log = log
         self._paths: dict[str, str] = {}
         #: A message for each script that is not run.
         self.problems: tuple[str, ...] = ()
         self._environment: dict[str, str] = {}
-        self._name, self._status = "", "up"
+        self._name = ""
+        self._status = "up"
         self._preferred: dict[str, str] = {}
         self._pings: set[str] = set()
         self._held: set[str] = set()
@@ -59,7 +61,8 @@ class Hooks:
         """Set the environment and the cluster settings for script calls. ``systemd``: run them in transient units."""
         settings = configuration.settings
         self._environment = {"PATH": PATH, "OCF_ROOT": OCF_ROOT, **environment}
-        self._name, self._systemd = environment["HA_CURHOST"], systemd
+        self._name = environment["HA_CURHOST"]
+        self._systemd = systemd
         self._preferred = {group.key: group.preferred for group in configuration.groups}
         self._pings = {ping.name for ping in settings.pings}
         self._is_legacy = settings.auto_failback is Failback.LEGACY
@@ -68,7 +71,8 @@ class Hooks:
     def set_scripts(self, scan: HookScan) -> None:
         """Set the scripts that may run, and drop the queued calls of all others."""
         removed = set(self._paths.values()) - set(scan.hooks)
-        self._paths, self.problems = {os.path.basename(path): path for path in scan.hooks}, scan.problems
+        self._paths = {os.path.basename(path): path for path in scan.hooks}
+        self.problems = scan.problems
         self._queue = deque(call for call in self._queue if call[0] not in removed)
         for problem in scan.problems:
             self._log(Level.WARNING, "hook-skipped", {"detail": problem})

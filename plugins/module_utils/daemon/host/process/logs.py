@@ -58,7 +58,9 @@ class Log:
         ``get_socket()`` returns the worker's current log socket. ``describe(code, facts)`` returns an entry's
         sentence.
         """
-        self._get_socket, self._clock, self._describe = get_socket, clock, describe
+        self._get_socket = get_socket
+        self._clock = clock
+        self._describe = describe
         self._settings = Logging()
         self._pid = 0
         self._throttled: dict[tuple[str, str], tuple[int, int]] = {}  # (code, subject) -> (silent until, suppressed)
@@ -70,7 +72,8 @@ class Log:
 
     def configure(self, settings: Logging, pid: int) -> None:
         """Use these files and this facility from now on."""
-        self._settings, self._pid = settings, pid
+        self._settings = settings
+        self._pid = pid
         self._configured_for = None
 
     def change_debug_level(self, step: int) -> None:

@@ -72,7 +72,8 @@ class LogWriter:
 
     def configure(self, settings: Logging, pid: int) -> None:
         """Set the log files and the syslog facility."""
-        self._settings, self._pid = settings, pid
+        self._settings = settings
+        self._pid = pid
         wanted = {path for path in (settings.logfile, settings.debugfile) if path}
         for path in set(self._files) - wanted:
             self._files.pop(path).close()
@@ -111,7 +112,8 @@ class LogWriter:
                 self._write_to_stderr(3, f'event=log-write-failed file={path} why="{why}"')
             return
         if target.lost:
-            lost, target.lost = target.lost, 0
+            lost = target.lost
+            target.lost = 0
             self._write_to_stderr(
                 5, f'event=log-write-works file={path} lost={lost} why="the log file can be written again"'
             )

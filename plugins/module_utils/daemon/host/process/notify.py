@@ -60,7 +60,9 @@ class Notifications:
 
     def __init__(self, clock: Clock, runner: Runner, log: Callable[[Level, str, str, Mapping[str, str]], None]) -> None:
         """Create an empty queue. ``log(level, code, subject, facts)`` writes a throttled log line."""
-        self._clock, self._runner, self._log = clock, runner, log
+        self._clock = clock
+        self._runner = runner
+        self._log = log
         self._hooks: tuple[str, ...] = ()
         self._systemd = False
         self._queue: deque[_QueuedEvent] = deque()
@@ -72,7 +74,8 @@ class Notifications:
 
     def configure(self, hooks: Sequence[str], *, systemd: bool) -> None:
         """Set the programs to call from the next event on. ``systemd``: run them in transient units."""
-        self._hooks, self._systemd = tuple(hooks), systemd
+        self._hooks = tuple(hooks)
+        self._systemd = systemd
         if not hooks:
             self._queue.clear()
 
@@ -127,7 +130,8 @@ class Notifications:
             self._busy = False
             return
         entry = self._queue.popleft()
-        missed, self._missed = self._missed, 0
+        missed = self._missed
+        self._missed = 0
         counts = {"replaced": entry.replaced, "missed": missed}
         payload = json.dumps({**entry.event.as_dict(), **counts}, ensure_ascii=True).encode() + b"\n"
         environment = {"PATH": _PATH, "LC_ALL": "C.UTF-8", **entry.event.build_environment()}

@@ -40,7 +40,8 @@ def find_hooks(config_directory: str) -> HookScan:
         return HookScan(problems=(f"{directory} cannot be read: {error.strerror}",))
     if problem:
         return HookScan(problems=(f"{problem}: no hook in it is called",))
-    hooks, problems = [], []
+    hooks = []
+    problems = []
     for name in names:
         path = os.path.join(directory, name)
         try:

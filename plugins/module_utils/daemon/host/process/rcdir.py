@@ -33,7 +33,8 @@ _MAX_FILES = 200
 
 def find_scripts(config_directory: str) -> HookScan:
     """Return the scripts of rc.d that may run, and a message for each modified one that must not."""
-    scripts, problems = [], []
+    scripts = []
+    problems = []
     for name in _list_script_names(os.path.join(config_directory, DIRECTORY)):
         path = os.path.join(config_directory, DIRECTORY, name)
         if not os.path.isfile(path) or not os.access(path, os.X_OK) or hash_script(_read_code(path)) in _PACKAGED:
@@ -64,7 +65,8 @@ def hash_script(code: str) -> str:
 
 def _find_forbidden_call(script: str) -> str:
     """Return the command that moves groups in this script or in one that it calls; empty if there is none."""
-    seen, unread = {script}, [script]
+    seen = {script}
+    unread = [script]
     while unread:
         path = unread.pop(0)
         code = _read_code(path)

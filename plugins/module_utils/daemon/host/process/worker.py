@@ -109,7 +109,8 @@ class Worker:
 
     def __init__(self, channel: socket.socket, load: Callable[..., Any]) -> None:
         """Create the worker. ``load(*arguments)`` reads a configuration; its result is sent to the daemon."""
-        self._channel, self._load = channel, load
+        self._channel = channel
+        self._load = load
         self._selector = selectors.SelectSelector()
         self._running: dict[int, _Job] = {}
         self._loaded: queue.SimpleQueue[tuple[int, Any]] = queue.SimpleQueue()
@@ -224,7 +225,8 @@ class Worker:
         now = time.monotonic()
         for pid, job in list(self._running.items()):
             if job.deadline is not None and now >= job.deadline and not job.timed_out:
-                job.timed_out, job.deadline = True, None
+                job.timed_out = True
+                job.deadline = None
                 _kill_group(pid, signal.SIGKILL)
                 if job.task.on_timeout:
                     _run_timeout_command(job.task)

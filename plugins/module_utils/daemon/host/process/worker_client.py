@@ -113,7 +113,9 @@ class WorkerClient:
         log_worker_end.close()
         daemon_end.setblocking(False)
         log_daemon_end.setblocking(False)
-        self.pid, self._channel, self.log_socket = pid, daemon_end, log_daemon_end
+        self.pid = pid
+        self._channel = daemon_end
+        self.log_socket = log_daemon_end
 
     def _run_worker(self, channel: socket.socket, log_channel: socket.socket) -> None:
         code = 1
@@ -192,7 +194,8 @@ class WorkerClient:
         self.restarts += 1
         self._buffer.clear()
         self._send_buffer.clear()
-        lost, self._pending = list(self._pending.values()), {}
+        lost = list(self._pending.values())
+        self._pending = {}
         for pending in lost:  # scripts end by themselves; a client would run beside its successor
             if pending.pid:
                 _terminate_process_group(pending.pid)

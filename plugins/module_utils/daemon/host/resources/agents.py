@@ -230,13 +230,12 @@ def build_script_environment(
 
 
 def _build_ocf_environment(agent: Agent) -> dict[str, str]:
-    name, arguments = agent.service.name, agent.service.arguments
+    name = agent.service.name
+    arguments = agent.service.arguments
     provider, kind = agent.path.split("/")[-2:]
     if name in classic_scripts.SCRIPTS:
-        instance, parameters = (
-            classic_scripts.build_instance_name(name, arguments),
-            classic_scripts.build_ocf_parameters(name, arguments),
-        )
+        instance = classic_scripts.build_instance_name(name, arguments)
+        parameters = classic_scripts.build_ocf_parameters(name, arguments)
     else:
         instance = "".join(c if c.isalnum() else "_" for c in agent.service.text or kind)
         parameters = dict(argument.split("=", 1) for argument in arguments if "=" in argument)

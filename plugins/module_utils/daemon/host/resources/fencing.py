@@ -31,7 +31,8 @@ class Fencer:
     """Fences peers. ``report`` gets one :class:`Fenced` per request, unless a newer request has replaced it."""
 
     def __init__(self, runner: Runner, report: Callable[[FenceResult], None]) -> None:
-        self._runner, self._report = runner, report
+        self._runner = runner
+        self._report = report
         self._devices: tuple[FenceDevice, ...] = ()
         self._systemd = False
         self._calls = 0
@@ -39,7 +40,8 @@ class Fencer:
 
     def configure(self, devices: Sequence[FenceDevice], *, systemd: bool) -> None:
         """Use these devices from the next request on. ``systemd``: run programs in transient units."""
-        self._devices, self._systemd = tuple(devices), systemd
+        self._devices = tuple(devices)
+        self._systemd = systemd
 
     def fence(self, peer: str) -> None:
         """Reset a peer; returns at once."""

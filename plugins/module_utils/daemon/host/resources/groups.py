@@ -74,8 +74,12 @@ class Groups:
         log: Callable[[Level, str, Mapping[str, str]], None],
     ) -> None:
         """Store the parts and callbacks. ``report`` may send the next request before it returns."""
-        self._loop, self._runner, self._addresses, self._announcer = loop, runner, addresses, announcer
-        self._report, self._log = report, log
+        self._loop = loop
+        self._runner = runner
+        self._addresses = addresses
+        self._announcer = announcer
+        self._report = report
+        self._log = log
         self._services = services
         self._groups_by_service: dict[str, list[str]] = {}  # service -> the configured groups that have it
         self._unwanted: dict[str, _Progress] = {}  # by service
@@ -94,7 +98,8 @@ class Groups:
         for group in groups:
             for service in group.services():
                 self._groups_by_service.setdefault(service.label(), []).append(group.key)
-        former, self._configured = self._configured, frozenset(group.key for group in groups)
+        former = self._configured
+        self._configured = frozenset(group.key for group in groups)
         for key in self._groups.keys() - self._configured - former - queued:
             if not self._addresses.has_group(key) and (
                 key not in self._progress or self._progress[key].procedure is None
@@ -196,7 +201,8 @@ class Groups:
 
     def stop_unwanted(self, label: str) -> None:
         """Stop a single service that must not run here. Does nothing while that stop is in progress."""
-        service, progress = self._services.find_service(label), self._unwanted.setdefault(label, _Progress())
+        service = self._services.find_service(label)
+        progress = self._unwanted.setdefault(label, _Progress())
         if service is not None and progress.procedure is None:
             progress.procedure = self._stop_single_service(service)
             self._advance_procedure(label, progress, None)
@@ -214,7 +220,8 @@ class Groups:
 
     def _start_group(self, group: Group, progress: _Progress, problem: str | None, interface: str = "") -> Procedure:
         """Start the services of a group. Roll back if ``problem`` is set, or if a start fails and recovery is off."""
-        key, services = group.key, group.services()
+        key = group.key
+        services = group.services()
         # without its addresses a group that ran here is stopped as a whole
         started = [service for service in progress.started_with if problem is not None and service in services]
         removed = [service for service in progress.started_with if service not in services]
@@ -223,15 +230,17 @@ class Groups:
         ):  # a reload took it out of the group; if it does not stop, recovery tries again
             yield from self._stop_service(key, service)
         was_running = set(progress.started_with)
-        progress.services_down, progress.started_with = False, services
-        for service in services if problem is None else ():
-            started.append(service)
-            problem = yield from self._services.start(key, service)
-            if problem is not None and self._services.recovery_enabled:
-                yield GroupReport(key, Stage.SERVICE_FAILED, problem)
-                return
-            if problem is not None:
-                break
+        progress.services_down = False
+        progress.started_with = services
+        if problem is None:
+            for service in services:
+                started.append(service)
+                problem = yield from self._services.start(key, service)
+                if problem is not None and self._services.recovery_enabled:
+                    yield GroupReport(key, Stage.SERVICE_FAILED, problem)
+                    return
+                if problem is not None:
+                    break
         if problem is None:
             yield GroupReport(key, Stage.STARTED)
             return
@@ -256,7 +265,8 @@ class Groups:
         if stop_error is not None:
             yield GroupReport(key, Stage.STOP_FAILED, stop_error)
             return
-        progress.services_down, progress.started_with = True, ()
+        progress.services_down = True
+        progress.started_with = ()
         yield GroupReport(key, Stage.START_FAILED, problem, interface)
 
     def _stop_group(
@@ -271,7 +281,8 @@ class Groups:
         if stop_error is not None:
             yield GroupReport(key, Stage.STOP_FAILED, stop_error)
             return
-        progress.services_down, progress.started_with = True, ()
+        progress.services_down = True
+        progress.started_with = ()
         if not remove_addresses:
             yield GroupReport(key, Stage.SERVICES_STOPPED)
             return
@@ -321,7 +332,9 @@ class Groups:
         if progress.next is not None:
             if progress.procedure is not None:
                 progress.procedure.close()
-            progress.procedure, progress.next, outcome = progress.next, None, None
+            progress.procedure = progress.next
+            progress.next = None
+            outcome = None
         procedure = progress.procedure
         while procedure is not None and progress.procedure is procedure:  # a report may have led to another request
             try:

@@ -90,7 +90,11 @@ class Services:
         log: Callable[[Level, str, Mapping[str, str]], None],
     ) -> None:
         """Store the callbacks. ``report`` gets each change of state; ``save`` gets owned services before a start."""
-        self._loop, self._runner, self._report, self._save, self._log = loop, runner, report, save, log
+        self._loop = loop
+        self._runner = runner
+        self._report = report
+        self._save = save
+        self._log = log
         self._agent_paths: AgentPaths | None = None
         self._records: dict[str, _Record] = {}
         self._configured: frozenset[str] = frozenset()
@@ -104,12 +108,14 @@ class Services:
 
     def configure(self, services: Iterable[Service], agent_paths: AgentPaths, settings: Settings) -> None:
         """Use these services and scripts from now on."""
-        self._agent_paths, self.recovery_enabled = agent_paths, settings.service_restarts is not None
+        self._agent_paths = agent_paths
+        self.recovery_enabled = settings.service_restarts is not None
         self._interval_ns = settings.monitor_interval_ms * MS
         self._configured = frozenset(self._ensure_record(service).service.label() for service in services)
         self._changed = True
-        for record in self._records.values() if self._monitoring else ():
-            self._schedule_check(record, 0 if record.state is ServiceState.UNCHECKED else self._interval_ns)
+        if self._monitoring:
+            for record in self._records.values():
+                self._schedule_check(record, 0 if record.state is ServiceState.UNCHECKED else self._interval_ns)
 
     def adopt(self, services: Iterable[Service]) -> None:
         """Mark these services as owned, because an earlier daemon has started them."""
@@ -159,7 +165,8 @@ class Services:
         """Let a waiting service start. Does nothing if it no longer waits."""
         record = self._records.get(label)
         if record is not None and record.on_allowed is not None:
-            on_allowed, record.on_allowed = record.on_allowed, None
+            on_allowed = record.on_allowed
+            record.on_allowed = None
             on_allowed()
 
     def forget_missing(self) -> None:
@@ -180,7 +187,8 @@ class Services:
         try:
             return (yield from self._start_service(key, record))
         finally:
-            record.busy, record.on_allowed = False, None
+            record.busy = False
+            record.on_allowed = None
             if record.state is ServiceState.WAITING:  # another request has replaced this one
                 self._set_state(record, state_before)
 
@@ -214,7 +222,9 @@ class Services:
             return None
         needs_cleanup = status is Status.FAILED or (self.recovery_enabled and record.state is ServiceState.DEAD)
         yield Permission(record.service.label())
-        was_owned, record.owned, record.stop_failed = record.owned, True, False
+        was_owned = record.owned
+        record.owned = True
+        record.stop_failed = False
         self._set_state(record, ServiceState.CHANGING)
         if needs_cleanup:
             yield from self._call_agent(
@@ -245,7 +255,9 @@ class Services:
             return None
         record.owned = record.owned or record.state is ServiceState.STRAY
         self._set_state(record, ServiceState.STUCK if record.stop_failed else ServiceState.CHANGING)
-        attempts, detail, is_exit_code_wrong = 0, "", False
+        attempts = 0
+        detail = ""
+        is_exit_code_wrong = False
         while attempts < STOP_RETRIES:
             outcome = yield from self._call_agent(record, agent, "stop")
             # Some scripts of Linux-HA installations always say "running", so only recovery checks a successful stop.
@@ -355,7 +367,8 @@ class Services:
     def _begin_operation(self, service: Service) -> _Record:
         record = self._ensure_record(service)
         # A restart gives a unit some time again, but not so much that the earlier restarts are forgotten meanwhile.
-        record.busy, record.changing_ns = True, min(record.changing_ns, CHANGING_LIMIT_NS * 3 // 4)
+        record.busy = True
+        record.changing_ns = min(record.changing_ns, CHANGING_LIMIT_NS * 3 // 4)
         record.operations += 1
         record.busy_since = self._loop.now() if record.checking_since is None else record.checking_since
         return record

@@ -33,7 +33,8 @@ class WorkQueue:
     """Runs a request at once, unless it is large, other requests wait, or the time slice is used up."""
 
     def __init__(self, loop: Loop, groups: Groups, announcer: Announcer) -> None:
-        self._loop, self._groups = loop, groups
+        self._loop = loop
+        self._groups = groups
         self._handlers = {
             StopServices: groups.stop_services,
             Announce: announcer.announce,
@@ -68,7 +69,9 @@ class WorkQueue:
         """Count one more step in this loop iteration, and return whether it fits into the time slice."""
         now = self._loop.now()
         if self._iteration != self._loop.iterations:
-            self._iteration, self._slice_end, self._started = self._loop.iterations, now + SLICE_NS, 0
+            self._iteration = self._loop.iterations
+            self._slice_end = now + SLICE_NS
+            self._started = 0
         self._started += 1
         return now < self._slice_end or (self._started <= MIN_REQUESTS and self._take_steps is None)
 
@@ -84,7 +87,8 @@ class WorkQueue:
         if not isinstance(request, TakeGroup):
             self._dispatch_request(request)
             return True
-        steps, self._take_steps = self._take_steps or self._groups.take(request.key, request.former_key), None
+        steps = self._take_steps or self._groups.take(request.key, request.former_key)
+        self._take_steps = None
         for _batch in steps:
             self._take_steps = steps
             return False

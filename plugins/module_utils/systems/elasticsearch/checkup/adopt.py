@@ -52,7 +52,8 @@ def adopt_cluster(cluster: Cluster, exports: Mapping[str, Export]) -> Adoption:
         elasticsearch_memory_percent=100,
         elasticsearch_sysctl={},
     )
-    variables, notes = {}, {}
+    variables = {}
+    notes = {}
     for node in cluster.members:
         export = exports[node.label]
         written = {**parse_settings(export["text"]), **export["options"]}
@@ -78,7 +79,8 @@ def adopt_cluster(cluster: Cluster, exports: Mapping[str, Export]) -> Adoption:
 
 def _check_node(cluster: Cluster, node: Node) -> Iterator[str]:
     parse_version(node.version)
-    view, names = node.details["view"], [other.details["view"]["name"] for other in cluster.members]
+    view = node.details["view"]
+    names = [other.details["view"]["name"] for other in cluster.members]
     yield from node.config_errors
     if node.instance:
         yield "it has several nodes, and the role manages one on each host. Move the others to hosts of their own"
@@ -124,7 +126,9 @@ def _expand_variables(settings: Settings, variables: Mapping[str, str]) -> Setti
 
 
 def _declare_service(adoption: Adoption, node: Node, export: Export) -> dict[str, Value]:
-    unit, environment, is_package = export["unit"], dict(export["environment"]), export["home"] == PACKAGE_HOME
+    unit = export["unit"]
+    environment = dict(export["environment"])
+    is_package = export["home"] == PACKAGE_HOME
     options = [word for word in environment.pop("ES_JAVA_OPTS", "").split() if not OPTION.match(word)]
     extra = [f"Environment={json.dumps(f'{name}={value}')}".replace("%", "%%") for name, value in environment.items()]
     extra += [f"MemoryMax={unit['MemoryMax']}"] if unit["MemoryMax"] != "infinity" else []

@@ -135,7 +135,8 @@ def _list_keys(host: Host, server: Server, details: Details) -> list[str]:
 def _read_member(host: Host, server: Server, node: Node) -> Member[Details] | None:
     if not (server.pid or disk.read_identities(node.data_dirs)):
         return None
-    text, port = node.read_file(node.config_file), get_transport_port(node.settings)
+    text = node.read_file(node.config_file)
+    port = get_transport_port(node.settings)
     # The options that the role gives are for one start.
     settings = parse_settings(text) if systemd.REVISION in server.environment else node.settings
     lines, errors = _locate_settings(node.config_file, text)
@@ -159,7 +160,8 @@ def _read_member(host: Host, server: Server, node: Node) -> Member[Details] | No
     )
     if server.pid:
         _ask_node(_log_in(host, server, node), details)
-    view, cluster_name = details["view"], str(settings.get("cluster.name", server.product))
+    view = details["view"]
+    cluster_name = str(settings.get("cluster.name", server.product))
     place = f"{node.config_file}:{next((lines[name] for name in SEED_HOSTS if name in lines), 1)}"
     peers = {_split_seed(address, port)[0]: "GET _cat/nodes" for address in view["transports"].values()}
     peers.update({name: place for name, _port in seeds})
@@ -274,15 +276,17 @@ def _ask_node(node: Node, details: Details) -> None:
         "expiring": lambda: details["expiring"].extend(_read_expiring(node)),
         "deprecations": lambda: details["deprecations"].extend(_read_deprecations(node.client)),
     }
-    for name, read in readers.items() if view["master"] else ():
-        try:
-            read()
-        except (ApiError, Unreachable) as error:
-            details["unread"][name] = str(error)
+    if view["master"]:
+        for name, read in readers.items():
+            try:
+                read()
+            except (ApiError, Unreachable) as error:
+                details["unread"][name] = str(error)
 
 
 def _read_backups(node: Node) -> list[Backup]:
-    backups, roots = [], to_list(node.settings.get("path.repo"))
+    backups = []
+    roots = to_list(node.settings.get("path.repo"))
     for name, repository in node.client.get("/_snapshot").items():
         backup = Backup(name=name, age_days=-1, beside_data="", error="")
         try:

@@ -88,11 +88,11 @@ def _check_quorum(_cluster: Cluster, node: Node) -> Iterator[Outcome]:
 
 def _check_minimum_masters(cluster: Cluster) -> Iterator[Outcome]:
     eligible = [node for node in cluster.members if "master" in get_roles(node.details["settings"])]
-    for node in (node for node in eligible if re.match(r"[1-6]\.", node.version)):
-        count, value = (
-            max(len(eligible), len(node.details["view"]["eligible"])),
-            _get_settings(node).get(_MINIMUM_MASTERS, "1"),
-        )
+    for node in eligible:
+        if not re.match(r"[1-6]\.", node.version):
+            continue
+        count = max(len(eligible), len(node.details["view"]["eligible"]))
+        value = _get_settings(node).get(_MINIMUM_MASTERS, "1")
         if not value.isdecimal():
             yield NotChecked(f"{_MINIMUM_MASTERS} is no number on {node.label}")
         elif 2 * int(value) <= count:
@@ -155,7 +155,8 @@ def _check_room(_cluster: Cluster, node: Node) -> Iterator[Outcome]:
         yield NotChecked(f"{_LOW_WATERMARK} is {watermark}")
         return
     for name, row in rows.items():
-        size, free = int(row["disk.indices"] or 0), int(sum(room.values()) - room[name])
+        size = int(row["disk.indices"] or 0)
+        free = int(sum(room.values()) - room[name])
         if len(rows) > 1 and size > free:
             text = f"{name} has {size / 2**20:.1f} MB; the others have {free >> 20} MB up to the low watermark"
             yield Evidence("", text, "GET _cat/allocation")
@@ -224,8 +225,9 @@ def _check_repository_paths(cluster: Cluster) -> Iterator[Outcome]:
 
 
 def _check_swap(cluster: Cluster) -> Iterator[Outcome]:
-    for node in (node for node in cluster.running if node.details["can_swap"]):
-        yield _cite(node, "the host has swap, and the memory of the server is not locked", "bootstrap.memory_lock")
+    for node in cluster.running:
+        if node.details["can_swap"]:
+            yield _cite(node, "the host has swap, and the memory of the server is not locked", "bootstrap.memory_lock")
 
 
 def _check_data_dirs(cluster: Cluster) -> Iterator[Outcome]:

@@ -33,7 +33,8 @@ def read_export(_node: Node, member: Member[Details]) -> dict[str, str]:
 
 def adopt_cluster(cluster: FoundCluster[Details], exports: Mapping[str, dict[str, str]]) -> Adoption:
     """Return the variables. Raises ValidationError if the files have errors, differ, or are the role's."""
-    first, members = cluster.members[0], {member.host: member for member in cluster.members}
+    first = cluster.members[0]
+    members = {member.host: member for member in cluster.members}
     errors = [
         f"{host}: {error}" for host, member in members.items() for error in (*member.config_errors, *member.not_checked)
     ]

@@ -66,7 +66,8 @@ def read_members(node: Node) -> list[Member[Details]]:
     linux_ha_pid = find_linux_ha_pid()
     pid = linux_ha_pid or find_daemon_pid(RUNTIME_DIRECTORY) or 0
     options = re.findall(r"--config-dir\w*[= ](\S+)", " ".join(read_arguments(pid)))
-    directory, unit = (options or [CONFIG_DIRECTORY])[-1], read_unit_name(str(pid)) or "heartbeat"
+    directory = (options or [CONFIG_DIRECTORY])[-1]
+    unit = read_unit_name(str(pid)) or "heartbeat"
     if not (pid or os.path.exists(f"{directory}/ha.cf")):
         return []
     has_unit = systemd.read_unit(node.run, f"{unit}.service", "LoadState").get("LoadState") == "loaded"
@@ -76,8 +77,11 @@ def read_members(node: Node) -> list[Member[Details]]:
     if loaded.settings is None:
         raise HostError(f"{directory}/ha.cf cannot be read")
     member = describe_member(node, loaded, loaded.settings, directory)
-    member.pid, member.units, details = pid, [f"{unit}.service"] * has_unit, member.details
-    details["is_linux_ha"], machine = bool(linux_ha_pid), ThisMachine(directory)
+    member.pid = pid
+    member.units = [f"{unit}.service"] * has_unit
+    details = member.details
+    details["is_linux_ha"] = bool(linux_ha_pid)
+    machine = ThisMachine(directory)
     details["missing_services"] = [
         f"{item.file}:{item.line}: {item.message}" for item in check_services(loaded, machine, directory)
     ]
@@ -89,7 +93,8 @@ def read_members(node: Node) -> list[Member[Details]]:
         _ask_linux_ha(node, member)
     elif pid:
         _ask_our_daemon(member, loaded)
-    member.is_serving, member.role = bool(held) or details["holds_all"], f"holds {', '.join(held)}" if held else ""
+    member.is_serving = bool(held) or details["holds_all"]
+    member.role = f"holds {', '.join(held)}" if held else ""
     return [member]
 
 
@@ -154,7 +159,8 @@ def describe_member(node: Node, loaded: LoadResult, settings: Settings, director
 
 
 def _ask_linux_ha(node: Node, member: Member[Details]) -> None:
-    details, holdings = member.details, run_cl_status(node.run, "rscstatus")
+    details = member.details
+    holdings = run_cl_status(node.run, "rscstatus")
     member.version = run_cl_status(node.run, "hbparameter", "-p", "hbversion")
     member.not_checked += [] if holdings else ["the daemon does not answer cl_status"]
     details["holds_all"] = holdings == "all"

@@ -25,8 +25,9 @@ def _quote(member: Member[Details], text: str, *directives: str) -> Evidence:
 
 
 def _check_names(cluster: Cluster) -> Iterator[Evidence]:
-    for member in (member for member in cluster.members if member.details["node"] not in member.details["nodes"]):
-        yield _quote(member, f"its name {member.details['node']} is not in a node line", "node")
+    for member in cluster.members:
+        if member.details["node"] not in member.details["nodes"]:
+            yield _quote(member, f"its name {member.details['node']} is not in a node line", "node")
 
 
 def _check_holders(cluster: Cluster) -> Iterator[Evidence]:
@@ -35,14 +36,16 @@ def _check_holders(cluster: Cluster) -> Iterator[Evidence]:
 
 
 def _check_link_count(cluster: Cluster) -> Iterator[Evidence]:
-    for member in (member for member in cluster.members if len(member.details["links"]) == 1):
-        yield _quote(member, f"{member.details['links'][0]} is its only link", "ucast", "bcast", "mcast", "serial")
+    for member in cluster.members:
+        if len(member.details["links"]) == 1:
+            yield _quote(member, f"{member.details['links'][0]} is its only link", "ucast", "bcast", "mcast", "serial")
 
 
 def _check_dead_links(cluster: Cluster) -> Iterator[Evidence]:
-    for member in cluster.members if len(cluster.running) == len(cluster.members) else ():
-        for link in member.details["dead_links"]:
-            yield Evidence(member.host, f"the link {link} is dead", "cl_status hblinkstatus")
+    if len(cluster.running) == len(cluster.members):
+        for member in cluster.members:
+            for link in member.details["dead_links"]:
+                yield Evidence(member.host, f"the link {link} is dead", "cl_status hblinkstatus")
 
 
 def _check_monitoring(cluster: Cluster) -> Iterator[Evidence]:
@@ -54,8 +57,9 @@ def _check_monitoring(cluster: Cluster) -> Iterator[Evidence]:
 
 
 def _check_pings(cluster: Cluster) -> Iterator[Evidence]:
-    for member in (member for member in cluster.members if not member.details["is_network_watched"]):
-        yield _quote(member, "it lacks a ping node, or ipfail", "ping")
+    for member in cluster.members:
+        if not member.details["is_network_watched"]:
+            yield _quote(member, "it lacks a ping node, or ipfail", "ping")
 
 
 def _check_channels(cluster: Cluster) -> Iterator[Evidence]:
@@ -74,16 +78,20 @@ def _check_channels(cluster: Cluster) -> Iterator[Evidence]:
 
 def _check_initdead(cluster: Cluster) -> Iterator[Evidence]:
     for member in cluster.members:
-        initdead_s, deadtime_s = member.details["initdead_ms"] / 1000, member.details["deadtime_ms"] / 1000
+        initdead_s = member.details["initdead_ms"] / 1000
+        deadtime_s = member.details["deadtime_ms"] / 1000
         if initdead_s < 2 * deadtime_s:
             yield _quote(member, f"initdead is {initdead_s:g} s, and deadtime {deadtime_s:g} s", "initdead", "deadtime")
 
 
 def _check_key_mode(cluster: Cluster) -> Iterator[Evidence]:
-    for member in (member for member in cluster.members if member.details["authkeys_mode"] & 0o077):
-        yield Evidence(
-            member.host, f"it has mode {member.details['authkeys_mode']:o}", f"{member.details['directory']}/authkeys"
-        )
+    for member in cluster.members:
+        if member.details["authkeys_mode"] & 0o077:
+            yield Evidence(
+                member.host,
+                f"it has mode {member.details['authkeys_mode']:o}",
+                f"{member.details['directory']}/authkeys",
+            )
 
 
 def _check_services(cluster: Cluster) -> Iterator[Outcome]:
@@ -100,9 +108,10 @@ def _check_boot_units(cluster: Cluster) -> Iterator[Evidence]:
 
 
 def _check_fencing(cluster: Cluster) -> Iterator[Evidence]:
-    for member in (member for member in cluster.members if not member.details["has_fencing"]):
-        for name in filter(STORAGE.search, member.details["services"]):
-            yield _quote(member, f"a group has {name}, and there is no stonith line")
+    for member in cluster.members:
+        if not member.details["has_fencing"]:
+            for name in filter(STORAGE.search, member.details["services"]):
+                yield _quote(member, f"a group has {name}, and there is no stonith line")
 
 
 RULES: Sequence[Rule[Details]] = (

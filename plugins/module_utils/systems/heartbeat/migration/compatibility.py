@@ -24,14 +24,16 @@ def _list_directives(ha_cf: str) -> list[tuple[int, list[str]]]:
 
 def describe_conversion(ha_cf: str, loaded: LoadResult, machine: Machine, config_dir: str) -> list[ConversionRow]:
     """Return what becomes of each directive, key and resource of files that have no errors. Shows no secrets."""
-    rows, is_crm_on = [], ("crm",) in loaded.positions
+    rows = []
+    is_crm_on = ("crm",) in loaded.positions
     for number, words in _list_directives(ha_cf):
         shown = words[: _SHOWN_WORD_COUNTS.get(words[0])]
         text = " ".join(shown if shown == words else [*shown, "..."])
         rows.append(_make_row("ha.cf", number, text, *_convert_directive(words, is_crm_on)))
-    for key in loaded.configuration.keyring.keys if loaded.configuration else ():
-        number = loaded.positions["key", str(key.id)][1]
-        rows.append(_make_row("authkeys", number, f"{key.id} {key.method.value}", "kept", _SAME))
+    if loaded.configuration:
+        for key in loaded.configuration.keyring.keys:
+            number = loaded.positions["key", str(key.id)][1]
+            rows.append(_make_row("authkeys", number, f"{key.id} {key.method.value}", "kept", _SAME))
     for group in loaded.groups:
         for resource in group.resources:
             place = ("haresources", loaded.positions["resource", group.key, resource.text][1])

@@ -78,7 +78,8 @@ def read_holdings(run: Run, configuration: Configuration, node: str) -> Mapping[
 def read_status(run: Run, configuration: Configuration, node: str) -> Status:
     """Return what the C daemon reports, in the form of our daemon's status. So one set of rules judges both."""
     states = {name: run_cl_status(run, "nodestatus", name) or "unknown" for name in configuration.settings.nodes}
-    own_state, holdings = states.pop(node, "unknown"), read_holdings(run, configuration, node)
+    own_state = states.pop(node, "unknown")
+    holdings = read_holdings(run, configuration, node)
     peer = next((name for name, state in states.items() if state == "active"), None)
     groups: list[GroupStatus] = [
         {

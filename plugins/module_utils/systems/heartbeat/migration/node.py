@@ -17,10 +17,12 @@ from ..state import find_linux_ha_pid
 from ..status import Ask, list_active_peers, read_status
 from . import linux_ha
 
-OURS, LINUX_HA = "steadfast", "Linux-HA"
+OURS = "steadfast"
+LINUX_HA = "Linux-HA"
 _INTERVAL_S = 0.25
 #: Linux-HA sometimes loses a request, and ignores one while its peer is busy. So it is repeated after this time.
-_RETRY_S, _STANDBY_ATTEMPTS = 5.0, 3
+_RETRY_S = 5.0
+_STANDBY_ATTEMPTS = 3
 #: a failback that has not begun after this time does not come
 _FAILBACK_S = 10.0
 

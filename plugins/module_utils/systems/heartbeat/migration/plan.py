@@ -151,7 +151,8 @@ def _list_steps(nodes: Nodes, order: Sequence[str], peers: Mapping[str, str], ne
     holders = {key: host for host, node in nodes.items() for key in node["held"]}
     steps = []
     for host in order:
-        node, peer = nodes[host], peers[host]
+        node = nodes[host]
+        peer = peers[host]
         leaving = [key for key, holder in holders.items() if holder == host]
         preferred = [group["key"] for group in node["groups"] if group["preferred"] == node["node"]]
         returning = preferred if node["fails_back"] else []

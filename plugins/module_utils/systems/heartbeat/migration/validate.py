@@ -23,8 +23,10 @@ from .node import LINUX_HA, OURS, Node, View
 
 def add_migration(validation: Validation, run: Run, ask: Ask, config: Config, unit: Unit) -> Validation:
     """Return the validation with ``migration``. It stays as it is if the files have errors, which it has already."""
-    config_dir, is_back = config["config_dir"], config["migration"] == "back"
-    loaded, ha_cf = load_directory(config_dir, config["node_name"]), read_text(f"{config_dir}/ha.cf")
+    config_dir = config["config_dir"]
+    is_back = config["migration"] == "back"
+    loaded = load_directory(config_dir, config["node_name"])
+    ha_cf = read_text(f"{config_dir}/ha.cf")
     configuration = loaded.configuration
     if configuration is None:
         return validation

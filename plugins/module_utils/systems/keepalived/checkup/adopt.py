@@ -49,7 +49,8 @@ class Export(TypedDict):
 
 def read_export(_node: Node, member: Member[Details]) -> Export:
     """Return the files of a member."""
-    text, includes = read_text(member.files[0]), dict[str, list[tuple[str, str]]]()
+    text = read_text(member.files[0])
+    includes = dict[str, list[tuple[str, str]]]()
     parse_config(
         text,
         member.files[0],
@@ -62,7 +63,8 @@ def read_export(_node: Node, member: Member[Details]) -> Export:
 
 def adopt_cluster(cluster: FoundCluster[Details], exports: Mapping[str, Export]) -> Adoption:
     """Return the variables. Raises ValidationError if the role could not take the group over."""
-    members, adoption = {member.host: member for member in cluster.members}, Adoption("keepalived")
+    members = {member.host: member for member in cluster.members}
+    adoption = Adoption("keepalived")
     raise_errors(
         f"{member.host}: {error}"
         for member in cluster.members
@@ -158,7 +160,8 @@ def _list_priorities(cluster: FoundCluster[Details], router: Router) -> dict[str
 def _declare_file(
     adoption: Adoption, cluster: FoundCluster[Details], member: Member[Details], document: Document
 ) -> dict[str, Value]:
-    global_defs, routers = merge_blocks(document.statements, "global_defs"), member.details["routers"]
+    global_defs = merge_blocks(document.statements, "global_defs")
+    routers = member.details["routers"]
     bodies = [instance.block for instance in find_all(document.statements, "vrrp_instance")]
     return {
         "router_id": get_value(global_defs, "router_id", cluster.machines[member.host]["hostname"]),
@@ -187,7 +190,8 @@ def _declare_instance(
     adoption: Adoption, cluster: FoundCluster[Details], router: Router, body: Sequence[Statement]
 ) -> Value:
     authentication = merge_blocks(body, "authentication")
-    auth_type, password = get_value(authentication, "auth_type"), get_value(authentication, "auth_pass")
+    auth_type = get_value(authentication, "auth_type")
+    password = get_value(authentication, "auth_pass")
     delay = get_value(body, "preempt_delay")
     has_delay = delay.isdecimal() and router["preempts"] and get_value(body, "state").upper() != "MASTER"
     optional: dict[str, Value] = {
@@ -221,8 +225,9 @@ def _declare_tracked(line: Statement) -> Value:
 def _format_lines(statements: Sequence[Statement], *skipped: str) -> str:
     """Return statements as keepalived reads them, except for some keywords."""
     lines = []
-    for statement in (statement for statement in statements if statement.keyword not in skipped):
-        text = " ".join(word if re.fullmatch(r"[^\s#!{}]+", word) else f'"{word}"' for word in statement.words)
-        block = [f"    {line}" for line in _format_lines(statement.block).splitlines()]
-        lines += [f"{text} {{", *block, "}"] if block else [text]
+    for statement in statements:
+        if statement.keyword not in skipped:
+            text = " ".join(word if re.fullmatch(r"[^\s#!{}]+", word) else f'"{word}"' for word in statement.words)
+            block = [f"    {line}" for line in _format_lines(statement.block).splitlines()]
+            lines += [f"{text} {{", *block, "}"] if block else [text]
     return "\n".join(lines)

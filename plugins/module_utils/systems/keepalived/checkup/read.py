@@ -55,8 +55,9 @@ def read_members(node: Node) -> list[Member[Details]]:
     if not processes and shutil.which("keepalived"):
         processes = [describe_stopped_unit("keepalived.service")]
     members = [_read_member(node, process) for process in processes]
-    for member in members if len(members) > 1 else ():
-        member.instance = member.files[0]
+    if len(members) > 1:
+        for member in members:
+            member.instance = member.files[0]
     return [member for member in members if member.pid or member.vips]
 
 
@@ -73,7 +74,8 @@ def describe_member(node: Node, document: Document, path: str) -> Member[Details
     for password in list_passwords(document):
         node.hide(password)
     summary = describe_file(document, node.salt)
-    routers, instances = summary["routers"], find_all(document.statements, "vrrp_instance")
+    routers = summary["routers"]
+    instances = find_all(document.statements, "vrrp_instance")
     details: Details = {
         **summary,
         "config_id": "",
@@ -113,8 +115,11 @@ def _read_member(node: Node, process: Process) -> Member[Details]:
     binary = read_program(process.pid) or shutil.which("keepalived") or "keepalived"
     document = parse_config(read_text(path), path, options.config_id, read_matching_files)
     member = describe_member(node, document, path)
-    member.pid, member.units, details = process.pid, [process.unit] if process.unit else [], member.details
-    details["config_id"], details["binary"] = options.config_id, binary
+    member.pid = process.pid
+    member.units = [process.unit] if process.unit else []
+    details = member.details
+    details["config_id"] = options.config_id
+    details["binary"] = binary
     details["blocked_scripts"] = [*find_blocked_scripts(node.run, document), *check_scripts(document)]
     _ask_program(node, member, path)
     member.config_errors += details["file_errors"]
@@ -122,7 +127,8 @@ def _read_member(node: Node, process: Process) -> Member[Details]:
         entry["address"] for name, entries in node.interfaces.items() for entry in entries if name != "lo"
     }
     held = [vip for vip in list_vips(details["routers"]) if vip in local_addresses]
-    member.is_serving, member.role = bool(held), f"master of {', '.join(held)}" if held else "backup"
+    member.is_serving = bool(held)
+    member.role = f"master of {', '.join(held)}" if held else "backup"
     if process.pid:
         with remove_new_dumps(process.pid):
             _add_state(node, member)
@@ -171,9 +177,14 @@ def check_scripts(document: Document) -> Iterator[str]:
     scripts = [(line, "".join(line.words[2:3]) or default_user) for line in notifications]
     for check in find_all(document.statements, "vrrp_script"):
         scripts += [(line, get_value(check.block, "user", default_user)) for line in find_all(check.block, "script")]
-    for line, user in scripts if find_all(settings, "enable_script_security") else ():
-        if user == "root" and (path := shutil.which(line.value.partition(" ")[0])) and (part := find_unsafe_part(path)):
-            yield f"{line.location}: keepalived would disable {path}, because others than root can change {part}"
+    if find_all(settings, "enable_script_security"):
+        for line, user in scripts:
+            if (
+                user == "root"
+                and (path := shutil.which(line.value.partition(" ")[0]))
+                and (part := find_unsafe_part(path))
+            ):
+                yield f"{line.location}: keepalived would disable {path}, because others than root can change {part}"
     for line in notifications:
         if not (path := shutil.which(program := line.value.partition(" ")[0])):
             yield f"{line.location}: {program} is {'not executable' if os.path.exists(program) else 'missing'}"

@@ -116,10 +116,9 @@ def _check_readiness(cluster: Cluster) -> Iterator[Evidence]:
 def _check_services(cluster: Cluster) -> Iterator[Evidence]:
     """A notify script may start the service."""
     for member, router in _list_routers(cluster.members):
-        for unit in (
-            member.details["disabled_services"] if {"notify", "notify_master"}.isdisjoint(router["locations"]) else ()
-        ):
-            yield Evidence(member.host, f"{unit} is not enabled", f"systemctl is-enabled {unit}")
+        if {"notify", "notify_master"}.isdisjoint(router["locations"]):
+            for unit in member.details["disabled_services"]:
+                yield Evidence(member.host, f"{unit} is not enabled", f"systemctl is-enabled {unit}")
 
 
 RULES: Sequence[Rule[Details]] = (

@@ -44,7 +44,8 @@ def plan_time(wanted: TimeWanted, state: State) -> Change:
     before = get_before(state).get("time", {}) or {"daemon": find_daemon(state)}
     if wanted and not wanted["is_chrony"] and find_daemon(state) in OTHER_DAEMONS:
         return Change(f"check the time, which {find_daemon(state)} keeps", before=before)
-    servers, text = wanted.get("servers", ()), state["files"].get(path, "")
+    servers = wanted.get("servers", ())
+    text = state["files"].get(path, "")
     lines = [DISABLED + line if servers and line.startswith(_SOURCES) else line for line in remove_block(text)]
     files = {path: append_block(lines, [f"server {server} iburst" for server in servers])}
     if not wanted:
@@ -122,7 +123,8 @@ def compare_clocks(states: Mapping[str, State]) -> list[str]:
     """Return a problem if two clocks certainly differ, however long the nodes took to answer."""
     least_ahead = {host: state["now"] - state["read_between"][1] for host, state in states.items()}
     most_ahead = {host: state["now"] - state["read_between"][0] for host, state in states.items()}
-    fast, slow = max(states, key=least_ahead.__getitem__), min(states, key=most_ahead.__getitem__)
+    fast = max(states, key=least_ahead.__getitem__)
+    slow = min(states, key=most_ahead.__getitem__)
     seconds = least_ahead[fast] - most_ahead[slow]
     if seconds <= _MAX_CLOCK_DIFFERENCE_S:
         return []

@@ -31,8 +31,10 @@ INITIATOR = "/etc/iscsi/initiatorname.iscsi"
 #: github.com/canonical/ubuntu-server-documentation; the spec files of EL 9 and 10 at
 #: github.com/openela-main/iscsi-initiator-utils.
 LOGIN = {"Debian": "open-iscsi.service", "RedHat": "iscsi.service"}
-RULES, NAMES = "/etc/udev/rules.d/99-steadfast-disks.rules", "/dev/disk/cluster"
-MULTIPATH, MULTIPATHD = "/etc/multipath.conf", "multipathd.service"
+RULES = "/etc/udev/rules.d/99-steadfast-disks.rules"
+NAMES = "/dev/disk/cluster"
+MULTIPATH = "/etc/multipath.conf"
+MULTIPATHD = "multipathd.service"
 _SETTLE = ["udevadm", "settle"]
 
 
@@ -44,7 +46,9 @@ def get_initiator(state: State) -> str:
 
 def plan_iscsi(wanted: IscsiWanted, state: State) -> Change:
     """Log in to the named targets, and to no others: there is no discovery. A session is 'TARGET ADDRESS:PORT'."""
-    sessions, name, present = wanted.get("sessions", ()), wanted.get("initiator"), state["iscsi"]
+    sessions = wanted.get("sessions", ())
+    name = wanted.get("initiator")
+    present = state["iscsi"]
     was_there = {
         **{session: session in present["records"] for session in sessions},
         **get_before(state).get("iscsi", {}),
@@ -97,7 +101,8 @@ def check_shared_disks(params: Params, state: State, own_wwids: Collection[str])
     """Return why this cluster cannot take a disk. ``own_wwids``: the disks that a member has taken before."""
     errors = []
     for entry in params["shared_disks"]:
-        where, disk = f"node_shared_disks {entry['name']}", state["disks"].get(entry["wwid"])
+        where = f"node_shared_disks {entry['name']}"
+        disk = state["disks"].get(entry["wwid"])
         if not disk:
             if set(params["sessions"]) <= set(state["iscsi"]["sessions"]):
                 errors.append(f"{where}: no disk has the WWID {suggest(entry['wwid'], state['disks'])}")
@@ -113,7 +118,8 @@ def check_shared_disks(params: Params, state: State, own_wwids: Collection[str])
 
 def plan_shared_disks(wanted: DisksWanted, state: State) -> Change:
     """Give each disk one name on all members. Multipath gets the named disks only."""
-    names, is_multipath = wanted.get("names", {}), wanted.get("is_multipath")
+    names = wanted.get("names", {})
+    is_multipath = wanted.get("is_multipath")
     _refuse_removal(wanted, state)
     joined = list(names.values()) if is_multipath else []
     # WWID, or multipathd -> whether it was there before us
@@ -166,7 +172,8 @@ def _refuse_removal(wanted: DisksWanted, state: State) -> None:
 
 def describe_status(wanted: DisksWanted, state: State) -> Observation:
     """Return the paths of each disk, and those that are down."""
-    notes, problems = [], []
+    notes = []
+    problems = []
     for name, wwid in wanted["names"].items():
         paths = state["disks"][wwid]["paths"] if wwid in state["disks"] else {}
         notes.append(f"disk {name} by {', '.join(paths) or 'no path'}")

@@ -61,7 +61,8 @@ def set_rows(text: str, rows: Sequence[str]) -> str:
     the block.
     """
     own_names = {name for row in rows for name in _parse_names(row)}
-    lines, moved = [], []
+    lines = []
+    moved = []
     for line in remove_block(text):
         names = _parse_names(line)
         lines.append(DISABLED + line if names & own_names else line)

@@ -45,7 +45,8 @@ def plan_sysctl(wanted: Mapping[str, str], state: State) -> Change:
 
 def plan_watchdog(wanted: WatchdogWanted, state: State) -> Change:
     """Load a watchdog driver now and at boot. By a unit: modules-load.d obeys Ubuntu's blacklist of these drivers."""
-    module, watchdog = wanted.get("module"), state["watchdog"]
+    module = wanted.get("module")
+    watchdog = state["watchdog"]
     was_loaded = get_before(state).get("watchdog", {})
     # a driver that a daemon has open stays until the next boot
     unload = [[MAY_FAIL, "modprobe", "--remove", old] for old, was in was_loaded.items() if not was and old != module]

@@ -146,13 +146,15 @@ def _format_stanzas(network: Network) -> list[str]:
                 f"iface {name} {family} static",
                 *_format_non_empty("    {}", f"address {address}", *gateway, *once),
             ]
-            gateway, once = [], []
+            gateway = []
+            once = []
     return lines
 
 
 def _disable_stanzas(lines: Iterable[str], names: Collection[str]) -> list[str]:
     """Return the lines, with the stanzas of these interfaces turned into comments."""
-    result, is_inside = [], False
+    result = []
+    is_inside = False
     for line in lines:
         word, *rest = line.split() or ["#"]
         if word == "iface":

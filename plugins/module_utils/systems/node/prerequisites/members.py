@@ -17,10 +17,14 @@ from ..host_firewall import MANAGERS
 from ..types import HostnameWanted, HostsWanted, Params, SshWanted, State
 from . import hosts, openings, trust
 
-HOSTNAME, HOSTS = "/etc/hostname", "/etc/hosts"
-KEY, HOST_KEY = "/root/.ssh/id_ed25519.pub", "/etc/ssh/ssh_host_ed25519_key.pub"
-AUTHORIZED, KNOWN_HOSTS = "/root/.ssh/authorized_keys", "/etc/ssh/ssh_known_hosts"
-FIREWALL_TOOL, OPENINGS = "/usr/local/lib/steadfast/firewall", "/etc/steadfast/openings.json"
+HOSTNAME = "/etc/hostname"
+HOSTS = "/etc/hosts"
+KEY = "/root/.ssh/id_ed25519.pub"
+HOST_KEY = "/etc/ssh/ssh_host_ed25519_key.pub"
+AUTHORIZED = "/root/.ssh/authorized_keys"
+KNOWN_HOSTS = "/etc/ssh/ssh_known_hosts"
+FIREWALL_TOOL = "/usr/local/lib/steadfast/firewall"
+OPENINGS = "/etc/steadfast/openings.json"
 FIREWALL_COMMAND = ("/usr/bin/python3", FIREWALL_TOOL)
 FIREWALL_UNIT = "steadfast-firewall.service"
 FIREWALL_UNIT_PATH = f"/etc/systemd/system/{FIREWALL_UNIT}"
@@ -52,7 +56,8 @@ def plan_hosts_file(wanted: HostsWanted, state: State) -> Change:
 
 def plan_ssh_trust(wanted: SshWanted, state: State) -> Change:
     """Let root of each member log in on the others."""
-    present, action = state["files"], "allow SSH between the members"
+    present = state["files"]
+    action = "allow SSH between the members"
     blocks = {AUTHORIZED: wanted.get("authorized_keys", []), KNOWN_HOSTS: wanted.get("known_hosts", [])}
     files = {path: append_block(remove_block(present.get(path, "")), block) for path, block in blocks.items()}
     if not wanted:

@@ -89,9 +89,12 @@ def find_differences(network: Network, links: Mapping[str, Link]) -> list[str]:
 
 def plan_networks(wanted: NetworkWanted, state: State) -> Change:
     """Configure the networks that differ, and leave all other interfaces alone."""
-    earlier, links, texts = get_recorded(state).get("network", {}), state["links"], state["files"]
+    earlier = get_recorded(state).get("network", {})
+    links = state["links"]
+    texts = state["files"]
     manager = (wanted or earlier)["manager"]
-    old, new = earlier.get("networks", []), wanted.get("networks", [])
+    old = earlier.get("networks", [])
+    new = wanted.get("networks", [])
     same = [network for network in new if network in old and not find_differences(network, links)]
     going, coming = ([network for network in networks if network not in same] for networks in (old, new))
     taken = [name for name in list_devices(coming) if name not in list_devices(old) and name in links]
@@ -169,7 +172,9 @@ def _list_restore_commands(manager: str, name: str, link: Link, texts: Mapping[s
 
 def check_change(params: Params, guard: Guard, state: State) -> list[str]:
     """Return why a planned change of the network is not made."""
-    links, coming, going = state["links"], guard["coming"], guard["going"]
+    links = state["links"]
+    coming = guard["coming"]
+    going = guard["going"]
     errors = ["the last network change is not finished. Wait a minute for its rollback"] if state["is_guarded"] else []
     for network in coming:
         where = network["variable"]
@@ -240,7 +245,8 @@ def describe_status(wanted: NetworkWanted, state: State) -> Observation:
 
 def predict_interfaces(interfaces: Interfaces, networks: Sequence[Network]) -> tuple[Interfaces, str]:
     """Return the interfaces that a node will have with these new networks, and its new default interface or ''."""
-    predicted, default_interface = dict(interfaces), ""
+    predicted = dict(interfaces)
+    default_interface = ""
     for network in networks:
         entries: list[InterfaceAddress] = [
             {"address": ip, "prefix": int(prefix), "scope": "global", "label": ""}

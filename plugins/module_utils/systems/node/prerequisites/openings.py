@@ -132,7 +132,8 @@ def find_other_systems_openings(
     earlier: OpeningsFile, current: Sequence[ResolvedOpening], systems: Sequence[str], removed: Sequence[str]
 ) -> list[ResolvedOpening]:
     """Return the earlier openings that stay, because they belong to systems that are not in this play."""
-    names, kept = [opening["name"] for opening in current], []
+    names = [opening["name"] for opening in current]
+    kept = []
     for opening in earlier.get("openings", ()):
         owners = opening.get("systems", systems or ["unknown"])
         if opening["name"] not in names and owners and not set(owners) & {*systems, *removed}:
@@ -167,11 +168,12 @@ def find_removed_sources(openings: Sequence[ResolvedOpening], earlier: OpeningsF
     """Return the addresses and networks that an opening has admitted, and that none of its sources covers now."""
     networks = {opening["name"]: list(map(ipaddress.ip_network, opening["sources"])) for opening in openings}
     removed = set()
-    for opening in (opening for opening in earlier.get("openings", ()) if opening["name"] in networks):
-        for source in opening["sources"]:
-            former = ipaddress.ip_network(source)
-            if not any(former[0] in network and former[-1] in network for network in networks[opening["name"]]):
-                removed.add(source)
+    for opening in earlier.get("openings", ()):
+        if opening["name"] in networks:
+            for source in opening["sources"]:
+                former = ipaddress.ip_network(source)
+                if not any(former[0] in network and former[-1] in network for network in networks[opening["name"]]):
+                    removed.add(source)
     return _sort_sources(removed)
 
 

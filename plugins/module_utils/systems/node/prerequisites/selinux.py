@@ -61,7 +61,8 @@ def name_module(setting: str) -> str:
 
 def plan_selinux(wanted: Mapping[str, str], state: State) -> Change:
     """Change the settings in one transaction. One that is no longer wanted gets its earlier value."""
-    now, local = state["selinux"]["now"], state["selinux"]["local"]
+    now = state["selinux"]["now"]
+    local = state["selinux"]["local"]
     packages = list_packages(state, "semanage")
     if not state["has_selinux"]:
         return Change("forget the SELinux settings")

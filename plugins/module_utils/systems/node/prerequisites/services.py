@@ -41,7 +41,9 @@ def plan_services(wanted: Mapping[str, str], state: State) -> Change:
             "Use the name that 'systemctl status' prints, or add its package to node_packages"
         )
     was_enabled = {**{unit: unit in state["enabled"] for unit in wanted}, **get_before(state).get("services", {})}
-    steps, reasons, commands = [], [], list[Command]()
+    steps = []
+    reasons = []
+    commands = list[Command]()
     for unit, was in sorted(was_enabled.items()):
         if wanted.get(unit) == "started":
             steps.append(f"start {unit}")

@@ -63,7 +63,8 @@ def compute_change(name: str, wanted: object, state: State) -> Change:
 
     Raises ValidationError.
     """
-    change, present = PREREQUISITES[name](wanted, state), state["files"]
+    change = PREREQUISITES[name](wanted, state)
+    present = state["files"]
     files = {path: text for path, text in change.files.items() if not is_equivalent(present.get(path, ""), text)}
     reasons = [f"{package} is not installed" for package in change.packages] or list(change.reasons)
     reasons = reasons or [f"{path} {'differs' if path in present else 'is missing'}" for path in files]

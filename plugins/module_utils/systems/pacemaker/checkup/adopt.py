@@ -54,7 +54,8 @@ class NodeExport(TypedDict):
 
 def read_export(node: Node, member: Member[Details]) -> NodeExport:
     """Return corosync.conf, the packages, and the CIB without its secrets. Raises HostError and OSError."""
-    export, names = Export(build_cli(node).query_cib(), is_exact=True), [*_PACKAGES, *_AGENT_PACKAGES]
+    export = Export(build_cli(node).query_cib(), is_exact=True)
+    names = [*_PACKAGES, *_AGENT_PACKAGES]
     missing = find_missing(node.run, names, detect_os_family())
     notes = list(map(describe_entry, export.not_expressible))
     notes += [
@@ -80,7 +81,8 @@ def adopt_cluster(cluster: FoundCluster[Details], exports: Mapping[str, NodeExpo
     """Return the variables with which the role changes no setting. Raises ValidationError."""
     raise_errors(f"{member.host}: {error}" for member in cluster.members if (error := _find_obstacle(member, cluster)))
     first = cluster.members[0]
-    export, directory = exports[first.label], os.path.dirname(first.details["config_file"])
+    export = exports[first.label]
+    directory = os.path.dirname(first.details["config_file"])
     keys = parse_config(export["corosync_conf"]).keys
     if export["refusal"]:
         raise ValidationError(f"the role would refuse this CIB. Correct that in the cluster first: {export['refusal']}")

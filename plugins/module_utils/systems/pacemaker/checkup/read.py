@@ -155,11 +155,14 @@ def find_missing_files(run: Run, state: State, cib: Element) -> dict[str, list[s
 def describe_member(node: Node, state: State, cib: Optional[Element], path: str, text: str) -> Member[Details]:
     """Return what a state, a CIB and the text of corosync.conf say of a member."""
     try:
-        config, errors = parse_config(text), []
+        config = parse_config(text)
+        errors = []
     except ParseError as error:
-        config, errors = parse_config(""), [f"{path}:{error.line}: {error}"]
+        config = parse_config("")
+        errors = [f"{path}:{error.line}: {error}"]
     keys = state["corosync"]["loaded"] or config.keys
-    name, nodes = keys.get("totem.cluster_name", ""), index_nodes(keys).values()
+    name = keys.get("totem.cluster_name", "")
+    nodes = index_nodes(keys).values()
     lines = {config.keys[key]: f"{path}:{line}" for key, line in config.lines.items() if key.endswith("_addr")}
     addresses = [address for own in (*nodes, *index_nodes(config.keys).values()) for address in own.addresses.values()]
     resources = list_resources_on(state, get_own_name(state))
@@ -231,11 +234,13 @@ def _list_fail_counts(cib: Element) -> list[str]:
 
 def _list_wrong_plugs(setup: Setup) -> Iterator[str]:
     """Yield where the plug of a node has the name of another node, or is the plug of another node, too."""
-    names, owners = {name.lower() for name in setup.members}, dict[tuple[str, str], str]()
+    names = {name.lower() for name in setup.members}
+    owners = dict[tuple[str, str], str]()
     for device in setup.devices:
         parameters = read_pairs(device, "instance_attributes")
         mapped = dict(re.findall(r"([^\s;:=]+)[:=]([^\s;]+)", parameters.get("pcmk_host_map", "").lower()))
-        address, targets = parameters.get("ip", parameters.get("ipaddr", "")), read_targets(device) or ()
+        address = parameters.get("ip", parameters.get("ipaddr", ""))
+        targets = read_targets(device) or ()
         for node in sorted(targets):
             plug = mapped.get(node) or parameters.get("plug", parameters.get("port", "")).lower()
             # Such a board has no plugs: it switches its own machine.

@@ -91,7 +91,8 @@ def _check_votes(cluster: _Cluster) -> Iterator[Outcome]:
         yield NotChecked("no node has told the expected votes")
         return
     best = max(nodes, key=lambda node: len(_list_online(node["state"])))
-    keys, online = best["state"]["corosync"]["loaded"], _list_online(best["state"])
+    keys = best["state"]["corosync"]["loaded"]
+    online = _list_online(best["state"])
     # corosync also votes while Pacemaker is stopped.
     voting = {member.details["state"]["corosync"]["id"] for member in cluster.members}
     votes = sum(node.votes for number, node in index_nodes(keys).items() if node.name in online or number in voting)

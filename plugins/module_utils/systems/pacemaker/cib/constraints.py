@@ -85,8 +85,11 @@ def _require_resource(path: str, name: Optional[str], resources: Collection[str]
 
 
 def _build_location(path: str, entry: Location, resources: Collection[str], nodes: Collection[str]) -> Element:
-    resource, resource_names, pattern = entry.get("resource"), entry.get("resources"), entry.get("pattern")
-    node, rule = entry.get("node"), entry.get("rule")
+    resource = entry.get("resource")
+    resource_names = entry.get("resources")
+    pattern = entry.get("pattern")
+    node = entry.get("node")
+    rule = entry.get("rule")
     require_one_of(path, resource=resource, resources=resource_names, pattern=pattern)
     require_one_of(path, node=node, rule=rule)
     if rule is not None and entry.get("score") is not None:
@@ -135,7 +138,9 @@ def _build_colocation(path: str, entry: Colocation, resources: Collection[str]) 
 
 
 def _build_order(path: str, entry: Order, resources: Collection[str]) -> Element:
-    sets, kind, symmetrical = entry.get("sets"), entry.get("kind") or "Mandatory", entry.get("symmetrical")
+    sets = entry.get("sets")
+    kind = entry.get("kind") or "Mandatory"
+    symmetrical = entry.get("symmetrical")
     require_one_of(path, first=entry.get("first"), sets=sets)
     if sets is not None:
         _refuse_beside_sets(path, {key for key, value in entry.items() if value is not None} - {"kind", "symmetrical"})
@@ -144,7 +149,8 @@ def _build_order(path: str, entry: Order, resources: Collection[str]) -> Element
         return _append_sets(path, order, sets, resources)
     first = _require_resource(f"{path}.first", entry.get("first"), resources)
     then = _require_resource(f"{path}.then", entry.get("then"), resources)
-    first_action, then_action = entry.get("first_action"), entry.get("then_action")
+    first_action = entry.get("first_action")
+    then_action = entry.get("then_action")
     return make_element(
         "rsc_order",
         id=_choose_constraint_id(path, entry.get("name"), "order", first, then, first_action, then_action),
@@ -222,7 +228,9 @@ def _build_expression(path: str, unchecked: Expression, expression_id: str) -> E
     raise_errors(f"{path}: {message}" for message in result.error_messages)
     require_scalar(f"{path}.attribute", unchecked.get("attribute"))
     entry: Expression = result.validated_parameters
-    date, rule, value = entry.get("date"), entry.get("rule"), entry.get("value")
+    date = entry.get("date")
+    rule = entry.get("rule")
+    value = entry.get("value")
     require_one_of(path, attribute=entry.get("attribute"), date=date, rule=rule)
     if rule is not None:
         return _build_rule(f"{path}.rule", rule, expression_id, NESTED_RULE_SCORE)

@@ -156,7 +156,8 @@ def _compare_settings(
 ) -> Iterator[str]:
     """Yield a message for each setting of a CIB object that is added, changed or removed, without secrets."""
     for name in {**after, **before}:
-        old, new = before.get(name), after.get(name)
+        old = before.get(name)
+        new = after.get(name)
         if old == new:
             continue
         prefix = f"{name} " if name else ""

@@ -93,9 +93,11 @@ class Export:
     @contextlib.contextmanager
     def _leave_out_if_refused(self, kind: str, element: Element) -> Iterator[None]:
         """Let the block export one object into an empty configuration, and add that only if the role accepts it."""
-        whole, self.configuration = self.configuration, {}
+        whole = self.configuration
+        self.configuration = {}
         yield
-        part, self.configuration = self.configuration, whole
+        part = self.configuration
+        self.configuration = whole
         if reason := self._find_objection(part):
             self.not_expressible.append(f"{kind} {get_id(element)}, because {reason}")
             self._left_out.update(map(get_id, element.iter()))
@@ -170,7 +172,9 @@ class Export:
         return {name: value for name, value in parameters.items() if not is_secret(name)}
 
     def _export_resource(self, element: Element) -> None:
-        name, description, members = get_id(element), element.get("description"), find_members(element)
+        name = get_id(element)
+        description = element.get("description")
+        members = find_members(element)
         if element.tag == "primitive":
             self._export_primitive(element)
         elif element.tag not in ("group", "clone"):
@@ -178,7 +182,8 @@ class Export:
         elif name not in self._exportable:
             self.not_expressible.append(f"{element.tag} {name}, because of one of its members")
         else:
-            names, meta = list(map(get_id, members)), _read_meta(element)
+            names = list(map(get_id, members))
+            meta = _read_meta(element)
             if element.tag == "group":
                 group = Group(name=name, description=description, members=names, meta=meta)
                 self.configuration.setdefault("groups", []).append(group)

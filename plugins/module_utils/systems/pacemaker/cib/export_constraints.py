@@ -23,7 +23,8 @@ def _has_only_attributes(element: Element, *attributes: str) -> bool:
 
 def export_location(element: Element) -> Optional[Location]:
     """Convert a location constraint to an entry of ``pacemaker_locations``; None if that is not possible."""
-    rules, sets = element.findall("rule"), element.findall("resource_set")
+    rules = element.findall("rule")
+    sets = element.findall("resource_set")
     if len(rules) > 1 or len(sets) > 1 or (rules and element.get("node")) or not all(map(_has_only_attributes, sets)):
         return None
     rule = _export_rule(rules[0]) if rules else None
@@ -75,8 +76,10 @@ def export_order(element: Element) -> Optional[Order]:
     if element.find("resource_set") is not None:
         order["sets"] = _export_sets(element)
         return order if order["sets"] is not None and _has_only_attributes(element, "kind", "symmetrical") else None
-    order["first"], order["first_action"] = element.get("first"), element.get("first-action")
-    order["then"], order["then_action"] = element.get("then"), element.get("then-action")
+    order["first"] = element.get("first")
+    order["first_action"] = element.get("first-action")
+    order["then"] = element.get("then")
+    order["then_action"] = element.get("then-action")
     return (
         order
         if _has_only_attributes(element, "kind", "symmetrical", "first", "then", "first-action", "then-action")

@@ -52,7 +52,8 @@ def add_link_monitors(configuration: Configuration, existing: ExistingObjects) -
     if not configuration.get("link_monitor_enabled"):
         return configuration
     resources = list(configuration.get("resources") or ())
-    clones, locations = list(configuration.get("clones") or ()), list(configuration.get("locations") or ())
+    clones = list(configuration.get("clones") or ())
+    locations = list(configuration.get("locations") or ())
     for resource, vip in list_vips(configuration):
         link = _identify_link(vip)
         if link is None:

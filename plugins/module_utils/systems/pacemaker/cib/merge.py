@@ -77,7 +77,8 @@ class MergeResult:
 def merge_cib(live: Element, desired: DesiredCib, scope: Scope) -> MergeResult:
     """Return the CIB as it should be. ``live`` is not changed. Raises ValidationError if the scope forbids it."""
     merged = _build_merged_cib(live, desired, Keep.NOTHING)
-    live_objects, declared_objects = describe_objects(live), describe_objects(merged)
+    live_objects = describe_objects(live)
+    declared_objects = describe_objects(merged)
     undeclared = tuple(
         label for label in live_objects if label not in declared_objects and get_object_id(label) not in desired.absent
     )
@@ -135,7 +136,8 @@ def _find_undeclared_secrets(merged: Element, desired: DesiredCib) -> dict[str, 
 
 def _build_merged_cib(live: Element, desired: DesiredCib, keep: Keep) -> Element:
     """Return a copy of the live CIB with the declared content. ``keep`` selects the undeclared objects that stay."""
-    cib, keep_undeclared = copy.deepcopy(live), keep is Keep.ALL
+    cib = copy.deepcopy(live)
+    keep_undeclared = keep is Keep.ALL
     _merge_pairs(cib, "crm_config", desired.properties, keep_undeclared)
     _merge_pairs(cib, "rsc_defaults", desired.resource_defaults, keep_undeclared)
     _merge_pairs(cib, "op_defaults", desired.operation_defaults, keep_undeclared)
@@ -227,15 +229,16 @@ class _ResourceMerger:
         live = self.live.get(get_id(desired))
         result = reuse_ids(None if live is None else _copy_without_members(live), _copy_without_members(desired))
         result.extend(map(self.merge_declared, find_members(desired)))
-        for member in [] if live is None else find_members(live):
-            if get_id(member) not in self.retained_ids:
-                continue
-            if desired.tag != "group":
-                raise ValidationError(
-                    f"{desired.tag} {get_id(desired)}: contains {get_id(member)}, which is not declared. "
-                    "Declare it, or add it to pacemaker_absent"
-                )
-            result.append(copy.deepcopy(member))
+        if live is not None:
+            for member in find_members(live):
+                if get_id(member) not in self.retained_ids:
+                    continue
+                if desired.tag != "group":
+                    raise ValidationError(
+                        f"{desired.tag} {get_id(desired)}: contains {get_id(member)}, which is not declared. "
+                        "Declare it, or add it to pacemaker_absent"
+                    )
+                result.append(copy.deepcopy(member))
         return result
 
 

@@ -88,7 +88,8 @@ class CibPatcher:
         moves: list[Move] = []
         patch = ""
         if merged.changes and are_tools_installed():
-            moves, patch = self._test_change(live, merged.cib), self.cli.make_patch(live, merged.cib)
+            moves = self._test_change(live, merged.cib)
+            patch = self.cli.make_patch(live, merged.cib)
         hidden = self._list_secret_values(live) | describe.find_former_values(live, merged.cib)
         report = Report(
             changed=bool(merged.changes),

@@ -84,7 +84,8 @@ def _merge_attributes(live: Element, desired: Element, parent_tag: str) -> dict[
 
     def is_live_value_usable(name: str) -> bool:
         """Return whether an XML attribute keeps its live value, because the declared one means the same."""
-        old, new = live.attrib[name], desired.attrib[name]
+        old = live.attrib[name]
+        new = desired.attrib[name]
         if live.tag != "nvpair" or name != "value":
             return name == "id" or is_equivalent(name, old, new)
         # only the agent knows what its parameters mean

@@ -171,7 +171,8 @@ def _check_start_before_fencing(setup: Setup) -> Iterator[str]:
 
 def _check_cloned_filesystem(setup: Setup) -> Iterator[str]:
     for primitive in setup.primitives:
-        kind, is_forced = primitive.parameters.get("fstype"), parse_boolean(primitive.parameters.get("force_clones"))
+        kind = primitive.parameters.get("fstype")
+        is_forced = parse_boolean(primitive.parameters.get("force_clones"))
         if primitive.mount_point and primitive.is_cloned and kind in _LOCAL_FILESYSTEMS and not is_forced:
             yield (
                 f"{primitive.name} is cloned, and {kind} is destroyed when two nodes mount it. "
@@ -195,7 +196,9 @@ def _check_duplicate_addresses(setup: Setup) -> Iterator[str]:
 
 def _check_duplicate_units(setup: Setup) -> Iterator[str]:
     owners: dict[str, str] = {}
-    for primitive in (primitive for primitive in setup.primitives if primitive.unit):
+    for primitive in setup.primitives:
+        if not primitive.unit:
+            continue
         if owners.setdefault(primitive.unit, primitive.name) != primitive.name:
             yield (
                 f"{owners[primitive.unit]} and {primitive.name} both manage {primitive.unit}, so each stops the "

@@ -27,7 +27,9 @@ def build_fence_levels(configuration: Configuration, devices: Collection[str], n
     """Return the fence levels. They may refer to ``devices`` and ``nodes``."""
     levels = []
     for path, entry in enumerate_paths("pacemaker_fence_levels", configuration.get("fence_levels")):
-        node, pattern, attribute = entry.get("node"), entry.get("pattern"), entry.get("attribute")
+        node = entry.get("node")
+        pattern = entry.get("pattern")
+        attribute = entry.get("attribute")
         require_one_of(path, node=node, pattern=pattern, attribute=attribute)
         if not 1 <= entry["level"] <= 9:
             raise ValidationError(f"{path}.level: must be 1 to 9, not {entry['level']}")
@@ -69,7 +71,8 @@ def build_alerts(configuration: Configuration, secrets: Mapping[str, Mapping[str
 
 def _build_alert_filter(path: str, alert: Alert) -> Optional[Element]:
     """Return the element ``select``, which limits the events of an alert, or None if there is no limit."""
-    events, attributes = alert.get("select"), alert.get("attributes")
+    events = alert.get("select")
+    attributes = alert.get("attributes")
     if attributes is not None and events is None:
         events = ["attributes"]
     if attributes is not None and "attributes" not in (events or ()):

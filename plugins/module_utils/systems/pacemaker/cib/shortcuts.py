@@ -32,8 +32,10 @@ class Expansion:
 
 def expand_resource(path: str, resource: Resource) -> Expansion:
     """Return the agent of a resource, whether it names one or uses a shortcut. Raises ValidationError."""
-    agent, vip = resource.get("agent"), resource.get("vip")
-    service, filesystem = resource.get("service"), resource.get("filesystem")
+    agent = resource.get("agent")
+    vip = resource.get("vip")
+    service = resource.get("service")
+    filesystem = resource.get("filesystem")
     require_one_of(path, agent=agent, vip=vip, service=service, filesystem=filesystem)
     if vip is not None:
         return _expand_vip(f"{path}.vip", vip)

@@ -72,7 +72,8 @@ def describe_change(setting: str, old: object, new: object) -> str:
 
 def _compare_nodes(running: Keys, desired: Keys) -> dict[str, str]:
     """Return setting -> message for each difference between two nodelists. Nodes are matched by id."""
-    before, after = index_nodes(running), index_nodes(desired)
+    before = index_nodes(running)
+    after = index_nodes(desired)
     differences = {f"node.{node_id}": f"{node.name} leaves" for node_id, node in before.items() if node_id not in after}
     in_use = {address for node in before.values() for address in node.addresses.values()}
     for node_id, node in after.items():
@@ -88,7 +89,8 @@ def _compare_nodes(running: Keys, desired: Keys) -> dict[str, str]:
                 f"quorum_votes of {node.name}", old.votes, node.votes
             )
         for link in sorted({*old.addresses, *node.addresses}):
-            old_address, new_address = old.addresses.get(link), node.addresses.get(link)
+            old_address = old.addresses.get(link)
+            new_address = node.addresses.get(link)
             if old_address != new_address:
                 kind = "address" if (old_address and new_address) or new_address in in_use else "link"
                 message = describe_change(f"link {link} of {node.name}", old_address, new_address)

@@ -131,7 +131,8 @@ def _collect_keys(config: Config, section: Section, prefix: str) -> None:
     for child in section.children:
         path = prefix + child.name
         if isinstance(child, Option):
-            config.keys[path], config.lines[path] = child.value, child.line
+            config.keys[path] = child.value
+            config.lines[path] = child.line
         elif path == "nodelist.node":
             _collect_keys(config, child, f"{path}.{node_count}.")
             node_count += 1
@@ -150,11 +151,13 @@ def _collect_interface(config: Config, section: Section) -> None:
     for name, option in section.options.items():
         if name != "linknumber":
             key = f"totem.interface.{link}.{name}" if name in LINK_OPTIONS else f"totem.interface.{name}"
-            config.keys[key], config.lines[key] = option.value, option.line
+            config.keys[key] = option.value
+            config.lines[key] = option.line
     members = [child for member in section.find_sections("member") for child in member.children]
     for index, address in enumerate(member for member in members if isinstance(member, Option)):
         key = f"totem.interface.{link}.member.{index}"
-        config.keys[key], config.lines[key] = address.value, address.line
+        config.keys[key] = address.value
+        config.lines[key] = address.line
 
 
 def get_effective_link(interface: Section) -> int:

@@ -134,7 +134,8 @@ def _decide_after_check_heartbeat(decision: Decision, situation: Situation) -> D
 
 def _decide_after_check_maintenance(decision: Decision, situation: Situation) -> Decision:
     """Stop heartbeat on the standby nodes next, if Pacemaker is healthy and in maintenance. Otherwise roll back."""
-    reports, missing = situation.reports, situation.list_missing()
+    reports = situation.reports
+    missing = situation.list_missing()
     active = [node for node, report in reports.items() if not report["is_in_maintenance"]]
     decision = {**decision, "is_passive": not (missing or active)}
     problems = [*_describe_missing(missing), *situation.list_problems()]

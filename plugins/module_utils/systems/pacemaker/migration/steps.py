@@ -121,7 +121,8 @@ CHANGES: Mapping[str, Callable[[Node], object]] = {
 def run_migration_step(node: Node, step: str) -> NodeReport:
     """Run a migration step on this node ('' for none), and report its state and any error. Raises HostError."""
     problems: list[str] = []
-    error, is_in_maintenance = "", False
+    error = ""
+    is_in_maintenance = False
     try:
         if step in CHANGES:
             CHANGES[step](node)
@@ -132,7 +133,8 @@ def run_migration_step(node: Node, step: str) -> NodeReport:
                 0 if step == "check_finish" else node.timeout_s,
                 1,
             )
-            problems, is_in_maintenance = state["problems"], state["maintenance_mode"]
+            problems = state["problems"]
+            is_in_maintenance = state["maintenance_mode"]
     except (HostError, ValidationError, OSError) as failure:
         error = str(failure)
     return NodeReport(

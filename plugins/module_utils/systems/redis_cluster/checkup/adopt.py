@@ -33,7 +33,8 @@ _REPEATED = ("rename-command", "loadmodule", "client-output-buffer-limit")
 
 def adopt_cluster(cluster: Cluster, exports: Mapping[str, Export]) -> Adoption:
     """Return the variables. Running values win over those of the files. Raises ValidationError."""
-    topology, adoption = merge_views(cluster), Adoption("redis_cluster")
+    topology = merge_views(cluster)
+    adoption = Adoption("redis_cluster")
     errors = group_by_message(
         {member.label: list(_check_instance(member, exports[member.label])) for member in cluster.members}
     )
@@ -105,9 +106,11 @@ def _declare_topology(topology: Topology) -> dict[str, Value]:
 
 def _declare_host(adoption: Adoption, member: Member[Details], export: Export) -> dict[str, Value]:
     """Return the variables that all instances of a host share, without their prefix."""
-    values, unit = export["values"], export["unit"]
+    values = export["values"]
+    unit = export["unit"]
     save = values["save"].split()
-    config, names = parse_config(export["config"]), ("tls_cert_file", "tls_key_file", "tls_ca_file")
+    config = parse_config(export["config"])
+    names = ("tls_cert_file", "tls_key_file", "tls_ca_file")
     files = {name: config.resolve(values[MANAGED_DIRECTIVES[name]]) for name in names if config.uses_tls}
     tls: dict[str, Value] = {"tls_enabled": True, **files, "tls_client_auth": values.get("tls-auth-clients", "yes")}
     return {
@@ -169,15 +172,20 @@ def _declare_instances(adoption: Adoption, cluster: Cluster, topology: Topology,
 
 def _declare_directives(adoption: Adoption, member: Member[Details], export: Export) -> dict[str, Value]:
     """Return the directives that have no variable of their own."""
-    config, directives = parse_config(export["config"]), dict[str, Value]()
-    for name in (name for name in config.names if name not in _MANAGED):
-        lines = [line.format().partition(" ")[2] for line in config.find_all(name)]
-        lines = [adoption.add_secret("directive", line) if SECRET_DIRECTIVE.fullmatch(name) else line for line in lines]
-        if name.replace("slave", "replica") not in member.details["unsaved"]:
-            directives[name] = lines if name in _REPEATED else lines[-1]
-    for name in (name for name in member.details["unsaved"] if name.split()[0] not in _MANAGED):
-        value = export["values"][name]
-        directives[name] = adoption.add_secret("directive", value) if SECRET_DIRECTIVE.fullmatch(name) else value
+    config = parse_config(export["config"])
+    directives = dict[str, Value]()
+    for name in config.names:
+        if name not in _MANAGED:
+            lines = [line.format().partition(" ")[2] for line in config.find_all(name)]
+            lines = [
+                adoption.add_secret("directive", line) if SECRET_DIRECTIVE.fullmatch(name) else line for line in lines
+            ]
+            if name.replace("slave", "replica") not in member.details["unsaved"]:
+                directives[name] = lines if name in _REPEATED else lines[-1]
+    for name in member.details["unsaved"]:
+        if name.split()[0] not in _MANAGED:
+            value = export["values"][name]
+            directives[name] = adoption.add_secret("directive", value) if SECRET_DIRECTIVE.fullmatch(name) else value
     # A drain sets it, and a line in the role's file would override that.
     if directives.get("cluster-replica-no-failover") == DEFAULTS["cluster-replica-no-failover"]:
         del directives["cluster-replica-no-failover"]

@@ -40,11 +40,12 @@ def find_bad_lines(config: Config, changed: Collection[str], running: Mapping[st
 def _find_conflicts(config: Config) -> Iterator[FileError]:
     """CONFIG REWRITE repeats the users of an included file, which the server then refuses."""
     seen: dict[tuple[str, str], str] = {}
-    for line in (line for line in config.directives if line.name in ("user", "rename-command") and line.arguments):
-        key = (line.name, line.arguments[0] if line.name == "user" else line.arguments[0].upper())
-        if key in seen:
-            yield line.make_error(f"this {line.name} is also in {seen[key]}, and the server accepts it only once")
-        seen[key] = f"{line.path}:{line.line}"
+    for line in config.directives:
+        if line.name in ("user", "rename-command") and line.arguments:
+            key = (line.name, line.arguments[0] if line.name == "user" else line.arguments[0].upper())
+            if key in seen:
+                yield line.make_error(f"this {line.name} is also in {seen[key]}, and the server accepts it only once")
+            seen[key] = f"{line.path}:{line.line}"
     if config.get("aclfile") and config.find("user"):
         yield config.make_error("user", "the server accepts no user beside an aclfile")
 
@@ -56,7 +57,9 @@ def find_bad_paths(config: Config, pid: int) -> Iterator[FileError]:
             yield FileError(path, 0, problem)
     names = ("logfile", "unixsocket", "aclfile", *(config.tls_file_directives if config.uses_tls else ()))
     lines = (*filter(None, map(config.find, names)), *config.find_all("loadmodule"), *config.find_all("dir")[:-1][-1:])
-    for line in (line for line in lines if line.value.startswith("/") and not line.value.startswith("/dev/")):
+    for line in lines:
+        if not (line.value.startswith("/") and not line.value.startswith("/dev/")):
+            continue
         path = line.arguments[0]
         if line.name == "unixsocket" or (line.name == "logfile" and not os.path.exists(path)):
             path = os.path.dirname(path)
@@ -82,7 +85,8 @@ def _describe_access(pid: int, path: str, mode: int) -> str:
     with contextlib.suppress(OSError):
         if "system.posix_acl_access" in os.listxattr(path):
             return ""
-    status, file = read_text(f"/proc/{pid}/status"), os.stat(path)
+    status = read_text(f"/proc/{pid}/status")
+    file = os.stat(path)
     users, groups = (" ".join(re.findall(rf"(?m)^(?:{name}):(.*)", status)).split() for name in ("Uid", "Gid|Groups"))
     shift = 6 if str(file.st_uid) in users else 3 if str(file.st_gid) in groups else 0
     if not users or "0" in users or file.st_mode >> shift & mode:

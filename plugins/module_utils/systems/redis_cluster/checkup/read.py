@@ -150,11 +150,12 @@ def _read_member(node: Node, instance: FoundInstance) -> Member[Details] | None:
         line.host: instance.nodes_path for line in lines if line.host and not line.host.startswith(("127.", "::1"))
     }
     errors = list(config.errors)
-    for myself in (line for line in lines if line.is_myself):
-        member.role = "replica" if myself.is_replica else f"master of {len(myself.slots)} slots"
-        member.is_serving = bool(myself.slots) and details["info"].get("cluster_state") == "ok"
-        member.ports = [f"tcp/{port}" for port in (myself.port, myself.bus_port) if port]
-        errors += check_cluster_member(config, myself.host) if myself.host else ()
+    for myself in lines:
+        if myself.is_myself:
+            member.role = "replica" if myself.is_replica else f"master of {len(myself.slots)} slots"
+            member.is_serving = bool(myself.slots) and details["info"].get("cluster_state") == "ok"
+            member.ports = [f"tcp/{port}" for port in (myself.port, myself.bus_port) if port]
+            errors += check_cluster_member(config, myself.host) if myself.host else ()
     member.config_errors = [
         f"{error.path}:{error.line}: {error.message}".replace("redis_cluster_", "") for error in errors
     ]
@@ -167,11 +168,12 @@ def _read_member(node: Node, instance: FoundInstance) -> Member[Details] | None:
 def _list_keys(instance: FoundInstance, lines: Sequence[NodeLine]) -> list[str]:
     """A user's process joins the members of another account only if these have a link to its bus port."""
     keys = limit_keys([line.id for line in lines], instance.account.name, is_proven=instance.is_proven)
-    for line in lines if instance.pid else ():
-        for address in list_linked([line]):
-            if instance.is_proven or (line.is_myself and address in instance.endpoints):
-                host = os.uname().nodename if address.startswith(("127.", "::1")) else ""
-                keys.append(f"{line.id} at {address} {host}")
+    if instance.pid:
+        for line in lines:
+            for address in list_linked([line]):
+                if instance.is_proven or (line.is_myself and address in instance.endpoints):
+                    host = os.uname().nodename if address.startswith(("127.", "::1")) else ""
+                    keys.append(f"{line.id} at {address} {host}")
     return keys
 
 
@@ -205,7 +207,8 @@ def _add_path_errors(node: Node, instance: FoundInstance, details: Details, erro
 
 
 def _check_lines(instance: FoundInstance, details: Details, info: Mapping[str, str]) -> None:
-    config, started_at = instance.config, time.time() - int(info["uptime_in_seconds"]) + 1
+    config = instance.config
+    started_at = time.time() - int(info["uptime_in_seconds"]) + 1
     paths = {line.path for line in config.directives if line.path}
     changed = sorted(path for path in paths if os.stat(path).st_ctime > started_at)
     if changed and instance.is_foreign:
@@ -244,7 +247,8 @@ def find_unsaved_users(config: Config, acl_text: str, lines: Sequence[str]) -> d
 
 
 def _ask_instance(node: Node, instance: FoundInstance, member: Member[Details]) -> None:
-    details, written = member.details, list_written(instance.config)
+    details = member.details
+    written = list_written(instance.config)
     with instance.connect() as client:
         info = parse_fields(client.call("INFO"))
         state = parse_fields(client.call("CLUSTER", "INFO"))["cluster_state"]
@@ -264,7 +268,8 @@ def _ask_instance(node: Node, instance: FoundInstance, member: Member[Details]) 
     details["settings"] = {name: str(values[name]) for name in DEFAULTS}
     member.shared = {name: node.digest(values[name]) for name in SHARED_DEFAULTS}
     member.shared["the password"] = node.hide(client.credentials.password)
-    user, password = values.get("masteruser") or "default", values["masterauth"]
+    user = values.get("masteruser") or "default"
+    password = values["masterauth"]
     if isinstance(users, CommandError):  # before version 6
         is_accepted = password == client.credentials.password
         users = [] if client.credentials.password else ["user default on nopass"]

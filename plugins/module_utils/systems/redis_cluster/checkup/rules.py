@@ -32,12 +32,15 @@ def merge_views(cluster: Cluster) -> Topology:
     views = []
     parsed: dict[str, NodeLine] = {}
     for member in _list_answering(cluster):
-        lines, info = parse_nodes(member.details["nodes"], parsed), member.details["info"]
+        lines = parse_nodes(member.details["nodes"], parsed)
+        info = member.details["info"]
         own = next(line for line in lines if line.is_myself)
         instance = Instance(member.label, own.host, own.port, cluster.get_failure_domain(member.host))
         views.append(View(own.address, member.label, instance, info=info, cluster=info, nodes=lines))
     topology = build_topology(views)
-    for silent in (member for member in topology.members.values() if not member.is_alive):
+    for silent in topology.members.values():
+        if silent.is_alive:
+            continue
         if host := cluster.peer_hosts.get(silent.machine):
             silent.machine = cluster.get_failure_domain(host)
     return topology
@@ -121,7 +124,8 @@ def _find_failed(topology: Topology) -> list[str]:
 
 
 def _check_failover(cluster: Cluster) -> Iterator[Outcome]:
-    topology, members = merge_views(cluster), {member.label: member for member in cluster.members}
+    topology = merge_views(cluster)
+    members = {member.label: member for member in cluster.members}
     for master in topology.list_serving_masters():
         replicas = [member for member in topology.list_joined() if member.master == master.id and not member.is_failed]
         if not all(replica.is_alive for replica in replicas):
@@ -171,8 +175,11 @@ def _check_lone_writes(member: Member[Details]) -> Iterator[Outcome]:
 
 
 def _check_blocked_writes(cluster: Cluster) -> Iterator[Outcome]:
-    joined, members = merge_views(cluster).list_joined(), {member.label: member for member in cluster.members}
-    for own in (own for own in joined if own.is_alive):
+    joined = merge_views(cluster).list_joined()
+    members = {member.label: member for member in cluster.members}
+    for own in joined:
+        if not own.is_alive:
+            continue
         count = sum(other.master == (own.master or own.id) for other in joined)
         if any(risks.find_blocked_writes(_to_config(members[own.name]), count)):
             yield _cite(
@@ -183,10 +190,8 @@ def _check_blocked_writes(cluster: Cluster) -> Iterator[Outcome]:
 def _check_memory(cluster: Cluster) -> Iterator[Outcome]:
     for member in _list_answering(cluster):
         neighbours = [other for other in _list_answering(cluster) if other.host == member.host]
-        total, memory = (
-            sum(parse_size(other.details["settings"]["maxmemory"]) for other in neighbours),
-            member.details["node_memory"],
-        )
+        total = sum(parse_size(other.details["settings"]["maxmemory"]) for other in neighbours)
+        memory = member.details["node_memory"]
         if any(risks.find_missing_memory_limit(_to_config(member))):
             yield _cite(member, "maxmemory is 0, which is no limit", "maxmemory")
         elif total > _USABLE_MEMORY * memory:
@@ -196,7 +201,8 @@ def _check_memory(cluster: Cluster) -> Iterator[Outcome]:
 
 
 def _check_shard_memory(cluster: Cluster) -> Iterator[Outcome]:
-    topology, members = merge_views(cluster), {member.label: member for member in _list_answering(cluster)}
+    topology = merge_views(cluster)
+    members = {member.label: member for member in _list_answering(cluster)}
     limits = {label: parse_size(member.details["settings"]["maxmemory"]) for label, member in members.items()}
     for master in topology.list_serving_masters():
         for replica in topology.list_replicas(master.id):

@@ -45,14 +45,16 @@ _OF_LAYOUT = (*OVERRIDDEN_DIRECTIVES, "requirepass", "slaveof", "unixsocketperm"
 def read_former_settings(former: FoundInstance) -> tuple[ServerSettings, str]:
     """Return the settings and the password of a running instance. Raises CommandError, OSError."""
     with former.connect() as client:
-        settings, config = read_settings(client), former.config
+        settings = read_settings(client)
+        config = former.config
     acl_text = "" if settings.users else former.read_acl(config.get("aclfile"))
     return complete_settings(settings, config, acl_text), client.credentials.password
 
 
 def find_obstacles(run: Run, former: FoundInstance, settings: ServerSettings) -> Iterator[str]:
     """Yield why the role cannot take a running instance over, whatever the variables are."""
-    config, values = former.config, settings.values
+    config = former.config
+    values = settings.values
     yield from _find_unsafe_paths(former)
     if not (former.unit or former.process):
         yield UNKNOWN_START
@@ -101,7 +103,9 @@ def list_unit_settings(paths: Collection[str]) -> list[str]:
 
 def validate_adoption(run: Run, node: NodeConfig, instance: InstanceConfig, former: FoundInstance) -> InstanceResult:
     """Compare all running settings with those of a test start. Raises ConfigRejected, CommandError, OSError."""
-    desired, server, link = load_rendered_files(instance), node["server"], instance["required"]["dir"]
+    desired = load_rendered_files(instance)
+    server = node["server"]
+    link = instance["required"]["dir"]
     current, password = read_former_settings(former)
     result = InstanceResult(describe_start(desired.config), list(find_obstacles(run, former, current)))
     new_dir = own_dir.list_new_paths(former).get("dir")
@@ -149,7 +153,8 @@ def validate_adoption(run: Run, node: NodeConfig, instance: InstanceConfig, form
 
 
 def _find_harm(current: ServerSettings, tested: ServerSettings) -> Iterator[str]:
-    before, after = index_users(current.users), index_users(tested.users)
+    before = index_users(current.users)
+    after = index_users(tested.users)
     for name, rules in before.items():
         if set(rules) - {"sanitize-payload", *after.get(name, ())}:
             yield f"the user {name} would lose a password or a right. See redis_cluster_users"
@@ -181,15 +186,20 @@ def adopt_instance(run: Run, node: NodeConfig, instance: InstanceConfig, former:
         raise HostError(f"it runs as {former.account.name} now. Run again")
     for reason in _find_unsafe_paths(former):
         raise HostError(reason)
-    link, paths, process = instance["required"]["dir"], own_dir.list_new_paths(former), former.process
+    link = instance["required"]["dir"]
+    paths = own_dir.list_new_paths(former)
+    process = former.process
     if paths:
         own_dir.fill_dir(former, paths["dir"])
     if process:
         # This unit is the way back, so it has to outlast a reboot.
         attach_process(run, {**process, "command": [*process["command"], *format_options(paths)]}, systemd.ADMIN_DIR)
-    original, former = former, copy.copy(former)
-    former.config, former.unit = former.config.extend(paths), process["unit"] if process else former.unit
-    unchanged_record, was_enabled = read_record(), systemd.starts_at_boot(run, former.unit)
+    original = former
+    former = copy.copy(former)
+    former.config = former.config.extend(paths)
+    former.unit = process["unit"] if process else former.unit
+    unchanged_record = read_record()
+    was_enabled = systemd.starts_at_boot(run, former.unit)
     with contextlib.ExitStack() as undo:
         undo.callback(write_record, unchanged_record)
         undo.callback(run, ["systemctl", "start", former.unit])
@@ -227,7 +237,8 @@ def _rename_as(account: Account, source: str, target: str) -> None:
 
 
 def _record_adoption(former: FoundInstance, link: str, *, was_enabled: bool) -> None:
-    record, directory = read_record(), former.config.get("dir")
+    record = read_record()
+    directory = former.config.get("dir")
     entry = record.systems["redis_cluster"]
     entry.predecessors.setdefault(former.unit, was_enabled)
     entry.links.append(link)

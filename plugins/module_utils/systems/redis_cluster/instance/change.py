@@ -50,7 +50,9 @@ class InstanceChange:
     """Starts, reloads or restarts one instance with its rendered files."""
 
     def __init__(self, run: Run, node: NodeConfig, instance: InstanceConfig) -> None:
-        self._run, self._node, self._instance = run, node, instance
+        self._run = run
+        self._node = node
+        self._instance = instance
         self._local = LocalInstance(node["layout"], instance["port"], node["passwords"])
         self._desired = load_rendered_files(instance)
 
@@ -135,8 +137,9 @@ class InstanceChange:
             if difference.loads_users:
                 # One transaction, so that a user that was switched off by hand is never on.
                 replies = call_all(client, [["MULTI"], ["ACL", "LOAD"], *difference.users_by_hand.values(), ["EXEC"]])
-                for error in (reply for reply in replies[-1] if isinstance(reply, CommandError)):
-                    raise error
+                for error in replies[-1]:
+                    if isinstance(error, CommandError):
+                        raise error
                 write_atomically(f"{local.runtime_dir}/known.acl", self._desired.acl_text.encode(), 0o600)
         if not difference.replaces_server:
             self.write_files()
@@ -155,7 +158,8 @@ class InstanceChange:
     def write_files(self) -> None:
         """Write redis.conf, ACL file and unit, and make the user of the server the owner of the data."""
         account = pwd.getpwnam(self._node["server"]["user"])
-        group, data_dir = grp.getgrgid(account.pw_gid).gr_name, self._instance["required"]["dir"]
+        group = grp.getgrgid(account.pw_gid).gr_name
+        data_dir = self._instance["required"]["dir"]
         make_directories(data_dir, 0o750)
         foreign = list_foreign(data_dir, list_instance_entries(self._desired.config_text))
         give_tree(data_dir, account.pw_uid, account.pw_gid, foreign)
@@ -163,7 +167,8 @@ class InstanceChange:
         write_atomically(own_file, self._remove_managed_lines(own_file).encode(), 0o600, account.pw_name, group)
         self._write_acl(group)
         write_atomically(self._instance["config"]["path"], self._desired.config_text.encode(), 0o640, group=group)
-        unit_path, is_enabled = self._instance["unit"]["path"], self._node["enabled"]
+        unit_path = self._instance["unit"]["path"]
+        is_enabled = self._node["enabled"]
         if self._local.needs_boot_change(is_enabled):
             # Without the mark, so that the next run finishes this if it is interrupted.
             write_atomically(unit_path, self._desired.unit_text.removesuffix(BOOT_MARKS[is_enabled]).encode())
@@ -252,7 +257,8 @@ def _copy_for_rollback(local: LocalInstance, snapshot: str, rollback_dir: str) -
     """Make a directory from which the instance can start, with its place in the cluster."""
     make_directories(rollback_dir)
     set_owner(rollback_dir, mode=0o755)
-    directory, config = f"{rollback_dir}/{local.port}", local.written.config
+    directory = f"{rollback_dir}/{local.port}"
+    config = local.written.config
     make_new_dir(directory)
     # A server with appendonly reads only its AOF, and accepts a snapshot as the start of one.
     has_aof = config.get("appendonly") == "yes"

@@ -96,7 +96,8 @@ def compare_instance(desired: InstanceFiles, tested: Optional[ServerSettings], r
 
     ``tested`` has the settings of a test start. It is None while the new server is not installed.
     """
-    current, started = running.settings, running.started
+    current = running.settings
+    started = running.started
     difference = Difference()
     difference.switches_tls = current.info.get("cluster_enabled") == "1" and any(
         current.values.get(name, started.config.get(name, default)) != desired.config.get(name, default)
@@ -156,7 +157,8 @@ def _compare_users(
     desired: InstanceFiles, tested: Optional[ServerSettings], running: RunningInstance, difference: Difference
 ) -> None:
     """Record in ``difference`` whether the ACL file has to be loaded, and which users were changed by hand."""
-    current, loaded_text = running.settings, running.started.acl_text
+    current = running.settings
+    loaded_text = running.started.acl_text
     expected = tested.users if tested and _is_same_version(tested, current) else ()
     difference.users_by_hand = find_user_changes(loaded_text, desired.acl_text, current.users, expected)
     has_other_default = index_users(current.users)["default"] != index_users(expected or current.users)["default"]
@@ -200,8 +202,10 @@ def find_storage_changes(desired: Config, before: Config, *, can_enable_aof: boo
 
 def find_obstacles(desired: InstanceFiles, running: RunningInstance, difference: Difference) -> Iterator[str]:
     """Yield why a running instance cannot take a change."""
-    current, started = running.settings, running.started
-    before, after = started.config.renamed_commands, desired.config.renamed_commands
+    current = running.settings
+    started = running.started
+    before = started.config.renamed_commands
+    after = desired.config.renamed_commands
     can_enable_aof = "appendonly" in current.values and after.get("CONFIG") != ""
     for label in find_storage_changes(desired.config, started.config, can_enable_aof=can_enable_aof):
         yield (
@@ -260,7 +264,8 @@ def _compare_directives(
     desired: Config, tested: Optional[ServerSettings], running: RunningInstance, difference: Difference
 ) -> None:
     """Record each changed directive in ``difference``, either for CONFIG SET or as a reason to restart."""
-    current, started = running.settings.values, running.started.config
+    current = running.settings.values
+    started = running.started.config
     values, immutable = (tested.values, tested.immutable) if tested else ({}, ())
     for name in dict.fromkeys([*desired.names, *started.names, *running.set_since_start]):
         # The certificate is in use until the restart, also when TLS is switched off.

@@ -46,7 +46,8 @@ def read_running_data(client: Client) -> InstanceData:
     info = parse_fields(client.call("INFO"))
     data = describe_member(parse_nodes(client.call("CLUSTER", "NODES")))
     data["is_stopped"] = False
-    data["uptime"], data["age"] = int(info["uptime_in_seconds"]), int(info.get("master_link_down_since_seconds", -1))
+    data["uptime"] = int(info["uptime_in_seconds"])
+    data["age"] = int(info.get("master_link_down_since_seconds", -1))
     if "master_host" in info:
         data["master_address"] = f"{info['master_host']}:{info['master_port']}"
     if "db0" in info and info.get("master_link_status") != "up":
@@ -64,7 +65,8 @@ def read_stopped_data(binary: str, user: str, config: Config) -> InstanceData:
     if is_nodes_conf_damaged(read_text(f"{data_dir}/nodes.conf")):
         data = {**describe_member(()), "has_damaged_nodes_conf": True}
     data["has_lost_writes"] = has_lost_writes(data_dir)
-    paths, mark = _list_data_files(config), f"{data_dir}/{ROLLBACK_MARK}"
+    paths = _list_data_files(config)
+    mark = f"{data_dir}/{ROLLBACK_MARK}"
     if os.path.exists(mark) and not any(map(os.path.getsize, paths)):
         return {**data, "is_damaged": True, "error": MISSING_SNAPSHOT}
     if not paths:
@@ -81,15 +83,17 @@ def read_stopped_data(binary: str, user: str, config: Config) -> InstanceData:
         data["is_rollback_snapshot"] = os.path.exists(mark) and last_write <= os.path.getmtime(mark)
     except (TransferError, CommandError, OSError) as error:
         damage = _find_damage(error)
-        data["is_damaged"], data["error"] = bool(damage), damage or str(error)
-    for has_base in (True, False) if data["is_damaged"] and config.get("appendonly") == "yes" else ():
-        write_aof = functools.partial(_write_repaired_aof, config, has_base=has_base)
-        try:
-            with serve_files(binary, user, write_aof, text) as client:
-                return {**data, "readable_keys": _read_key_checksums(client), "has_readable_base": has_base}
-        except (TransferError, CommandError, OSError) as error:
-            if not _find_damage(error):  # Its keys are unknown, so its files must not be set aside.
-                return {**data, "is_damaged": False, "error": f"{data['error']}; {error}"}
+        data["is_damaged"] = bool(damage)
+        data["error"] = damage or str(error)
+    if data["is_damaged"] and config.get("appendonly") == "yes":
+        for has_base in (True, False):
+            write_aof = functools.partial(_write_repaired_aof, config, has_base=has_base)
+            try:
+                with serve_files(binary, user, write_aof, text) as client:
+                    return {**data, "readable_keys": _read_key_checksums(client), "has_readable_base": has_base}
+            except (TransferError, CommandError, OSError) as error:
+                if not _find_damage(error):  # Its keys are unknown, so its files must not be set aside.
+                    return {**data, "is_damaged": False, "error": f"{data['error']}; {error}"}
     return data
 
 
@@ -104,7 +108,8 @@ def _write_repaired_aof(config: Config, directory: str, *, has_base: bool) -> No
 
     It is a single file, as in Redis 6. The server moves it into the directory of the AOF.
     """
-    paths, owner = _list_data_files(config), os.stat(directory)
+    paths = _list_data_files(config)
+    owner = os.stat(directory)
     with replacing_file(_get_single_file_aof_path(config, directory), 0o600, owner.st_uid, owner.st_gid) as file:
         write_readable_parts(paths, file, has_base=has_base)
 

@@ -32,7 +32,8 @@ def set_drained(local: LocalInstance, data_dir: str, *, is_drained: bool) -> Non
     status = os.lstat(path) if os.path.lexists(path) else os.stat(data_dir)
     lines = [line for line in _read_unless_link(path).splitlines() if line.lower().split()[:1] != [DIRECTIVE]]
     lines += [f"{DIRECTIVE} yes"] if is_drained else []
-    owner, group = pwd.getpwuid(status.st_uid).pw_name, grp.getgrgid(status.st_gid).gr_name
+    owner = pwd.getpwuid(status.st_uid).pw_name
+    group = grp.getgrgid(status.st_gid).gr_name
     write_atomically(path, "".join(f"{line}\n" for line in lines).encode(), 0o600, owner, group)
     if local.read_if_running():
         with local.connect() as client:

@@ -65,8 +65,12 @@ class FoundInstance(LocalInstance):
     def __init__(
         self, config: Config, port: int, unit: str, pid: int = 0, address: str = "", *, account: Account = ROOT
     ) -> None:
-        self.port, self.unit, self.pid, self.address = port, unit, pid, address
-        self.config, self.config_path = config, config.path
+        self.port = port
+        self.unit = unit
+        self.pid = pid
+        self.address = address
+        self.config = config
+        self.config_path = config.path
         self.written = self.started = InstanceFiles(config)
         #: the other members on this node
         self.neighbours: Sequence[FoundInstance] = ()
@@ -217,10 +221,11 @@ def list_instances(node: Node) -> list[FoundInstance]:
             if running.setdefault((instance.port, instance.account.uid), instance) is not instance:
                 node.leave_out(process, f"another process of this user has port {instance.port}, too")
     instances = list(running.values())
-    for unit in (unit for unit in commands if unit not in units):
-        stopped = node.examine(describe_stopped_unit(unit), partial(_inspect_unit, node.run, unit, commands[unit]))
-        if stopped and not any(other.port == stopped.port and _counts_for(other, stopped) for other in instances):
-            instances.append(stopped)
+    for unit in commands:
+        if unit not in units:
+            stopped = node.examine(describe_stopped_unit(unit), partial(_inspect_unit, node.run, unit, commands[unit]))
+            if stopped and not any(other.port == stopped.port and _counts_for(other, stopped) for other in instances):
+                instances.append(stopped)
     for member in instances:
         member.neighbours = [other for other in instances if other is not member and _counts_for(other, member)]
         member.shares_files = any(other.data_path == member.data_path for other in member.neighbours)
@@ -306,7 +311,8 @@ def _get_port(config: Config) -> int:
 def _inspect_process(node: Node, process: Process, command: Sequence[str]) -> Optional[FoundInstance]:
     """Return the member, or None for a server that is not in cluster mode. ``command`` is that of its unit."""
     sockets = [entry for entry in node.listeners if process.pid in entry["pids"] and entry["protocol"] == "tcp"]
-    ports, directory = {entry["port"] for entry in sockets}, os.readlink(f"/proc/{process.pid}/cwd")
+    ports = {entry["port"] for entry in sockets}
+    directory = os.readlink(f"/proc/{process.pid}/cwd")
     if len(ports) < 2:  # It has no bus.
         return None
 
@@ -339,7 +345,8 @@ def _add_process(instance: FoundInstance) -> FoundInstance:
     """Return a member that was started by hand, with the command that repeats that if it can be worked out."""
     with instance.connect() as client:
         settings = read_settings(client)
-    config, directory = instance.config, Path(instance.config.get("dir"))
+    config = instance.config
+    directory = Path(instance.config.get("dir"))
     options = {
         name: settings.values[name]
         for name, default in START_OPTIONS.items()

@@ -49,7 +49,8 @@ class Record:
 
 def find_refusal(data_dir: str) -> str:
     """Return why an instance must not start without a comparison of keys, or ''."""
-    record, directory = _read_record(Path(data_dir)), Path(data_dir).name
+    record = _read_record(Path(data_dir))
+    directory = Path(data_dir).name
     if record.directory not in ("", directory):
         return f"its data is that of the instance {record.directory}, and a replica would copy the wrong keys"
     if record.address and not _has_address(record.address):
@@ -61,7 +62,8 @@ def find_refusal(data_dir: str) -> str:
 
 def has_lost_writes(data_dir: str) -> bool:
     """Return whether the AOF is gone, cut off, or older than at the last start or stop. A rewrite raises its number."""
-    before, now = _read_record(Path(data_dir)).aof_sizes, _read_aof_sizes(Path(data_dir))
+    before = _read_record(Path(data_dir)).aof_sizes
+    now = _read_aof_sizes(Path(data_dir))
     is_cut = any(now[name] < size for name, size in before.items() if name in now)
     return is_cut or _find_last_number(list(now)) < _find_last_number(list(before))
 

@@ -93,7 +93,8 @@ class LocalInstance:
     shares_files = False
 
     def __init__(self, layout: Layout, port: int, passwords: Sequence[str] = ()) -> None:
-        self.layout, self.port = layout, port
+        self.layout = layout
+        self.port = port
         self.unit = f"{layout['service_name']}@{port}.service"
         self.unit_path = f"{layout['unit_dir']}/{self.unit}"
         self.runtime_dir = f"{layout['runtime_dir']}/{port}"
@@ -141,7 +142,8 @@ class LocalInstance:
         """The files with which a client on this node reaches the cluster."""
         config = self.started.config
         names = {"ca_file": "tls-ca-cert-file", "cert_file": "tls-cert-file", "key_file": "tls-key-file"}
-        uses_tls, needs_certificate = config.get("tls-cluster") == "yes", config.get("tls-auth-clients", "yes") == "yes"
+        uses_tls = config.get("tls-cluster") == "yes"
+        needs_certificate = config.get("tls-auth-clients", "yes") == "yes"
         paths = {
             name: config.resolve(config.get(key))
             for name, key in names.items()
@@ -217,7 +219,8 @@ class LocalInstance:
         """Return the credentials with which it reaches the other members. Raises CommandError, Unreachable."""
         with self.connect() as client:
             values = read_settings(client).values
-        config, names = self.started.config, ("tls-ca-cert-file", "tls-cert-file", "tls-key-file")
+        config = self.started.config
+        names = ("tls-ca-cert-file", "tls-cert-file", "tls-key-file")
         uses_tls = values.get("tls-cluster", config.get("tls-cluster"))
         ca_file, cert_file, key_file = (config.resolve(values.get(name, config.get(name))) for name in names)
         return replace(

@@ -35,7 +35,8 @@ def choose_dir(former: FoundInstance) -> str:
 
 def list_new_paths(former: FoundInstance) -> dict[str, str]:
     """Return the directives with which the former files work in the chosen directory; none if it stays."""
-    config, directory = former.config, choose_dir(former)
+    config = former.config
+    directory = choose_dir(former)
     names = ("aclfile", "logfile", "pidfile", "unixsocket", *config.tls_file_directives)
     paths = {name: config.resolve(config.get(name)) for name in names}
     paths.update({"dir": directory, "cluster-config-file": os.path.basename(former.nodes_path)})

@@ -22,7 +22,9 @@ from .local import read_settings
 def switch_tls(switches: Mapping[str, TlsSwitch], credentials: Credentials) -> None:
     """Switch all instances, or none. ``switches`` has them by name. Raises HostError."""
     with contextlib.ExitStack() as connections, contextlib.ExitStack() as rollback:
-        name, clients, before = "", {}, {}
+        name = ""
+        clients = {}
+        before = {}
         try:
             for name, switch in switches.items():
                 clients[name] = connections.enter_context(_connect(switch["address"], switch["current"], credentials))

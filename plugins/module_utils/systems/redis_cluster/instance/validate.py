@@ -62,7 +62,8 @@ def validate_instance(node: NodeConfig, instance: InstanceConfig, *, is_installe
         result.errors = format_errors(instance, [error])
         return result
 
-    local, data_dir = LocalInstance(node["layout"], instance["port"], node["passwords"]), desired.config.get("dir")
+    local = LocalInstance(node["layout"], instance["port"], node["passwords"])
+    data_dir = desired.config.get("dir")
     if desired.config.get("appendonly") == "yes" and is_in_memory(data_dir):
         # An instance that has its data there already can still be changed.
         messages = result.warnings if os.path.isdir(data_dir) else result.errors
@@ -95,7 +96,8 @@ def validate_instance(node: NodeConfig, instance: InstanceConfig, *, is_installe
                 with local.connect() as client:
                     result.validation["data"] = read_running_data(client)
     except (CommandError, Unreachable) as error:
-        result.validation["action"], result.validation["reasons"] = "start", [str(error)]
+        result.validation["action"] = "start"
+        result.validation["reasons"] = [str(error)]
         result.validation["unsafe"] = [f"{error}. It would be restarted without a failover"]
         return result
     if running is None:
@@ -171,7 +173,8 @@ def describe_start(desired: Config) -> InstanceValidation:
 
 def _inspect_stopped_instance(local: LocalInstance, desired: Config, validation: InstanceValidation) -> None:
     """Record in ``validation`` which data files a stopped instance has, and whether it would still find them."""
-    data_dir, before = desired.get("dir"), local.written.config
+    data_dir = desired.get("dir")
+    before = local.written.config
     aof_dir, aof_file = (desired.get(name, compare.STORAGE[name][0]) for name in ("appenddirname", "appendfilename"))
     has_aof_file = bool(glob.glob(f"{data_dir}/{aof_dir}/*.manifest")) or os.path.exists(f"{data_dir}/{aof_file}")
     validation["has_aof"] = has_aof_file and desired.get("appendonly") == "yes"
@@ -210,7 +213,8 @@ def _compare_running_instance(
     tested: Optional[ServerSettings],
 ) -> None:
     """Record in ``result`` whether a running instance needs a reload or a restart, and what prevents that."""
-    difference, validation = compare.compare_instance(desired, tested, running), result.validation
+    difference = compare.compare_instance(desired, tested, running)
+    validation = result.validation
     reasons = [*difference.restart_reasons, *(f"{name} changes" for name in difference.settings)]
     if difference.loads_users:
         reasons.append("users change")
@@ -247,10 +251,12 @@ def _inspect_member_restart(
     """Find the cases in which a member of a cluster cannot simply be restarted in its turn."""
     with local.connect() as client:
         lines = parse_nodes(client.call("CLUSTER", "NODES"))
-    myself, validation = next(line for line in lines if line.is_myself), result.validation
+    myself = next(line for line in lines if line.is_myself)
+    validation = result.validation
     if address in desired.bind_addresses and {address, "0.0.0.0", "::"}.isdisjoint(local.started.config.bind_addresses):  # noqa: S104 - compared, not bound
         if _try_bind(myself.host, 0) == errno.EADDRNOTAVAIL:
-            validation["action"], validation["reasons"] = "start", [f"its address {myself.host} is gone"]
+            validation["action"] = "start"
+            validation["reasons"] = [f"its address {myself.host} is gone"]
             return
         # If it announces the address already, this run repairs its bind.
         if myself.host != address:

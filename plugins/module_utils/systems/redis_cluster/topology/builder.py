@@ -44,7 +44,8 @@ class PlanBuilder:
     """Collects steps, and keeps the topology that results from them."""
 
     def __init__(self, desired: DesiredTopology, topology: Topology) -> None:
-        self.desired, self.original = desired, topology
+        self.desired = desired
+        self.original = topology
         self.topology = replace(topology, members={node: replace(member) for node, member in topology.members.items()})
         for instance in topology.absent:
             if not instance.is_down:
@@ -82,7 +83,9 @@ class PlanBuilder:
     def reset(self, member: Member, *, flush: bool = False, is_hard: bool = False) -> None:
         """Add a CLUSTER RESET of a member. With ``flush``, its keys are backed up and deleted first."""
         self.back_up_keys(member.id, member.view.keys if flush else 0)
-        member.slots, member.master, member.is_joined = frozenset(), "", False
+        member.slots = frozenset()
+        member.master = ""
+        member.is_joined = False
         self.steps.append(Reset(member.id, flush, is_hard))
 
     def meet(self, members: Sequence[Member]) -> None:
@@ -104,18 +107,16 @@ class PlanBuilder:
         """Give the slots without a master to the masters that have fewer than their count."""
         free_slots = sorted(self.topology.find_uncovered_slots())
         # In the order of the slots that they have, so that ranges stay in one piece.
-        for node in (
-            sorted(counts, key=lambda node: min(self.get_member(node).slots, default=free_slots[0]))
-            if free_slots
-            else ()
-        ):
-            missing_count = max(0, counts[node] - len(self.get_member(node).slots))
-            self.assign(node, free_slots[:missing_count])
-            del free_slots[:missing_count]
+        if free_slots:
+            for node in sorted(counts, key=lambda node: min(self.get_member(node).slots, default=free_slots[0])):
+                missing_count = max(0, counts[node] - len(self.get_member(node).slots))
+                self.assign(node, free_slots[:missing_count])
+                del free_slots[:missing_count]
 
     def replicate(self, node: str, master: str) -> None:
         """Add a step that makes an instance the replica of a master."""
-        self.get_member(node).master, self.get_member(node).link_up = master, True
+        self.get_member(node).master = master
+        self.get_member(node).link_up = True
         self.steps.append(Replicate(node, master))
 
     def promote(self, node: str, *, is_forced: bool = False) -> None:
@@ -124,7 +125,9 @@ class PlanBuilder:
         old = self.get_member(new.master)
         for member in self.topology.list_shard_members(old):
             member.master = node
-        new.master, new.slots, old.slots = "", old.slots, frozenset()
+        new.master = ""
+        new.slots = old.slots
+        old.slots = frozenset()
         self.steps.append(Promote(node, is_forced))
 
     def move(self, source: str, target: str, slots: Collection[int], *, is_resumed: bool = False) -> None:

@@ -84,7 +84,8 @@ def knows_address(view: View, other: View) -> bool:
 
 def find_bus_problems(topology: Topology) -> list[str]:
     """Report running members that other members do not know or cannot reach."""
-    errors, running = [], topology.list_running()
+    errors = []
+    running = topology.list_running()
     for member in running:
         unaware_names = [other.name for other in running if not knows_address(other.view, member.view)]
         cut_off_members = [

@@ -26,7 +26,8 @@ def compare_keys(views: Sequence[View], credentials: Credentials) -> list[View]:
 
     Raises ValidationError if an instance stops answering.
     """
-    topology, compared = build_topology(views), {}
+    topology = build_topology(views)
+    compared = {}
     stale = {member.id for member in topology.list_stale_masters()}
     for member in topology.list_running():
         if member.view.keys and (member.id in stale or _may_lose_keys(topology, member)):
@@ -39,7 +40,8 @@ def compare_keys(views: Sequence[View], credentials: Credentials) -> list[View]:
 
 def follows_address(replica: Member, master: Member) -> bool:
     """Return whether a replica connects to the address that its master has now."""
-    info, own = replica.view.info, master.view.myself
+    info = replica.view.info
+    own = master.view.myself
     hosts = (own.host, master.address.rpartition(":")[0])
     return info.get("master_host") in hosts and (replica.link_up or info.get("master_port") == str(own.port))
 
@@ -69,11 +71,14 @@ def _compare_member(topology: Topology, member: Member, credentials: Credentials
         served = {slot for node in masters for slot in topology.members[node].slots}
         others = list(masters.values())
         # A master's keys in the slots of a dead one are unique, unless a replica of that one has them.
-        for dead in () if member.master else (other for other in topology.list_serving_masters() if not other.is_alive):
-            served |= dead.slots
-            replicas = topology.list_replicas(dead.id)
-            others += [stack.enter_context(connect(replica.address, credentials)) for replica in replicas]
-        unique, missing = _count_unique_keys(client, others, slots & served), 0
+        if not member.master:
+            for dead in topology.list_serving_masters():
+                if not dead.is_alive:
+                    served |= dead.slots
+                    replicas = topology.list_replicas(dead.id)
+                    others += [stack.enter_context(connect(replica.address, credentials)) for replica in replicas]
+        unique = _count_unique_keys(client, others, slots & served)
+        missing = 0
         if unique and member.master in masters:
             missing = _count_unique_keys(masters[member.master], [client], count_keys_by_slot(masters[member.master]))
     return replace(member.view, key_slots=slots, unique_keys=unique, missing_keys=missing)
@@ -81,7 +86,8 @@ def _compare_member(topology: Topology, member: Member, credentials: Credentials
 
 def _count_unique_keys(client: Client, others: Sequence[Client], slots: Collection[int]) -> int:
     """Return how many Redis keys in these slots the instance has that none of the ``others`` has."""
-    ordered, unique = sorted(slots), set()
+    ordered = sorted(slots)
+    unique = set()
     for start in range(0, len(ordered), SLOTS_AT_ONCE):
         commands = [("CLUSTER", "GETKEYSINSLOT", slot, ALL_KEYS) for slot in ordered[start : start + SLOTS_AT_ONCE]]
         names = {name for keys in call_all(client, commands) for name in keys}

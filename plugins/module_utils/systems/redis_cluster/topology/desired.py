@@ -142,7 +142,9 @@ def find_design_warnings(desired: DesiredTopology) -> list[str]:
 
 def _build_instance(node: NodeArgument, index: int, errors: list[str]) -> Optional[Instance]:
     """Return the instance for an entry of the option ``nodes``. If it is invalid, add an error and return None."""
-    host, port, weight = str(node.get("host") or ""), int(node.get("port") or 6379), node.get("weight")
+    host = str(node.get("host") or "")
+    port = int(node.get("port") or 6379)
+    weight = node.get("weight")
     where = f"nodes[{index}]"
     try:
         ipaddress.ip_address(host)
@@ -170,7 +172,8 @@ def _build_instance(node: NodeArgument, index: int, errors: list[str]) -> Option
 
 
 def _check_counts(desired: DesiredTopology) -> list[str]:
-    errors, count = [], len(desired.instances)
+    errors = []
+    count = len(desired.instances)
     needed = desired.masters * (desired.replicas + 1)
     if desired.masters < MIN_MASTERS:
         errors.append(

@@ -255,7 +255,9 @@ def _identify_unreachable_members(unreachable: Sequence[Member], unanswered: Seq
                     member.bus_port == instance.port + BUS_OFFSET,
                     instance.is_down,
                 )[rule]:
-                    member.instance, member.name, member.machine = instance, instance.name, instance.machine
+                    member.instance = instance
+                    member.name = instance.name
+                    member.machine = instance.machine
                     member.address = instance.address
                     unmatched_views.remove(view)
                     break

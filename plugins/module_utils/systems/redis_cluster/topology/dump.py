@@ -18,7 +18,8 @@ from ....host.paths import make_directories
 from ..resp import Client, CommandError, Word
 from .transfer import READS_WHEN_DOWN, scan_keys
 
-_EXPIRES_AT_MS, _LENGTH_32_BITS = b"\xfc", b"\x80"
+_EXPIRES_AT_MS = b"\xfc"
+_LENGTH_32_BITS = b"\x80"
 #: A checksum of zero is not checked.
 _END = b"\xff" + bytes(8)
 _FIRST_VALKEY_FORMAT = 80
@@ -58,7 +59,8 @@ def dump_keys(
     replies = client.pipeline(
         [command for key in keys for word in ("PTTL", "DUMP") for command in (*before, [word, key])]
     )
-    replies, now = replies[len(before) :: len(before) + 1], int(time.time() * 1000)
+    replies = replies[len(before) :: len(before) + 1]
+    now = int(time.time() * 1000)
     # ASK means that the key has expired or moved since the scan.
     errors = [reply for reply in replies if isinstance(reply, CommandError) and reply.code != "ASK"]
     if needs_all and errors:
@@ -91,11 +93,13 @@ def write_snapshot(directory: str, name: str, keys: Iterable[DumpedKey]) -> Snap
     make_directories(directory, 0o700)
     prefix = f"{name.replace(':', '-').replace('/', '-')}-{time.strftime('%Y%m%dT%H%M%S')}-"
     path = os.path.join(directory, f"{prefix}{os.urandom(4).hex()}.rdb")
-    count, version = 0, 9
+    count = 0
+    version = 9
     with replacing_file(path, 0o600) as file:
         file.seek(len(_format_header(version)))
         for key in keys:
-            count, version = count + 1, int.from_bytes(key.payload[-10:-8], "little")
+            count = count + 1
+            version = int.from_bytes(key.payload[-10:-8], "little")
             if key.expires_at:
                 file.write(_EXPIRES_AT_MS + key.expires_at.to_bytes(8, "little"))
             file.write(key.payload[:1] + _LENGTH_32_BITS + len(key.name).to_bytes(4, "big") + key.name)

@@ -106,7 +106,9 @@ class Executor:
         """
         needed = {node: address for node, address in self._addresses.items() if node != may_end}
         seconds = max(self.timeout, at_least)
-        deadline, acted, most_copied = time.monotonic() + seconds, float("-inf"), 0
+        deadline = time.monotonic() + seconds
+        acted = float("-inf")
+        most_copied = 0
         while True:
             is_last = time.monotonic() > deadline
             self.views = read_views(self.instances, self.credentials, deep=is_last)
@@ -124,7 +126,8 @@ class Executor:
             # A large copy may take long. The timeout starts again while it makes progress.
             copied = sum(int(view.info.get("master_sync_read_bytes", 0)) for view in self.views)
             if copied > most_copied:
-                most_copied, deadline = copied, time.monotonic() + seconds
+                most_copied = copied
+                deadline = time.monotonic() + seconds
             if act and time.monotonic() - acted > every:
                 act(topology)
                 acted = time.monotonic()
@@ -237,8 +240,9 @@ class Executor:
     def _close_slots(self, step: steps.CloseSlots) -> None:
         """Clear the states "migrating" and "importing" of these slots on all masters."""
         for member in self.wait(checks.find_disagreements).list_running():
-            for slot in () if member.master else step.slots & member.view.myself.open_slots:
-                self._call(member.id, "CLUSTER", "SETSLOT", slot, "STABLE")
+            if not member.master:
+                for slot in step.slots & member.view.myself.open_slots:
+                    self._call(member.id, "CLUSTER", "SETSLOT", slot, "STABLE")
 
     def _move_slots(self, step: steps.Move) -> bool:
         """Move slots with their keys to another master. Return False if the limit of slots has stopped that."""
@@ -256,7 +260,8 @@ class Executor:
         linked = [replica.id for replica in topology.list_replicas(step.target) if replica.link_up]
         with contextlib.ExitStack() as stack:
             clients = [stack.enter_context(self._connect(node)) for node in (step.source, step.target, *linked)]
-            source, target = MoveEndpoint(step.source, clients[0]), MoveEndpoint(step.target, clients[1], clients[2:])
+            source = MoveEndpoint(step.source, clients[0])
+            target = MoveEndpoint(step.target, clients[1], clients[2:])
             for slot in slots:
                 move_slot(slot, source, target, self.pace, self.progress, keep_dir=self.keep_dir)
                 self.progress.moved += 1

@@ -54,7 +54,8 @@ def find_unplanned_losses(plan: Plan, planned_losses: Collection[str]) -> list[s
 
 def has_shard_copy(topology: Topology, replica: Member) -> bool:
     """Return whether a replica holds the keys of its own master, and not none or those of another one."""
-    view, slots = replica.view, topology.members[replica.master].slots
+    view = replica.view
+    slots = topology.members[replica.master].slots
     if view.keys:
         return view.key_slots is None or bool(view.key_slots & slots)
     others = [member for member in topology.members.values() if member.is_alive and not member.master]
@@ -88,12 +89,15 @@ def check_cut_off_replicas(builder: PlanBuilder) -> list[str]:
 
     A replica that does not have the address of its master copies the master as soon as the run connects them.
     """
-    topology, allowed, errors = builder.topology, builder.desired.allowed_repairs, []
+    topology = builder.topology
+    allowed = builder.desired.allowed_repairs
+    errors = []
     for master in [member for member in topology.list_running() if not member.master]:
         replicas = [member for member in topology.list_replicas(master.id) if member.view.unique_keys]
         replicas = [member for member in replicas if not follows_address(member, master)]
         for replica in sorted(replicas, key=lambda member: -member.view.unique_keys):
-            unique, missing = replica.view.unique_keys, replica.view.missing_keys
+            unique = replica.view.unique_keys
+            missing = replica.view.missing_keys
             is_newer = bool(master.slots) and has_shard_copy(topology, replica) and unique >= missing
             problem = (
                 f"{replica.name} has {unique} keys that its master {master.name} lacks, and lacks {missing} of the "
@@ -113,7 +117,8 @@ def check_cut_off_replicas(builder: PlanBuilder) -> list[str]:
 
 def check_stale_masters(builder: PlanBuilder) -> list[str]:
     """Empty the masters that hold an old copy of another shard. With merge_keys, their keys move like open slots."""
-    topology, errors = builder.topology, []
+    topology = builder.topology
+    errors = []
     for member in topology.list_stale_masters():
         unique = member.view.unique_keys
         can_flush = not (

@@ -74,7 +74,8 @@ def _swap_candidate(receiver: list[Place], donor: list[Place]) -> bool:
             new_receiver = [candidate if place is replica else place for place in receiver]
             new_donor = [replica if place is candidate else place for place in donor]
             if candidate.may_be_master and count_pairs(new_receiver) + count_pairs(new_donor) <= pairs_before:
-                receiver[:], donor[:] = new_receiver, new_donor
+                receiver[:] = new_receiver
+                donor[:] = new_donor
                 return True
     return False
 

@@ -51,7 +51,8 @@ def find_connection_errors(views: Sequence[View], *, absent_is_fine: bool) -> li
 
 def _choose_wait_seconds(topology: Topology, timeout: float) -> float:
     """Return how long to wait for what ends by itself: the detection of a failure, an election, gossip."""
-    running, masters = topology.list_running(), topology.list_serving_masters()
+    running = topology.list_running()
+    masters = topology.list_serving_masters()
     if topology.copies or not all(
         checks.knows_address(member.view, other.view) for member in running for other in running
     ):
@@ -77,10 +78,12 @@ def read_settled_topology(
     instances: Sequence[Instance], credentials: Credentials, timeout: float, *, absent_is_fine: bool = False
 ) -> tuple[list[View], Topology]:
     """Read the cluster once it has settled. Raises ValidationError if a declared instance cannot be asked."""
-    started, deep = time.monotonic(), True
+    started = time.monotonic()
+    deep = True
     while True:
         views = read_views(instances, credentials, deep=deep)
-        errors, topology = find_connection_errors(views, absent_is_fine=absent_is_fine), build_topology(views)
+        errors = find_connection_errors(views, absent_is_fine=absent_is_fine)
+        topology = build_topology(views)
         is_loading = any("loading its data" in reason for reason in errors)
         wait_seconds = timeout if is_loading else 0 if errors else _choose_wait_seconds(topology, timeout)
         if time.monotonic() - started < wait_seconds:
@@ -117,8 +120,10 @@ def preview_changes(desired: DesiredTopology, credentials: Credentials, timeout:
     except ValidationError as error:
         result["errors"] = error.messages
         return result
-    result["steps"], result["unfinished"] = plan.descriptions, list(plan.unfinished)
-    result["warnings"], result["losses"] = list(plan.warnings), list(plan.list_losses())
+    result["steps"] = plan.descriptions
+    result["unfinished"] = list(plan.unfinished)
+    result["warnings"] = list(plan.warnings)
+    result["losses"] = list(plan.list_losses())
     return result
 
 
@@ -142,7 +147,8 @@ def reconcile(
     serve. ``planned_losses`` limits the repair lose_data to these instances.
     Raises ValidationError before the first change of a round, and ExecutionError.
     """
-    outcome, progress = Outcome(done=executor.done), executor.progress
+    outcome = Outcome(done=executor.done)
+    progress = executor.progress
 
     def check_health(topology: Topology) -> list[str]:
         if not is_whole:
@@ -183,13 +189,16 @@ def reconcile(
         if not plan.steps:
             executor.wait(check_health)
         elif not executor.run(plan, topology):
-            outcome.remaining_slots, topology = progress.total - progress.moved, executor.wait()
+            outcome.remaining_slots = progress.total - progress.moved
+            topology = executor.wait()
             break
     if is_whole and not is_check and executor.keep_dir:
         replication_ids = [master.view.info.get("master_replid", "") for master in topology.list_serving_masters()]
         outcome.warnings += clean_up_batch_files(executor.keep_dir, replication_ids)
-    outcome.moved_slots, outcome.progress = progress.moved, progress.text
-    outcome.shards, outcome.masters_by_machine = checks.list_shards(topology), topology.count_masters_by_machine()
+    outcome.moved_slots = progress.moved
+    outcome.progress = progress.text
+    outcome.shards = checks.list_shards(topology)
+    outcome.masters_by_machine = topology.count_masters_by_machine()
     return outcome
 
 

@@ -110,7 +110,8 @@ def _reset_clones(builder: PlanBuilder) -> list[str]:
 
 def _replace_dead_members(builder: PlanBuilder) -> list[str]:
     """Promote the replicas of dead masters, and forget dead members that are not declared."""
-    topology, errors = builder.topology, []
+    topology = builder.topology
+    errors = []
     for member in [member for member in topology.list_joined() if not member.is_alive]:
         if member.instance is not None and not (member.is_down and member.serves_slots):
             continue
@@ -141,7 +142,9 @@ def _redirect_replicas(builder: PlanBuilder) -> None:
 
     A replica that learns its master's new address from a third member goes on using the old one.
     """
-    for master in (member for member in builder.topology.list_running() if not member.master):
+    for master in builder.topology.list_running():
+        if master.master:
+            continue
         for member in builder.topology.list_replicas(master.id):
             info = member.view.info
             for line in member.view.nodes:
@@ -154,7 +157,8 @@ def _redirect_replicas(builder: PlanBuilder) -> None:
 
 def _replace_master(builder: PlanBuilder, dead: Member) -> list[str]:
     """Plan to promote the best replica of a dead master. Return errors for missing consent."""
-    topology, slots = builder.topology, dead.slots
+    topology = builder.topology
+    slots = dead.slots
     replicas = topology.list_replicas(dead.id)
     if copies := [member for member in replicas if has_shard_copy(topology, member)]:
         newest = max(copies, key=lambda member: (member.offset, member.view.keys, member.may_be_master))
@@ -198,9 +202,11 @@ def _describe_stale_copy(dead: Member, replica: Member) -> str:
 
 def _promote_last_copies(builder: PlanBuilder) -> list[str]:
     """Promote replicas that have the last copy of keys although their master serves no slot."""
-    topology, errors = builder.topology, []
+    topology = builder.topology
+    errors = []
     for member in topology.list_running():
-        master, slots = topology.members.get(member.master), member.view.misplaced
+        master = topology.members.get(member.master)
+        slots = member.view.misplaced
         if master is None or master.slots or not slots or (master.view.misplaced and not master.master):
             continue
         # One slot: its master was new, and died while it received its first slot.
@@ -213,7 +219,8 @@ def _promote_last_copies(builder: PlanBuilder) -> list[str]:
 
 def _join_instances_and_keys(builder: PlanBuilder) -> list[str]:
     """Bring all instances into the cluster, and all keys to the master of their slot."""
-    topology, errors = builder.topology, []
+    topology = builder.topology
+    errors = []
     for member in topology.list_running():
         if not member.master and member.view.misplaced:
             slots = member.view.misplaced & topology.find_uncovered_slots()
@@ -227,7 +234,9 @@ def _join_instances_and_keys(builder: PlanBuilder) -> list[str]:
     # An instance that this plan has reset already is joined by the next one.
     outside = [member for member in topology.list_not_joined() if member.instance and not _was_reset(builder, member)]
     merged = []
-    for member in (member for member in outside if member.view.keys):
+    for member in outside:
+        if not member.view.keys:
+            continue
         same_shard_names = [other.name for other in adopted if other.slots & member.slots]
         problem = f"{member.name} holds {member.view.keys} keys but does not belong to the cluster"
         merge = (

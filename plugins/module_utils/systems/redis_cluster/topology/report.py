@@ -132,7 +132,8 @@ def _report_nodes(topology: Topology, views: Sequence[View]) -> dict[str, NodeRe
 
 
 def _report_member(topology: Topology, member: Member) -> NodeReport:
-    info, master = member.view.info, topology.members.get(member.master)
+    info = member.view.info
+    master = topology.members.get(member.master)
     host, _colon, port = member.address.rpartition(":")
     failed_flags = ["fail"] if member.is_failed else []
     return NodeReport(

@@ -40,7 +40,8 @@ def parse_ranges(text: str) -> frozenset[int]:
     slots: set[int] = set()
     for part in text.replace(",", " ").split():
         low, _dash, high = part.partition("-")
-        first, last = int(low), int(high or low)
+        first = int(low)
+        last = int(high or low)
         if not 0 <= first <= last < SLOTS:
             raise ValueError(f"invalid slot range {part!r}: slots go from 0 to {SLOTS - 1}")
         slots.update(range(first, last + 1))

@@ -73,7 +73,8 @@ class TargetCluster:
     """A running cluster, found by the first of ``seeds`` (host:port) that knows all slots. Raises TransferError."""
 
     def __init__(self, seeds: Sequence[str], credentials: Credentials, *, replaces: bool = False) -> None:
-        self._credentials, self._replaces = credentials, replaces
+        self._credentials = credentials
+        self._replaces = replaces
         self._clients: dict[str, Client] = {}
         reasons = []
         for seed in seeds:

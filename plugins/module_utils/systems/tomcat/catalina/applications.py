@@ -53,8 +53,11 @@ def parse_application(entry: ApplicationEntry, directory: str, api: war.Api) -> 
 
     ``directory`` is where nodes store archives. ``api`` is the servlet API of the Tomcat, or '' if it is not known.
     """
-    name, file, url = entry["name"], entry.get("file", ""), entry.get("url", "")
-    where, checksum = f"tomcat_applications {name}", entry.get("checksum", "")
+    name = entry["name"]
+    file = entry.get("file", "")
+    url = entry.get("url", "")
+    where = f"tomcat_applications {name}"
+    checksum = entry.get("checksum", "")
     if not war.is_valid_name(name) or name.endswith(".war"):
         raise ValidationError(
             f"tomcat_applications: invalid name {name!r}. Write ROOT, shop, shop#admin for /shop/admin, or shop##2"

@@ -166,7 +166,9 @@ def render_instance(params: TomcatParams, values: ServerValues, unit_text: str, 
 
 def describe_installation(params: TomcatParams, bases: Sequence[str]) -> Installation:
     """Return what has to be on the node for the instances in these directories."""
-    home, is_packaged, distribution = params["home"], not params["archive"], params["distribution"]
+    home = params["home"]
+    is_packaged = not params["archive"]
+    distribution = params["distribution"]
     converter = distribution["converter"] if is_packaged else f"{home}/bin/migrate.sh"
     needs_converter = is_packaged and any(entry["deployed"] != entry["path"] for entry in params["archives"].values())
     return Installation(

@@ -20,7 +20,8 @@ from .types import CONTEXTS, MEMBERSHIP_CONTEXT, InstanceConfig, TomcatConfig
 
 def collect_files(config: TomcatConfig, name: str) -> FileSet:
     """Return the files of an instance. Context files of applications that it no longer has are removed."""
-    instance, group = config["instances"][name], config["user"]
+    instance = config["instances"][name]
+    group = config["user"]
     base = instance["base"]
     files = {path: File() for path in (*glob.glob(f"{base}/{CONTEXTS}/*.xml"), f"{base}/{MEMBERSHIP_CONTEXT}")}
     for file in (instance["server_xml"], instance["logging"], *instance["membership_files"]):

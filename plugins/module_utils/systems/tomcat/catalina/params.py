@@ -57,7 +57,8 @@ def parse_tomcat_params(variables: Variables) -> tuple[TomcatParams, list[str]]:
             archive["file"] = applications.check_local_file("tomcat_archive", archive["file"], archive["checksum"])[0]
         # Each archive has its own directory, so that a rollback finds the former Tomcat.
         name = os.path.basename(archive.get("url") or archive["file"]).removesuffix(".tar.gz")
-        home, api = f"{variables['install_dir']}/{name}-{archive['checksum'].rpartition(':')[2][:12]}", ""
+        home = f"{variables['install_dir']}/{name}-{archive['checksum'].rpartition(':')[2][:12]}"
+        api = ""
     home = variables["home"] or home
     entries = applications.replace_files(variables["applications"], variables["application_files"])
     parsed = [applications.parse_application(entry, variables["application_dir"], api) for entry in entries]

@@ -88,7 +88,8 @@ class Assignment:
 
 def parse_xml(text: str) -> Document:
     """Return the elements of an XML text. Raises ParseError."""
-    builder, parser = ElementTree.TreeBuilder(), expat.ParserCreate()
+    builder = ElementTree.TreeBuilder()
+    parser = expat.ParserCreate()
     lines: dict[Element, int] = {}
 
     def start_element(tag: str, attributes: dict[str, str]) -> None:
@@ -162,7 +163,8 @@ class _AttributeReader:
 def parse_server(text: str, environment_text: str = "") -> Server:
     """Return the settings of a server.xml. Raises ParseError, also if it has no AJP connector."""
     document = parse_xml(text)
-    root, reader = document.root, _AttributeReader(document, get_java_options(parse_environment(environment_text)))
+    root = document.root
+    reader = _AttributeReader(document, get_java_options(parse_environment(environment_text)))
     service = next((service for service in root.iterfind("Service") if any(map(is_ajp, service))), None)
     engine = None if service is None else service.find("Engine")
     if root.tag != "Server" or service is None or engine is None:
@@ -215,14 +217,13 @@ def _describe_replication(engine: Element, reader: _AttributeReader) -> list[str
 
 
 def _list_listeners(document: Document, reader: _AttributeReader) -> list[tuple[Listener, int]]:
-    root, listeners = document.root, []
+    root = document.root
+    listeners = []
     offset = reader.get_number(root, "portOffset", 0)
 
     def add_listener(kind: str, element: Element, default_address: str, default_port: int, port_offset: int) -> None:
-        address, port = (
-            reader.get_text(element, "address", default_address),
-            reader.get_number(element, "port", default_port),
-        )
+        address = reader.get_text(element, "address", default_address)
+        port = reader.get_number(element, "port", default_port)
         if port > 0:
             listener = Listener(kind, "" if address == "auto" else address, port + port_offset)
             listeners.append((listener, document.lines[element]))

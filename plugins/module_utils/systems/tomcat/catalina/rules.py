@@ -47,9 +47,12 @@ def parse_instance(instance: TomcatInstance, config: InstanceConfig) -> ParsedIn
 
 def check_server(parsed: ParsedInstance, is_cluster_enabled: bool) -> Findings:
     """Check that a server.xml has what balancers, firewall and health check rely on."""
-    server, instance = parsed.server, parsed.instance
-    connector, engine = parsed.locate(server.connector_line), parsed.locate(server.engine_line)
-    errors, warnings = [], []
+    server = parsed.server
+    instance = parsed.instance
+    connector = parsed.locate(server.connector_line)
+    engine = parsed.locate(server.engine_line)
+    errors = []
+    warnings = []
     if server.port != instance["ports"]["ajp"]:
         errors.append(
             f"{connector}: the AJP port is {server.port}, but balancers and firewall use {instance['ports']['ajp']}. "
@@ -76,7 +79,8 @@ def check_server(parsed: ParsedInstance, is_cluster_enabled: bool) -> Findings:
         for listener, line in server.listeners
         if listener.kind == "cluster" and listener.port != instance["ports"]["cluster"]
     ]
-    root, lines = server.document.root, server.document.lines
+    root = server.document.root
+    lines = server.document.lines
     for other in [element for element in root.iter("Connector") if parser.is_ajp(element)][1:]:
         warnings.append(f"{parsed.locate(lines[other])}: not checked: only the first AJP connector is compared")
     classes = {element.get("className", "").rpartition(".")[2]: element for element in root.iter("Interceptor")}
@@ -90,17 +94,20 @@ def check_server(parsed: ParsedInstance, is_cluster_enabled: bool) -> Findings:
 
 def check_across_instances(instances: Mapping[str, ParsedInstance]) -> Findings:
     """Check that routes and ports are unique, and that each static membership lists all peers."""
-    errors, warnings = [], []
+    errors = []
+    warnings = []
     route_owners: dict[str, str] = {}
     port_owners: dict[tuple[str, int], str] = {}
     for parsed in instances.values():
-        server, where = parsed.server, parsed.locate(parsed.server.engine_line)
+        server = parsed.server
+        where = parsed.locate(parsed.server.engine_line)
         if not server.route:
             errors.append(f'{where}: <Engine> has no jvmRoute. Write jvmRoute="{parsed.instance["route"]}"')
         elif route_owners.setdefault(server.route, where) != where:
             errors.append(f"{where}: the route {server.route} is also in {route_owners[server.route]}. Change one")
         for listener, line in server.listeners:
-            key, where = (parsed.instance["host"], listener.port), parsed.locate(line)
+            key = (parsed.instance["host"], listener.port)
+            where = parsed.locate(line)
             if key in port_owners:
                 errors.append(f"{where}: the port {listener.port} is also in {port_owners[key]}. Change one")
             port_owners[key] = where
@@ -150,7 +157,8 @@ def _check_unit(file: RenderedFile, instance_name: str, environment_path: str) -
 
 
 def _check_environment(file: RenderedFile, home: str, base: str) -> list[str]:
-    environment, errors = parser.parse_environment(file["text"]), []
+    environment = parser.parse_environment(file["text"])
+    errors = []
     for name, path in (("CATALINA_HOME", home), ("CATALINA_BASE", base)):
         assignment = environment.get(name, parser.Assignment("", 0))
         if assignment.value != path:

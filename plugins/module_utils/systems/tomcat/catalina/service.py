@@ -34,7 +34,8 @@ def restart_instances(run: Run, config: TomcatConfig, restart: Restart, timeout_
     errors = [error for name in (*restart["start"], *restart["write"]) for error in unpacked.check_mounts(config, name)]
     if errors := errors or _check_peers_reachable(restart["peers"]):
         return f"{'; '.join(errors)}. This host was not changed."
-    service_name, instances = config["service_name"], config["instances"]
+    service_name = config["service_name"]
+    instances = config["instances"]
     names = [*restart["start"], *restart["remove"]]
     were_running = [
         name for name, unit in state.find_instances(run, service_name).items() if name in names and unit.pid
@@ -94,9 +95,10 @@ def restart_instances(run: Run, config: TomcatConfig, restart: Restart, timeout_
 
 def _record_former_units(run: Run, units: Sequence[str]) -> None:
     """Let a rollback and an uninstall start these Tomcats again. Raises HostError and OSError."""
-    for tomcat in find_tomcats(Node(run)) if units else ():
-        if tomcat.name in units and not tomcat.unit:
-            attach_process(run, tomcat.process, ADMIN_DIR)
+    if units:
+        for tomcat in find_tomcats(Node(run)):
+            if tomcat.name in units and not tomcat.unit:
+                attach_process(run, tomcat.process, ADMIN_DIR)
     record_predecessors(run, "tomcat", units)
 
 

@@ -121,7 +121,8 @@ def check_valves(instances: Sequence[ServerFile]) -> Findings:
 
     Tomcat adds its two valves only to a cluster that has none.
     """
-    errors, warnings = [], []
+    errors = []
+    warnings = []
     for parsed, cluster in _list_clusters(instances):
         if cluster.find("Valve") is not None and not _find_by_class(parsed, "ReplicationValve"):
             errors.append(
@@ -140,7 +141,8 @@ def check_request_filter(instances: Sequence[ServerFile]) -> Findings:
 
     Tomcat sends no change of a session after a request that the filter of the ReplicationValve matches.
     """
-    errors, warnings = [], []
+    errors = []
+    warnings = []
     for parsed in instances:
         pages = [f"{path}/{name}" for path in parsed.paths or [""] for name in ("", "index.jsp")]
         for valve in _find_by_class(parsed, "ReplicationValve"):
@@ -162,9 +164,11 @@ def _is_full_match(java_pattern: str, text: str) -> bool:
 
 def check_receiver_address(instances: Instances) -> Findings:
     """Report a session receiver whose address peers on other hosts may not reach."""
-    errors, warnings = [], []
+    errors = []
+    warnings = []
     for parsed in instances:
-        receiver, instance = parsed.server.receiver, parsed.instance
+        receiver = parsed.server.receiver
+        instance = parsed.instance
         if receiver is None or is_loopback(instance["address"]):
             continue
         if all(other.instance["host"] == instance["host"] for other in instances):

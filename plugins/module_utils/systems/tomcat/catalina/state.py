@@ -124,22 +124,23 @@ def describe_server(server: parser.Server, applications: Sequence[str]) -> Insta
 
 def read_instance(unit: InstanceUnit, pages: Pages) -> InstanceState:
     """Return what an instance is and serves. It is asked for its pages by AJP, and once without the secret."""
-    base, is_running = unit.base, unit.pid > 0
+    base = unit.base
+    is_running = unit.pid > 0
     applications = [os.path.basename(path).removesuffix(".xml") for path in glob.glob(f"{base}/{CONTEXTS}/*.xml")]
     failing: dict[str, int] = {}
     try:
         server = read_server(base)
     except parser.ParseError as error:
-        state, problem = (
-            build_unknown_state(applications),
-            f"its server.xml cannot be read: line {error.line}: {error}",
-        )
+        state = build_unknown_state(applications)
+        problem = f"its server.xml cannot be read: line {error.line}: {error}"
     else:
         state = describe_server(server, applications)
         problem, failing = request_pages(server, pages, unit.uid) if is_running else ("", {})
     if not is_running:
         problem = "it does not run"
-    state["running"], state["answers"], state["failing"] = is_running, not problem, failing
+    state["running"] = is_running
+    state["answers"] = not problem
+    state["failing"] = failing
     state["membership"] = read_membership(base, unit.pid)
     state["not_replicated"] = [name for name in state["applications"] if _lacks_distributable(base, name)]
     state["is_stopped_by_hand"] = (unit.is_masked and not is_running) or (
@@ -190,7 +191,8 @@ def build_unknown_state(applications: Sequence[str]) -> InstanceState:
 
 def request_pages(server: parser.Server, pages: Pages, uid: Optional[int] = None) -> tuple[str, dict[str, int]]:
     """Return what is wrong with the AJP connector, or '', and the pages that fail with their status."""
-    address, port = to_local_address(server.address), server.port
+    address = to_local_address(server.address)
+    port = server.port
     try:
         ajp.cping(address, port, timeout=10)
         if server.secret and ajp.get_status(address, port, "/", None) != ajp.FORBIDDEN:

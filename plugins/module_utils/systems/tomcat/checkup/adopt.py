@@ -96,7 +96,8 @@ def adopt_cluster(cluster: FoundCluster[Details], exports: Mapping[str, Export])
         raise ValidationError(
             "the role has one AJP secret for all Tomcats, and these have several. Make them equal first"
         )
-    adoption, hosts = Adoption("tomcat"), list(dict.fromkeys(tomcat.host for tomcat in tomcats))
+    adoption = Adoption("tomcat")
+    hosts = list(dict.fromkeys(tomcat.host for tomcat in tomcats))
     adoption.variables = {
         "tomcat_members": hosts,
         "mod_jk_members": [member.host for member in balancers],
@@ -177,7 +178,10 @@ def _join_templates(selector: str, templates: Mapping[str, str]) -> str:
 
 def _declare_host(adoption: Adoption, tomcats: Sequence[_Tomcat]) -> dict[str, Value]:
     """Return the variables of a host with these Tomcats. Raises ValidationError."""
-    host, instances, templates, applications = tomcats[0].host, list[Value](), {}, dict[str, Value]()
+    host = tomcats[0].host
+    instances = list[Value]()
+    templates = {}
+    applications = dict[str, Value]()
     settings = [_declare_settings(tomcat) for tomcat in tomcats]
     differing = {name for own in settings for name in own if own[name] != settings[0][name]}
     checksums = {(name, archive[-1]) for own in tomcats for name, archive in own.export["archives"].items()}
@@ -280,7 +284,8 @@ def _declare_environment(adoption: Adoption, variables: Iterable[tuple[str, str]
 
 def _convert_server_xml(adoption: Adoption, tomcat: _Tomcat) -> str:
     """Return the template of a server.xml. What the role manages comes from ``computed``."""
-    export, contexts = tomcat.export, list(tomcat.export["contexts"].values())
+    export = tomcat.export
+    contexts = list(tomcat.export["contexts"].values())
     # The instance has another base. Its conf has links, and its logs are its own.
     text = export["server_xml"]
     text, *contexts = (
@@ -294,8 +299,9 @@ def _convert_server_xml(adoption: Adoption, tomcat: _Tomcat) -> str:
 
     def edit_host(tag: str) -> str:
         position, directories = next(hosts)
-        for name, path in () if export["is_plain"] else directories.items():
-            tag = set_attribute(tag, name, path)
+        if not export["is_plain"]:
+            for name, path in directories.items():
+                tag = set_attribute(tag, name, path)
         return add_children(tag, children) if position == export["cluster_host"] else tag
 
     text = edit_tags(text, "Host", edit_host)
@@ -350,7 +356,8 @@ def _declare_workers(adoption: Adoption, export: ApacheExport, addresses: Mappin
 
 def _declare_apache(adoption: Adoption, host: str, export: ApacheExport) -> dict[str, Value]:
     """Return the variables with which the role writes Apache's files in their places. Raises ValidationError."""
-    templates, sites = {}, list[Value]()
+    templates = {}
+    sites = list[Value]()
     # The role lists a worker that is no balancer only if a site names it.
     direct = [name for name in export["listed"] if export["workers"][name]["type"] == "ajp13"]
     for path, text in export["files"].items():
@@ -378,9 +385,10 @@ def _declare_apache(adoption: Adoption, host: str, export: ApacheExport) -> dict
         raise ValidationError(f"{host}: the role would lose mounts. Move them into the file of a <VirtualHost> first")
     conf = _to_template(adoption, export["files"][export["conf_file"]], _HIDDEN_DIRECTIVE)
     conf = re.sub(r"(?im)^([ \t]*JkWorkersFile)[ \t].*", r"\1 {{ computed.workers_file }}", conf)
-    for name in (name for name in PACKAGED_WORKERS if name not in export["listed"]):
-        conf, count = re.subn(rf"(?im)^([ \t]*)(JkMount[ \t]+{name})$", r"\1# \2", conf)
-        adoption.notes += [f"JkMount {name} becomes a comment, because there is no such worker"] * count
+    for name in PACKAGED_WORKERS:
+        if name not in export["listed"]:
+            conf, count = re.subn(rf"(?im)^([ \t]*)(JkMount[ \t]+{name})$", r"\1# \2", conf)
+            adoption.notes += [f"JkMount {name} becomes a comment, because there is no such worker"] * count
     return {
         "mod_jk_layout": {"conf_file": os.path.relpath(export["conf_file"], export["config_dir"])},
         "mod_jk_config_template": _add_template(adoption, host, "jk.conf", conf + _STATUS_SITE),

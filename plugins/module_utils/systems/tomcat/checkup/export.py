@@ -138,7 +138,8 @@ def read_export(node: Node, member: Member[Details]) -> Export:
 
 def export_apache(apache: FoundApache) -> ApacheExport:
     """Return the workers and the files of an Apache. Raises HostError."""
-    main, file = apache.parsed.main, apache.parsed.workers
+    main = apache.parsed.main
+    file = apache.parsed.workers
     if main.find("jkworkerproperty") or not main.find("jkworkersfile"):
         raise HostError("all workers have to be in the JkWorkersFile. Move each JkWorkerProperty there")
     if apache.parsed.errors:
@@ -230,10 +231,12 @@ def _export_files(tomcat: FoundTomcat) -> TomcatExport:
 
 def _write_out_properties(tomcat: FoundTomcat) -> tuple[str, list[str]]:
     """Return server.xml with the ports and addresses of catalina.properties, which the role does not read."""
-    text, names = tomcat.server_xml, set()
+    text = tomcat.server_xml
+    names = set()
 
     def write_out(match: re.Match[str]) -> str:
-        name, value = match[2], tomcat.properties.get(match[2], "")
+        name = match[2]
+        value = tomcat.properties.get(match[2], "")
         if (
             not value
             or "/" in value

@@ -196,7 +196,8 @@ def describe_tomcat(node: Node, tomcat: FoundTomcat) -> Member[Details]:
     member.shared = {
         f"{own.name}.war": node.digest(hash_file(own.archive)) for own in tomcat.applications if own.archive
     }
-    member.role, member.is_serving = f"Tomcat {server.route}".strip(), server.port in open_ports
+    member.role = f"Tomcat {server.route}".strip()
+    member.is_serving = server.port in open_ports
     return member
 
 
@@ -209,7 +210,9 @@ def _read_version(home: str) -> str:
 
 def _describe_server(node: Node, tomcat: FoundTomcat, addresses: list[str]) -> TomcatDetails:
     server = tomcat.server
-    root, lines, receiver = server.document.root, server.document.lines, server.receiver
+    root = server.document.root
+    lines = server.document.lines
+    receiver = server.receiver
     connector = next(filter(parser.is_ajp, root.iter("Connector")))
     idle_ms = connector.get("keepAliveTimeout", connector.get("connectionTimeout", ""))
     groups = list(filter(None, (session_rules.find_multicast_group(tomcat, own) for own in root.iter("Cluster"))))
@@ -263,7 +266,8 @@ def _resolve_receiver(address: str) -> list[str]:
 
 def describe_apache(node: Node, apache: FoundApache) -> Member[Details]:
     """Return an Apache as a member."""
-    parsed, file = apache.parsed, apache.parsed.workers
+    parsed = apache.parsed
+    file = apache.parsed.workers
     url, members = apache.read_members()
     workers = _describe_workers(node, apache, {member.name: member.activation for member in members})
     sites = [

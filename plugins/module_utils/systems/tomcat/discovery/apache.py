@@ -60,13 +60,14 @@ class FoundApache:
     def read_members(self) -> tuple[str, list[status.Member]]:
         """Return the URL of a status worker and its answer. Without one: '', and what workers.properties says."""
         file = self.parsed.workers
-        for site in self.parsed.sites if self.pid else ():
-            for pattern, name, _where in site.mounts:
-                if name in file.workers and file.workers[name].type == "status" and pattern.startswith("/"):
-                    endpoint = format_endpoint(to_local_address(site.host.address), site.host.port)
-                    url = f"http://{endpoint}{pattern.rstrip('*')}"
-                    if (members := status.try_read_members(url)) is not None:
-                        return url, members
+        if self.pid:
+            for site in self.parsed.sites:
+                for pattern, name, _where in site.mounts:
+                    if name in file.workers and file.workers[name].type == "status" and pattern.startswith("/"):
+                        endpoint = format_endpoint(to_local_address(site.host.address), site.host.port)
+                        url = f"http://{endpoint}{pattern.rstrip('*')}"
+                        if (members := status.try_read_members(url)) is not None:
+                            return url, members
         return "", [
             status.Member(name, balancer.name, "N/A", file.workers[name].activation, 0, 0, 0, 0)
             for balancer in file.workers.values()

@@ -25,7 +25,8 @@ _REPLICATION_PAUSES_S = (0.1, 1.0)
 
 def read_found_balancer(node: Node, apache: FoundApache, paths: Sequence[str], absent: Sequence[str]) -> BalancerState:
     """Return the state of a balancer. ``paths``: context paths to try, beside those that mounts begin with."""
-    file, (url, members) = apache.parsed.workers, apache.read_members()
+    file = apache.parsed.workers
+    (url, members) = apache.read_members()
     used = list_used_workers(apache.parsed, {})
     addresses = {name: resolve_worker_host(node, file.workers[name].endpoint[0]) for name in used}
     absent_hosts = {address: host for host in absent for address in resolve_name(host)}
@@ -64,7 +65,8 @@ def read_found_balancer(node: Node, apache: FoundApache, paths: Sequence[str], a
 
 def find_pages(apache: FoundApache, paths: Sequence[str]) -> list[Page]:
     """Return the mounted pages that a Tomcat has without a login."""
-    file, pages = apache.parsed.workers, _list_mounted_pages(apache, paths)
+    file = apache.parsed.workers
+    pages = _list_mounted_pages(apache, paths)
     endpoints = {name: file.workers[name].endpoint for page in pages for name in page["members"]}
     down = ajp.find_unreachable_ports(endpoints, 3)
     up = [name for name in endpoints if apache.pid and name not in down]
@@ -86,7 +88,8 @@ def _list_mounted_pages(apache: FoundApache, paths: Sequence[str]) -> list[Page]
 
 def _request(file: WorkersFile, page: Page, worker: str, session_id: str) -> ajp.Response:
     address, port = file.workers[worker].endpoint
-    host, cookie = page["names"][0] or "localhost", session_id and f"{page['cookie']}={session_id}"
+    host = page["names"][0] or "localhost"
+    cookie = session_id and f"{page['cookie']}={session_id}"
     return ajp.get(
         address, port, page["path"], file.get_secret(worker) or None, host=host, cookie=cookie, has_body=True
     )
@@ -94,10 +97,11 @@ def _request(file: WorkersFile, page: Page, worker: str, session_id: str) -> ajp
 
 def _is_public(file: WorkersFile, page: Page, workers: Sequence[str]) -> bool:
     """Return whether any Tomcat has this page without a login. A mount does not promise that."""
-    for name in (name for name in page["members"] if name in workers):
-        with contextlib.suppress(ajp.AjpError):
-            if _request(file, page, name, "").status not in (401, 403, 404):
-                return True
+    for name in page["members"]:
+        if name in workers:
+            with contextlib.suppress(ajp.AjpError):
+                if _request(file, page, name, "").status not in (401, 403, 404):
+                    return True
     return False
 
 

@@ -165,7 +165,8 @@ class FoundTomcat:
             for name, (doc_base, context_file) in sorted(sources.items()):
                 path = os.path.join(app_base, doc_base or name)
                 archive = f"{path.removesuffix('.war')}.war"
-                archive, directory = (archive if os.path.isfile(archive) else ""), (path if os.path.isdir(path) else "")
+                archive = archive if os.path.isfile(archive) else ""
+                directory = path if os.path.isdir(path) else ""
                 if archive or directory:
                     applications.append(FoundApplication(name, archive, directory, context_file))
         return applications
@@ -250,12 +251,15 @@ def _read_instance(tomcat: FoundTomcat) -> InstanceState:
     try:
         applications = [application for application in tomcat.applications if application.has_sessions]
     except parser.ParseError as error:
-        state, problem = build_unknown_state([]), f"{tomcat.locate(error.line)}: {error}"
+        state = build_unknown_state([])
+        problem = f"{tomcat.locate(error.line)}: {error}"
     else:
         state = describe_server(tomcat.server, [application.name for application in applications])
         state["not_replicated"] = [application.name for application in applications if not application.is_distributable]
         problem = request_pages(tomcat.server, {})[0] if tomcat.pid else "it does not run"
-    state["running"], state["answers"] = bool(tomcat.pid), not problem
+    state["running"] = bool(tomcat.pid)
+    state["answers"] = not problem
     if problem:
-        state["serves"], state["problems"] = [], [problem]
+        state["serves"] = []
+        state["problems"] = [problem]
     return state

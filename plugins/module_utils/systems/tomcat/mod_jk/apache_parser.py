@@ -114,14 +114,17 @@ def list_host_names(server_name: str, aliases: Iterable[str]) -> list[str]:
 
 def _join_continued(lines: Iterable[Line]) -> Iterator[Line]:
     """Yield the logical lines. A backslash at the end continues a line, also a comment."""
-    where, text = "", ""
+    where = ""
+    text = ""
     for line in lines:
-        where, text = where or line.where, text + line.text.rstrip("\r")
+        where = where or line.where
+        text = text + line.text.rstrip("\r")
         if text.endswith("\\"):
             text = text[:-1]
         else:
             yield Line(where, text.strip())
-            where, text = "", ""
+            where = ""
+            text = ""
 
 
 def _split_arguments(text: str) -> list[str]:
@@ -138,7 +141,8 @@ def _is_conditional(section: Directive) -> bool:
 
 def parse_apache(lines: Iterable[Line], defines: dict[str, str]) -> ApacheFile:
     """Parse one file. ``defines`` has the variables of ``Define`` in earlier files, and gets those of this one."""
-    parsed, sections = ApacheFile(), list[Directive]()
+    parsed = ApacheFile()
+    sections = list[Directive]()
     scope = parsed.main
     for where, raw_text in _join_continued(lines):
         if not raw_text or raw_text.startswith("#"):
@@ -168,8 +172,11 @@ def parse_apache(lines: Iterable[Line], defines: dict[str, str]) -> ApacheFile:
 
 
 def _add_directive(directive: Directive, sections: Sequence[Directive], scope: Scope, parsed: ApacheFile) -> None:
-    name, arguments, where = directive.name, directive.arguments, directive.where
-    is_routing, is_conditional = bool(_ROUTING.fullmatch(name)), any(map(_is_conditional, sections))
+    name = directive.name
+    arguments = directive.arguments
+    where = directive.where
+    is_routing = bool(_ROUTING.fullmatch(name))
+    is_conditional = any(map(_is_conditional, sections))
     if name in _INCLUDES or (name == "sethandler" and "jakarta-servlet" in arguments):
         parsed.warnings.append(f"{where}: not checked: the role does not know which paths this line sends to Tomcat")
     if is_routing and (is_conditional or "${" in "".join(arguments)):

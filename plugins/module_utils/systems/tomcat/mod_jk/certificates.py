@@ -43,7 +43,8 @@ def check_certificates(sites: Sequence[ParsedSite], new_files: Mapping[str, str]
     errors: list[str] = []
     warnings: list[str] = []
     for site in sites:
-        path, where = site.host.scope.get("sslcertificatefile"), site.host.where
+        path = site.host.scope.get("sslcertificatefile")
+        where = site.host.where
         if not path:
             continue
         if not shutil.which("openssl"):

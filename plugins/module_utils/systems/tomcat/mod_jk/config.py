@@ -140,7 +140,8 @@ def render_balancer(
     params: BalancerParams, steps: Sequence[Sequence[Backend]], render: Render
 ) -> tuple[BalancerConfig, ExpectedBalancer]:
     """Return the files for all steps, and what the balancer has to serve after the last. Raises ValidationError."""
-    layout, backends = params["layout"], steps[0]
+    layout = params["layout"]
+    backends = steps[0]
     declared = workers.declare_workers(params, backends)
     # A module that is built gets its own file name, so that a rollback finds the former one.
     suffix = "-" + params["source"]["checksum"].rpartition(":")[2][:12] if params["source"] else ""
@@ -197,9 +198,11 @@ def _cache_results(render: Render) -> Render:
 
 def _store_certificates(sites: Sequence[Site], layout: Layout) -> tuple[list[Site], dict[str, str]]:
     """Return the sites with a file for each certificate and key, and path -> PEM text of the files to write."""
-    with_files, certificates = list[Site](), {}
+    with_files = list[Site]()
+    certificates = {}
     for site in sites:
-        tls, stem = site["tls"].copy(), f"{layout['data_dir']}/{site['name']}"
+        tls = site["tls"].copy()
+        stem = f"{layout['data_dir']}/{site['name']}"
         if tls.get("certificate"):
             tls["certificate_file"] = f"{stem}.certificate.pem"
             certificates[tls["certificate_file"]] = tls["certificate"].strip() + "\n"
@@ -290,7 +293,8 @@ def _split_rules(rules: Rules) -> UriMapValues:
 def _describe_workers(
     params: BalancerParams, connected: Workers, mounted: set[str], status_worker: str
 ) -> WorkersValues:
-    tomcat_workers, other_workers = [], []
+    tomcat_workers = []
+    other_workers = []
     for name, directives in connected.items():
         options = {key: value for key, value in directives.items() if key not in ("type", "mount")}
         if "instance" in options:

@@ -28,7 +28,8 @@ def read_temporary_drains() -> dict[str, str]:
 
 def record_activation_change(members: Sequence[Member], is_temporary: bool) -> None:
     """Record who is about to change these members: the role, or an operator. Raises OSError."""
-    drains, activations = read_temporary_drains(), {member.name: member.activation for member in members}
+    drains = read_temporary_drains()
+    activations = {member.name: member.activation for member in members}
     if is_temporary:
         write_path(TEMPORARY_FILE, json.dumps({**activations, **drains}))
     elif drains:

@@ -12,7 +12,8 @@ from .workers_parser import Worker, WorkersFile
 #: A Tomcat waits 5 s for a peer that hangs, and a page may have to wait twice.
 SHORTEST_REPLY_TIMEOUT_MS = 10_000
 #: Bits of recovery_options.
-_KEEP_AFTER_REQUEST, _REPEAT_GET = 1, 16
+_KEEP_AFTER_REQUEST = 1
+_REPEAT_GET = 16
 
 
 def get_number(worker: Worker, directive: str) -> int:
@@ -46,7 +47,8 @@ def check_slow_pages(file: WorkersFile) -> Findings:
     """Warn if a page that exceeds reply_timeout would run again, or would put its worker into the error state."""
     warnings = []
     for balancer, worker in _list_members(file):
-        timeout, options = get_number(worker, "reply_timeout"), get_number(worker, "recovery_options")
+        timeout = get_number(worker, "reply_timeout")
+        options = get_number(worker, "recovery_options")
         if timeout and (options & _REPEAT_GET or not options & _KEEP_AFTER_REQUEST):
             warnings.append(
                 f"{worker.locate('reply_timeout')}: a page that takes more than {timeout} ms runs again at the other "

@@ -39,7 +39,9 @@ def list_pages(
     by_worker = {name: by_id[instance] for name, instance in instances.items()}
     paths = dict.fromkeys(path for backend in backends for path in backend["pages"])
     pages = []
-    for site in (site for site in parsed.sites if site.path not in unverified_files):
+    for site in parsed.sites:
+        if site.path in unverified_files:
+            continue
         if site.host.is_redirect and not site.mounts:
             pages.append(describe_page(parsed, site, "/", by_worker))
         for page in (describe_page(parsed, site, path, by_worker) for path in paths):
@@ -50,7 +52,8 @@ def list_pages(
 
 def describe_page(parsed: ParsedBalancer, site: ParsedSite, path: str, by_worker: Mapping[str, Backend]) -> Page:
     """Return how to ask a site for a path, and which workers get the request."""
-    name, host = find_worker(site.rules, path), site.host
+    name = find_worker(site.rules, path)
+    host = site.host
     directives = parsed.workers.workers[name].directives if name in parsed.workers.workers else {}
     members = parsed.workers.list_members(name)
     backends = [by_worker.get(member) for member in members]
@@ -75,7 +78,9 @@ def describe_page(parsed: ParsedBalancer, site: ParsedSite, path: str, by_worker
 
 
 def _describe_verify_page(parsed: ParsedBalancer, entry: VerifyPage, by_worker: Mapping[str, Backend]) -> Page:
-    path, host, port = entry["path"], entry.get("host", "").lower(), entry.get("port")
+    path = entry["path"]
+    host = entry.get("host", "").lower()
+    port = entry.get("port")
     sites = [site for site in parsed.sites if (site.host.port == port if port else not site.host.is_redirect)]
     if not sites or not path.startswith("/"):
         raise ValidationError(f"mod_jk_verify_pages {path}: it needs a path that begins with /, and the port of a site")

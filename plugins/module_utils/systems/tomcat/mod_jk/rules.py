@@ -30,7 +30,8 @@ def check_balancer(parsed: ParsedBalancer, conf_where: str, workers_path: str) -
     """Return what would stop Apache, or keep users or the role from a worker. ``conf_where`` names jk.conf."""
     if parsed.errors:
         return Findings(parsed.errors, parsed.warnings)
-    errors, warnings = [], list(parsed.warnings)
+    errors = []
+    warnings = list(parsed.warnings)
     for worker in parsed.workers.workers.values():
         errors += check_worker(worker, parsed.workers)
         warnings += _check_timeouts(worker)
@@ -66,7 +67,8 @@ def check_worker(worker: Worker, file: WorkersFile) -> list[str]:
     where = f"{worker.locate('balance_workers')}: worker {worker.name}"
     if not worker.members:
         return [f"{where}: a balancer needs balance_workers"]
-    errors, route_owners = [], dict[str, str]()
+    errors = []
+    route_owners = dict[str, str]()
     for name in worker.members:
         member = file.workers.get(name)
         if member is None:
@@ -122,7 +124,8 @@ def _check_shadowed_site(earlier: VirtualHost, host: VirtualHost) -> list[str]:
 
 def _check_site(site: ParsedSite) -> list[str]:
     """Return warnings about what is valid, but most likely not meant."""
-    host, warnings = site.host, []
+    host = site.host
+    warnings = []
     directory = host.scope.get("documentroot")
     if directory and not directory.startswith(("/var/www", "/usr/share")) and not host.access_rules:
         warnings.append(

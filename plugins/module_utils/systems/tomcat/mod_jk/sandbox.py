@@ -45,8 +45,11 @@ class Sandbox:
     """A copy of the configuration with the new files. Its ``Listen`` lines only report what they would open."""
 
     def __init__(self, run: Run, layout: Layout, files: Mapping[str, File], directory: str) -> None:
-        self._run, self._layout, self._directory = run, layout, directory
-        self._original, self._copy = layout["config_dir"], f"{directory}/conf"
+        self._run = run
+        self._layout = layout
+        self._directory = directory
+        self._original = layout["config_dir"]
+        self._copy = f"{directory}/conf"
         self._listen_count = 0
         for parent, directories, names in os.walk(self._original):
             os.makedirs(self._to_sandbox_paths(parent), 0o700, exist_ok=True)

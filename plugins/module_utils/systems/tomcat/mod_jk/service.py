@@ -34,7 +34,9 @@ class Apache:
     """This node's Apache, and the files of one step of a change."""
 
     def __init__(self, run: Run, config: BalancerConfig, step: int = 0, revision_suffix: str = "") -> None:
-        self._run, self._config, self._layout = run, config, config["layout"]
+        self._run = run
+        self._config = config
+        self._layout = config["layout"]
         self._rendered = config["steps"][step]
         self.parsed = parse_rendered(self._rendered)
         self._live = parse_live_files(self._layout)
@@ -74,7 +76,8 @@ class Apache:
 
     def _collect_files(self) -> dict[str, File]:
         """Return all files but the content of the generated one. Former sites and certificates are removed."""
-        layout, rendered = self._layout, self._rendered
+        layout = self._layout
+        rendered = self._rendered
         enabled_dir = layout["sites_dir"].replace("-available", "-enabled")
         site_files = f"{layout['site_prefix']}steadfast-*.conf"
         patterns = [f"{directory}/{site_files}" for directory in (layout["sites_dir"], enabled_dir)]
@@ -98,12 +101,13 @@ class Apache:
         directory = f"{self._layout['config_dir']}/mods-available"
         known = [os.path.basename(path).removesuffix(".load") for path in glob.glob(f"{directory}/*.load")]
         paths: list[str] = []
-        for name in names if known and self.is_installed else ():
-            if name not in known:
-                self.errors.append(f"mod_jk_modules: Apache has no module {suggest(name, sorted(known))}")
-            paths += filter(os.path.exists, (f"{directory}/{name}.load", f"{directory}/{name}.conf"))
-            dependencies = re.findall(r"# Depends:(.*)", read_text(f"{directory}/{name}.load"))
-            paths += self._list_module_files(" ".join(dependencies).split())
+        if known and self.is_installed:
+            for name in names:
+                if name not in known:
+                    self.errors.append(f"mod_jk_modules: Apache has no module {suggest(name, sorted(known))}")
+                paths += filter(os.path.exists, (f"{directory}/{name}.load", f"{directory}/{name}.conf"))
+                dependencies = re.findall(r"# Depends:(.*)", read_text(f"{directory}/{name}.load"))
+                paths += self._list_module_files(" ".join(dependencies).split())
         return paths
 
     def _add_listeners(self) -> list[str]:
@@ -165,7 +169,9 @@ class Apache:
         """Return what Apache needs in order to serve with the files, and why."""
         if not pid:
             return "start", ["it does not run"]
-        for sock in (sock for sock in read_tcp_listeners(self._run) if pid in sock["pids"]):
+        for sock in read_tcp_listeners(self._run):
+            if pid not in sock["pids"]:
+                continue
             # At a reload, Apache would bind the new address while it still has the old one, and end.
             if any(
                 listener.port == sock["port"]
@@ -233,10 +239,12 @@ class Apache:
 
     def _restore_manual_activations(self) -> None:
         """Set the worker activations of operators again. The reload of a rollback has reset them."""
-        url, switched = self._live.status_url, self._config["switched"]
-        for member in (status.try_read_members(url) or ()) if url and switched else ():
-            if member.name in switched:
-                status.set_activation(url, member, switched[member.name])
+        url = self._live.status_url
+        switched = self._config["switched"]
+        if url and switched:
+            for member in status.try_read_members(url) or ():
+                if member.name in switched:
+                    status.set_activation(url, member, switched[member.name])
 
     def _read_written_revision(self) -> str:
         return status.parse_revision(read_text(self._layout["generated_file"]))
@@ -268,7 +276,8 @@ class Apache:
         errors += re.findall(r".*AH\d+.*", systemd.read_journal(self._run, service_name, 12))
         self.files.roll_back()
         if was_running:
-            url, revision = parse_live_files(self._layout).status_url, self._read_written_revision()
+            url = parse_live_files(self._layout).status_url
+            revision = self._read_written_revision()
             is_back = self._load_files("reload-or-restart", url, revision) or self._load_files("restart", url, revision)
             result = "serves with them" if is_back else "does not serve with them either"
         else:

@@ -38,7 +38,8 @@ def check_sessions(sessions: Sequence[Session], is_sticky: bool, first_route: st
     """Return what is wrong with the sessions of consecutive requests. ``first_route`` is the one that was asked for."""
     if not sessions or not sessions[0].name:
         return ["the page starts no session"]
-    problems, routes = [], [session.route for session in sessions]
+    problems = []
+    routes = [session.route for session in sessions]
     if len({session.name for session in sessions}) > 1:
         problems.append("the session changed from request to request: it was lost on the way")
     if not routes[0]:
@@ -111,7 +112,8 @@ def fetch(url: str, host: str = "", cookie: str = "") -> Response:
         if is_tls:
             # The node asks its own Apache, and need not know the CA that browsers trust.
             context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-            context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+            context.check_hostname = False
+            context.verify_mode = ssl.CERT_NONE
             connection.sock = context.wrap_socket(connection.sock, server_hostname=host or None)
         path = quote(parts.path + (f"?{parts.query}" if parts.query else ""), safe="/%?&=;:@+,")
         headers = {"Host": host or parts.netloc, **({"Cookie": cookie} if cookie else {})}
@@ -131,19 +133,23 @@ def request_in_session(url: str, host: str, cookie: str, first_route: str, reque
 
     Return the last status, and the session after each response.
     """
-    session_id, status, sessions = "", 0, list[Session]()
+    session_id = ""
+    status = 0
+    sessions = list[Session]()
     while len(sessions) < requests and status < 400:
         # mod_jk sends a made-up session to the worker of its route.
         sent_id = session_id or (first_route and f"begin.{first_route}")
         response = fetch(url, host, sent_id and f"{cookie}={sent_id}")
-        session_id, status = get_session_id(response, cookie, session_id), response.status
+        session_id = get_session_id(response, cookie, session_id)
+        status = response.status
         sessions.append(parse_session_id(session_id))
     return status, sessions
 
 
 def check_redirects(url: str, host: str, fetch: Callable[[str, str, str], Response] = fetch) -> list[str]:
     """Return why the redirects of a page lead nowhere. ``url`` has an address of this node; ``host``: the site."""
-    first, cookies = urlsplit(url), dict[str, str]()
+    first = urlsplit(url)
+    cookies = dict[str, str]()
     location = url
     for _redirect in range(_MAX_REDIRECTS):
         try:
@@ -160,5 +166,6 @@ def check_redirects(url: str, host: str, fetch: Callable[[str, str, str], Respon
             return []
         cookies.update({header.partition("=")[0]: header.partition(";")[0] for header in response.cookies})
         endpoint = format_endpoint(str(first.hostname), port or (443 if target.scheme == "https" else 80))
-        location, url = response.location, target._replace(netloc=endpoint).geturl()
+        location = response.location
+        url = target._replace(netloc=endpoint).geturl()
     return [f"redirects to {location} again and again. {_REDIRECT_ADVICE}"]

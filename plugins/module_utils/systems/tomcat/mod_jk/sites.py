@@ -47,7 +47,8 @@ def _check_tls(where: str, tls: Tls) -> None:
 
 def _complete_site(entry: Site) -> Site:
     """Return the entry with all keys of ``Site``. Its mounts are still as the user has written them."""
-    site, where = entry.copy(), f"mod_jk_sites {entry['name']}"
+    site = entry.copy()
+    where = f"mod_jk_sites {entry['name']}"
     if not re.fullmatch(r"[A-Za-z0-9][A-Za-z0-9_.-]*", site["name"]):
         raise ValidationError(f"{where}: the name of a site may have only letters, digits, dots, - and _")
     if not re.fullmatch(r"([^/]+\.conf)?", entry.get("file_name", "")):

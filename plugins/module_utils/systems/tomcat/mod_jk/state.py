@@ -46,7 +46,9 @@ def check_balancer_state(
     drained: Sequence[str] = (),
 ) -> BalancerState:
     """Ask the workers and the pages of a balancer with these files. ``all_members`` is None if Apache is down."""
-    url, live, expected_workers = parsed.status_url, parsed.workers.workers, expected["workers"]
+    url = parsed.status_url
+    live = parsed.workers.workers
+    expected_workers = expected["workers"]
     if all_members is None:
         problem = f"Apache does not answer at {url}" if url else "; ".join(parsed.errors) or "mod_jk is not set up"
         return BalancerState(
@@ -141,7 +143,8 @@ def check_balancer_state(
 
 def _check_page(page: Page, file: WorkersFile, usable: Sequence[str], addresses: Sequence[str]) -> list[str]:
     """Request a page at each address, under each name and at each worker. Then carry a session through the workers."""
-    members, urls = [name for name in page["members"] if name in usable], _list_urls(page, addresses)
+    members = [name for name in page["members"] if name in usable]
+    urls = _list_urls(page, addresses)
     if page["members"] and not members:
         return [f"{page['path']}: no worker can serve it"]
     visits = [(url, host, "") for url, host in urls]
@@ -205,7 +208,8 @@ def _check_replication(page: Page, file: WorkersFile, members: list[str]) -> lis
     def build_request(path: str) -> sessions.Request:
         def request(name: str, session_id: str) -> ajp.Response:
             address, port = file.workers[name].endpoint
-            host, cookie = page["names"][0] or "localhost", session_id and f"{page['cookie']}={session_id}"
+            host = page["names"][0] or "localhost"
+            cookie = session_id and f"{page['cookie']}={session_id}"
             return ajp.get(address, port, path, file.get_secret(name) or None, host=host, cookie=cookie, has_body=True)
 
         return request

@@ -46,7 +46,9 @@ def points_to(directives: Directives, backend: Backend, balancer_host: str) -> b
 
 def declare_workers(params: BalancerParams, backends: Sequence[Backend]) -> Workers:
     """Return all workers with their declared directives. The last is the status worker. Raises ValidationError."""
-    balancer, status, added = params["balancer"], params["status_worker"], params["added_workers"]
+    balancer = params["balancer"]
+    status = params["status_worker"]
+    added = params["added_workers"]
     overrides = params["worker_overrides"]
     default_names = [backend["worker"] for backend in backends]
     workers: Workers = {}

@@ -134,7 +134,8 @@ class WorkersFile:
 
 def get_endpoint(directives: Directives) -> tuple[str, int]:
     """Return the host and the port of a worker. A port in ``host`` wins over ``port``."""
-    host, port = directives.get("host", "localhost"), directives.get("port", "8009")
+    host = directives.get("host", "localhost")
+    port = directives.get("port", "8009")
     name, _colon, own_port = host.partition(":")
     return (name, int(own_port)) if own_port.isdigit() else (host, int(port))
 
@@ -183,7 +184,8 @@ def _check_property_name(key: str) -> str:
 
 def resolve_references(section: Section, sections: Mapping[str, Section]) -> Section:
     """Return a section with what it inherits through ``reference``. Raises ValidationError."""
-    merged, visited = dict(section), set()
+    merged = dict(section)
+    visited = set()
     while reference := section.get("reference"):
         if reference.value not in sections:
             raise ValidationError(f"{reference.where}: unknown reference {suggest(reference.value, sections)}")
@@ -201,10 +203,12 @@ def build_worker(name: str, section: Section, where: str, warnings: list[str]) -
     worker_type = section["type"].value if "type" in section else "ajp13"
     if worker_type not in schema.DIRECTIVES:
         raise ValidationError(f"{section['type'].where}: unknown type {suggest(worker_type, schema.DIRECTIVES)}")
-    directives, locations = {"type": worker_type}, {"type": section["type"].where if "type" in section else where}
+    directives = {"type": worker_type}
+    locations = {"type": section["type"].where if "type" in section else where}
     # A present name wins over a former one, and "stopped" wins over "disabled".
     for key in sorted(section.keys() - {"type"}, key=lambda key: (key not in schema.RENAMED, key == "stopped", key)):
-        entry, directive = section[key], schema.RENAMED.get(key, key)
+        entry = section[key]
+        directive = schema.RENAMED.get(key, key)
         if reason := schema.explain_no_effect(worker_type, key):
             if entry.is_strict:
                 raise ValidationError(f"{entry.where}: {reason}")
@@ -214,7 +218,8 @@ def build_worker(name: str, section: Section, where: str, warnings: list[str]) -
             raise ValidationError(f"{entry.where}: {directive} is set twice, once by its former name. Remove one")
         value = _parse_value(worker_type, key, entry, warnings)
         if not (key == "stopped" and value == "active" and directive in directives):
-            directives[directive], locations[directive] = value, entry.where
+            directives[directive] = value
+            locations[directive] = entry.where
     return Worker(name, directives, where, locations)
 
 
@@ -232,7 +237,8 @@ def _parse_value(worker_type: str, key: str, entry: Property, warnings: list[str
 
 def build_workers(properties: Properties, sections: Mapping[str, Section], used_names: Collection[str]) -> WorkersFile:
     """Return the workers of these sections. ``used_names`` are workers also if another one references them."""
-    errors, warnings = list(properties.errors), list(properties.warnings)
+    errors = list(properties.errors)
+    warnings = list(properties.warnings)
     referenced = {section["reference"].value for section in sections.values() if "reference" in section}
     used_names = {*used_names, *properties.get_worker_list()}
     for section in sections.values():

@@ -56,7 +56,8 @@ def test_every_message_has_the_fields_of_the_recorded_ones(recorded: Any) -> Non
         messages.build_abort_giveup("n1", "n2"),
     ]
     for pairs in ours:
-        kind, names = dict(pairs)["t"], [name for name, _ in pairs]
+        kind = dict(pairs)["t"]
+        names = [name for name, _ in pairs]
         creator_writes_src = "src" in names
         seen = []
         for packet in recorded.packets:

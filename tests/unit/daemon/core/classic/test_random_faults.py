@@ -62,7 +62,8 @@ def test_the_cluster_recovers_from_random_faults(seed: int, tape: Callable[..., 
     moment = 3 * SECOND
     for _ in range(chance.randint(3, 12)):
         moment += chance.choice([10 * MS, 300 * MS, SECOND, 3 * SECOND, 8 * SECOND])
-        fault, node = chance.choice(FAULTS), chance.choice(NODES)
+        fault = chance.choice(FAULTS)
+        node = chance.choice(NODES)
         scope = chance.choice(["all", "local", "foreign", "failback"])
         world.call_at(moment, lambda f=fault, n=node, s=scope: inject_fault(world, f, n, s))
     for again in (3, 23):  # a daemon that is just ending when it is to be started is started later

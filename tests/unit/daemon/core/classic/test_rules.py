@@ -109,7 +109,8 @@ def test_a_healed_partition_costs_no_outage(tape: Callable[..., Any], failback: 
 def test_an_old_report_does_not_override_a_newer_one(two: Any) -> None:
     """A report that was lost and comes again after a newer one."""
     node = two.machines["n5"].node
-    manner, protocol = node._dialect._failback, node._dialect._protocol
+    manner = node._dialect._failback
+    protocol = node._dialect._protocol
 
     def report(holding: Holding, stable: bool, seq: str) -> Message:
         return Message.of(*messages.build_resource(holding, stable=stable), ("seq", seq))

@@ -121,7 +121,8 @@ def test_without_an_own_address_nothing_is_known_until_peers_had_the_time_to_be_
 
 
 def test_each_interruption_doubles_the_wait() -> None:
-    harness, needed = Harness(), []
+    harness = Harness()
+    needed = []
     for _ in range(8):
         harness.carrier(False)
         assert not harness.harness.are_links_stable()

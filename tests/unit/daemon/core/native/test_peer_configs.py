@@ -31,7 +31,8 @@ def build_configuration(text: str) -> Configuration:
 
 def exchange_summaries(ours: Configuration, theirs: Configuration) -> tuple[PeerConfigs, GossipExtensions]:
     """Return our summaries after a peer has sent its own, and the peer's extension fields."""
-    configs, other = PeerConfigs(), summarize_config(theirs)
+    configs = PeerConfigs()
+    other = summarize_config(theirs)
     configs.configure(ours)
     extensions = GossipExtensions(
         digest=other.digest, summary=other.packed, known_digests=frozenset({configs.own.digest})
@@ -64,7 +65,8 @@ def test_a_group_that_a_peer_lacks_has_no_match() -> None:
 
 
 def test_after_a_reload_peers_with_the_former_file_are_still_understood() -> None:
-    before, after = build_configuration("n1 10.0.0.9/25\n"), build_configuration("n1 10.0.0.9/24\n")
+    before = build_configuration("n1 10.0.0.9/25\n")
+    after = build_configuration("n1 10.0.0.9/24\n")
     configs = PeerConfigs()
     configs.configure(before)
     former = configs.own.digest

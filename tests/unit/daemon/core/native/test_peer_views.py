@@ -26,7 +26,8 @@ def build_configuration(text: str) -> Configuration:
 
 OURS = build_configuration("n1 10.0.0.7 10.0.0.8\nn1 10.0.0.9\nn2 10.0.0.10\nn2 drbd\n")
 THEIRS = build_configuration("n2 IPaddr::10.0.0.9/24 10.0.0.8\nn1 IPaddr2::10.0.0.7\nn2 10.0.0.10\nn2 drbd\n")
-ALIKE, OTHER = summarize_config(OURS), summarize_config(THEIRS)
+ALIKE = summarize_config(OURS)
+OTHER = summarize_config(THEIRS)
 IDS = [*gossip.compute_group_ids(group.key for group in (*OURS.groups, *THEIRS.groups)).values(), "0123456789"]
 
 
@@ -83,6 +84,7 @@ def test_a_group_of_which_a_peer_says_something_else_is_found(first: Gossip, sec
     then = answers(before[0])
     after = views.record_status("n2", status(second, 2))
     assert after is not None
-    now, changed = answers(after[0]), set(after[1])
+    now = answers(after[0])
+    changed = set(after[1])
     assert {key for key in now if now[key] != then[key]} <= changed
     assert all(views.get_greatest_claim(key) >= views.get_entry(after[0], key).claim for key in views.ids)

@@ -53,7 +53,8 @@ def decide_as_tuple(me: Candidate, *others: Candidate, **conditions: Any) -> tup
     ],
 )
 def test_the_order_of_candidates(better: dict[str, Any], worse: dict[str, Any]) -> None:
-    second, first = candidate("n3", **{"preferred": False, **better}), candidate("n2", **{"preferred": False, **worse})
+    second = candidate("n3", **{"preferred": False, **better})
+    first = candidate("n2", **{"preferred": False, **worse})
     assert choose_holder([first, second]) is second
     assert choose_holder([second, first]) is second
 
@@ -90,10 +91,8 @@ def test_ping_nodes_must_be_strictly_more() -> None:
 
 
 def test_the_longer_holder_stays_and_then_the_first_name() -> None:
-    first, second = (
-        candidate("n1", N.HELD, preferred=False, held_ms=3),
-        candidate("n2", N.HELD, preferred=True, held_ms=3),
-    )
+    first = candidate("n1", N.HELD, preferred=False, held_ms=3)
+    second = candidate("n2", N.HELD, preferred=True, held_ms=3)
     assert outranks(first, second)
     assert not outranks(second, first)
     assert outranks(replace(second, held_ms=4), first)
@@ -102,21 +101,24 @@ def test_the_longer_holder_stays_and_then_the_first_name() -> None:
 
 
 def test_no_holder_yields_before_both_hold_times_are_known() -> None:
-    first, second = candidate("n1", N.HELD, held_ms=None), candidate("n2", N.HELD, held_ms=5)
+    first = candidate("n1", N.HELD, held_ms=None)
+    second = candidate("n2", N.HELD, held_ms=5)
     assert not outranks(first, second)
     assert not outranks(second, first)
 
 
 @pytest.mark.parametrize("weak", [{"leaving": True}, {"links_stable": False}, {"state": N.STUCK}])
 def test_a_weak_holder_yields_despite_its_hold_time(weak: dict[str, Any]) -> None:
-    first, second = candidate("n1", **{"state": N.HELD, "held_ms": 9, **weak}), candidate("n2", N.HELD, held_ms=None)
+    first = candidate("n1", **{"state": N.HELD, "held_ms": 9, **weak})
+    second = candidate("n2", N.HELD, held_ms=None)
     assert outranks(second, first)
     assert not outranks(first, second)
 
 
 def test_a_node_of_the_last_version_is_judged_by_its_own_rules() -> None:
     """Version 0.1 compares the claim, the preferred node and the order of the node lines."""
-    first, second = candidate("n1", N.HELD, 3, held_ms=1), candidate("n2", N.HELD, 3, held_ms=9, is_version_0_1=True)
+    first = candidate("n1", N.HELD, 3, held_ms=1)
+    second = candidate("n2", N.HELD, 3, held_ms=9, is_version_0_1=True)
     assert not outranks(second, first)
     assert outranks(replace(second, preferred=True), replace(first, preferred=False))
     assert outranks(candidate("n2", N.HELD, 4, is_version_0_1=True), first)

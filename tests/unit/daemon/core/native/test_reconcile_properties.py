@@ -97,7 +97,8 @@ STATES = {
 @settings(max_examples=200)
 @given(worlds(), ANY_CONDITIONS)
 def test_every_decision_is_allowed_and_has_a_reason(world: tuple[Candidate, ...], conditions: Conditions) -> None:
-    me, others = world[0], world[1:]
+    me = world[0]
+    others = world[1:]
     decision = decide(me, others, conditions)
     if decision.action is Action.NOTHING:
         assert decision == NOTHING
@@ -129,7 +130,8 @@ def test_no_take_from_a_live_holder_without_an_offer() -> None:
 @settings(max_examples=200)
 @given(worlds(), ANY_CONDITIONS)
 def test_no_take_before_the_claim_is_acknowledged(world: tuple[Candidate, ...], conditions: Conditions) -> None:
-    me, others = world[0], world[1:]
+    me = world[0]
+    others = world[1:]
     assume(me.entry.state in (N.IDLE, N.CLAIMING))
     decision = decide(me, others, conditions)
     if decision.action is Action.TAKE and decision.code != "handed":
@@ -171,7 +173,8 @@ def test_of_several_claims_exactly_one_goes_on(world: tuple[Candidate, ...], con
 def test_a_holder_with_addresses_lets_go_only_to_addresses_or_to_leave(
     world: tuple[Candidate, ...], conditions: Conditions
 ) -> None:
-    me, others = world[0], world[1:]
+    me = world[0]
+    others = world[1:]
     assume(me.entry.state in ADDRESSED)
     decision = decide(me, others, conditions)
     if decision.action is Action.RELEASE and not me.leaving:

@@ -26,7 +26,9 @@ from daemon.protocol.events import (
 from daemon.protocol.message import Message
 from daemon.simulator.samples import VIP, build_sample
 
-OURS, THEIRS, FOREIGN_MAC = "02:00:00:00:00:01", "02:00:00:00:00:02", "02:00:00:00:00:99"
+OURS = "02:00:00:00:00:01"
+THEIRS = "02:00:00:00:00:02"
+FOREIGN_MAC = "02:00:00:00:00:99"
 
 
 def get_vip(node: Node) -> str:
@@ -176,7 +178,8 @@ def test_a_returning_interface_clears_only_its_own_failure(kit: Any) -> None:
         assert node.get_group_state(VIP) is State.FAILED
         effects = node.handle(CarrierChanged("eth0", True), now + SECOND)
         assert (TakeGroup(VIP) in effects) is back
-        for stage in (Stage.ADDRESSES_UP, Stage.STARTED) if back else ():
-            node.handle(GroupReport(VIP, stage), now + SECOND)
+        if back:
+            for stage in (Stage.ADDRESSES_UP, Stage.STARTED):
+                node.handle(GroupReport(VIP, stage), now + SECOND)
         now += 2 * SECOND
     assert node.handle(Tick(), now) is not None

@@ -22,7 +22,9 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
 
 pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="binding to a device needs root")
-CONFIGURED, MOVED, FOREIGN = "127.0.0.2", "127.0.0.3", "127.0.0.66"
+CONFIGURED = "127.0.0.2"
+MOVED = "127.0.0.3"
+FOREIGN = "127.0.0.66"
 
 
 def token(number: int) -> bytes:

@@ -161,7 +161,8 @@ def test_a_send_that_fails_is_counted_and_reported_and_nothing_else(bench: Bench
 
 
 def test_reopening_with_other_media_keeps_the_rest(bench: Bench, port: int) -> None:
-    first, second = Ucast("lo", "127.0.0.2", port), Ucast("lo", "127.0.0.3", port)
+    first = Ucast("lo", "127.0.0.2", port)
+    second = Ucast("lo", "127.0.0.3", port)
     bench.links.open([first], LO, {}, OWN)
     bench.links.send(b"x")
     bench.links.open([first, second], LO, {}, OWN)
@@ -236,7 +237,8 @@ def test_interfaces_with_vips_carry_heartbeats_unless_nothing_signs_them() -> No
 
 
 def test_a_failed_implicit_link_does_not_prevent_the_start(bench: Bench, port: int) -> None:
-    medium, spare = Ucast("lo", "127.0.0.2", port), Bcast("eth77", port)
+    medium = Ucast("lo", "127.0.0.2", port)
+    spare = Bcast("eth77", port)
     assert bench.links.open([medium], LO, {}, OWN, [spare]) == []
     bench.links.send(b"x")
     assert [entry["sent"] for entry in bench.links.get_counters().values()] == [1, 0]

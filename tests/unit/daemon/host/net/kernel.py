@@ -55,7 +55,8 @@ class Kernel:
         return answers
 
     def _execute_one(self, request: bytes) -> int:
-        kind, body = int.from_bytes(request[4:6], "little"), request[16:]
+        kind = int.from_bytes(request[4:6], "little")
+        body = request[16:]
         if kind == rtnl.RTM_SETLINK:
             return self._set(int.from_bytes(body[4:8], "little"), body)
         address = rtnl.parse_address(body)

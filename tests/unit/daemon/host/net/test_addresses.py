@@ -92,7 +92,8 @@ def test_whatever_happens_every_address_of_others_stays(
     """Own addresses that are VIPs, VIPs on lo, any mask, any order, crashes: only what we added goes."""
     kernel = Kernel(promotes={2} if promotes else set())
     places = tuple(Placement(ip, prefix, "eth0", None) for _index, ip, prefix in sorted(vips))
-    bench, theirs = Bench(kernel, *places), set()
+    bench = Bench(kernel, *places)
+    theirs = set()
     for step in steps:
         if isinstance(step, tuple):
             if kernel.put(*step):

@@ -17,7 +17,9 @@ class Wire:
     """Stands for packet sockets: records what is sent, and when."""
 
     def __init__(self, loop: Any) -> None:
-        self.loop, self.opened, self.sent = loop, [], []
+        self.loop = loop
+        self.opened = []
+        self.sent = []
         self.broken = False
 
     def open(self, device: str) -> Any:

@@ -18,7 +18,8 @@ from daemon.protocol.clock import MS, SECOND
 
 MAC = bytes([2, 0, 0, 0, 0, 9])
 TEXT = "02:00:00:00:00:09"
-OWN, PEER = "10.0.0.1", "10.0.0.2"
+OWN = "10.0.0.1"
+PEER = "10.0.0.2"
 
 
 def test_only_arp_replies_are_answers() -> None:
@@ -67,7 +68,9 @@ class Network:
 
     def __init__(self, loop: Loop, count: int = 1) -> None:
         self.addresses = [f"10.0.1.{number}" for number in range(count)]
-        self.losses, self.questions, self._loop = 0, 0, loop
+        self.losses = 0
+        self.questions = 0
+        self._loop = loop
         self.duplicates = DuplicateDetector(loop, lambda: None)
         self.duplicates.prepare([(ip, "eth0") for ip in self.addresses], [], {"eth0": Device(2, "eth0", MAC, 1, True)})
         self.duplicates.send_probe = self._answer_probe  # type: ignore[method-assign]

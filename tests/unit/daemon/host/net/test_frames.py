@@ -24,7 +24,8 @@ def test_ipv4_is_announced_by_a_request_and_a_reply_for_the_own_address() -> Non
 def test_ipv6_is_announced_to_all_nodes_with_override_and_a_right_checksum() -> None:
     (frame,) = build_announcement("fd77::9", MAC)
     assert frame[:6] == bytes.fromhex("333300000001")
-    header, icmp = frame[14:54], frame[54:]
+    header = frame[14:54]
+    icmp = frame[54:]
     assert header[7] == 255  # hop limit: lower ones are dropped by receivers
     assert header[24:40] == socket.inet_pton(socket.AF_INET6, "ff02::1")
     assert icmp[0] == 136

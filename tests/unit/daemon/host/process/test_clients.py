@@ -12,7 +12,8 @@ from daemon.host.process.clients import EXIT_NO_RESPAWN, MAX_SHORT_RUNS, STOP_TI
 from daemon.host.process.worker import Outcome
 from daemon.protocol.clock import SECOND
 
-A, B = Respawn("hacluster", "/usr/lib/a -x"), Respawn("root", "/usr/lib/b")
+A = Respawn("hacluster", "/usr/lib/a -x")
+B = Respawn("root", "/usr/lib/b")
 
 
 def create_clients(virtual: Any, runner: Any, *definitions: Respawn) -> tuple[Clients, list[str]]:

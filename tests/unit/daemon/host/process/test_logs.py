@@ -62,7 +62,8 @@ def test_debug_lines_need_the_debug_directive_or_the_signal() -> None:
 
 
 def test_repeated_warnings_are_throttled_and_counted() -> None:
-    pair, clock = Pair(), [0]
+    pair = Pair()
+    clock = [0]
     log = create_log(pair, clock)
     for _ in range(100):
         log.emit_throttled(Level.WARNING, "link-error", "eth0", {"medium": "eth0", "detail": "down"})

@@ -54,7 +54,8 @@ class Bench:
 
     def pass_start_delay(self) -> None:
         self.time += START_DELAY_NS
-        timers, self.timers = self.timers, []
+        timers = self.timers
+        self.timers = []
         for timer in timers:
             assert timer.due_ns <= self.time
             if timer.callback is not None:
@@ -182,7 +183,8 @@ def test_the_queue_is_bounded_and_the_next_call_says_what_is_missing() -> None:
         bench.emit("group-started", group=f"g{number}")
     assert bench.notifications.count_queued() == MAX_WAITING
     bench.pass_start_delay()
-    first, second = bench.finish(), bench.finish()
+    first = bench.finish()
+    second = bench.finish()
     assert (first["group"], first["missed"]) == ("g5", 5)
     assert (second["group"], second["missed"]) == ("g6", 0)
     assert bench.notifications.counts["dropped"] == 5

@@ -25,7 +25,8 @@ def test_no_directory_no_hooks(tmp_path: Path) -> None:
 
 
 def test_by_name_and_only_programs(tmp_path: Path) -> None:
-    last, first = write_hook(tmp_path, "90-mail.py"), write_hook(tmp_path, "10-script", 0o700)
+    last = write_hook(tmp_path, "90-mail.py")
+    first = write_hook(tmp_path, "10-script", 0o700)
     write_hook(tmp_path, "README", 0o644)
     (tmp_path / "notify.d" / "50-directory").mkdir()
     assert find_hooks(str(tmp_path)) == HookScan((first, last))
@@ -39,7 +40,8 @@ def test_leftovers_of_editors_and_packages_are_ignored(tmp_path: Path, name: str
 
 @pytest.mark.parametrize("mode", [0o775, 0o757])
 def test_a_hook_that_others_may_change_is_skipped_and_reported(tmp_path: Path, mode: int) -> None:
-    good, bad = write_hook(tmp_path, "10-good"), write_hook(tmp_path, "20-bad", mode)
+    good = write_hook(tmp_path, "10-good")
+    bad = write_hook(tmp_path, "20-bad", mode)
     scan = find_hooks(str(tmp_path))
     assert scan.hooks == (good,)
     (problem,) = scan.problems

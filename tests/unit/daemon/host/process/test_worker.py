@@ -130,7 +130,8 @@ def test_configurations_are_loaded_in_the_worker_errors_included(loop: Loop, wor
 
 
 def test_a_name_service_that_is_down_does_not_hold_up_scripts(loop: Loop, worker: WorkerClient, tmp_path: Path) -> None:
-    repaired, loaded = tmp_path / "repaired", list[object]()
+    repaired = tmp_path / "repaired"
+    loaded = list[object]()
     worker.load((str(repaired),), loaded.append)
     assert run(loop, worker, shell("echo meanwhile")).output == "meanwhile\n"
     assert loaded == []
@@ -157,7 +158,8 @@ def test_a_worker_that_dies_is_replaced_and_its_tasks_have_failed(loop: Loop, wo
 
 
 def test_a_client_does_not_outlive_its_worker(loop: Loop, worker: WorkerClient, tmp_path: Path) -> None:
-    note, outcomes = tmp_path / "pid", list[Outcome]()
+    note = tmp_path / "pid"
+    outcomes = list[Outcome]()
     worker.run(shell(f"echo $$ > {note}; exec sleep 600", timeout_s=0), outcomes.append)
     run_until(loop, lambda: note.exists() and note.read_text().strip())
     pid = int(note.read_text())

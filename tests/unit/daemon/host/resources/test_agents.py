@@ -120,7 +120,8 @@ def test_an_agent_gets_what_the_script_of_the_c_package_gave_it() -> None:
             return path.startswith("/usr/lib/ocf/")
 
     machine: Any = WithAgents()
-    toolbox, seen = AgentPaths(machine), set()
+    toolbox = AgentPaths(machine)
+    seen = set()
     for line in (Path(__file__).parents[4] / "vectors" / "tools" / "resource.d.txt").read_text().splitlines():
         text, *recorded = line.split("|")
         name, *arguments = text.split("::")

@@ -16,7 +16,10 @@ from daemon.protocol.clock import MS, SECOND
 from daemon.protocol.events import ServiceReport, ServiceState, Stage
 
 KEY = "vip"
-RUNS, STOPPED, DONE, BAD = Outcome(0, "running"), Outcome(3, "stopped"), Outcome(0), Outcome(1, "no way\n")
+RUNS = Outcome(0, "running")
+STOPPED = Outcome(3, "stopped")
+DONE = Outcome(0)
+BAD = Outcome(1, "no way\n")
 
 
 class Kernel:
@@ -71,7 +74,9 @@ class AnyMachine:
 
 class Bench:
     def __init__(self, loop: Any, runner: Any, *services: str) -> None:
-        self.loop, self.runner, self.kernel = loop, runner, Kernel()
+        self.loop = loop
+        self.runner = runner
+        self.kernel = Kernel()
         self.stages: list[Stage] = []
         self.details: list[str] = []
         self.interfaces: list[str] = []
@@ -154,7 +159,8 @@ def test_a_group_that_loses_its_interface_is_stopped_as_a_whole_and_says_which(v
     bench = Bench(virtual, runner, "web", "db")
     bench.take()
     bench.end(RUNS, RUNS)
-    bench.kernel.problem, bench.kernel.missing_interfaces = "interface eth1 is gone", {KEY: "eth1"}
+    bench.kernel.problem = "interface eth1 is gone"
+    bench.kernel.missing_interfaces = {KEY: "eth1"}
     bench.take()
     bench.end(DONE, DONE)
     assert bench.called()[-2:] == ["db stop", "web stop"]

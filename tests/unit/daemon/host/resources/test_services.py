@@ -42,7 +42,8 @@ MACHINE: Any = MachineWithUnits()
 def test_a_unit_that_systemd_restarts_is_dead_only_if_it_is_mostly_down(
     virtual: Any, runner: Any, down: int, up: int, is_dead: bool
 ) -> None:
-    unit, states = Service("web"), set()
+    unit = Service("web")
+    states = set()
     services = Services(
         virtual, runner, report=lambda seen: states.add(seen.states["web"]), save=lambda _: None, log=lambda *_: None
     )
@@ -56,7 +57,8 @@ def test_a_unit_that_systemd_restarts_is_dead_only_if_it_is_mostly_down(
 
 
 def test_the_socket_of_a_unit_is_started_and_stopped_with_it(virtual: Any, runner: Any) -> None:
-    unit, commands = Service("web"), []
+    unit = Service("web")
+    commands = []
     services = Services(virtual, runner, report=lambda _: None, save=lambda _: None, log=lambda *_: None)
     services.configure([unit], AgentPaths(MACHINE), SETTINGS)
     answer = Outcome(0, "ActiveState=inactive\nTriggeredBy=web.socket web.timer web.mount\n")
@@ -81,7 +83,8 @@ def run_operation(operation: Operation, outcome: Outcome) -> str | None:
 def test_the_arguments_of_a_service_are_in_no_log_line_and_no_error(
     virtual: Any, runner: Any, code: int, output: str
 ) -> None:
-    service, texts = Service("script", ("hunter2",), "script::hunter2"), []
+    service = Service("script", ("hunter2",), "script::hunter2")
+    texts = []
     services = Services(
         virtual, runner, report=lambda _: None, save=lambda _: None, log=lambda *entry: texts.append(str(entry))
     )
@@ -110,14 +113,16 @@ def test_a_masked_unit_is_dead_when_its_processes_have_ended(
     virtual: Mock, runner: Mock, tasks: str, is_dead: bool
 ) -> None:
     """Of a unit without processes, only the lost ExecStop could undo the work. So its group must not move."""
-    unit, machine = Service("web"), Mock(wraps=MACHINE)
+    unit = Service("web")
+    machine = Mock(wraps=MACHINE)
     services = Services(virtual, runner, report=lambda _: None, save=lambda _: None, log=lambda *_: None)
     services.configure([unit], AgentPaths(machine), SETTINGS)
     services.adopt([unit])
     services.start_monitoring()
     virtual.run_until(0)
     runner.end(Outcome(0, f"ActiveState=active\nTasksCurrent={tasks}"))
-    machine.is_masked.return_value, machine.has_unit.return_value = True, False
+    machine.is_masked.return_value = True
+    machine.has_unit.return_value = False
     for call in range(1, 4):
         virtual.run_until(call * 2 * SECOND)
         if runner.tasks:
@@ -131,7 +136,9 @@ def test_a_masked_unit_is_dead_when_its_processes_have_ended(
 def test_a_service_whose_unit_has_gone_never_counts_as_stopped(
     virtual: Mock, runner: Mock, verbs: tuple[str, ...]
 ) -> None:
-    unit, machine, running = Service("web"), Mock(wraps=MACHINE), Outcome(0, "ActiveState=active")
+    unit = Service("web")
+    machine = Mock(wraps=MACHINE)
+    running = Outcome(0, "ActiveState=active")
     services = Services(virtual, runner, report=lambda _: None, save=lambda _: None, log=lambda *_: None)
     services.configure([unit], AgentPaths(machine), SETTINGS)
     run_operation(services.start("vip", unit), running)

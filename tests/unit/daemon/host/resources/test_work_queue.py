@@ -40,7 +40,8 @@ class Machine:
 
     def run_once(self) -> None:
         self.iterations += 1
-        calls, self.calls = self.calls, []
+        calls = self.calls
+        self.calls = []
         for call in calls:
             call()
 

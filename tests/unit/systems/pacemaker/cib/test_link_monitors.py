@@ -52,7 +52,8 @@ def list_link_ids(cib: Element) -> list[str]:
 def test_a_new_monitor_moves_nothing_until_the_carrier_is_lost(
     form: str, new_cib: Element, builder: Any, programs: Cli, settle: Any
 ) -> None:
-    variables, followers = {**BASE, **FORMS[form][0]}, FORMS[form][1]
+    variables = {**BASE, **FORMS[form][0]}
+    followers = FORMS[form][1]
     # everything runs on node1, as an earlier version of the role has built it
     cib = settle(settle(builder.merge(variables, new_cib, secrets={}).cib, "--node-up=node1"), "--node-up=node2")
     cib = builder.merge({**variables, **WITH_MONITOR}, cib, "refuse_on_drift", {}).cib

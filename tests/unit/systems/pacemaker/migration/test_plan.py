@@ -75,10 +75,12 @@ class FakeCluster:
             return "left behind"
         if step == "hand_over":
             assert (self.heartbeat, self.mounted) == (set(), set()), "Pacemaker starts what is still there"
-            self.is_in_maintenance, self.mounted = False, {"beta"}
+            self.is_in_maintenance = False
+            self.mounted = {"beta"}
         if step == "stop_resources":
             assert not self.heartbeat, "the maintenance ends beside heartbeat"
-            self.is_in_maintenance, self.mounted = True, self.mounted if leaves_mount else set()
+            self.is_in_maintenance = True
+            self.mounted = self.mounted if leaves_mount else set()
         if step == "stop_cluster":
             self.pacemaker.discard(node)
             self.mounted -= set() if leaves_mount or self.is_in_maintenance else {node}

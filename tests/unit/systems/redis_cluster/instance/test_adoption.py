@@ -26,7 +26,9 @@ from module_utils.uninstall.types import Footprint
 def test_an_uninstall_or_a_failed_start_brings_the_files_back(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, starts: bool
 ) -> None:
-    data, link, commands = tmp_path / "data", tmp_path / "7000", []
+    data = tmp_path / "data"
+    link = tmp_path / "7000"
+    commands = []
     files = {"redis.conf": "mine", "nodes-7000.conf": "members", "dump.rdb": "keys"}
     data.mkdir()
     for name, text in files.items():

@@ -94,15 +94,18 @@ class FakeCluster:
             master.slots = set(range(SLOTS * index // len(shards), SLOTS * (index + 1) // len(shards)))
             master.keys = dict.fromkeys(list(master.slots)[:50], 1)
             for address in shard[1:]:
-                self.get_node(address).master, self.get_node(address).keys = master.id, dict(master.keys)
+                self.get_node(address).master = master.id
+                self.get_node(address).keys = dict(master.keys)
         for index, node in enumerate(sorted(all_ids)):
-            self.nodes[node].peer_ids, self.nodes[node].epoch = all_ids - {node}, index + 1
+            self.nodes[node].peer_ids = all_ids - {node}
+            self.nodes[node].epoch = index + 1
         self.had_all_slots = True
 
     def kill(self, address: str, *, failed: bool = True) -> Node:
         """Kill a node and return it. If it is marked as failed, a running replica takes over."""
         node = self.get_node(address)
-        node.alive, node.failed = False, failed
+        node.alive = False
+        node.failed = failed
         successor = next((other for other in self.nodes.values() if other.master == node.id and other.alive), None)
         if successor is not None and failed:
             self.hand_over(node, successor)
@@ -112,8 +115,10 @@ class FakeCluster:
         for other in self.nodes.values():
             if other.master == old.id:
                 other.master = new.id
-        new.master, new.slots = "", old.slots
-        old.master, old.slots = new.id, set()
+        new.master = ""
+        new.slots = old.slots
+        old.master = new.id
+        old.slots = set()
         new.epoch = max(node.epoch for node in self.nodes.values()) + 1
 
     def make_node_lines(self, viewer: Node) -> tuple[NodeLine, ...]:
@@ -223,7 +228,10 @@ class FakeCluster:
         assert node.master or not sum(node.keys.values()) or step.flush, "a master with keys is not reset"
         assert not node.slots or not node.peer_ids or not self.had_all_slots, "a reset would lose slots"
         assert not any(other.master == node.id and node.id in other.peer_ids for other in self.nodes.values())
-        node.master, node.slots, node.keys, node.peer_ids = "", set(), {}, set()
+        node.master = ""
+        node.slots = set()
+        node.keys = {}
+        node.peer_ids = set()
         node.alive = not step.is_hard
 
     def _backup(self, step: BackUp) -> None:
@@ -254,11 +262,14 @@ class FakeCluster:
         node.slots |= step.slots
 
     def _replicate(self, step: Replicate) -> None:
-        node, master = self.nodes[step.node], self.nodes[step.master]
+        node = self.nodes[step.node]
+        master = self.nodes[step.master]
         assert master.id in node.peer_ids, "unknown node"
         assert not master.master, "I can only replicate a master"
         assert node.master or not (node.slots or sum(node.keys.values())), "the node must be empty and without slots"
-        node.master, node.keys, node.link = master.id, dict(master.keys), "up"
+        node.master = master.id
+        node.keys = dict(master.keys)
+        node.link = "up"
 
     def _promote(self, step: Promote) -> None:
         node = self.nodes[step.node]
@@ -284,7 +295,8 @@ class FakeCluster:
             next(node for node in cluster if slot in node.slots).keys.setdefault(slot, count)
 
     def _move(self, step: Move) -> None:
-        source, target = self.nodes[step.source], self.nodes[step.target]
+        source = self.nodes[step.source]
+        target = self.nodes[step.target]
         assert source.alive
         assert target.alive
         assert step.slots <= source.slots, "not the owner of the slot"
@@ -300,7 +312,8 @@ class FakeCluster:
         if not source.slots and self.follows_last_slot:
             for other in self.nodes.values():
                 if other.master == source.id or other is source:
-                    other.master, other.keys = target.id, dict(target.keys)
+                    other.master = target.id
+                    other.keys = dict(target.keys)
 
     def _forget(self, step: Forget) -> None:
         node = self.nodes[step.node]

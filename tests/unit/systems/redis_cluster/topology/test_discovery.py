@@ -33,7 +33,9 @@ from module_utils.systems.redis_cluster.topology.slots import (
     parse_ranges,
 )
 
-ONE, TWO, THREE = "07c37dfeb235213a872192d90877d0cd55635b91", "67ed2db8d677e59ec4a4cefb06858cf2a1a89fa1", "e" * 40
+ONE = "07c37dfeb235213a872192d90877d0cd55635b91"
+TWO = "67ed2db8d677e59ec4a4cefb06858cf2a1a89fa1"
+THREE = "e" * 40
 
 REDIS_7 = f"""\
 {ONE} 127.0.0.1:30004@31004,hostname4 slave {TWO} 0 1426238317239 4 connected
@@ -215,7 +217,8 @@ def test_two_members_that_announce_one_address_are_a_problem(cluster: Any, decla
 
 def test_each_problem_is_named(cluster: Any, declare_topology: Any) -> None:
     desired = build_cluster(cluster, declare_topology)
-    a0, b1 = cluster.get_node("10.0.0.1:7000"), cluster.get_node("10.0.0.2:7001")
+    a0 = cluster.get_node("10.0.0.1:7000")
+    b1 = cluster.get_node("10.0.0.2:7001")
     b1.link = "down"
     assert list_problems(cluster, desired) == [
         "b1 is not in sync with its master a0",

@@ -21,13 +21,18 @@ class FakeMaster:
     """Answers like a master with some keys in the slot, and writes into a log that source and target share."""
 
     def __init__(self, name: str, log: list[tuple[Any, ...]], keys: Sequence[str] = (), error: str = "") -> None:
-        self.name, self.log, self.keys, self.error = name, log, list(keys), error
-        self.credentials, self.address = Credentials(), "192.0.2.2:7000"
+        self.name = name
+        self.log = log
+        self.keys = list(keys)
+        self.error = error
+        self.credentials = Credentials()
+        self.address = "192.0.2.2:7000"
 
     def call(self, *command: Any, **_options: Any) -> Any:
         self.log.append((self.name, *command))
         if command[1] == "GETKEYSINSLOT":
-            batch, self.keys = self.keys[: command[3]], self.keys[command[3] :]
+            batch = self.keys[: command[3]]
+            self.keys = self.keys[command[3] :]
             return batch
         if self.error and command == SETSLOT_NODE:
             raise CommandError(self.error)

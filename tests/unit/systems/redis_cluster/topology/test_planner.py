@@ -85,11 +85,12 @@ def test_after_any_single_failover_there_is_nothing_to_do(
     cluster.reconcile(desired)
     masters = [node for node in cluster.nodes.values() if node.slots]
     assert len(masters) == desired.masters
-    for node in masters if desired.replicas else ():
-        successor = next(other for other in cluster.nodes.values() if other.master == node.id)
-        cluster.hand_over(node, successor)
-        plan = plan_present(desired, cluster.read_topology(desired))
-        assert plan.steps == ()
+    if desired.replicas:
+        for node in masters:
+            successor = next(other for other in cluster.nodes.values() if other.master == node.id)
+            cluster.hand_over(node, successor)
+            plan = plan_present(desired, cluster.read_topology(desired))
+            assert plan.steps == ()
 
 
 @pytest.mark.parametrize("follows_last_slot", [True, False])
@@ -117,7 +118,8 @@ def test_growing_shrinking_and_exchanging(
     follows_last_slot: bool,
 ) -> None:
     cluster = make_cluster(follows_last_slot=follows_last_slot)
-    old_topology, new_topology = declare_topology(before), declare_topology(after, allowed_repairs=["remove"])
+    old_topology = declare_topology(before)
+    new_topology = declare_topology(after, allowed_repairs=["remove"])
     cluster.populate(old_topology)
     cluster.reconcile(old_topology)
     for master in [node for node in cluster.nodes.values() if node.slots]:

@@ -45,7 +45,8 @@ def test_new_replicas_are_attached_before_others_change_their_master(
 
 
 def test_a_dead_machine_is_replaced_by_another(cluster: FakeCluster, declare_topology: Declare) -> None:
-    old_topology, new_topology = declare_topology("aabbcc"), declare_topology("aabbdd")
+    old_topology = declare_topology("aabbcc")
+    new_topology = declare_topology("aabbdd")
     cluster.populate(old_topology)
     cluster.reconcile(old_topology)
     cluster.kill("10.0.0.3:7000")
@@ -91,7 +92,8 @@ def test_without_a_quorum_a_dead_master_is_replaced_only_if_takeover_is_allowed(
     cluster.populate(desired)
     cluster.reconcile(desired)
     master = next(node for node in cluster.nodes.values() if node.slots)
-    master.alive, master.failed = False, True
+    master.alive = False
+    master.failed = True
     cluster.add(*master.address.split(":")[:1], int(master.address.split(":")[1]), master.machine)
     with pytest.raises(ValidationError, match="takeover"):
         plan_present(desired, cluster.read_topology(desired))
@@ -106,10 +108,12 @@ def test_the_replica_with_the_newest_copy_is_promoted_by_force(
     cluster.populate(desired)
     cluster.reconcile(desired)
     master = next(node for node in cluster.nodes.values() if node.slots)
-    master.alive, master.failed = False, True
+    master.alive = False
+    master.failed = True
     replicas = [node for node in cluster.nodes.values() if node.master == master.id]
     for index, node in enumerate(replicas):
-        node.link, node.offset = "down", 900 if index == newest else 100
+        node.link = "down"
+        node.offset = 900 if index == newest else 100
     host, port = master.address.split(":")
     cluster.add(host, int(port), master.machine)
     plan = plan_present(desired, cluster.read_topology(desired))
@@ -143,7 +147,8 @@ def test_instances_with_slots_that_do_not_know_each_other_are_joined(
     desired = declare_topology("aabbcc")
     cluster.populate(desired)
     for index, node in enumerate(list(cluster.nodes.values())[:3]):
-        node.slots, node.epoch = set(range(SLOTS * index // 3, SLOTS * (index + 1) // 3)), index + 1
+        node.slots = set(range(SLOTS * index // 3, SLOTS * (index + 1) // 3))
+        node.epoch = index + 1
     cluster.reconcile(desired)
 
 
@@ -202,7 +207,8 @@ def test_an_interrupted_move_of_a_slot_is_completed(
     first.migrating[slot] = second.id
     if receiver_knows:
         second.importing[slot] = first.id
-    first.keys, second.keys = {slot: 1}, {slot: 2}
+    first.keys = {slot: 1}
+    second.keys = {slot: 2}
     cluster.reconcile(desired)
     assert slot in second.slots
     assert second.keys[slot] == 3
@@ -215,7 +221,8 @@ def test_a_move_without_a_migrating_source_is_completed_or_cancelled(
     cluster.populate(desired)
     cluster.reconcile(desired)
     first, second = [node for node in cluster.nodes.values() if node.slots][:2]
-    low, high = min(first.slots), max(first.slots)
+    low = min(first.slots)
+    high = max(first.slots)
     second.importing[low] = first.id
     first.migrating[high] = first.id
     cluster.reconcile(desired)
@@ -365,7 +372,9 @@ def test_slots_without_a_master_get_one_before_a_move_is_refused(
     cluster.populate(desired)
     cluster.reconcile(desired)
     first, second, third = (node for node in cluster.nodes.values() if node.slots)
-    first.slots, second.slots, third.slots = set(range(10000)), {10000}, {10001}
+    first.slots = set(range(10000))
+    second.slots = {10000}
+    third.slots = {10001}
     plan = plan_present(desired, cluster.read_topology(desired))
     assert not any(isinstance(step, Move) for step in plan.steps)
     cluster.had_all_slots = False

@@ -32,7 +32,8 @@ SUBSETS = [
 @pytest.fixture
 def make_healthy_cluster(make_cluster: Any, declare_topology: Any) -> Any:
     def make() -> Any:
-        cluster, desired = make_cluster(follows_last_slot=False), declare_topology("aabbcc")
+        cluster = make_cluster(follows_last_slot=False)
+        desired = declare_topology("aabbcc")
         cluster.populate(desired)
         nodes = list(cluster.nodes.values())
         cluster.build(*([nodes[index].address for index in shard] for shard in SHARDS))
@@ -81,7 +82,8 @@ def test_for_any_dead_members_the_refusal_names_a_repair_that_works(
         cluster, desired, nodes = make_healthy_cluster()
         instances = list(desired.instances)
         for index in dead_indices:
-            nodes[index].alive, nodes[index].suspected = False, True
+            nodes[index].alive = False
+            nodes[index].suspected = True
             instances[index] = replace(
                 instances[index], port=instances[index].port + 10 * (replacement == "other address")
             )
@@ -103,7 +105,8 @@ def test_after_any_loss_of_nodes_conf_every_key_is_served_again(make_healthy_clu
         for index in indices:
             nodes[index].alive = False
             new = cluster.add(desired.instances[index].host, desired.instances[index].port)
-            new.keys, new.slots = dict(nodes[index].keys), set(nodes[index].keys)
+            new.keys = dict(nodes[index].keys)
+            new.slots = set(nodes[index].keys)
         assert "lose_data" not in follow_advice(cluster, desired), indices
         assert count_served_keys(cluster) == 150, indices
 
@@ -119,7 +122,8 @@ def test_after_any_loss_of_nodes_conf_every_key_is_served_again(make_healthy_clu
 def test_after_any_interrupted_move_every_key_is_served_again(make_healthy_cluster: Any, leftovers: Any) -> None:
     cluster, desired, nodes = make_healthy_cluster()
     for kind, first, other in leftovers:
-        master, slot = nodes[2 + first % 2 * 2], first // 4
+        master = nodes[2 + first % 2 * 2]
+        slot = first // 4
         if kind == "keys":
             master.keys[slot] = 1
         elif kind == "importing":
@@ -148,10 +152,8 @@ def test_members_that_have_lost_each_other_are_connected_or_named(make_healthy_c
         if changes is not None:
             lines[line.id] = replace(line, flags=line.flags | {"fail?"}, **changes)
         views[index] = replace(views[index], nodes=tuple(lines.values()))
-        first, steps = (
-            find_problems(desired, build_topology(views), views)[0],
-            plan_present(desired, build_topology(views)).steps,
-        )
+        first = find_problems(desired, build_topology(views), views)[0]
+        steps = plan_present(desired, build_topology(views)).steps
         if changes == {}:
             assert first.startswith(f"{views[index].name} cannot reach {views[other].name} on port 1700")
         else:
@@ -190,10 +192,8 @@ def test_an_absent_member_stays_with_any_announced_ports(make_healthy_cluster: A
 def test_only_the_clone_of_a_member_is_reset(make_healthy_cluster: Any, declare_topology: Any) -> None:
     cluster, old_topology, nodes = make_healthy_cluster()
     desired = declare_topology("aabbccd")
-    new, views = (
-        desired.instances[6],
-        [replace(view, info={"uptime_in_seconds": "9"}) for view in cluster.read_views(old_topology)],
-    )
+    new = desired.instances[6]
+    views = [replace(view, info={"uptime_in_seconds": "9"}) for view in cluster.read_views(old_topology)]
     for index, keys, order in itertools.product(range(6), (0, 99), (1, -1)):
         copy = replace(views[index], name="d0", address=new.address, instance=new, keys=keys, info={})
         topology = build_topology([*views, copy][::order])
@@ -242,8 +242,11 @@ def test_the_next_run_reports_an_interrupted_growth(make_healthy_cluster: Any, d
 
 def test_a_forgotten_master_does_not_win_its_slots_back(make_healthy_cluster: Any, declare_topology: Any) -> None:
     cluster, _old_topology, nodes = make_healthy_cluster()
-    old, desired = cluster.add("10.0.0.4", 7000), declare_topology("aabbccd")
-    old.slots, old.epoch, old.peer_ids = set(nodes[0].slots), 99, {node.id for node in nodes}
+    old = cluster.add("10.0.0.4", 7000)
+    desired = declare_topology("aabbccd")
+    old.slots = set(nodes[0].slots)
+    old.epoch = 99
+    old.peer_ids = {node.id for node in nodes}
     with pytest.raises(ValidationError, match=r"d0 claims 5461 slots.*deletes the keys of a0"):
         plan_present(desired, cluster.read_topology(desired))
 

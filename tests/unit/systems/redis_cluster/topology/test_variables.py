@@ -48,7 +48,8 @@ def test_a_change_of_the_topology(cluster: Any, name: str, changes: Any, expecte
 
 @pytest.mark.parametrize(("name", "changes", "expected"), INSTALLATION, ids=[row[0] for row in INSTALLATION])
 def test_a_change_of_the_program_leaves_the_settings_alone(name: str, changes: Any, expected: str) -> None:
-    before, after = render_node(), render_node(**changes)
+    before = render_node()
+    after = render_node(**changes)
     assert name in changes
     assert expected in str(after["server"])
     for kind in ("config", "acl"):
@@ -61,7 +62,8 @@ def test_a_change_of_the_node_touches_no_instance(tmp_path: Path, name: str, val
     (tmp_path / "other.j2").write_text("d /run/other\n")
     passwords = dict.fromkeys(HOSTS, "the password of the members")
     value = value.format(tmp_path=tmp_path) if isinstance(value, str) else value
-    before, after = render_node(stored=passwords), render_node(stored=passwords, **{name: value})
+    before = render_node(stored=passwords)
+    after = render_node(stored=passwords, **{name: value})
     assert after["instances"] == before["instances"]
     assert (after["support_files"] != before["support_files"]) == (name in dict(SUPPORT_FILES))
 

@@ -68,9 +68,12 @@ class LocalApache:
     """Stands in for systemd, and runs the role's own code against Apache."""
 
     def __init__(self, place: Path, servers: Sequence[Any]) -> None:
-        self.root, self.servers, self.apache = place / "etc", servers, None
+        self.root = place / "etc"
+        self.servers = servers
+        self.apache = None
         # An address of its own, and ports below those that the kernel hands out: no other test can take them.
-        self.address, self.port = "127." + ".".join(map(str, (os.getpid() + 2**23).to_bytes(3, "big"))), 18080
+        self.address = "127." + ".".join(map(str, (os.getpid() + 2**23).to_bytes(3, "big")))
+        self.port = 18080
         self.layout = {"config_dir": str(self.root), "log_dir": str(place), "shm_file": f"{place}/shm"}
         (self.root / "mods-available").mkdir(parents=True)
         load = "LoadModule {0}_module " + MODULES + "/mod_{0}.so\n"

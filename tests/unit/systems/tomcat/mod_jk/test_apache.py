@@ -110,7 +110,8 @@ def test_an_application_goes_only_to_the_tomcats_that_have_it(local_apache: Any)
 def test_on_el_the_default_site_of_mod_ssl_hides_no_site(local_apache: Any, certificates: list[dict[str, str]]) -> None:
     layout = yaml.safe_load((ROOT / "roles/mod_jk/vars/RedHat.yml").read_text(encoding="utf-8"))["__mod_jk_layout"]
     local_apache.layout.update({key: layout[key] for key in layout if layout[key].startswith(("conf.", "site"))})
-    root, endpoint = local_apache.root, f"{local_apache.address}:18443"
+    root = local_apache.root
+    endpoint = f"{local_apache.address}:18443"
     with (root / "apache2.conf").open("a") as stream:
         stream.write("IncludeOptional conf.modules.d/*.conf\nIncludeOptional conf.d/*.conf\n")
     (root / "conf.d").mkdir()
@@ -132,7 +133,8 @@ def test_on_el_the_default_site_of_mod_ssl_hides_no_site(local_apache: Any, cert
 
 def test_https_comes_by_a_reload(local_apache: Any, certificates: list[dict[str, str]]) -> None:
     local_apache.serve()
-    pid, pem = local_apache.pid(), local_apache.root.parent / "own.pem"
+    pid = local_apache.pid()
+    pem = local_apache.root.parent / "own.pem"
     pem.write_text("".join(certificates[1].values()))
     sites = [
         {

@@ -20,10 +20,12 @@ SHOWN = ("port", "route", "lbfactor", "max_packet_size", "reply_timeout")
 
 def write_variant(chance: random.Random, name: str, values: dict[str, str]) -> list[str]:
     """Return lines that give a worker these values, each in one of the ways that mod_jk accepts."""
-    parent, grandparent = chance.choice([f"worker.{name}-t", f"{name}t"]), f"shared.{name}.base"
+    parent = chance.choice([f"worker.{name}-t", f"{name}t"])
+    grandparent = f"shared.{name}.base"
     lines = [f"worker.{name}.reference={parent}", f"{parent}.reference={grandparent}", f"{grandparent}.type=ajp13"]
     for directive, value in values.items():
-        key, wrong = f"worker.{name}.{directive}", {"activation": "active", "route": "wrong"}.get(directive, "9216")
+        key = f"worker.{name}.{directive}"
+        wrong = {"activation": "active", "route": "wrong"}.get(directive, "9216")
         ways = [
             [f"{key}={value}"],
             [f"\t {key} = {value}  # {key}={wrong}\r"],
@@ -56,7 +58,9 @@ def write_variant(chance: random.Random, name: str, values: dict[str, str]) -> l
 
 
 def test_mod_jk_and_the_parser_agree_on_generated_workers(local_apache: Any) -> None:
-    chance, workers, lines = random.Random(1), {}, ["worker.list=farm", "worker.farm.type=lb"]
+    chance = random.Random(1)
+    workers = {}
+    lines = ["worker.list=farm", "worker.farm.type=lb"]
     for number in range(60):
         workers[f"w{number}"] = {
             "port": str(20000 + number),
@@ -72,7 +76,8 @@ def test_mod_jk_and_the_parser_agree_on_generated_workers(local_apache: Any) -> 
     template.write_text("{% include 'workers.properties.j2' %}\n\n" + text)
     assert local_apache.balancer(mod_jk_workers_template=str(template)).apply() == (True, "")
 
-    url, parsed = parse_balancer(local_apache.cluster).status_url, parse_workers(split_text(text, ""))
+    url = parse_balancer(local_apache.cluster).status_url
+    parsed = parse_workers(split_text(text, ""))
     assert parsed.errors == []
     shown = dict(line.split("=", 1) for line in status.send_command(url, "list").splitlines() if "=" in line)
     members = [member for member in status.read_members(url) if member.balancer == "farm"]
