@@ -32,20 +32,17 @@ class ActionModule(StepAction):
         if absent is None:
             absent = params["absent_members"] if params else []
         query = StateQuery(params, self._get_variable, self.host, absent, request=self.request)
-        expected = self.arguments["expected"]
-        wait = self.arguments["wait"]
-        if "nodes" in expected and self.system.list_expected_nodes:
-            values = self.get_result("values")["by_host"]
-            expected["nodes"] = self.system.list_expected_nodes(self.host, lambda host: to_builtin(values[host]))
-        arguments = {**self.system.build_state_arguments(query), **expected, "wait": wait}
+        arguments = {
+            **self.system.build_state_arguments(query),
+            **self.arguments["expected"],
+            "wait": self.arguments["wait"],
+        }
         started = time.time()
         state = self.run_module(f"steadfast.ha.{self.system.name}_info", arguments)
         # With this, the clocks of the nodes can be compared.
         state["read_between"] = [started, time.time()]
         if state.get("failed"):
             return state
-        if self.system.shorten_state:
-            state = self.system.shorten_state(state)
         # A state has parts of the running configuration, into which a user's template may have put secrets.
         return {**state, "_ansible_no_log": self.is_hidden}
 

@@ -6,16 +6,15 @@ from __future__ import annotations
 
 import dataclasses
 from collections.abc import Sequence
-from typing import Optional, TypedDict
+from typing import TypedDict
 
 from ansible.errors import AnsibleActionFail
 
 from ..module_utils.host.availability import Availability, PackageRequest
-from ..module_utils.host.client import Answer
 from ..module_utils.host.systemd import UnitReport
 from ..module_utils.pipeline.templates import RenderedFile, mask_diff, mask_secrets
 from ..module_utils.pipeline.types import CommonValidation, Prerequisite
-from ..plugin_utils.clients import ask_services, list_endpoints
+from ..plugin_utils.clients import ask_services
 from ..plugin_utils.footprints import build_footprint
 from ..plugin_utils.step import SKIPPED, StepAction, StepResult
 from ..plugin_utils.variables import to_builtin
@@ -28,10 +27,6 @@ class CheckResult(TypedDict, total=False):
     reports: dict[str, UnitReport]
     errors: list[str]
     availability: Availability
-    #: for the argument ``packages`` of SYSTEM_step, or empty
-    availabilities: list[Availability]
-    #: for its argument ``endpoints``
-    answers: list[Answer]
 
 
 class ActionModule(StepAction):
@@ -40,14 +35,9 @@ class ActionModule(StepAction):
         if not rendered or not self.needs_step("validate"):
             return SKIPPED
         secrets = self._secrets = rendered["secrets"]
-        validate = self.system.validate_on_controller
-        validation = to_builtin(validate(rendered["config"])) if validate else None
         # A first run makes its plan up to three times.
         self._granted: list[PackageRequest] = to_builtin(self.get_result("validation").get("available_packages", []))
-        self._availabilities: list[tuple[PackageRequest, Availability]] = []
-        self._answers: Optional[list[Answer]] = None
-        if validation is None:
-            validation = self._validate_on_node(rendered["config"])
+        validation = self._run_check(f"{self.system.name}_step", config=rendered["config"])["validation"]
         missing_programs = self._test_units(rendered["units"], validation)
         self._check_directories(rendered["config"], validation)
         self._check_packages(rendered["config"], validation)
@@ -62,23 +52,9 @@ class ActionModule(StepAction):
             "missing_programs": missing_programs,
             "available_packages": self._granted,
             # Here, so that a run with nothing to do needs no further task to see that clients are served.
-            "answers": ask_services(self, f"__{self.system.name}_state") if self._answers is None else self._answers,
+            "answers": ask_services(self, f"__{self.system.name}_state"),
             "_ansible_no_log": self.is_hidden,
         }
-
-    def _validate_on_node(self, config: object) -> CommonValidation:
-        module = f"{self.system.name}_step"
-        list_packages = self.system.list_packages_while_listening
-        if not list_packages:
-            return self._run_check(module, config=config)["validation"]
-        requests = [request for request in list_packages(config) if request not in self._granted]
-        is_same_play = self.get_result("plan").get("play") == self.task_vars["ansible_play_name"]
-        earlier = to_builtin(self.get_result("validation").get("validation", {})) if is_same_play else {}
-        endpoints = list_endpoints(self, f"__{self.system.name}_state")
-        result = self._run_check(module, config=config, packages=requests, earlier=earlier, endpoints=endpoints)
-        self._answers = result["answers"]
-        self._availabilities = list(zip(requests, result["availabilities"]))
-        return result["validation"]
 
     def _run_check(self, module: str, **arguments: object) -> CheckResult:
         """Return the result of a module of this collection. If it fails, fail the task with a masked message."""
@@ -104,10 +80,9 @@ class ActionModule(StepAction):
             return
         requests = self.system.list_packages(to_builtin(self.get_result("params")["params"]), config, validation)
         for request in requests:
-            if not (request["packages"] and request not in self._granted):
+            if not request["packages"] or request in self._granted:
                 continue
-            answer = next((answer for asked, answer in self._availabilities if asked == request), None)
-            availability = answer or self._run_check("cluster_packages", **request)["availability"]
+            availability = self._run_check("cluster_packages", **request)["availability"]
             errors = availability["errors"]
             refresh_error = availability["refresh_error"]
             remedies: list[Prerequisite] = ["repositories", "network"] if refresh_error else ["repositories"]

@@ -62,6 +62,14 @@ options:
       - Whether a machine with the majority of masters is a problem. Otherwise it is a warning.
     type: bool
     default: true
+  brief:
+    description:
+      - RV(cluster.nodes) has only the instances that do not answer.
+      - RV(cluster.shards), RV(cluster.restart_order) and RV(cluster.masters_by_machine) are empty.
+      - Use it if all hosts of a large cluster register the result.
+    type: bool
+    default: false
+    version_added: 2.0.0
   fail_on_problems:
     description: Fail when there are problems.
     type: bool
@@ -234,6 +242,7 @@ def main() -> None:
             "write_test": {"type": "bool", "default": False},
             "wait": {"type": "float", "default": 0},
             "check_majority": {"type": "bool", "default": True},
+            "brief": {"type": "bool", "default": False},
             "fail_on_problems": {"type": "bool", "default": False},
         },
         mutually_exclusive=[("password", "password_file")],
@@ -256,6 +265,12 @@ def main() -> None:
         module.fail_json(msg=str(error), problems=[str(error)])
     if state["problems"] and params["fail_on_problems"]:
         module.fail_json(msg="\n".join(state["problems"]), problems=state["problems"])
+    if params["brief"] and state["cluster"]:
+        report = state["cluster"]
+        report["nodes"] = {name: node for name, node in report["nodes"].items() if not node["reachable"]}
+        report["shards"] = []
+        report["restart_order"] = []
+        report["masters_by_machine"] = {}
     module.exit_json(changed=False, **state)
 
 

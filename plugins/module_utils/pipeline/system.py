@@ -75,17 +75,8 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     #: plan: return the ports of a host that ask for no login with its new files. ``dangers`` explains each.
     list_exposures: Optional[Callable[[ConfigT, ValidationT], Sequence[Exposure]]] = None
     dangers: Sequence[Danger] = ()
-    #: For large clusters, in which a list of all members for each host would fill the controller's memory.
-    #: Return the argument ``nodes`` in ``Plan.expected`` of a host, from the values of whichever host has that list.
-    list_expected_nodes: Optional[Callable[[str, Callable[[str], ValuesT]], Sequence[object]]] = None
-    #: Return what the controller keeps of a state. A drill gets all of it.
-    shorten_state: Optional[Callable[[StateT], StateT]] = None
     #: validate: return the packages that this run would install on a node. The package manager is asked for them.
     list_packages: Optional[Callable[[ParamsT, ConfigT, ValidationT], Sequence[PackageRequest]]] = None
-    #: Whether SYSTEM_step spends time listening to the network. It then takes ``earlier``, its validation for an
-    #: earlier plan of this play, and ``packages``, the requests that this function returns. It checks them meanwhile,
-    #: and asks ``endpoints`` as a client.
-    list_packages_while_listening: Optional[Callable[[ConfigT], Sequence[PackageRequest]]] = None
     #: For systems with VIPs: return what this node offers there. Another node then asks it as a client would.
     list_offers: Optional[Callable[[StateT], Sequence[Offer]]] = None
     #: For systems without VIPs: return where this node waits for clients. Another node then asks it there.
@@ -111,8 +102,6 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     facts: Sequence[str] = ()
     #: what a variable is that looks like a misspelt variable of the role
     misspelt: Literal["error", "warning", "ignore"] = "warning"
-    #: validate, in place of the module SYSTEM_step: if the state has all that there is to compare. Otherwise None.
-    validate_on_controller: Optional[Callable[[ConfigT], Optional[ValidationT]]] = None
     #: Whether the plan needs all members. If not, ``Cluster.members`` are the hosts of the current batch, and
     #: ``params`` and ``states`` also have their members from earlier plays.
     needs_all_members: bool = True

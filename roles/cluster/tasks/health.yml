@@ -7,7 +7,7 @@
     system: "{{ cluster_system }}"
     wait: "{{ __cluster_settle_timeout }}"
     absent: "{{ __cluster_absent }}"
-    expected: "{{ cluster_expected | default(__cluster_plan.expected[inventory_hostname] | default({})) }}"
+    expected: "{{ cluster_expected | default(__cluster_plan.expected[inventory_hostname] | default({})) | combine(__cluster_common_expected) }}"
   register: __cluster_state
 
 - name: Connect to the services as a client

@@ -7,7 +7,7 @@
   steadfast.ha.cluster_state:
     system: "{{ cluster_system }}"
     wait: "{{ __cluster_settle_timeout }}"
-    expected: "{{ cluster_turn.expected | default({}) }}"
+    expected: "{{ cluster_turn.expected | default({}) | combine(__cluster_common_expected) }}"
   register: __cluster_state
 
 # At the end of a turn, the role stops the run with this reason. A failure here would print it a second time.

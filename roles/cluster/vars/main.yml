@@ -12,6 +12,8 @@ __cluster_system_tasks: "{{ role_path | dirname }}/{{ cluster_system }}/tasks"
 __cluster_params: "{{ lookup('ansible.builtin.vars', '__' ~ cluster_system ~ '_params').params }}"
 __cluster_validation: "{{ lookup('ansible.builtin.vars', '__' ~ cluster_system ~ '_validation').validation }}"
 __cluster_plan: "{{ lookup('ansible.builtin.vars', '__' ~ cluster_system ~ '_plan') }}"
+# Arguments of SYSTEM_info that are the same in all health checks, on all hosts.
+__cluster_common_expected: "{{ lookup('ansible.builtin.vars', '__' ~ cluster_system ~ '_expected', default={}) }}"
 __cluster_absent: "{{ lookup('ansible.builtin.vars', cluster_system ~ '_absent_members') }}"
 __cluster_settle_timeout: "{{ lookup('ansible.builtin.vars', cluster_system ~ '_settle_timeout') }}"
 

@@ -7,4 +7,4 @@
   steadfast.ha.cluster_state:
     system: redis_cluster
     wait: "{{ redis_cluster_settle_timeout }}"
-    expected: "{{ cluster_turn.expected }}"
+    expected: "{{ cluster_turn.expected | combine(__redis_cluster_expected) }}"

@@ -30,5 +30,7 @@ __redis_cluster_config: "{{ __redis_cluster_render.config }}"
 __redis_cluster_coordinator: "{{ __redis_cluster_values.by_host[inventory_hostname].coordinator }}"
 __redis_cluster_nodes: "{{ __redis_cluster_values.by_host[__redis_cluster_coordinator].connection.nodes }}"
 __redis_cluster_connection: "{{ __redis_cluster_config.connection | combine({'nodes': __redis_cluster_nodes}) }}"
+# The health checks compare each node with all instances. In the plan, a list for each host would fill the memory.
+__redis_cluster_expected: "{{ {'nodes': __redis_cluster_nodes} if __redis_cluster_values.by_host is defined else {} }}"
 # For the time of a restart, an instance with "role: replica" may take over, too.
 __redis_cluster_nodes_in_turn: "{{ __redis_cluster_nodes | map('combine', {'role': 'any'}) | list }}"

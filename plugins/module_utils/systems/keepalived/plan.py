@@ -301,10 +301,7 @@ def _describe_effect(cluster: KeepalivedCluster, host: str, is_all_at_once: bool
 
 def list_packages(_params: Params, config: Config, validation: Validation) -> list[PackageRequest]:
     """Return what the run installs on a node."""
-    return [] if validation["is_installed"] else list_needed_packages(config)
-
-
-def list_needed_packages(config: Config) -> list[PackageRequest]:
-    """Return what the run installs on a node that has no keepalived."""
+    if validation["is_installed"]:
+        return []
     variables = "keepalived_packages or keepalived_version" if config["version"] else "keepalived_packages"
     return [build_request((config["packages"], variables))]

@@ -32,6 +32,5 @@ KEEPALIVED: System[Params, State, Values, Config, Validation] = System(
     list_drained=health.list_drained,
     logs="'journalctl -u keepalived'",
     list_packages=plan.list_packages,
-    list_packages_while_listening=plan.list_needed_packages,
     facts=("distribution",),
 )

@@ -254,8 +254,6 @@ class Validation(CommonValidation, Change, FileSummary):
     #: what the tag install has to add
     missing: list[str]
     new_addresses: list[AddressProbe]
-    #: the new virtual router ids that no other machine has advertised, with their interfaces and addresses
-    free_ids: list[str]
     #: as systemd says it, such as "enabled" or "masked"
     unit_file_state: str
     #: whether systemd has read the unit, and the change leaves it as it is

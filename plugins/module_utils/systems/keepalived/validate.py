@@ -46,8 +46,8 @@ _IS_MISSING = re.compile(r"(?i)not found|n.t exist|non-existent|unable to access
 _SECRET_KEYWORDS = ("auth_pass", "password", "checksum of the lines below")
 
 
-def validate_node(run: Run, config: Config, is_check_mode: bool, earlier: Optional[Validation] = None) -> Validation:
-    """Return the validation of this node. Changes nothing. ``earlier`` is that for an earlier plan of this play."""
+def validate_node(run: Run, config: Config, is_check_mode: bool) -> Validation:
+    """Return the validation of this node. Changes nothing."""
     conf = config["conf"]
     unit = systemd.read_unit(run, f"{config['service_name']}.service", *_PROPERTIES, "ActiveEnterTimestamp")
     options = read_options(systemd.get_main_pid(unit) if systemd.is_running(unit) else 0, conf["path"])
@@ -74,7 +74,7 @@ def validate_node(run: Run, config: Config, is_check_mode: bool, earlier: Option
     errors += [] if systemd.is_running(unit) else _check_other_daemon(config)
     # An interrupted first run has written a file whose ids and addresses the node has never used.
     is_first_start = change["action"] == "start" and not unit.get("ActiveEnterTimestamp")
-    survey = survey_network(run, config, routers, [] if is_first_start else old_routers, earlier)
+    survey = survey_network(run, config, routers, [] if is_first_start else old_routers)
     errors += survey.conflicts
     warnings = [
         f"{probe['address']} is in no network of the node. Check it: clients need a route to it"
@@ -118,7 +118,6 @@ def validate_node(run: Run, config: Config, is_check_mode: bool, earlier: Option
         "is_installed": is_installed,
         "missing": missing,
         "new_addresses": survey.new_addresses,
-        "free_ids": survey.free_ids,
         "unit_file_state": unit.get("UnitFileState", ""),
         "is_unit_current": unit.get("NeedDaemonReload") == "no" and not find_differing([config["drop_in"]]),
         "has_disabled_units": bool(restart_units.disabled),

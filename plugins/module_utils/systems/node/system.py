@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from ...pipeline.system import System
 from ...pipeline.types import CommonValidation
-from . import config, health, params, plan, risks, state, validate, values
+from . import config, health, params, plan, risks, state, values
 from .types import Config, Params, State, Values
 
 NODE: System[Params, State, Values, Config, CommonValidation] = System(
@@ -16,7 +16,6 @@ NODE: System[Params, State, Values, Config, CommonValidation] = System(
     build_state_arguments=state.build_state_arguments,
     compute_values=values.compute_values,
     render_config=config.render_config,
-    validate_on_controller=validate.validate_on_controller,
     check_configs=risks.check_risks,
     plan_change=plan.plan_change,
     check_health=health.check_health,

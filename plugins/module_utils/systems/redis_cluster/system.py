@@ -4,8 +4,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-
 from ...host.availability import PackageRequest, build_request
 from ...pipeline.system import System
 from ...pipeline.types import Arguments, StateQuery
@@ -17,7 +15,7 @@ from .health import check_health, find_stopped_members, list_drained, list_serve
 from .params import parse_params
 from .plan import plan_change
 from .rules import check_configs
-from .types import Layout, NodeArgument, NodeConfig, Params, State, Validation, Values
+from .types import Layout, NodeConfig, Params, State, Validation, Values
 from .uninstall import describe_footprint
 from .values import compute_values
 
@@ -34,26 +32,11 @@ def build_state_arguments(query: StateQuery[Params]) -> Arguments:
         "absent": list(query.absent),
         "ports": ports,
         "write_test": True,
+        # The controller keeps the state of each host. All instances in each would fill its memory.
+        "brief": True,
         "service_users": [query.params["service_user"]],
         **query.params["layout"],
     }
-
-
-def list_expected_nodes(host: str, get_values: Callable[[str], Values]) -> list[NodeArgument]:
-    """Return all declared instances. Only the values of the coordinator list them."""
-    return get_values(get_values(host)["coordinator"])["connection"]["nodes"]
-
-
-def shorten_state(state: State) -> State:
-    """Return a state whose report lists only the instances that do not answer. Plan and health need no others."""
-    if not state["cluster"]:
-        return state
-    report = state["cluster"].copy()
-    report["nodes"] = {name: node for name, node in report["nodes"].items() if not node["reachable"]}
-    report["shards"] = []
-    report["restart_order"] = []
-    report["masters_by_machine"] = {}
-    return {**state, "cluster": report}
 
 
 def list_packages(params: Params, node: NodeConfig, validation: Validation) -> list[PackageRequest]:
@@ -73,8 +56,6 @@ REDIS_CLUSTER: System[Params, State, Values, NodeConfig, Validation] = System(
     templates=[config.CONFIG, config.ACL, config.UNIT, config.TMPFILES],
     parse_params=parse_params,
     build_state_arguments=build_state_arguments,
-    list_expected_nodes=list_expected_nodes,
-    shorten_state=shorten_state,
     compute_values=compute_values,
     render_config=config.render_config,
     check_configs=check_configs,
