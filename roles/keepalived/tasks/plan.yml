@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # No task of this file changes a node. Each step returns its errors, and the last task shows all of them.
-- name: Check the variables of {{ 'keepalived' | steadfast.ha.load_system }}
+- name: Check the variables of keepalived
   steadfast.ha.cluster_params:
     system: keepalived
   register: __keepalived_params

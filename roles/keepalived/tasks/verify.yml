@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Check the variables of {{ 'keepalived' | steadfast.ha.load_system }}
+- name: Check the variables of keepalived
   steadfast.ha.cluster_params:
     system: keepalived
     # The name of the group may be known only to the play that built the cluster.

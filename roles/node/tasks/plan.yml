@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # No task of this file changes a node. Each step returns its errors, and the last task shows all of them.
-- name: Collect the ports and settings that the cluster roles need from the role {{ 'node' | steadfast.ha.load_system }}
+- name: Collect the ports and settings that the cluster roles need from the role node
   steadfast.ha.node_needs:
     system: node
   register: __node_needs

@@ -14,7 +14,7 @@
   register: __pacemaker_qnetd_ca
   when: pacemaker_qdevice.qnetd is defined
 
-- name: Check the variables of {{ 'pacemaker' | steadfast.ha.load_system }}
+- name: Check the variables of pacemaker
   steadfast.ha.cluster_params:
     system: pacemaker
   register: __pacemaker_params

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # No task of this file changes a node. Each step returns its errors, and the last task shows all of them.
-- name: Check the variables of {{ 'redis_cluster' | steadfast.ha.load_system }}
+- name: Check the variables of redis_cluster
   steadfast.ha.cluster_params:
     system: redis_cluster
   register: __redis_cluster_params

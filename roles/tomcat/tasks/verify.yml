@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # The pages to request follow from the rendered files, so this runs the first steps of the pipeline too.
-- name: Check the variables of {{ 'tomcat' | steadfast.ha.load_system }}
+- name: Check the variables of tomcat
   steadfast.ha.cluster_params:
     system: tomcat
     extra: {play_hosts: "{{ ansible_play_hosts_all }}"}

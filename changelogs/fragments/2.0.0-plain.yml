@@ -1,0 +1,8 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+minor_changes:
+  - redis_cluster_info - with the option ``brief``, the report lists only the instances that do not answer.
+removed_features:
+  - The internal filter ``load_system`` is removed. It only made runs faster.
