@@ -6,3 +6,4 @@ minor_changes:
   - redis_cluster_info - with the option ``brief``, the report lists only the instances that do not answer.
 removed_features:
   - The internal filter ``load_system`` is removed. It only made runs faster.
+  - The command ``hbctl simulate`` is removed, and the simulator is no longer installed on the nodes. A drill shows what a fault does to your cluster.

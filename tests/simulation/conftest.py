@@ -13,10 +13,10 @@ import pytest
 from daemon.config.model import Configuration
 from daemon.protocol.clock import MS
 from daemon.protocol.events import Command, Verb
-from daemon.simulator.faults import Fault
-from daemon.simulator.oracle import Oracle
-from daemon.simulator.samples import VIP, WEB, build_sample
-from daemon.simulator.world import World
+from simulator.faults import Fault
+from simulator.oracle import Oracle
+from simulator.samples import VIP, WEB, build_sample
+from simulator.world import World
 
 
 class Cluster:

@@ -38,7 +38,7 @@ from daemon.protocol.effects import (
 )
 from daemon.protocol.events import GroupReport, Stage
 from daemon.protocol.persistent_state import PersistentState
-from daemon.simulator.world import World
+from simulator.world import World
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "unit" / "daemon" / "host" / "net"))
 
@@ -50,7 +50,7 @@ if TYPE_CHECKING:
     from daemon.config.model import Configuration, Service
     from daemon.protocol.effects import Effect
     from daemon.protocol.events import Event
-    from daemon.simulator.machine import Machine
+    from simulator.machine import Machine
 
 DEVICES = {"eth0": Device(2, "eth0", bytes(6), 1, True), "eth1": Device(3, "eth1", bytes(6), 1, True)}
 ORDERS = (TakeGroup, StopServices, ReleaseGroup, AbandonGroup, Announce, StopAnnouncing)

@@ -20,8 +20,8 @@ from service_world import APP, DEADTIME_MS, FIRST, INTERVAL_MS, SECOND_VIP, Scri
 from daemon.core.services.recovery import FAILURE_TIMEOUT_NS, LONGEST_RESTART_PAUSE_NS
 from daemon.host.resources.services import SLOW_STATUS_NS
 from daemon.protocol.clock import MS, SECOND
-from daemon.simulator.oracle import Violation
-from daemon.simulator.world import Watcher
+from simulator.oracle import Violation
+from simulator.world import Watcher
 
 #: A monitor call and a heartbeat come on top of the interval. A call that hangs is noticed later.
 STATUS_BOUND_NS = (INTERVAL_MS + 700) * MS

@@ -14,8 +14,8 @@ from service_world import Script, ServiceWorld, Wiring, build_configuration, lis
 from daemon.config.model import Failback
 from daemon.protocol.clock import MS, SECOND
 from daemon.protocol.events import Command, Verb
-from daemon.simulator.campaign import format_timeline
-from daemon.simulator.oracle import Violation
+from simulator.campaign import format_timeline
+from simulator.oracle import Violation
 
 if TYPE_CHECKING:
     from collections.abc import Callable

@@ -19,14 +19,14 @@ from daemon.protocol.clock import MS, SECOND
 from daemon.protocol.effects import ProbeMachines, ResetMachine
 from daemon.protocol.events import AddressReport, CarrierChanged, HeartbeatsDropped, MachineAnswered
 from daemon.protocol.persistent_state import PersistentState
-from daemon.simulator.samples import build_sample
+from simulator.samples import build_sample
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
     from daemon.protocol.effects import Effect
-    from daemon.simulator.machine import Machine
-    from daemon.simulator.transport import Packet
+    from simulator.machine import Machine
+    from simulator.transport import Packet
 
 APP = Service("app", text="app")
 FIRST = "10.0.0.9"

@@ -16,11 +16,11 @@ from daemon.core.ownership import State
 from daemon.core.peers.fencing import LONGEST_PAUSE_NS
 from daemon.protocol.clock import MS
 from daemon.protocol.events import Verb
-from daemon.simulator.campaign import plan_random_faults
-from daemon.simulator.faults import POWER_SWITCH_KINDS, schedule_repairs
-from daemon.simulator.oracle import Oracle, Violation, compute_liveness_bound_ns
-from daemon.simulator.samples import build_sample, build_sample_groups
-from daemon.simulator.world import World
+from simulator.campaign import plan_random_faults
+from simulator.faults import POWER_SWITCH_KINDS, schedule_repairs
+from simulator.oracle import Oracle, Violation, compute_liveness_bound_ns
+from simulator.samples import build_sample, build_sample_groups
+from simulator.world import World
 
 Build = Callable[..., Any]
 DIALECTS = pytest.mark.parametrize("dialect", list(DialectChoice), ids=lambda choice: choice.value)

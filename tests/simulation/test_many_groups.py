@@ -19,16 +19,16 @@ from daemon.core.native import pending_groups
 from daemon.core.native.pending_groups import PendingGroups
 from daemon.protocol.clock import MS
 from daemon.protocol.events import CarrierChanged
-from daemon.simulator.campaign import plan_random_faults, plan_random_moves, run_plan
-from daemon.simulator.faults import Fault
-from daemon.simulator.samples import build_sample
-from daemon.simulator.world import TimelineEntry, World, shut_down
+from simulator.campaign import plan_random_faults, plan_random_moves, run_plan
+from simulator.faults import Fault
+from simulator.samples import build_sample
+from simulator.world import TimelineEntry, World, shut_down
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
     from daemon.protocol.effects import Effects
-    from daemon.simulator.machine import Machine
+    from simulator.machine import Machine
 
 
 def build_groups(count: int) -> tuple[Group, ...]:

@@ -15,7 +15,7 @@ import pytest
 from daemon.config.model import Failback
 from daemon.protocol.clock import MS
 from daemon.protocol.events import CarrierChanged, GroupReport, Stage, Verb
-from daemon.simulator.samples import build_sample_groups
+from simulator.samples import build_sample_groups
 
 Build = Callable[..., Any]
 ON = Failback.ON

@@ -17,8 +17,8 @@ from daemon.config.haresources import parse_haresources
 from daemon.config.model import Configuration, Failback, Group
 from daemon.core.ownership import HOLDING
 from daemon.protocol.events import CarrierChanged, Verb
-from daemon.simulator.samples import build_sample
-from daemon.simulator.world import World
+from simulator.samples import build_sample
+from simulator.world import World
 
 Build = Callable[..., Any]
 NODES = ("n1", "n2")

@@ -15,7 +15,7 @@ import pytest
 from daemon.config.model import Address, Failback, Group, Service
 from daemon.protocol.clock import MS, SECOND
 from daemon.protocol.events import Verb
-from daemon.simulator.samples import build_sample, build_sample_groups
+from simulator.samples import build_sample, build_sample_groups
 
 Build = Callable[..., Any]
 ON = Failback.ON

@@ -16,8 +16,8 @@ from daemon.core.native.arbitration import Candidate
 from daemon.core.native.peer_configs import PeerConfigs
 from daemon.core.native.reconcile import Conditions, Decision, decide
 from daemon.core.ownership import Action
-from daemon.simulator.campaign import Outcome, plan_random_faults, plan_random_moves, run_plan, shrink
-from daemon.simulator.samples import build_sample
+from simulator.campaign import Outcome, plan_random_faults, plan_random_moves, run_plan, shrink
+from simulator.samples import build_sample
 
 Others = tuple[Candidate, ...]
 

@@ -10,8 +10,8 @@ from random import Random
 import pytest
 
 from daemon.config.model import DialectChoice, Failback
-from daemon.simulator.campaign import Outcome, format_timeline, plan_random_faults, plan_random_moves, run_plan, shrink
-from daemon.simulator.samples import build_sample
+from simulator.campaign import Outcome, format_timeline, plan_random_faults, plan_random_moves, run_plan, shrink
+from simulator.samples import build_sample
 
 BOTH = (Failback.ON, Failback.OFF)
 

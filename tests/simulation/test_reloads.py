@@ -22,8 +22,8 @@ from daemon.core.ownership import State
 from daemon.host.net import addresses
 from daemon.protocol.clock import MS
 from daemon.protocol.events import Command, Verb
-from daemon.simulator.samples import build_sample
-from daemon.simulator.world import shut_down
+from simulator.samples import build_sample
+from simulator.world import shut_down
 
 sys.path.insert(0, str(Path(__file__).parent))
 

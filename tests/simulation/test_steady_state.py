@@ -16,8 +16,8 @@ from daemon.core import node
 from daemon.core.native import peer_views
 from daemon.protocol.effects import Effects
 from daemon.protocol.events import Event
-from daemon.simulator.campaign import plan_random_faults, plan_random_moves, run_plan
-from daemon.simulator.samples import build_sample
+from simulator.campaign import plan_random_faults, plan_random_moves, run_plan
+from simulator.samples import build_sample
 
 
 def record_run(run: Callable[[], object], *, has_shortcut: bool) -> tuple[list[object], int]:

@@ -19,6 +19,7 @@ from random import Random, SystemRandom
 from typing import TYPE_CHECKING, Any
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "unit"))
+sys.path.append(str(Path(__file__).resolve().parents[1] / "simulation"))
 sys.path.append(str(Path(__file__).resolve().parents[2] / "plugins" / "module_utils"))
 
 from c_recording import read_recording
@@ -33,16 +34,16 @@ from daemon.config.text import decode as decode_text
 from daemon.control.protocol import RequestError, parse_request
 from daemon.protocol.clock import SECOND
 from daemon.protocol.message import Message
-from daemon.simulator.campaign import plan_random_faults
-from daemon.simulator.samples import build_sample
-from daemon.simulator.transport import Packet, WireTransport
-from daemon.simulator.world import World
 from daemon.wire.codec import decode, encode, split
 from daemon.wire.digest import sign
 from daemon.wire.errors import WireError
+from simulator.campaign import plan_random_faults
+from simulator.samples import build_sample
+from simulator.transport import Packet, WireTransport
+from simulator.world import World
 
 if TYPE_CHECKING:
-    from daemon.simulator.machine import Machine
+    from simulator.machine import Machine
 
 FIXTURES = Path(__file__).resolve().parents[1] / "unit" / "daemon" / "config" / "fixtures"
 PARSERS = {"ha.cf": parse_ha_cf, "authkeys": parse_authkeys, "haresources": lambda text: parse_haresources(text, ())}

@@ -34,8 +34,8 @@ from service_schedule import play_seed
 from setup import draw_setup
 
 from daemon.config.model import Failback
-from daemon.simulator.campaign import plan_random_faults, run_plan, shrink
-from daemon.simulator.samples import build_sample
+from simulator.campaign import plan_random_faults, run_plan, shrink
+from simulator.samples import build_sample
 
 #: Operations on one live cluster, and simulated schedules after it, without and with a service.
 #: The next cluster has the next seed.

@@ -30,7 +30,6 @@ MAY_IMPORT: dict[str, set[str]] = {
     "core": {"protocol", "config"},
     "host": {"protocol", "config"},
     "control": {"protocol", "config", "host", "directories.py"},
-    "simulator": {"protocol", "config", "wire", "core"},
 }
 #: These connect the packages, and may import all of them.
 TOP_LEVEL = {"local_host.py", "daemon.py", "cli", "hbctl.py", "__init__.py"}

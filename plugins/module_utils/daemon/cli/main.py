@@ -39,7 +39,6 @@ COMMANDS = {
     "metrics": "metrics",
     "decode": "decode",
     "migrate": "migrate",
-    "simulate": "simulate",
     "tool": "tool",
     "version": "version",
 }

@@ -16,8 +16,8 @@ from daemon.control.telemetry import Telemetry
 from daemon.host.loop import Lateness
 from daemon.protocol.effects import Level
 from daemon.protocol.reasons import format_reason
-from daemon.simulator.samples import build_sample
-from daemon.simulator.world import World
+from simulator.samples import build_sample
+from simulator.world import World
 
 SECOND = 1_000_000_000
 

@@ -19,7 +19,7 @@ from daemon.cli import metrics as command
 from daemon.cli.main import DEGRADED, NOT_RUNNING, USAGE, main
 from daemon.cli.metrics_http import make_server
 from daemon.control.metrics import CONTENT_TYPE, Exposition, render_down_page, render_metrics
-from daemon.simulator.transport import LINK
+from simulator.transport import LINK
 
 SAMPLE = re.compile(r'([a-z_]+)(?:\{((?:[a-z]+="(?:[^"\\\n]|\\.)*",?)*)\})? (-?[0-9.e+-]+)')
 LABEL = re.compile(r'([a-z]+)="((?:[^"\\]|\\.)*)"')

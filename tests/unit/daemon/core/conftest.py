@@ -16,7 +16,7 @@ from daemon.protocol.clock import MS
 from daemon.protocol.effects import Effects, Log, ReleaseGroup, Send, TakeGroup
 from daemon.protocol.events import Command, GroupReport, MessageReceived, Stage, Tick
 from daemon.protocol.message import Message
-from daemon.simulator.samples import build_sample
+from simulator.samples import build_sample
 
 NATIVE = (("sf", "1"), ("sv", "1.1"))
 

@@ -6,7 +6,7 @@ import pytest
 
 from daemon.core.commands import Requests, resolve_group_key, resolve_scope
 from daemon.protocol.events import Command, Verb
-from daemon.simulator.samples import VIP, WEB, build_sample_groups
+from simulator.samples import VIP, WEB, build_sample_groups
 
 BOTH = (VIP, WEB)
 MINE = (VIP,)

@@ -17,7 +17,7 @@ from daemon.protocol.clock import MS
 from daemon.protocol.effects import BecameActive, Exit, PeerStatusChanged, TakeGroup
 from daemon.protocol.events import Command, Tick, Verb
 from daemon.protocol.message import Message
-from daemon.simulator.samples import VIP, WEB, build_sample, build_sample_groups
+from simulator.samples import VIP, WEB, build_sample, build_sample_groups
 
 # --- start-up ---------------------------------------------------------------------------------------------
 

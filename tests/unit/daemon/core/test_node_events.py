@@ -34,7 +34,7 @@ from daemon.protocol.events import (
     Tick,
     Verb,
 )
-from daemon.simulator.samples import VIP, WEB, build_sample, build_sample_groups
+from simulator.samples import VIP, WEB, build_sample, build_sample_groups
 
 # --- quiet events -----------------------------------------------------------------------------------------
 

@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 from daemon.core.ownership import TABLE, Action, BrokenInvariant, GroupState, Input, Ownership, State
 from daemon.protocol.effects import AbandonGroup, ReleaseGroup, StopAnnouncing, StopServices, TakeGroup
 from daemon.protocol.events import Stage
-from daemon.simulator.samples import VIP, WEB, build_sample_groups
+from simulator.samples import VIP, WEB, build_sample_groups
 
 #: How to bring a group into each state, by inputs alone.
 PATHS: dict[State, tuple[Input, ...]] = {

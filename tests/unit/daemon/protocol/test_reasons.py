@@ -15,7 +15,7 @@ from daemon.core.context import Context
 from daemon.core.ownership import BrokenInvariant, ensure
 from daemon.protocol.effects import Level
 from daemon.protocol.reasons import CATALOGUE, format_reason
-from daemon.simulator.samples import build_sample
+from simulator.samples import build_sample
 
 PACKAGE = Path(daemon.__file__).parent
 

@@ -15,11 +15,11 @@ from daemon.config.model import Configuration, Key, KeyRing, MessageFormat, Meth
 from daemon.protocol.clock import SECOND
 from daemon.protocol.events import LinkAlive, MessageReceived
 from daemon.protocol.message import Message
-from daemon.simulator.samples import build_sample
-from daemon.simulator.world import World
 from daemon.wire.digest import PreparedHmac
 from daemon.wire.endpoint import Endpoint
 from daemon.wire.envelope import Identity
+from simulator.samples import build_sample
+from simulator.world import World
 
 CONFIGURATION = Configuration(Settings(nodes=("n1", "n2"), media=()), KeyRing(1, (Key(1, Method.SHA256, b"k"),)), ())
 STATUS = Message.of(("t", "status"), ("st", "active"), ("sf", "1"), ("sv", "a.1"), ("se", "n1:a.1,n2:a.1"))

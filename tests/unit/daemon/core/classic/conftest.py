@@ -15,10 +15,10 @@ from daemon.config.model import Address, Configuration, DialectChoice, Group, Se
 from daemon.protocol.clock import MS, SECOND
 from daemon.protocol.events import Command, Verb
 from daemon.protocol.message import Message
-from daemon.simulator.machine import Machine
-from daemon.simulator.transport import Packet
-from daemon.simulator.world import Watcher, World
 from daemon.wire.codec import decode
+from simulator.machine import Machine
+from simulator.transport import Packet
+from simulator.world import Watcher, World
 
 #: added by every sender, or different in every run
 CONTROL = frozenset({"src", "srcuuid", "destuuid", "seq", "hg", "ts", "ld", "ttl", "auth"})

@@ -10,9 +10,9 @@ import pytest
 
 from daemon.config.model import DialectChoice, Failback
 from daemon.protocol.events import Verb
-from daemon.simulator.oracle import Oracle
-from daemon.simulator.samples import build_sample
-from daemon.simulator.world import shut_down
+from simulator.oracle import Oracle
+from simulator.samples import build_sample
+from simulator.world import shut_down
 
 
 @pytest.fixture

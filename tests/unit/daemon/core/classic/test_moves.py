@@ -8,8 +8,8 @@ from typing import Any, Callable
 
 from daemon.protocol.clock import SECOND
 from daemon.protocol.events import Verb
-from daemon.simulator.oracle import Oracle
-from daemon.simulator.world import shut_down
+from simulator.oracle import Oracle
+from simulator.world import shut_down
 
 KEY = "IPaddr::10.0.0.1/24/eth0"  # at home on n5
 

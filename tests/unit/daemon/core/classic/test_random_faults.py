@@ -16,8 +16,8 @@ import pytest
 from daemon.config.model import Failback
 from daemon.protocol.clock import MS, SECOND
 from daemon.protocol.events import Command, Verb
-from daemon.simulator.oracle import Oracle
-from daemon.simulator.world import shut_down
+from simulator.oracle import Oracle
+from simulator.world import shut_down
 
 SEEDS = [*range(6), *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(6, 16))]
 NODES = ("n5", "n6")

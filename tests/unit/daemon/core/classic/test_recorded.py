@@ -15,7 +15,7 @@ from typing import Any, Callable
 import pytest
 
 from daemon.protocol.events import Verb
-from daemon.simulator.world import shut_down
+from simulator.world import shut_down
 
 #: row -> what it allows here
 DIFFERENCES = {

@@ -15,8 +15,8 @@ from daemon.core.classic.messages import Holding
 from daemon.core.peers.membership import PING
 from daemon.protocol.events import Verb
 from daemon.protocol.message import Message
-from daemon.simulator.oracle import Oracle
-from daemon.simulator.world import shut_down
+from simulator.oracle import Oracle
+from simulator.world import shut_down
 
 KEY = "IPaddr::10.0.0.1/24/eth0"  # at home on n5
 

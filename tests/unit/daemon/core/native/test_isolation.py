@@ -12,7 +12,7 @@ import pytest
 from daemon.core.context import Context
 from daemon.core.native.isolation import MAX_STABLE_WAIT_NS, IsolationDetector
 from daemon.protocol.clock import MS, SECOND
-from daemon.simulator.samples import build_sample
+from simulator.samples import build_sample
 
 
 class Harness:

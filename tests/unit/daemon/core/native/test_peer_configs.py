@@ -19,7 +19,7 @@ from daemon.core.native.config_summary import MAX_PACKED, parse_summary, summari
 from daemon.core.native.gossip import GossipExtensions
 from daemon.core.native.peer_configs import TOO_LONG, PeerConfigs
 from daemon.protocol.message import Message
-from daemon.simulator.samples import build_sample
+from simulator.samples import build_sample
 
 DIGESTS = st.from_regex(r"[0-9a-f]{16}", fullmatch=True)
 IDS = st.from_regex(r"[0-9a-f]{8}", fullmatch=True)

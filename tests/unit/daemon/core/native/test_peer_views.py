@@ -17,7 +17,7 @@ from daemon.core.native.config_summary import summarize_config
 from daemon.core.native.gossip import Entry, Gossip, GossipExtensions, WireState
 from daemon.core.native.peer_views import PeerViews
 from daemon.protocol.message import Message
-from daemon.simulator.samples import build_sample
+from simulator.samples import build_sample
 
 
 def build_configuration(text: str) -> Configuration:

@@ -24,7 +24,7 @@ from daemon.protocol.events import (
     Verb,
 )
 from daemon.protocol.message import Message
-from daemon.simulator.samples import VIP, build_sample
+from simulator.samples import VIP, build_sample
 
 OURS = "02:00:00:00:00:01"
 THEIRS = "02:00:00:00:00:02"

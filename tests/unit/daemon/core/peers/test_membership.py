@@ -9,7 +9,7 @@ import pytest
 from daemon.config.model import Bcast, PingNode
 from daemon.core.peers.membership import ACTIVE, DEAD, INIT, MAX_DEATHS, PING, UP, Membership, Timeouts
 from daemon.protocol.clock import MS, find_earliest, to_ms
-from daemon.simulator.samples import build_sample
+from simulator.samples import build_sample
 
 
 @pytest.fixture(name="members")

@@ -18,7 +18,7 @@ from daemon.host.links.sources import LocalAddresses
 from daemon.host.links.udp import Links, build_socket_address, format_medium, list_implicit_media
 from daemon.host.loop import Loop
 from daemon.host.net.rtnl import Device, KernelAddress
-from daemon.simulator.samples import build_sample
+from simulator.samples import build_sample
 
 LO = {"lo": Device(socket.if_nametoindex("lo"), "lo", bytes(6), 772, True)}
 OWN = LocalAddresses((KernelAddress(LO["lo"].index, "127.0.0.1", 8), KernelAddress(LO["lo"].index, "::1", 128)))

@@ -9,9 +9,10 @@ from dataclasses import dataclass, replace
 from random import Random
 from typing import Callable
 
-from ..config.model import Configuration
-from ..core.native.operator_requests import ANSWER_TIMEOUT_NS
-from ..protocol.clock import MS, SECOND
+from daemon.config.model import Configuration
+from daemon.core.native.operator_requests import ANSWER_TIMEOUT_NS
+from daemon.protocol.clock import MS, SECOND
+
 from .faults import (
     PLANNED_KINDS,
     POWER_SWITCH_KINDS,
@@ -54,7 +55,7 @@ class Outcome:
 def run_plan(plan: Plan, timing: Timing | None = None) -> Outcome:
     """Run a plan to its end or to the first violation. An exception in the core counts as a violation."""
     oracle = Oracle(plan.configuration.settings, lossless_from=plan.lossless_from)
-    world = World(plan.configuration, Random(plan.seed), wire=plan.wire, timing=timing, watcher=oracle)  # noqa: S311 - has to repeat; no secret
+    world = World(plan.configuration, Random(plan.seed), wire=plan.wire, timing=timing, watcher=oracle)
     for step in (*plan.schedule, *schedule_repairs(plan.configuration, plan.repair_ns)):
         world.call_at(step.at_ns, _make_injector(world, step.fault))
     violation = None
@@ -89,7 +90,7 @@ def plan_random_faults(
     configuration: Configuration, seed: int, *, wire: bool = False, faults: int = 12, kinds: Sequence[str] = ()
 ) -> Plan:
     """Plan a cold start, random faults, and their repair."""
-    rng = Random(f"storm {seed}")  # noqa: S311 - has to repeat; no secret
+    rng = Random(f"storm {seed}")
     kinds = kinds or (*RANDOM_KINDS, *(POWER_SWITCH_KINDS if configuration.settings.fences else ()))
     settings = configuration.settings
     start = (settings.initdead_ms * MS) * 2
@@ -106,7 +107,7 @@ def plan_random_faults(
 
 def plan_random_moves(configuration: Configuration, seed: int, *, wire: bool = False, operations: int = 8) -> Plan:
     """Plan random standby and takeover commands with some packet loss. They must cause no outage."""
-    rng = Random(f"drill {seed}")  # noqa: S311 - has to repeat; no secret
+    rng = Random(f"drill {seed}")
     settings = configuration.settings
     start = (settings.initdead_ms * MS) * 2 + 12 * SECOND
     duration = max(30 * settings.deadtime_ms * MS, 15 * SECOND)

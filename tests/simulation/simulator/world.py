@@ -13,10 +13,10 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Callable
 
-from ..config.model import Configuration
-from ..core.node import Node, Reloaded
-from ..protocol.clock import MS
-from ..protocol.effects import (
+from daemon.config.model import Configuration
+from daemon.core.node import Node, Reloaded
+from daemon.protocol.clock import MS
+from daemon.protocol.effects import (
     Announce,
     Answer,
     Effect,
@@ -31,7 +31,7 @@ from ..protocol.effects import (
     StopServices,
     TakeGroup,
 )
-from ..protocol.events import (
+from daemon.protocol.events import (
     AddressReport,
     CarrierChanged,
     Command,
@@ -44,7 +44,8 @@ from ..protocol.events import (
     Tick,
     Verb,
 )
-from ..protocol.reasons import format_reason
+from daemon.protocol.reasons import format_reason
+
 from .config_variants import GroupKeys
 from .machine import BOOT_NS, Machine, PowerSwitch, Step, Timing
 from .transport import LINK, VIP_DEVICE, Network, Packet, PlainTransport, WireTransport

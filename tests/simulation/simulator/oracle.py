@@ -22,11 +22,19 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from ..config.model import DialectChoice, Settings
-from ..core.native.conditions import ADOPT_NS, COLD_START_NS, DEAF_KEEPALIVES, LEAVE_NS, RETRY_START_NS, RETRY_STOP_NS
-from ..core.ownership import State
-from ..core.peers.fencing import LONGEST_PAUSE_NS, RACE_DELAY_NS
-from ..protocol.clock import MS, SECOND
+from daemon.config.model import DialectChoice, Settings
+from daemon.core.native.conditions import (
+    ADOPT_NS,
+    COLD_START_NS,
+    DEAF_KEEPALIVES,
+    LEAVE_NS,
+    RETRY_START_NS,
+    RETRY_STOP_NS,
+)
+from daemon.core.ownership import State
+from daemon.core.peers.fencing import LONGEST_PAUSE_NS, RACE_DELAY_NS
+from daemon.protocol.clock import MS, SECOND
+
 from .machine import BOOT_NS, Machine
 from .world import Watcher, World
 

@@ -9,9 +9,10 @@ from dataclasses import dataclass
 from random import Random
 from typing import Callable
 
-from ..config.model import Configuration
-from ..protocol.clock import MS
-from ..protocol.events import Command, Verb
+from daemon.config.model import Configuration
+from daemon.protocol.clock import MS
+from daemon.protocol.events import Command, Verb
+
 from .config_variants import VARIANT_COUNT, build_variant, remove_node
 from .machine import Scripts
 from .world import World

@@ -12,13 +12,13 @@ import random
 from dataclasses import dataclass, field
 from typing import Protocol
 
-from ..config.model import Configuration
-from ..protocol.clock import MS
-from ..protocol.effects import Log
-from ..protocol.events import Event, LinkAlive, MessageReceived
-from ..protocol.message import Message
-from ..wire.endpoint import Endpoint
-from ..wire.envelope import Identity
+from daemon.config.model import Configuration
+from daemon.protocol.clock import MS
+from daemon.protocol.effects import Log
+from daemon.protocol.events import Event, LinkAlive, MessageReceived
+from daemon.protocol.message import Message
+from daemon.wire.endpoint import Endpoint
+from daemon.wire.envelope import Identity
 
 #: The interface of the heartbeat link, and that of the groups' addresses.
 LINK = "eth1"
@@ -111,7 +111,7 @@ class WireTransport:
 
     def __init__(self, name: str, generation: int, configuration: Configuration, rng: random.Random) -> None:
         self._name = name
-        uuid = random.Random(name).getrandbits(128).to_bytes(16, "big")  # noqa: S311 - has to repeat; no secret
+        uuid = random.Random(name).getrandbits(128).to_bytes(16, "big")
         self._endpoint = Endpoint(Identity(name, uuid, generation), configuration, rng.randint)
 
     def send(self, message: Message, now: int) -> tuple[Packet, ...]:

@@ -11,10 +11,11 @@ import random
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
-from ..config.model import Configuration
-from ..core.node import Node
-from ..protocol.clock import MS, SECOND
-from ..protocol.events import FenceResult, GroupReport, Stage
+from daemon.config.model import Configuration
+from daemon.core.node import Node
+from daemon.protocol.clock import MS, SECOND
+from daemon.protocol.events import FenceResult, GroupReport, Stage
+
 from .config_variants import GroupKeys
 from .transport import Packet, Transport
 

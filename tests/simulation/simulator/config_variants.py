@@ -7,8 +7,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
-from ..config.identity import identify_group
-from ..config.model import Address, Configuration, Group
+from daemon.config.identity import identify_group
+from daemon.config.model import Address, Configuration, Group
 
 #: The number of variants that :func:`build_variant` can produce.
 VARIANT_COUNT = 6

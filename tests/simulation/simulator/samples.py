@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from ..config.model import (
+from daemon.config.model import (
     Address,
     Bcast,
     Configuration,
@@ -19,6 +19,7 @@ from ..config.model import (
     Service,
     Settings,
 )
+
 from .transport import LINK
 
 #: The two groups of a sample: an address alone, preferred by the first node, and an address with a service, preferred
