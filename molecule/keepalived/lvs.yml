@@ -84,4 +84,4 @@
 
     - name: Save the error message for the tests
       ansible.builtin.import_tasks: ../lab/tasks/record.yml
-      vars: {record_name: lvs_error, record_data: "{{ refusal_message }}"}
+      vars: {record_name: lvs_error, record_data: "{{ hostvars[ansible_play_hosts_all | last].refusal_message }}"}

@@ -17,7 +17,7 @@
 
 - name: Stop if haresources differs between the nodes
   steadfast.ha.cluster_stop:
-    msg: "haresources differs between nodes, which heartbeat forbids; make it the same first: {{ ansible_play_hosts | join(', ') }}"
+    msg: "haresources differs between nodes, which heartbeat forbids; make it the same first: {{ ansible_play_hosts_all | join(', ') }}"
   when: from_heartbeat_texts | unique | length > 1
 
 - name: List the scripts in resource.d

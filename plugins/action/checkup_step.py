@@ -18,7 +18,6 @@ from pathlib import Path
 from typing import Any, Optional, TypedDict
 
 import jinja2
-from ansible import context
 from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
@@ -29,6 +28,7 @@ from ..module_utils.checkup.systems import CHECKUPS
 from ..module_utils.checkup.text import format_report, format_summary
 from ..module_utils.pipeline.errors import ValidationError, format_list, raise_errors, suggest
 from ..plugin_utils import adopt_directory
+from ..plugin_utils.ansible_internals import encrypt_with_vault, get_command_option, get_raw_variables
 from ..plugin_utils.no_log import run_hidden
 from ..plugin_utils.variables import ROLES, find_misspelt, load_options, resolve_variables, to_builtin
 
@@ -124,7 +124,7 @@ class ActionModule(ActionBase):
         surveys = {}
         silent_hosts = {}
         for host in json.loads(json.dumps(to_builtin(self._variables["ansible_play_hosts_all"]))):
-            variables = self._variables["hostvars"].raw_get(host)
+            variables = get_raw_variables(self._variables["hostvars"], host)
             results = [variables.get(name, {}) for name in ("__checkup_second_reading", "__checkup_reading")]
             result = results[0] if "error" in results[0] else results[1]
             if "survey" in result:
@@ -178,12 +178,13 @@ class ActionModule(ActionBase):
         return {"result": {"directories": notes}}
 
     def _encrypt(self, text: str) -> str:
-        if not self._loader._vault.secrets:
+        encrypted = encrypt_with_vault(self, text)
+        if encrypted is None:
             raise ValidationError(
                 "it has secrets, which are only written encrypted. Choose a password, and add --ask-vault-pass or "
                 "--vault-password-file FILE"
             )
-        return str(self._loader._vault.encrypt(text).decode())
+        return encrypted
 
 
 def render_page(report: Report) -> str:
@@ -199,9 +200,7 @@ def _format_command() -> str:
     words = ["ansible-playbook"]
     for option, name in _OPTIONS.items():
         words += [
-            word
-            for value in context.CLIARGS.get(name) or ()
-            for word in (option, value.removeprefix(f"{os.getcwd()}/"))
+            word for value in get_command_option(name) or () for word in (option, value.removeprefix(f"{os.getcwd()}/"))
         ]
-    words += ["-u", context.CLIARGS["remote_user"]] if context.CLIARGS.get("remote_user") else []
-    return shlex.join([*words, *(switch for switch, name in _SWITCHES.items() if context.CLIARGS.get(name))])
+    words += ["-u", get_command_option("remote_user")] if get_command_option("remote_user") else []
+    return shlex.join([*words, *(switch for switch, name in _SWITCHES.items() if get_command_option(name))])

@@ -14,8 +14,8 @@ from ansible.utils.display import Display
 
 from ..module_utils.pipeline.errors import NEEDS_ROOT, ValidationError, raise_errors
 from ..module_utils.pipeline.types import HostInput, Variables
+from ..plugin_utils.ansible_internals import hide_output, list_extra_names
 from ..plugin_utils.distributions import check_family, list_distribution_options
-from ..plugin_utils.no_log import hide_output
 from ..plugin_utils.step import SKIPPED, StepAction, StepResult
 from ..plugin_utils.variables import NODE_OPTIONS, Option, find_misspelt, load_options, resolve_variables, to_builtin
 
@@ -71,7 +71,7 @@ class ActionModule(StepAction):
         names = [name for name in self.task_vars if name.startswith(tuple(f"{role}_" for role in roles))]
         misspelt = [] if self.system.misspelt == "ignore" else find_misspelt(names, options)
         # What is given with -e is meant for this run.
-        refused = names if self.system.misspelt == "error" else self._task.get_variable_manager().extra_vars
+        refused = names if self.system.misspelt == "error" else list_extra_names(self)
         raise_errors(
             f"{text} A variable of your own needs another name" for text in misspelt if text.split()[0] in refused
         )

@@ -22,6 +22,7 @@ from ..module_utils.pipeline import clients
 from ..module_utils.pipeline.drill import DrillQuery
 from ..module_utils.pipeline.errors import ValidationError
 from ..module_utils.pipeline.types import CommonParams, StateQuery
+from ..plugin_utils.ansible_internals import StopError, forget_remote_directory
 from ..plugin_utils.drill_clock import measure_clock
 from ..plugin_utils.drill_health import assess_states
 from ..plugin_utils.drill_settings import DrillVariables
@@ -30,7 +31,6 @@ from ..plugin_utils.no_log import run_hidden
 from ..plugin_utils.output import print_section
 from ..plugin_utils.systems import SYSTEMS
 from ..plugin_utils.variables import to_builtin
-from .cluster_stop import StopError
 
 #: These begin a series. The other values of the argument are phases.
 _BEGINNINGS = ("series", "gameday")
@@ -133,7 +133,7 @@ class ActionModule(ActionBase):
             if not reply.error or time.monotonic() >= deadline:
                 return reply
             time.sleep(_RETRY_S)
-            self._connection._shell.tmpdir = None  # It is gone if the host has booted.
+            forget_remote_directory(self)
 
     def _fill_reply(self, request: Request, host: str, reply: Reply) -> None:
         if request.reads_clock:

@@ -19,6 +19,7 @@ from ..module_utils.pipeline.errors import ValidationError, find_nearest, format
 from ..module_utils.pipeline.plan import format_steps
 from ..module_utils.pipeline.types import Variables
 from ..module_utils.pipeline.verbs import VerbResult
+from ..plugin_utils.ansible_internals import list_extra_names
 from ..plugin_utils.output import print_section
 from ..plugin_utils.request import check_extra_names
 from ..plugin_utils.systems import SYSTEMS
@@ -70,7 +71,7 @@ class ActionModule(ActionBase):
         hostvars = self._variables["hostvars"]
         play_hosts = to_builtin(self._variables["ansible_play_batch"])
         options = load_options(["maintain"])
-        unknown = [name for name in self._task.get_variable_manager().extra_vars if name not in options]
+        unknown = [name for name in list_extra_names(self) if name not in options]
         nearest = {name: find_nearest(f"maintain_{name.rpartition('_')[2]}", options, 0.9) for name in unknown}
         errors = [
             f"-e {name} has no effect: did you mean {option}?"

@@ -10,12 +10,11 @@ import os
 from typing import Any
 
 from ansible import constants
-from ansible.playbook.role import Role
 
 from ..module_utils.host.files import write_atomically
 from ..module_utils.pipeline.types import Arguments
 from ..module_utils.systems.node.params import PlayInput
-from ..plugin_utils.play import get_own_variables, list_systems
+from ..plugin_utils.play import list_systems
 from ..plugin_utils.step import SKIPPED, StepAction
 from ..plugin_utils.variables import to_builtin
 
@@ -35,14 +34,12 @@ class ActionModule(StepAction):
         }
         # For each system the variables that the play gives to it alone, or None if it does not run on this host.
         system_variables = []
-        for name, role in list_systems(self._task.get_play()):
-            self._templar.available_variables = {**task_variables, **get_own_variables(role)}
+        for name, role in list_systems(self):
+            self._templar.available_variables = {**task_variables, **role.variables}
             try:
-                is_included = self._evaluate_when(role)
-                own = (
-                    {variable: self._resolve(variable) for variable in get_own_variables(role)} if is_included else None
-                )
-                system_variables.append(own)
+                is_included = role.is_included(self._templar)
+                given = {variable: self._resolve(variable) for variable in role.variables} if is_included else None
+                system_variables.append(given)
                 if is_included:
                     play["needs"][name] = self._resolve(f"__{name}_needs")
                 if is_included and self.host in self._resolve(f"{name}_members"):
@@ -57,11 +54,6 @@ class ActionModule(StepAction):
     def _resolve(self, variable: str) -> Any:
         return to_builtin(self._templar.template(self._templar.available_variables.get(variable, {})))
 
-    def _evaluate_when(self, role: Role) -> bool:
-        if hasattr(self._templar, "evaluate_conditional"):
-            return all(map(self._templar.evaluate_conditional, role.when))
-        return bool(role.evaluate_conditional(self._templar, self._templar.available_variables))  # before 2.19
-
     def _write_dry_run_tasks(self) -> str:
         """Return the path of a task file that runs each system of the play up to its plan.
 
@@ -69,13 +61,13 @@ class ActionModule(StepAction):
         the values, so it contains no secrets. Ansible removes its directory at the end of the run.
         """
         tasks = []
-        for number, (name, role) in enumerate(list_systems(self._task.get_play())):
+        for number, (name, role) in enumerate(list_systems(self)):
             values = f"__node_needs.system_variables[{number}]"
-            variables = {variable: f"{{{{ {values}['{variable}'] }}}}" for variable in get_own_variables(role)}
+            variables = {variable: f"{{{{ {values}['{variable}'] }}}}" for variable in role.variables}
             tasks.append(
                 {
                     "name": f"Check {name} before the first change",
-                    "ansible.builtin.include_role": {"name": role.get_name()},
+                    "ansible.builtin.include_role": {"name": role.name},
                     "vars": {**variables, "__node_is_checking": True},
                     "when": f"{values} is mapping",
                 }

@@ -19,13 +19,14 @@ extends_documentation_fragment: [ansible.builtin.default_callback, ansible.built
 """
 
 import threading
-from typing import TYPE_CHECKING, Any, Optional
+from typing import TYPE_CHECKING, Optional
 
-from ansible import constants, context
+from ansible import constants
 from ansible.executor.stats import AggregateStats
 from ansible.playbook.task import Task
 from ansible.plugins.callback.default import CallbackModule as DefaultCallback
 
+from ..plugin_utils.ansible_internals import get_command_option, get_result_part
 from ..plugin_utils.output import STOPS_ON_ALL_HOSTS, print_section
 
 if TYPE_CHECKING:
@@ -36,11 +37,6 @@ _SLOW_TASK_S = 10
 _CLUSTER_ACTIONS = ("steadfast.ha.cluster_stop", "steadfast.ha.drill_step")
 #: If these fail, their message is all that the operator needs.
 _REFUSING_ACTIONS = (*_CLUSTER_ACTIONS, "validate_argument_spec", "ansible.builtin.fail", "ansible.builtin.assert")
-
-
-def _get_part(result: TaskResult, name: str) -> Any:
-    """Return the task, host or result. Before ansible-core 2.19, their names begin with an underscore."""
-    return getattr(result, name if hasattr(result, name) else f"_{name}")
 
 
 class CallbackModule(DefaultCallback):
@@ -76,9 +72,18 @@ class CallbackModule(DefaultCallback):
     def v2_playbook_on_include(self, included_file: object) -> None:
         """Print nothing."""
 
-    def _task_start(self, task: Task, prefix: Optional[str] = None) -> None:
+    def v2_playbook_on_task_start(self, task: Task, is_conditional: bool) -> None:
+        """End the last task, and begin this one."""
+        self._begin_task(task)
+        super().v2_playbook_on_task_start(task, is_conditional)
+
+    def v2_playbook_on_handler_task_start(self, task: Task) -> None:
+        """Treat a handler like a task."""
+        self._begin_task(task)
+        super().v2_playbook_on_handler_task_start(task)
+
+    def _begin_task(self, task: Task) -> None:
         self._end_task()
-        super()._task_start(task, prefix)
         self._timer = threading.Timer(_SLOW_TASK_S, self._display.display, [f"running: {task.name or task.action} ..."])
         self._timer.daemon = True
         self._timer.start()
@@ -86,21 +91,21 @@ class CallbackModule(DefaultCallback):
     def _end_task(self) -> None:
         if self._timer:
             self._timer.cancel()
-        word = "would change" if context.CLIARGS.get("check") else "changed"
+        word = "would change" if get_command_option("check") else "changed"
         for name, hosts in self._changed_hosts.items():
             self._display.display(f"{word}: [{', '.join(sorted(hosts))}] {name}", color=constants.COLOR_CHANGED)
         self._changed_hosts = {}
 
     def v2_runner_on_ok(self, result: TaskResult) -> None:
         """Treat a task like one item of a loop."""
-        if not _get_part(result, "task").loop:
+        if not get_result_part(result, "task").loop:
             self.v2_runner_item_on_ok(result)
         else:
-            self._handle_warnings(_get_part(result, "result"))
+            self._handle_warnings(get_result_part(result, "result"))
 
     def v2_runner_item_on_ok(self, result: TaskResult) -> None:
         """Print warnings and messages, and remember a change."""
-        self._handle_warnings(_get_part(result, "result"))
+        self._handle_warnings(get_result_part(result, "result"))
         if result.is_changed():
             host = self.host_label(result).rpartition(" -> ")[2].partition("(")[0]
             self._changed_hosts.setdefault(result.task_name, set()).add(host)
@@ -108,8 +113,8 @@ class CallbackModule(DefaultCallback):
             self._print_message(result)
 
     def _print_message(self, result: TaskResult) -> None:
-        task = _get_part(result, "task")
-        data = _get_part(result, "result")
+        task = get_result_part(result, "task")
+        data = get_result_part(result, "result")
         if task.action.rpartition(".")[2] == "debug":
             message = data["msg"] if "msg" in data else self._dump_results(data)
             for line in message if isinstance(message, list) else [message]:
@@ -117,8 +122,8 @@ class CallbackModule(DefaultCallback):
 
     def v2_runner_on_failed(self, result: TaskResult, ignore_errors: bool = False) -> None:
         """Keep a refusal for the end. Print other failures at once, as Ansible does."""
-        task = _get_part(result, "task")
-        data = _get_part(result, "result")
+        task = get_result_part(result, "task")
+        data = get_result_part(result, "result")
         if not task.action.endswith(_REFUSING_ACTIONS) or task.loop or ignore_errors or "msg" not in data:
             super().v2_runner_on_failed(result, ignore_errors)
             return

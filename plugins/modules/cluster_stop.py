@@ -11,7 +11,7 @@ module: cluster_stop
 short_description: Fail on every host, and print the reason once
 version_added: 1.0.0
 description:
-  - Internal. The first host of the play fails last, and only its result has O(msg).
+  - Internal. Only the result of the last host of the batch has O(msg). The others name that host.
 author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: steadfast.ha.reading
 attributes:
@@ -23,6 +23,13 @@ options:
     description: What is wrong, where, and what to do next.
     type: str
     required: true
+  batch:
+    description:
+      - C(ansible_play_batch), as it was before this task. Without it, O(msg) can be printed twice after a rescue.
+      - With C(any_errors_fatal), Ansible drops hosts from the batch that still run. They may find it empty.
+    type: list
+    elements: str
+    version_added: 2.0.0
 """
 
 EXAMPLES = r"""

@@ -18,6 +18,7 @@ from ..module_utils.drill.engine.series import group_steps
 from ..module_utils.drill.engine.types import CONTROLLER, Commands, Drill, Settings
 from ..module_utils.pipeline.errors import ValidationError, raise_errors, suggest
 from ..module_utils.pipeline.inventory import ROLES, Inventory, choose_cluster
+from .ansible_internals import get_raw_variables
 from .drill_store import load_progress
 from .variables import find_misspelt, load_options, resolve_variables, to_builtin
 
@@ -48,7 +49,9 @@ class DrillVariables:
         """Return the settings. Raises ValidationError."""
         system, nodes = self._find_cluster()
         # Not only drill_: a slip in the prefix of drill_fault would widen one drill to the whole series.
-        names = [name for name in {*self._task_vars, *self._hostvars.raw_get(nodes[0])} if name.startswith("d")]
+        names = [
+            name for name in {*self._task_vars, *get_raw_variables(self._hostvars, nodes[0])} if name.startswith("d")
+        ]
         raise_errors(find_misspelt(names, self._options))
         values = self._resolve(nodes[0], [name for name in self._options if name not in _COMMANDS])
         if values["target"] != "holder" and not values["fault"]:
@@ -87,7 +90,9 @@ class DrillVariables:
         ]
         if nodes and (system or any(self._task_vars.get(name) for name in _OWN_JUDGEMENT)):
             return system, hosts
-        inventory = Inventory(self._groups, self.get_host_variable, self._hostvars.raw_get)
+        inventory = Inventory(
+            self._groups, self.get_host_variable, lambda host: get_raw_variables(self._hostvars, host)
+        )
         try:
             cluster = choose_cluster(inventory, system, hosts)
         except ValidationError:
@@ -109,8 +114,8 @@ class DrillVariables:
 
     def _resolve(self, node: str, names: Sequence[str]) -> Any:
         """Return variables without their prefix. The group of the cluster counts where the controller has a default."""
-        of_node = self._hostvars.raw_get(node)
-        of_controller = self._hostvars.raw_get(CONTROLLER)
+        of_node = get_raw_variables(self._hostvars, node)
+        of_controller = get_raw_variables(self._hostvars, CONTROLLER)
         variables = {**of_node, **self._task_vars, "node": node}
         for name in self._options:
             if not (name in of_node and name not in of_controller):

@@ -12,7 +12,8 @@ from ..module_utils.pipeline.types import Prerequisite, Variables
 from ..module_utils.systems.node.member_ports import judge_exposure
 from ..module_utils.systems.node.plan import Details
 from ..module_utils.systems.node.prerequisites.networks import predict_interfaces
-from .play import PREFIX, list_roles, list_systems
+from .ansible_internals import list_roles
+from .play import PREFIX, list_systems
 from .results import AnyCluster, read_results
 from .step import StepAction
 from .variables import to_builtin
@@ -58,7 +59,7 @@ def can_install_first(action: StepAction) -> bool:
 
 def _has_roles_between(action: StepAction) -> bool:
     """Return whether other roles run between node and this system. They may provide anything that is missing now."""
-    names = [role.get_name() for role in list_roles(action._task.get_play())]
+    names = [role.name for role in list_roles(action)]
     own_names = [f"{PREFIX}{name}" for name in (action.system.name, *action.system.other_roles)]
     after_node = names[names.index(f"{PREFIX}node") + 1 :] if f"{PREFIX}node" in names else names
     last = max((number for number, name in enumerate(after_node) if name in own_names), default=0)
@@ -81,7 +82,7 @@ def predict_state(action: StepAction, host: str, state: Any) -> Any:
 def check_role_in_play(action: StepAction) -> list[str]:
     """Return a warning if the system needs settings from the role node, and that role does not see the system."""
     name = action.system.name
-    if name == "node" or (_get_node_plan(action) and name in dict(list_systems(action._task.get_play()))):
+    if name == "node" or (_get_node_plan(action) and name in dict(list_systems(action))):
         return []
     needs = to_builtin(action._templar.template(action.task_vars.get(f"__{name}_needs", {})))
     settings = [setting for setting, value in needs.items() if value and setting not in ("addresses", "firewall")]

@@ -11,6 +11,7 @@ from ..module_utils.pipeline.errors import ValidationError, group_by_message, ra
 from ..module_utils.pipeline.maintenance import list_batch
 from ..module_utils.pipeline.members import check_all_present
 from ..module_utils.pipeline.types import Cluster, Variables
+from .ansible_internals import get_raw_variables, get_strategy
 from .no_log import Result
 from .step import StepAction
 from .variables import to_builtin
@@ -33,7 +34,7 @@ def read_results(action: StepAction, variable: str, hosts: Optional[Iterable[str
     hostvars = action.task_vars["hostvars"]
     hosts = list_hosts(action) if hosts is None else hosts
     # A result has no templates. Searching it for them takes long in a large cluster.
-    results = {str(host): hostvars.raw_get(host).get(variable) for host in hosts if host in hostvars}
+    results = {str(host): get_raw_variables(hostvars, host).get(variable) for host in hosts if host in hostvars}
     return {
         host: to_builtin(result)
         for host, result in results.items()
@@ -55,8 +56,8 @@ def collect_cluster(action: StepAction, state_variable: str) -> AnyCluster:
     task_vars = action.task_vars
     if not action.system.needs_all_members:
         return _collect_batch(action, state_variable)
-    strategy = str(action._task.get_play().strategy)
-    if strategy.rpartition(".")[2] in _FREE_STRATEGIES:
+    strategy = get_strategy(action)
+    if strategy in _FREE_STRATEGIES:
         raise ValidationError(
             f"strategy: remove '{strategy}' from the play, since the plan needs all hosts at the same task"
         )

@@ -12,9 +12,9 @@ from typing import ClassVar, Optional, TypedDict
 from ansible.errors import AnsibleActionFail
 from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.plugins.action import ActionBase
-from ansible.vars.clean import namespace_facts
 
 from ..module_utils.pipeline.types import Arguments, Request, Variables
+from .ansible_internals import add_facts, list_extra_names
 from .no_log import Result, run_hidden
 from .request import read_request
 from .systems import SYSTEMS, AnySystem
@@ -104,8 +104,7 @@ class StepAction(ActionBase):
     @cached_property
     def request(self) -> Request:
         """What the operator asks of a verb. Raises ValidationError, which the step params reports."""
-        extra_names = self._task.get_variable_manager().extra_vars
-        return read_request(self.system, self.task_vars, self._templar.template, extra_names)
+        return read_request(self.system, self.task_vars, self._templar.template, list_extra_names(self))
 
     def needs_step(self, step: str) -> bool:
         """Return whether the plan needs the result of this step. That of the main playbook needs all."""
@@ -130,7 +129,7 @@ class StepAction(ActionBase):
             # The first module of a run. If sudo or Python is missing, only its standard error says so.
             reason = " ".join(str(result[key]).strip() for key in ("module_stderr", "msg") if result.get(key))
             raise AnsibleActionFail(f"cannot gather facts: {reason}")
-        self._templar.available_variables = {**self.task_vars, **namespace_facts(result["ansible_facts"])}
+        add_facts(self._templar, self.task_vars, result["ansible_facts"])
         return {"ansible_facts": result["ansible_facts"]}
 
     @property

@@ -12,11 +12,9 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any, Optional
 
-from ansible import context
 from ansible.errors import AnsibleError
 from ansible.parsing.dataloader import DataLoader
 from ansible.plugins.loader import lookup_loader
-from ansible.release import __version__ as ansible_version
 from ansible.template import Templar
 from jinja2 import TemplateSyntaxError
 
@@ -30,11 +28,10 @@ from ..module_utils.pipeline.templates import (
     format_mark,
 )
 from ..module_utils.pipeline.types import Variables
+from .ansible_internals import TRUSTS_ALL_STRINGS, get_command_option, mark_as_data
 from .secrets import find_secrets
 from .variables import ROLES
 
-#: Before 2.19, Ansible renders every string that is not marked as unsafe, and turns output into lists or dictionaries.
-_TRUSTS_ALL_STRINGS = tuple(map(int, ansible_version.split(".")[:2])) < (2, 19)
 _IS_UNIT = re.compile(r"\.service(\.d/[^/]+)?$")
 _UNDEFINED_NAME = re.compile(r"'(\w+)' is undefined|has no attribute '(\w+)'|filter named '([\w.]+)'")
 
@@ -61,7 +58,7 @@ class Renderer:
         self._loader = loader
         self._templar = templar
         self._role_variables = role_variables
-        self._variables = {**task_vars, **_mark_as_data(role_variables)}
+        self._variables = {**task_vars, **mark_as_data(role_variables)}
         self._search_path = list(dict.fromkeys([*map(str, search_path), *_list_user_directories(task_vars)]))
         #: what the user should know, although the files were rendered
         self.warnings: list[str] = []
@@ -85,8 +82,8 @@ class Renderer:
             [output] = lookup.run(
                 [source],
                 variables=_SharedVariables(self._variables, ansible_search_path=search_path),
-                template_vars={"computed": _mark_as_data(computed)},
-                **({"convert_data": False} if _TRUSTS_ALL_STRINGS else {}),
+                template_vars={"computed": mark_as_data(computed)},
+                **({"convert_data": False} if TRUSTS_ALL_STRINGS else {}),
             )
             text = "" if output is None else str(output)
         except Exception as error:  # A template can raise anything.
@@ -131,20 +128,11 @@ def _list_user_directories(task_vars: Variables) -> list[str]:
 
     In a playbook of this collection, ``playbook_dir`` is not where the user's files are.
     """
-    paths = [*context.CLIARGS.get("args", ()), *task_vars.get("ansible_inventory_sources", ())]
+    paths = [*(get_command_option("args") or ()), *task_vars.get("ansible_inventory_sources", ())]
     directories = [task_vars.get("playbook_dir")]
     for path in (os.path.abspath(path) for path in paths if os.path.exists(path)):
         directories += [path, os.path.dirname(path)] if os.path.isdir(path) else [os.path.dirname(path)]
     return [str(directory) for directory in directories if directory]
-
-
-def _mark_as_data(value: Any) -> Any:
-    """Return a value whose strings are never rendered: a password may contain ``{{``."""
-    if not _TRUSTS_ALL_STRINGS:
-        return value
-    from ansible.utils.unsafe_proxy import wrap_var  # noqa: PLC0415 # deprecated since 2.19
-
-    return wrap_var(value)
 
 
 def _describe_failure(name: str, source: str, error: BaseException) -> str:

@@ -29,9 +29,14 @@
   register: __tomcat_render
   when: not __tomcat_discovery
 
-- name: Stop if the variables or templates are invalid
+- name: Stop if the variables are invalid
   steadfast.ha.cluster_stop:
-    msg: "{{ (__tomcat_values.errors + __tomcat_render.errors | default([])) | join('; ') }}"
+    msg: "{{ __tomcat_values.errors | join('; ') }}"
+  when: __tomcat_values.errors | default([]) | length > 0
+
+- name: Fail if a template of this host is invalid
+  ansible.builtin.fail:
+    msg: "{{ __tomcat_render.errors | default([]) | join('; ') }}"
   when: not __tomcat_discovery and __tomcat_render.config is not defined
 
 - name: Verify the cluster

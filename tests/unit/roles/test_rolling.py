@@ -108,4 +108,4 @@ def test_hosts_that_change_together_all_finish_and_then_all_stop_also_in_a_rescu
     output = " ".join(conftest.ansible_playbook("-i", ",".join(ORDER), "play.json", cwd=tmp_path).stdout.split())
     assert ("end beta" in output, "end gamma" in output, "went on" in output) == (True, False, False), output
     assert all(f"rescued {host} " in output for host in ORDER)
-    assert f"rescued {ORDER[0]} STOPPED: the change failed on alpha: on purpose -- !" in output
+    assert f"rescued {ORDER[-1]} STOPPED: the change failed on alpha: on purpose -- !" in output

@@ -4,9 +4,11 @@
 
 from __future__ import annotations
 
+import json
 import re
 from pathlib import Path
 
+import pytest
 from play_sandbox import conftest
 
 PLAYBOOK = """
@@ -23,13 +25,23 @@ def test_each_batch_prints_its_own_reason(tmp_path: Path) -> None:
     (tmp_path / "play.yml").write_text(PLAYBOOK)
     result = conftest.ansible_playbook("-i", "a,b,c,d", "--forks=1", "play.yml", cwd=tmp_path)
     assert re.findall(r"(\w) (is full|has the reason)", result.stdout) == [
-        (host, text) for host in "ac" for text in ("is full", "has the reason")
+        (host, text) for host in "bd" for text in ("has the reason", "is full")
     ]
 
 
+@pytest.mark.parametrize("keywords", [{}, {"order": "reverse_inventory"}, {"run_once": True}], ids=str)
+def test_the_reason_is_printed_once_while_failed_hosts_leave_the_batch(
+    tmp_path: Path, keywords: dict[str, object]
+) -> None:
+    play = {"hosts": "all", "gather_facts": False, "tasks": [{"steadfast.ha.cluster_stop": {"msg": "it is full"}}]}
+    (tmp_path / "play.json").write_text(json.dumps([{**play, **keywords}]))
+    result = conftest.ansible_playbook("-i", "a,b,c,d,e", "--forks=2", "play.json", cwd=tmp_path)
+    assert (result.stdout + result.stderr).count("it is full") == 1
+
+
 def test_no_stop_looks_for_errors_among_the_hosts_that_it_removes(project: Path) -> None:
-    """A host that has waited for a fork would not find them any more, and would go on alone."""
+    """A host that has waited for a fork would not find them any more, and would go on alone or give a wrong reason."""
     paths = [*project.glob("roles/*/tasks/*.yml"), *project.glob("playbooks/**/*.yml")]
     stops = [task for path in paths for task in path.read_text().split("- name: ") if ".cluster_stop:" in task]
     assert len(stops) > 10
-    assert [task for task in stops if re.search(r"ansible_play_(hosts|batch) [|].*'extract'", task)] == []
+    assert [task for task in stops if re.search(r"ansible_play_(hosts|batch)\b", task)] == []

@@ -1,0 +1,131 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""All that we use of Ansible beyond the ordinary interface of a plugin.
+
+Any release of ansible-core may change these. ``tests/unit/roles/test_ansible_internals.py`` tries each with the real
+Ansible, and ``tests/unit/project/test_private_interfaces.py`` refuses them in other files.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import dataclass
+from typing import Any, Optional
+
+from ansible import context
+from ansible.errors import AnsibleActionFail
+from ansible.plugins.action import ActionBase
+from ansible.release import __version__ as ansible_version
+from ansible.template import Templar
+from ansible.vars.clean import namespace_facts
+
+#: Before ansible-core 2.19, each string is a template unless it is marked, and output becomes a list or dictionary.
+TRUSTS_ALL_STRINGS = tuple(map(int, ansible_version.split(".")[:2])) < (2, 19)
+
+
+class StopError(AnsibleActionFail):
+    """A failure that is printed once. Since 2.19, Ansible prints others again, with an excerpt of our task file."""
+
+    omit_exception_key = True
+
+
+@dataclass(frozen=True)
+class PlayRole:
+    """An entry under ``roles:`` of the play."""
+
+    name: str
+    #: what the play gives to this role alone, not templated; without those that extra variables override
+    variables: Mapping[str, Any]
+    _role: Any
+
+    def is_included(self, templar: Templar) -> bool:
+        """Return whether its ``when`` holds with the variables of the templar."""
+        if hasattr(templar, "evaluate_conditional"):
+            return all(map(templar.evaluate_conditional, self._role.when))
+        return bool(self._role.evaluate_conditional(templar, templar.available_variables))  # before 2.19
+
+
+def list_roles(action: ActionBase) -> list[PlayRole]:
+    """Return the roles under ``roles:`` of the play, in their order."""
+    extra_names = list_extra_names(action)
+    roles = []
+    for role in action._task.get_play().get_roles():
+        if not role.from_include:
+            given = {**role.vars, **role.get_role_params()}
+            variables = {name: value for name, value in given.items() if name not in extra_names}
+            roles.append(PlayRole(role.get_name(), variables, role))
+    return roles
+
+
+def get_strategy(action: ActionBase) -> str:
+    """Return the strategy of the play, without the name of its collection."""
+    return str(action._task.get_play().strategy).rpartition(".")[2]
+
+
+def list_extra_names(action: ActionBase) -> list[str]:
+    """Return the names of the variables that were given with ``-e``."""
+    return list(action._task.get_variable_manager().extra_vars)
+
+
+def get_command_option(name: str) -> Any:
+    """Return an option of ansible-playbook by the name that its parser stores it under. None if there is none."""
+    return context.CLIARGS.get(name)
+
+
+def get_raw_variables(hostvars: Any, host: str) -> Any:
+    """Return the variables of a host, not templated. To search large results for templates takes long."""
+    return hostvars.raw_get(host)
+
+
+def add_facts(templar: Templar, task_vars: Mapping[str, Any], facts: Mapping[str, Any]) -> None:
+    """Let templates see the ``ansible_facts`` of a module at once. Ansible does so only from the next task on."""
+    templar.available_variables = {**task_vars, **namespace_facts(facts)}
+
+
+def mark_as_data(value: Any) -> Any:
+    """Return a value whose strings are never rendered: a password may contain ``{{``."""
+    if not TRUSTS_ALL_STRINGS:
+        return value
+    from ansible.utils.unsafe_proxy import wrap_var  # noqa: PLC0415 # deprecated since 2.19
+
+    return wrap_var(value)
+
+
+def encrypt_with_vault(action: ActionBase, text: str) -> Optional[str]:
+    """Return the text, encrypted with the vault password of this run. None if the run has none."""
+    vault = action._loader._vault
+    return str(vault.encrypt(text).decode()) if vault.secrets else None
+
+
+def forget_remote_directory(action: ActionBase) -> None:
+    """Make the next module of this task create a temporary directory. The last one is gone if the host has booted."""
+    action._connection._shell.tmpdir = None
+
+
+@contextmanager
+def hide_output(action: ActionBase) -> Iterator[None]:
+    """Keep the node from logging the arguments of a module, and ``-vvv`` from showing raw output.
+
+    ``no_log`` on the task would do the same, but it would also hide the reason of a failure.
+    """
+    task_no_log = action._task.no_log
+    context_no_log = action._play_context.no_log
+    action._task.no_log = True
+    action._play_context.no_log = True
+    try:
+        yield
+    finally:
+        action._task.no_log = task_no_log
+        action._play_context.no_log = context_no_log
+
+
+def get_crash_reason(result: Mapping[str, Any]) -> str:
+    """Return why a module has crashed, or nothing. Since ansible-core 2.19, its result has no ``msg``."""
+    event = getattr(result.get("exception"), "event", None)
+    return str(getattr(event, "msg", ""))
+
+
+def get_result_part(result: object, name: str) -> Any:
+    """Return the task, host or result of what a callback gets. Before 2.19, their names begin with an underscore."""
+    return getattr(result, name if hasattr(result, name) else f"_{name}")
