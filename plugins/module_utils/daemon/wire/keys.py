@@ -52,8 +52,8 @@ class Keys:
     def configure(self, ring: KeyRing, peers: Collection[str]) -> None:
         """Start a rotation if authkeys has changed."""
         if ring != self._ring:
-            self._ring = ring
             self._former = self.signing
+            self._ring = ring
             self._waiting = True
             self.advance_rotation(peers)
 
