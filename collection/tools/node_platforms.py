@@ -54,7 +54,7 @@ def build_state(platform: str) -> dict[str, Any]:
     links = state["links"]
     facts = recorded[platform_spec["facts"]] if "facts" in platform_spec else {}
     for name, link in facts.pop("links", {}).items():
-        links[name] = {**links.pop("eth0"), **link, "own": link["addresses"]}
+        links[name] = {**links.pop("eth0"), **link, "primary_addresses": link["addresses"]}
     assumed = json.loads(json.dumps(platform_spec.get("assumed", {})))
     state.update(now=0, read_between=[0, 0], connection={}, units=[], missing_packages=["nginx"])
     state.update(filter_tables=[], member_files=[], listening_ports=[], is_nft_refused=False)
@@ -93,7 +93,7 @@ def plan_hosts(hosts: list[str], params: dict[str, Params], states: dict[str, An
 def render_plan(platform: str) -> str:
     """Return the plan of all prerequisites, and what each does."""
     state = build_state(platform)
-    addresses = [address.partition("/")[0] for link in state["links"].values() for address in link["own"]]
+    addresses = [address.partition("/")[0] for link in state["links"].values() for address in link["primary_addresses"]]
     params = build_params("a", state["os_family"], addresses=addresses, **SPEC["variables"])
     plan, configs = plan_hosts(["a"], {"a": params}, {"a": state})
     node = configs["a"]

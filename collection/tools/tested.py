@@ -125,11 +125,11 @@ def format_overview(results: Sequence[Result]) -> str:
         row = [title]
         for column, kinds in COLUMNS.items():
             stages = {f"{kind}-{system}" for kind in kinds}
-            own = [result for result in last_results if result.test.split()[0].removesuffix("_mod_jk") in stages]
-            if (system, column) in failed_cells or any(result.verdict == "failed" for result in own):
+            of_system = [result for result in last_results if result.test.split()[0].removesuffix("_mod_jk") in stages]
+            if (system, column) in failed_cells or any(result.verdict == "failed" for result in of_system):
                 row.append("**failed**")
             else:
-                row.append(own[-1].details["collection"] if own else "never")
+                row.append(of_system[-1].details["collection"] if of_system else "never")
         rows.append(row)
     return _format_table(["system", *COLUMNS], rows)
 

@@ -137,7 +137,10 @@ class Example:
     def list_options(self) -> list[str]:
         """Return the options for each run of the operator."""
         replacements = HERE / "examples" / f"{self.system}.yml"
-        return ["-e", f"@{replacements}"] * replacements.exists() + ["-e", "@variables.yml"] * bool(self.variables)
+        arguments = ["-e", f"@{replacements}"] if replacements.exists() else []
+        if self.variables:
+            arguments += ["-e", "@variables.yml"]
+        return arguments
 
     def start_playbook(self, *arguments: str, by_lab: bool = False) -> subprocess.Popen[str]:
         """Start ansible-playbook as the operator would; or ``by_lab``, from outside and with all machines."""

@@ -37,10 +37,10 @@ class ActionModule(StepAction):
             if "distribution" in self.system.facts:
                 check_family(self._templar.available_variables["ansible_facts"])
             variables = self._resolve_variables()
-            own = {name.removeprefix(f"{self.system.name}_"): value for name, value in variables.items()}
-            members = own["members"] or self._assume_members()
+            unprefixed = {name.removeprefix(f"{self.system.name}_"): value for name, value in variables.items()}
+            members = unprefixed["members"] or self._assume_members()
             host_input = HostInput(
-                variables={**own, **self.arguments["extra"], "host": self.host, "members": members},
+                variables={**unprefixed, **self.arguments["extra"], "host": self.host, "members": members},
                 group_names=to_builtin(self.task_vars["group_names"]),
                 read_node_file=self._read_node_file,
                 read_local_file=self._read_local_file,

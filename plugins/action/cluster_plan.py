@@ -136,10 +136,12 @@ class ActionModule(StepAction):
             return []
         running = [state for state in cluster.states.values() if state["running"]]
         vips = {vip for state in running for offer in self.system.list_offers(state) for vip in offer["addresses"]}
-        vips |= {probe["address"] for own in cluster.validations.values() for probe in own["new_addresses"]}
+        vips |= {
+            probe["address"] for validation in cluster.validations.values() for probe in validation["new_addresses"]
+        }
         results = read_results(self, "__node_params")
         params = {host: result.get("params") or {} for host, result in results.items()}
-        addresses = {host: own["addresses"] for host, own in params.items() if own.get("manage_hosts")}
+        addresses = {host: entry["addresses"] for host, entry in params.items() if entry.get("manage_hosts")}
         return check_node_addresses(addresses, vips)
 
     def _check_programs(self, cluster: AnyCluster, plan: Plan) -> list[str]:

@@ -81,8 +81,8 @@ class ActionModule(ActionBase):
         raise_errors(errors + check_extra_names(unknown, [*_SHARED_OPTIONS, "ha_no_log"]))
         names = [f"{role}_{name}" for role in _ROLES for name in _MEMBER_VARIABLES]
         inventory = {
-            host: {name: to_builtin(own[name]) for name in names if name in own}
-            for host, own in ((host, hostvars[host]) for host in play_hosts)
+            host: {name: to_builtin(variables[name]) for name in names if name in variables}
+            for host, variables in ((host, hostvars[host]) for host in play_hosts)
         }
         settings = resolve_variables({**options, **_SHARED_OPTIONS}, self._variables, self._templar.template)
         node = settings.get("ha_node") or ""
@@ -90,7 +90,9 @@ class ActionModule(ActionBase):
             raise ValidationError("ha_node is empty. Name a node, or leave the variable out")
         clusters = maintenance.find_clusters(inventory, to_builtin(self._variables["groups"]))
         clusters = maintenance.select_clusters(clusters, play_hosts, node)
-        nodes = [host for host in play_hosts if node in ("", host) and any(host in own["hosts"] for own in clusters)]
+        nodes = [
+            host for host in play_hosts if node in ("", host) and any(host in cluster["hosts"] for cluster in clusters)
+        ]
         raise_errors(
             f"{name} differs between {host} and {play_hosts[0]}. Set it with -e, or in group_vars/all"
             for host in nodes
@@ -100,7 +102,9 @@ class ActionModule(ActionBase):
         if not settings.get("ha_confirm"):
             raise_errors(maintenance.check_none_absent([inventory[host] for host in nodes]))
         path = self._find_tasks(settings["maintain_tasks"]) if settings["maintain_tasks"] else ""
-        work = [f"run {os.path.basename(path)}"] * bool(path) + ["reboot"] * bool(settings["maintain_reboot"])
+        work = [f"run {os.path.basename(path)}"] if path else []
+        if settings["maintain_reboot"]:
+            work.append("reboot")
         if not work:
             raise ValidationError(
                 "Say what to do on each node: -e maintain_tasks=FILE, -e maintain_reboot=yes, or both"

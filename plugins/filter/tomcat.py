@@ -61,7 +61,7 @@ def tomcat_discovery(
     has_members = not params or params["tomcats"] or params["balancers"]
     if has_members and not all(state.get("is_discovered") for state in states):
         return {}
-    paths = {path for state in states for own in state.get("instances", {}).values() for path in own["paths"]}
+    paths = {path for state in states for instance in state.get("instances", {}).values() for path in instance["paths"]}
     return {"discovers": True, "paths": sorted(paths)}
 
 

@@ -95,8 +95,12 @@ class StepResult(TypedDict, total=False):
 def list_node_changes(uninstall: Uninstall) -> list[PlannedChange]:
     """Return what is undone of the role node."""
     footprints = {name: entry.footprint for name, entry in uninstall.record.systems.items()}
-    own = footprints.pop(uninstall.system, None)
-    return plan_undo(node_state.read_state(uninstall.run, {}), uninstall.system, own, footprints) if own else []
+    footprint = footprints.pop(uninstall.system, None)
+    return (
+        plan_undo(node_state.read_state(uninstall.run, {}), uninstall.system, footprint, footprints)
+        if footprint
+        else []
+    )
 
 
 def read_state(uninstall: Uninstall) -> UninstallState:
@@ -131,8 +135,8 @@ def run_step(run: Run, step: str, system: str, footprint: Footprint, deletes_dat
     """Return the result of the module. Raises HostError, ValidationError and OSError."""
     recorded = record.read_record()
     if step == "secrets":
-        own = recorded.systems[system].footprint if system in recorded.systems else footprint
-        paths = apply.remove_secrets(run, system, own)
+        leaving = recorded.systems[system].footprint if system in recorded.systems else footprint
+        paths = apply.remove_secrets(run, system, leaving)
         return {"changed": bool(paths), "paths": paths}
     if system not in recorded.systems and record.has_role_files(footprint):
         record.add_system(run, recorded, system, footprint)

@@ -8,7 +8,7 @@ Ansible, and ``tests/unit/project/test_private_interfaces.py`` refuses them in o
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from typing import Any, Optional
@@ -19,6 +19,8 @@ from ansible.plugins.action import ActionBase
 from ansible.release import __version__ as ansible_version
 from ansible.template import Templar
 from ansible.vars.clean import namespace_facts
+
+from ..module_utils.pipeline.types import Variables
 
 #: Before ansible-core 2.19, each string is a template unless it is marked, and output becomes a list or dictionary.
 TRUSTS_ALL_STRINGS = tuple(map(int, ansible_version.split(".")[:2])) < (2, 19)
@@ -36,7 +38,7 @@ class PlayRole:
 
     name: str
     #: what the play gives to this role alone, not templated; without those that extra variables override
-    variables: Mapping[str, Any]
+    variables: Variables
     _role: Any
 
     def is_included(self, templar: Templar) -> bool:
@@ -78,9 +80,9 @@ def get_raw_variables(hostvars: Any, host: str) -> Any:
     return hostvars.raw_get(host)
 
 
-def add_facts(templar: Templar, task_vars: Mapping[str, Any], facts: Mapping[str, Any]) -> None:
+def add_facts(templar: Templar, facts: object) -> None:
     """Let templates see the ``ansible_facts`` of a module at once. Ansible does so only from the next task on."""
-    templar.available_variables = {**task_vars, **namespace_facts(facts)}
+    templar.available_variables = {**templar.available_variables, **namespace_facts(facts)}
 
 
 def mark_as_data(value: Any) -> Any:
@@ -120,9 +122,9 @@ def hide_output(action: ActionBase) -> Iterator[None]:
         action._play_context.no_log = context_no_log
 
 
-def get_crash_reason(result: Mapping[str, Any]) -> str:
-    """Return why a module has crashed, or nothing. Since ansible-core 2.19, its result has no ``msg``."""
-    event = getattr(result.get("exception"), "event", None)
+def get_crash_reason(exception: object) -> str:
+    """Return why a module has crashed, or nothing. Since ansible-core 2.19, its result has an ``exception`` only."""
+    event = getattr(exception, "event", None)
     return str(getattr(event, "msg", ""))
 
 

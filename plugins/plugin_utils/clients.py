@@ -67,8 +67,10 @@ def inspect_standby(action: StepAction, state_variable: str) -> StepResult:
 def check_standbys(action: StepAction, states: Mapping[str, CommonState], answers_variable: str) -> Findings:
     """Judge what ``inspect_standby`` has returned on all hosts."""
     results = to_builtin(read_results(action, answers_variable))
-    tests = standby_config.check_config_tests({host: own.get("config_tests", {}) for host, own in results.items()})
-    sockets = {host: own.get("sockets", []) for host, own in results.items()}
+    tests = standby_config.check_config_tests(
+        {host: result.get("config_tests", {}) for host, result in results.items()}
+    )
+    sockets = {host: result.get("sockets", []) for host, result in results.items()}
     ports = standby_config.check_free_ports(_list_offers(action, states), sockets)
     return Findings([*tests.errors, *ports.errors], [*tests.warnings, *ports.warnings])
 

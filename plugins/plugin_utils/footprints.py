@@ -18,9 +18,11 @@ from .variables import to_builtin
 def build_footprint(system: AnySystem, checked: Result, config: Any = None) -> Footprint:
     """Return the footprint of a host. ``checked`` is the result of the step params."""
     variables = {name.removeprefix(f"{system.name}_"): value for name, value in checked["variables"].items()}
-    own = system.describe_footprint(variables, checked["params"], config) if system.describe_footprint else Footprint()
+    footprint = (
+        system.describe_footprint(variables, checked["params"], config) if system.describe_footprint else Footprint()
+    )
     openings = [opening["name"] for opening in variables["firewall_openings"] or ()]
-    return dataclasses.replace(own, members=checked["params"]["members"], openings=openings)
+    return dataclasses.replace(footprint, members=checked["params"]["members"], openings=openings)
 
 
 def add_recording(action: StepAction, cluster: AnyCluster, plan: Result) -> Result:
@@ -30,7 +32,7 @@ def add_recording(action: StepAction, cluster: AnyCluster, plan: Result) -> Resu
     if not lists or not system.describe_footprint:
         return plan
     # These two have the VIPs of a user's template, too.
-    vips = [probe["address"] for own in cluster.validations.values() for probe in own.get("new_addresses", ())]
+    vips = [probe["address"] for entry in cluster.validations.values() for probe in entry.get("new_addresses", ())]
     if system.list_offers:
         running = [state for state in cluster.states.values() if state["running"]]
         vips += [vip for state in running for offer in system.list_offers(state) for vip in offer["addresses"]]
@@ -38,11 +40,13 @@ def add_recording(action: StepAction, cluster: AnyCluster, plan: Result) -> Resu
     for host, checked in read_results(action, f"__{system.name}_params", cluster.configs).items():
         config = cluster.configs[host]
         validation = cluster.validations[host]
-        own = build_footprint(system, checked, config)
+        footprint = build_footprint(system, checked, config)
         requests = system.list_packages(checked["params"], config, validation) if system.list_packages else ()
-        packages = {*own.packages, *(name for request in requests for name in request["packages"])}
-        own = dataclasses.replace(own, addresses=sorted({*own.addresses, *vips}), packages=sorted(packages))
-        footprints[host] = to_builtin(dataclasses.asdict(own))
+        packages = {*footprint.packages, *(name for request in requests for name in request["packages"])}
+        footprint = dataclasses.replace(
+            footprint, addresses=sorted({*footprint.addresses, *vips}), packages=sorted(packages)
+        )
+        footprints[host] = to_builtin(dataclasses.asdict(footprint))
     if action.task_vars.get("__cluster_is_replanning"):
         is_recorded = to_builtin(action.get_result("plan").get("footprints")) == footprints
         lists = [] if is_recorded else lists

@@ -21,5 +21,6 @@ def run_hidden(action: ActionBase, module: str, arguments: Arguments, task_vars:
         result: Result = action._execute_module(module, module_args=dict(arguments), task_vars=task_vars)
     result.pop("invocation", None)
     if result.get("failed") and not result.get("msg"):
-        result["msg"] = f"the module {module} has failed: {get_crash_reason(result) or 'it gave no reason'}"
+        reason = get_crash_reason(result.get("exception")) or "it gave no reason"
+        result["msg"] = f"the module {module} has failed: {reason}"
     return result

@@ -129,7 +129,7 @@ class StepAction(ActionBase):
             # The first module of a run. If sudo or Python is missing, only its standard error says so.
             reason = " ".join(str(result[key]).strip() for key in ("module_stderr", "msg") if result.get(key))
             raise AnsibleActionFail(f"cannot gather facts: {reason}")
-        add_facts(self._templar, self.task_vars, result["ansible_facts"])
+        add_facts(self._templar, result["ansible_facts"])
         return {"ansible_facts": result["ansible_facts"]}
 
     @property

@@ -61,7 +61,7 @@ def build_redis(hosts: Hosts) -> StandIns:
             for port in redis_world.PORTS
         }  # fmt: skip
         validation = {
-            **_VALIDATION, "instances": {port: {**change, "id": own["id"]} for port, own in instances.items()},
+            **_VALIDATION, "instances": {port: {**change, "id": entry["id"]} for port, entry in instances.items()},
             "server": "redis 7.0.15", "support_files": [], "disables_package_unit": False, "writes_password": False,
             "preview": create_empty_preview(),
         }  # fmt: skip

@@ -134,10 +134,10 @@ def find_place(item: pytest.Function) -> tuple[int, int, Path, int, str]:
 @pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Function]) -> None:
     names = config.getoption("example", None) or EXAMPLES
-    own = [item for item in items if item.path.parent == Path(__file__).parent]
+    example_items = [item for item in items if item.path.parent == Path(__file__).parent]
     others = [item for item in items if item.path.parent != Path(__file__).parent]
-    config.hook.pytest_deselected(items=[item for item in own if get_example_name(item) not in names])
-    items[:] = others + sorted((item for item in own if get_example_name(item) in names), key=find_place)
+    config.hook.pytest_deselected(items=[item for item in example_items if get_example_name(item) not in names])
+    items[:] = others + sorted((item for item in example_items if get_example_name(item) in names), key=find_place)
 
 
 def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) -> None:

@@ -59,7 +59,7 @@ def test_a_core_that_never_yields_is_caught(monkeypatch: pytest.MonkeyPatch) -> 
 
 def test_a_core_that_knows_groups_by_their_spelling_is_caught(monkeypatch: pytest.MonkeyPatch) -> None:
     compare = PeerConfigs._build_mapping
-    monkeypatch.setattr(PeerConfigs, "_build_mapping", lambda self, _digest: compare(self, self.own.digest))
+    monkeypatch.setattr(PeerConfigs, "_build_mapping", lambda self, _digest: compare(self, self.local.digest))
     outcome = find_fault_violation()
     assert outcome is not None
     assert "hold the group" in (outcome.violation or "")

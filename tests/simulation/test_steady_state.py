@@ -54,7 +54,7 @@ def test_random_faults_and_moves(first: int, monkeypatch: pytest.MonkeyPatch) ->
     for seed in range(first, first + 12):
         monkeypatch.setattr(peer_views, "_SHORT_SUMMARY", 400 if seed % 5 else 0)
         failback = (Failback.ON, Failback.OFF)[seed % 2]
-        pings = ("gateway",) * (seed % 3 == 0)
+        pings = ("gateway",) if seed % 3 == 0 else ()
         configuration = build_sample(2 + (seed % 4 == 0), failback=failback, pings=pings, fenced=seed % 7 == 0)
         plan = (plan_random_faults if seed % 6 else plan_random_moves)(configuration, seed)
         # Slower, so that the nodes come to rest between two faults.

@@ -28,11 +28,11 @@ class NodeState(enum.Enum):
 
 @dataclass(frozen=True)
 class NodeView:
-    """One node. ``own`` and ``present``: (interface, ADDRESS/PREFIX); ``vips``: what its file has, without masks."""
+    """One node. ``configured`` and ``present``: (interface, ADDRESS/PREFIX); ``vips``: of its file, without masks."""
 
     name: str
     state: NodeState
-    own: frozenset[tuple[str, str]]
+    configured: frozenset[tuple[str, str]]
     present: frozenset[tuple[str, str]]
     vips: frozenset[str]
     status: dict[str, Any] = field(default_factory=dict)
@@ -50,7 +50,7 @@ def list_problems(views: Sequence[NodeView]) -> list[str]:
     up = [view for view in views if view.state is NodeState.UP]
     problems = [f"the daemon on {view.name} has ended: {view.ended}" for view in up if view.ended]
     for view in views:
-        lost = sorted(" ".join(address) for address in view.own - view.present)
+        lost = sorted(" ".join(address) for address in view.configured - view.present)
         problems += [f"{view.name} has lost its own address {address}" for address in lost]
     if any(view.stop_failed for view in views):
         return problems  # a group is kept; the rules for the service still apply

@@ -290,12 +290,14 @@ class LiveCluster:
         ended = ""
         if member.state is NodeState.UP and process is not None and process.poll() is not None:
             ended = f"exit code {process.returncode}"
-        own = frozenset(self.list_own_addresses(member))
+        configured = frozenset(self.list_own_addresses(member))
         vips = list_vips(member.groups) | self.setup.cable_vips
         status = member.node.status() if member.state is NodeState.UP and not member.frozen else {}
         is_faulty = member.app.mode not in HEALTHY
         present = self.read_addresses(member)
-        return NodeView(member.name, member.state, own, present, vips, status, ended, is_faulty, member.stop_failed)
+        return NodeView(
+            member.name, member.state, configured, present, vips, status, ended, is_faulty, member.stop_failed
+        )
 
     def _find_unreachable_vips(self) -> Iterator[str]:
         up = [member for member in self.members if member.state is NodeState.UP]

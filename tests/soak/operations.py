@@ -399,7 +399,7 @@ def draw_operations(
             node = rng.choice(candidates)
             operations.append(Operation(kind, node, rng.choice(KINDS[kind].values), rng.random() < 0.2))
             states[node] = KINDS[kind].leaves or states[node]
-            faulty += [node] * (kind == "script")
+            faulty += [node] if kind == "script" else []
         if faulty and rng.random() < 0.2:
             operations.append(Operation("script", faulty.pop(0), Mode.WORKS.value))
     operations += [Operation("script", node, Mode.WORKS.value) for node in faulty]

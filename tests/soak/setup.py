@@ -93,7 +93,7 @@ class Setup:
         kind = "ucast" if self.unicast else "bcast"
         lines = "; ".join(str(group) for group in self.place_service(0))
         links = " ".join(self.links) + " (a direct cable)" * self.direct_cable
-        restarts = f", service_restarts {self.restarts}" * self.has_service
+        restarts = f", service_restarts {self.restarts}" if self.has_service else ""
         return f"{len(self.nodes)} nodes, {kind} {links}, auto_failback {self.failback}{restarts}: {lines}"
 
 

@@ -80,7 +80,7 @@ class World:
     def _execute_request(self, host: str, request: Request) -> Reply:
         reply: Any = Reply(clock=CLOCK if request.reads_clock else None, state=request.state and {})  # type: ignore[arg-type]
         if request.node is not None:
-            addresses = [f"10.0.0.{host[1]}", "172.17.0.1", *[VIP] * (host == self.profile.holder)]
+            addresses = [f"10.0.0.{host[1]}", "172.17.0.1", *([VIP] if host == self.profile.holder else [])]
             files = dict.fromkeys(request.node.get("files", ()), "secret")
             outputs = {"boot": {"code": 0, "text": "first\n"}} if "boot" in request.node.get("commands", ()) else {}
             reply.node = {"addresses": addresses, "ports": [], "outputs": outputs, "files": files}

@@ -166,9 +166,9 @@ class PipelineRun:
             options.update(_load_role(role)[1])
         with _convert_errors():
             self._variables[host] = _resolve_each_once(options, task_vars)
-        own = {name.removeprefix(f"{self.system.name}_"): value for name, value in self._variables[host].items()}
+        unprefixed = {name.removeprefix(f"{self.system.name}_"): value for name, value in self._variables[host].items()}
         host_input = HostInput(
-            variables={**own, "host": host},
+            variables={**unprefixed, "host": host},
             group_names=task_vars["group_names"],
             read_node_file=lambda path: self.node_files.get(host, {}).get(path, b""),
             read_local_file=lambda name: (self.playbook_dir / "files" / name).read_bytes(),

@@ -53,4 +53,4 @@ def list_harm(record: Record) -> list[str]:
         for name, milliseconds in record["twice_ms"].items()
         if milliseconds > HANDOVER_MS or name.endswith(".service")
     ]
-    return harm + [record["error"]] * bool(record["error"] and record["steps"])
+    return [*harm, record["error"]] if record["error"] and record["steps"] else harm

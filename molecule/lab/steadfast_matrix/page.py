@@ -31,7 +31,7 @@ def format_result(cell: Cell, record: Record | None) -> str:
         parts.append("two holders")
     if record["verify_during"]:
         parts.append(f"verify is {'green' if record['verify_during']['is_green'] else 'red'}")
-    return "; ".join(["**FAILED**"] * bool(list_failures(cell, record)) + parts)
+    return "; ".join(["**FAILED**", *parts] if list_failures(cell, record) else parts)
 
 
 def render_page() -> str:

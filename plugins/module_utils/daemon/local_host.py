@@ -144,7 +144,7 @@ class Host:
         self._used_interfaces = frozenset(vip_interfaces | self._link_interfaces)
         self._implicit_media = list_implicit_media(configuration, vip_interfaces, devices)
         vip_ips = {placement.ip for placements in plan.placements.values() for placement in placements}
-        own = {address.ip for address in present} - vip_ips
+        local_ips = {address.ip for address in present} - vip_ips
         self._own_addresses = _index_own_addresses(present)
         problems = self.links.open(settings.media, devices, names, self._build_local_addresses(), self._implicit_media)
         problems += self.serials.open(settings.serials)
@@ -152,7 +152,7 @@ class Host:
         self._addresses.prepare(plan.placements, devices)
         self._prepare_announcements()
         names_by_index = {device.index: name for name, device in devices.items()}
-        own_targets = [(item.ip, names_by_index.get(item.index, "")) for item in present if item.ip in own]
+        own_targets = [(item.ip, names_by_index.get(item.index, "")) for item in present if item.ip in local_ips]
         targets = [
             (placement.name(), placement.device) for placements in plan.placements.values() for placement in placements
         ]
@@ -170,7 +170,7 @@ class Host:
             if isinstance(item, Ucast)
         }
         self.probes.configure(
-            {medium.device: medium.port for medium in (*self._implicit_media, *settings.media)}, ucast - own
+            {medium.device: medium.port for medium in (*self._implicit_media, *settings.media)}, ucast - local_ips
         )
         self.hooks.configure(env, configuration, systemd=agent_paths.systemd)
         self._systemd = agent_paths.systemd
@@ -244,8 +244,8 @@ class Host:
 
     def list_own_addresses(self, names: Mapping[str, str]) -> set[str]:
         """Return the addresses that the daemon did not add, and the host names in ``names`` that resolve to them."""
-        own = {address.ip for address in self._own_addresses.values()}
-        return own | {name for name, ip in names.items() if ip in own}
+        local_ips = {address.ip for address in self._own_addresses.values()}
+        return local_ips | {name for name, ip in names.items() if ip in local_ips}
 
     def list_unplugged_devices(self) -> list[str]:
         """Return the devices in use that have no carrier now."""
@@ -380,9 +380,9 @@ class Host:
         if facts == self._reported:
             return
         self._reported = facts
-        own = self._find_needed_addresses(unmanaged)
+        needed = self._find_needed_addresses(unmanaged)
         described = tuple(
-            UnmanagedAddress(owner[1].name(), f"{item.ip}/{item.prefix} dev {devices[item.index].name}", item in own)
+            UnmanagedAddress(owner[1].name(), f"{item.ip}/{item.prefix} dev {devices[item.index].name}", item in needed)
             for item in unmanaged
             if (owner := self._addresses.find_owner(item))
         )
@@ -393,10 +393,10 @@ class Host:
 
         IPv6 addresses count only where there was never an IPv4 one, because routers assign and withdraw them.
         """
-        own = [item for item in self._own_addresses.values() if not is_link_local(item.ip)]
+        routable = [item for item in self._own_addresses.values() if not is_link_local(item.ip)]
         flushed = set()
         for name in self._used_interfaces:
-            versions = {6 if ":" in item.ip else 4 for item in own if item.index == self._get_device_index(name)}
+            versions = {6 if ":" in item.ip else 4 for item in routable if item.index == self._get_device_index(name)}
             former = self._ip_versions[name] = self._ip_versions.get(name, frozenset()) | versions
             if former and min(former) not in versions:
                 flushed.add(name)

@@ -136,8 +136,8 @@ def probe_addresses(run: Run, addresses: Collection[str]) -> list[AddressProbe]:
     """Return what this node finds at each address. Only addresses in its own networks are looked up."""
     if not addresses:
         return []
-    own = [entry for entries in read_interfaces(run).values() for entry in entries]
-    networks = [ipaddress.ip_interface(f"{entry['address']}/{entry['prefix']}").network for entry in own]
+    local_addresses = [entry for entries in read_interfaces(run).values() for entry in entries]
+    networks = [ipaddress.ip_interface(f"{entry['address']}/{entry['prefix']}").network for entry in local_addresses]
     local = [address for address in addresses if any(ipaddress.ip_address(address) in network for network in networks)]
     macs = resolve_neighbours(run, local, _NEIGHBOUR_WAIT_S)
     gateways = [route.get("gateway") for route in read_default_routes(run)]

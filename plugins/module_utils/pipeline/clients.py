@@ -88,8 +88,10 @@ def _build_endpoint(address: str, port: int, owners: Sequence[str] = ()) -> Endp
 def list_endpoints(host: str, offers: Offers, declared: Declared) -> list[Endpoint]:
     """Return the endpoints that a node has to test as a client."""
     services = [service for holder in offers for service in _list_services(holder, offers[holder], declared)]
-    own = [service for service in services if host in (service.holder, _choose_client(service.holder, offers))]
-    return [endpoint for service in own for endpoint in service.endpoints]
+    asked_services = [
+        service for service in services if host in (service.holder, _choose_client(service.holder, offers))
+    ]
+    return [endpoint for service in asked_services for endpoint in service.endpoints]
 
 
 def check_clients(offers: Offers, declared: Declared, answers: Mapping[str, Sequence[Answer]]) -> Findings:
@@ -177,8 +179,10 @@ def _find_client_error(
 
     def find_answer(host: str) -> Optional[Answer]:
         keys = "address", "port", "url"
-        own = answers.get(host, ())
-        return next((answer for answer in own if all(answer.get(key) == endpoint.get(key) for key in keys)), None)
+        host_answers = answers.get(host, ())
+        return next(
+            (answer for answer in host_answers if all(answer.get(key) == endpoint.get(key) for key in keys)), None
+        )
 
     holder = service.holder
     place = _format_endpoint(endpoint["address"], endpoint["port"])

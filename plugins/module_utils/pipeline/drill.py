@@ -89,7 +89,7 @@ def _list_ports(holder: str, offer: Offer, address: str, query: DrillQuery[Any])
     if query.client_ports is not None:
         ports = {entry["port"] for entry in query.client_ports if entry["address"] in ("", address)}
     else:
-        listeners = [listener for own in offer["listeners"].values() for listener in own]
+        listeners = [listener for of_service in offer["listeners"].values() for listener in of_service]
         ports = {entry["port"] for entry in listeners if entry["protocol"] == "tcp" and is_listening_at(entry, address)}
     is_guessed = not ports and query.client_ports is None
     if is_guessed:
@@ -103,9 +103,9 @@ def _guess_web_ports(holder: str, offer: Offer, query: DrillQuery[Any]) -> set[i
     web_ports = {*_HTTP_PORTS, *_HTTPS_PORTS}
     if offer["has_services"] or query.has_own_probes:
         return web_ports.intersection(query.open_ports.get(holder, ()))
-    ports = web_ports.intersection(port for own in query.open_ports.values() for port in own)
+    ports = web_ports.intersection(port for node_ports in query.open_ports.values() for port in node_ports)
     for port in sorted(ports):
-        if closed := [node for node, own in query.open_ports.items() if port not in own]:
+        if closed := [node for node, node_ports in query.open_ports.items() if port not in node_ports]:
             opened = [node for node in query.open_ports if node not in closed]
             raise ValidationError(
                 f"Port {port} is open on {', '.join(opened)}, but not on {', '.join(closed)}. Clients are not served "

@@ -129,21 +129,21 @@ def plan_maintenance(
     ``marks``: host -> the systems that an unfinished run has drained there. Any other drain is the operator's own,
     and stays. ``work`` describes what is done on a drained node.
     """
-    served = {host: sum(status["served"] for status in own.values()) for host, own in statuses.items()}
+    served = {host: sum(status["served"] for status in by_system.values()) for host, by_system in statuses.items()}
     order = sorted(statuses, key=lambda host: (not marks[host], served[host]))
     steps: list[Step] = []
     stages: list[Stage] = []
     for number, node in enumerate(order):
-        own = [cluster for cluster in clusters if node in cluster["hosts"]]
+        node_clusters = [cluster for cluster in clusters if node in cluster["hosts"]]
         kept = [name for name, status in statuses[node].items() if status["is_drained"] and name not in marks[node]]
-        drained = [cluster["system"] for cluster in own if cluster["system"] not in kept]
+        drained = [cluster["system"] for cluster in node_clusters if cluster["system"] not in kept]
         alone: list[Members] = [{"system": "", "hosts": [node]}]
         turn: dict[StageName, Sequence[Members]] = {
             "mark": alone,
-            "drain": own,
+            "drain": node_clusters,
             "work": alone,
-            "verify": own,
-            "undrain": [cluster for cluster in reversed(own) if cluster["system"] in drained],
+            "verify": node_clusters,
+            "undrain": [cluster for cluster in reversed(node_clusters) if cluster["system"] in drained],
             "unmark": alone,
         }
         advice = (

@@ -45,8 +45,8 @@ def check_config_tests(results: Mapping[str, Mapping[str, str]]) -> Findings:
     """Return errors if no standby node could start a unit, else warnings. ``results``: node -> unit -> error or ''."""
     errors = list[str]()
     warnings = list[str]()
-    for host, own in results.items():
-        for unit, error in own.items():
+    for host, errors_by_unit in results.items():
+        for unit, error in errors_by_unit.items():
             cause = f"'{' '.join(TEST_COMMANDS[unit])}' says: {error}"
             if is_inconclusive(error):
                 warnings.append(f"{host}: not checked whether {unit} would start in a takeover. {cause}")

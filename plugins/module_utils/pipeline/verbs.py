@@ -54,21 +54,23 @@ class VerbResult(TypedDict, total=False):
 
 def parse_request(system: str, verb: str, phase: str, variables: Variables) -> Request:
     """Return the request that the ``ha_`` variables describe. They have their types. Raises ValidationError."""
-    own = {name: variables[name] for name in (*VARIABLES[verb], "ha_confirm") if variables.get(name)}
+    given = {name: variables[name] for name in (*VARIABLES[verb], "ha_confirm") if variables.get(name)}
     errors = []
     if "ha_node" in variables and not variables["ha_node"]:
         # A script with an unset variable must not work on all nodes.
         errors.append("ha_node is empty. Name a node, or leave the variable out")
-    elif verb in _REQUIRED_NODE and "ha_node" not in own:
+    elif verb in _REQUIRED_NODE and "ha_node" not in given:
         errors.append(f"ha_node is missing. Name {_REQUIRED_NODE[verb]}: -e ha_node=NAME")
-    if variables.get("ha_node") and "ha_node" not in own:
-        advice = f" To remove one node, change the inventory and run steadfast.ha.{system}." * (verb == "uninstall")
+    if variables.get("ha_node") and "ha_node" not in given:
+        advice = (
+            f" To remove one node, change the inventory and run steadfast.ha.{system}." if verb == "uninstall" else ""
+        )
         errors.append(f"ha_node: {verb} works on the whole cluster. Remove ha_node.{advice}")
-    if own.get("ha_delete_data", system) != system:
+    if given.get("ha_delete_data", system) != system:
         errors.append(f"ha_delete_data: to delete the data, give the name of the system: -e ha_delete_data={system}")
     raise_errors(errors)
-    fields = {name.removeprefix("ha_"): value for name, value in own.items()}
-    return Request(**{**fields, "verb": verb, "phase": phase, "delete_data": "ha_delete_data" in own})
+    fields = {name.removeprefix("ha_"): value for name, value in given.items()}
+    return Request(**{**fields, "verb": verb, "phase": phase, "delete_data": "ha_delete_data" in given})
 
 
 def check_node(system: str, node: str, members: Sequence[str], present: Collection[str]) -> None:

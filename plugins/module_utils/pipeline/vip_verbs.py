@@ -86,7 +86,9 @@ def require_cluster(system: str, states: Mapping[str, DaemonState]) -> None:
 
 def require_no_pending_changes(system: str, reasons: Mapping[str, Sequence[str]]) -> None:
     """Raise ValidationError if the main playbook has work to do. A reload or restart could apply a part of it."""
-    if errors := group_by_message({host: [shorten_reasons(own)] for host, own in reasons.items() if own}):
+    if errors := group_by_message(
+        {host: [shorten_reasons(host_reasons)] for host, host_reasons in reasons.items() if host_reasons}
+    ):
         raise ValidationError(
             f"Other changes are not applied yet. Apply them first with steadfast.ha.{system}", *errors
         )

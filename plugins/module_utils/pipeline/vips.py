@@ -62,8 +62,8 @@ def check_new_addresses(source: str, probes: Iterable[AddressProbe], members: It
 
     Only the router's address is an error. With proxy ARP, free addresses answer too.
     """
-    own = {entry["address"] for interfaces in members for entries in interfaces.values() for entry in entries}
-    taken = {probe["address"]: probe for probe in probes if probe["mac"] and probe["address"] not in own}
+    member_ips = {entry["address"] for interfaces in members for entries in interfaces.values() for entry in entries}
+    taken = {probe["address"]: probe for probe in probes if probe["mac"] and probe["address"] not in member_ips}
     return Findings(
         errors=[
             f"{source}: {address} is the default gateway of the nodes. Choose a free address"

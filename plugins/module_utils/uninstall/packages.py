@@ -53,8 +53,8 @@ def parse_packages(output: str) -> Packages:
     rows = [row for row in rows if not row[4].endswith("not-installed")]
     names = {row[0]: {row[0], *row[1].replace(",", " ").split()} for row in rows}
     providers: dict[str, set[str]] = {}
-    for package, own in names.items():
-        for name in own:
+    for package, provided in names.items():
+        for name in provided:
             providers.setdefault(name, set()).add(package)
 
     def resolve(dependency: str) -> set[str]:

@@ -27,7 +27,9 @@ def plan_uninstall(system: str, cluster: Cluster[Any, Any, Any, Any, Any]) -> Pl
         )
     outcome = [f"{system} is removed from {hosts}." if steps else f"Nothing is set up of {system}."]
     removals = [state["removal"] for state in states.values()]
-    if any(own["restored"] and not own["units"] for own in removals) or any(own["resumed"] for own in removals):
+    if any(removal["restored"] and not removal["units"] for removal in removals) or any(
+        removal["resumed"] for removal in removals
+    ):
         outcome = [f"What the role {system} has brought is removed from {hosts}. What was there before stays."]
     if kept := group_by_message({host: state["removal"]["kept_data"] for host, state in states.items()}):
         outcome += ["This data stays, with the user that owns it:", *(f"  {line}" for line in kept)]

@@ -91,8 +91,8 @@ class Uninstall:
         if list_running(self.run, [unit for unit in _VIP_UNITS if unit not in known_units]):
             return []
         foreign = [*self.entry.addresses, *(address for other in self.others for address in other.addresses)]
-        own = _normalize(self.entry.footprint.addresses) - _normalize(foreign)
-        return sorted(own.intersection(list_addresses(self.run)))
+        vips = _normalize(self.entry.footprint.addresses) - _normalize(foreign)
+        return sorted(vips.intersection(list_addresses(self.run)))
 
     def list_paths(self, patterns: Sequence[str]) -> list[str]:
         """Return the paths that the node did not have, and dated copies that only repeat a file that comes back."""
@@ -103,7 +103,10 @@ class Uninstall:
             if os.path.isfile(copy := get_copy_path(self.system, path)) and hash_file(dated) == hash_file(copy)
         ]
         footprints = (self.entry.footprint, *self.others)
-        staying = [*self.entry.paths, *expand(path for own in footprints for path in (*own.data, *own.backups))]
+        staying = [
+            *self.entry.paths,
+            *expand(path for footprint in footprints for path in (*footprint.data, *footprint.backups)),
+        ]
         paths += [path for path in expand(patterns) if not any(is_inside(kept, path) for kept in staying)]
         return sorted({path for path in paths if not any(path.startswith(f"{other}/") for other in paths)})
 
@@ -163,7 +166,9 @@ class Uninstall:
             restored=restored,
             resumed=self.list_resumed(),
             users=sorted(users),
-            groups=[own.gr_name for own in grp.getgrall() if own.gr_name in groups and own.gr_gid not in used_ids],
+            groups=[
+                group.gr_name for group in grp.getgrall() if group.gr_name in groups and group.gr_gid not in used_ids
+            ],
             deleted_data=data if self.deletes_data else [],
             kept_data=kept_data,
             errors=errors,

@@ -158,7 +158,7 @@ def test_a_recording_of_the_dead_holder_does_not_keep_a_new_start_from_taking(
     recording: list[bytes] = []
     while len(recording) < 80:
         data = recorder.recv(65536)
-        recording += [data] * (b"src=n2" in data and b"t=status" in data)
+        recording += [data] if b"src=n2" in data and b"t=status" in data else []
     cluster.n1.kill()
     cluster.n2.kill()
     cluster.n2.ip("link", "set", "eth0", "down")

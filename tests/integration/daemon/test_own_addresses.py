@@ -19,13 +19,13 @@ def addresses(node: Node) -> set[tuple[str, str]]:
     return {(words[1], words[3]) for words in lines if "link" not in words}
 
 
-def restart_of_the_network(node: Node, *own: str) -> None:
+def restart_of_the_network(node: Node, *addresses: str) -> None:
     """Addresses go, and the own ones come back after the VIP is up again: it is the primary one now."""
     # ip fails if the daemon has put its VIP back before each of its ten rounds.
     flush = node.run("ip", "address", "flush", "dev", "eth0", "scope", "global")
     assert flush.returncode == 0 or "incomplete" in flush.stderr, flush.stderr
     wait_for(lambda: node.has(VIP), "the VIP is back first", logs=node.log)
-    for address in own:
+    for address in addresses:
         node.ip("address", "add", address, "dev", "eth0")
 
 

@@ -138,15 +138,15 @@ def test_events_are_remembered_followed_and_explained(cluster: Cluster) -> None:
 def test_a_script_that_would_take_groups_is_not_run(cluster: Cluster) -> None:
     script = cluster.n1.config / "rc.d" / "status"
     calls = cluster.directory / "calls"
-    own = f"#!/bin/sh\necho $HA_src $HA_st >> {calls}\n"
+    script_text = f"#!/bin/sh\necho $HA_src $HA_st >> {calls}\n"
     script.parent.mkdir()
-    script.write_text(own + "$HA_NOARCHBIN/mach_down $HA_src\n")
+    script.write_text(script_text + "$HA_NOARCHBIN/mach_down $HA_src\n")
     script.chmod(0o755)
     cluster.configure()
     cluster.start()
     wait_for(lambda: cluster.n1.sees("n2", "active"), "n2 is active", logs=cluster.logs)
     assert any("it calls mach_down" in warning for warning in cluster.n1.status()["warnings"])
-    script.write_text(own)
+    script.write_text(script_text)
     assert cluster.n1.hbctl("reload").returncode == 0
     cluster.n2.kill()
     wait_for(lambda: calls.exists() and "dead" in calls.read_text(), "the script is called", logs=cluster.logs)

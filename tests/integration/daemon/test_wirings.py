@@ -27,7 +27,7 @@ def test_a_firewall_on_a_standby_costs_clients_nothing(tmp_path: Path, size: int
     cluster = Cluster(tmp_path, size=size)
     try:
         media = "\n".join(f"ucast eth0 10.77.0.{number + 1}" for number in range(size))
-        cluster.configure(media=media, extra="node n3" * (size == 3))
+        cluster.configure(media=media, extra="node n3" if size == 3 else "")
         cluster.boot()
         wait_for(lambda: all(node.hbctl("status").returncode == 0 for node in cluster.nodes), "all is well")
         holders = cluster.holders()

@@ -161,11 +161,10 @@ def test_the_first_example_fits_the_distribution(row: dict[str, str]) -> None:
     list_packages = SYSTEMS[name].list_packages
     cluster = make_run(name, facts, **choose_variables(name, release, version)).check()
     configs = list(cluster.configs.values())
-    requests = [
-        request
-        for host, config in cluster.configs.items()
-        for request in (list_packages(cluster.params[host], config, make_validation(config)) if list_packages else ())
-    ]
+    requests = []
+    if list_packages:
+        for host, config in cluster.configs.items():
+            requests += list_packages(cluster.params[host], config, make_validation(config))
     rendered = Rendered(
         release,
         version,

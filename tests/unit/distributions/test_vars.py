@@ -43,8 +43,8 @@ def test_another_family_is_refused() -> None:
 
 def test_both_families_have_every_variable_and_no_file_has_another() -> None:
     names = {path: set(yaml.safe_load(path.read_text(encoding="utf-8"))) for path in FILES}
-    for path, own in names.items():
-        assert own <= names[path.with_name("Debian.yml")] == names[path.with_name("RedHat.yml")], path
+    for path, file_names in names.items():
+        assert file_names <= names[path.with_name("Debian.yml")] == names[path.with_name("RedHat.yml")], path
 
 
 def test_every_file_names_its_source_or_says_that_it_has_none() -> None:

@@ -36,7 +36,7 @@ def test_foreign_entries_are_refused_if_the_mode_has_to_change(
         owner=getpass.getuser(),
         mode="0750",
     )
-    assert [names[0] in error for error in check_directory(need)] == [True] * is_refused
+    assert [names[0] in error for error in check_directory(need)] == ([True] if is_refused else [])
 
 
 @pytest.mark.needs_root

@@ -115,7 +115,8 @@ def test_each_declared_port_has_to_answer() -> None:
     endpoints = list_endpoints("n1", offers, declared)
     assert [tuple(entry.values())[:2] for entry in endpoints] == [(VIP, 80), ("192.0.2.20", 80), (VIP, 443)]
     answers: list[Answer] = [
-        {**entry, "error": "connection refused" * (entry["port"] == 443), "is_local": False} for entry in endpoints
+        {**entry, "error": "connection refused" if entry["port"] == 443 else "", "is_local": False}
+        for entry in endpoints
     ]
     (error,) = check_clients(offers, declared, {"n1": answers, "n2": answers}).errors
     assert f"{VIP}:443: connection refused" in error

@@ -14,8 +14,8 @@ from module_utils.pipeline.inventory import Inventory, InventoryCluster, choose_
 def make_inventory(variables: Any = None, **groups: list[str]) -> Inventory:
     """``variables``: host -> its variables."""
     hosts = list(dict.fromkeys(host for members in groups.values() for host in members))
-    own = {host: (variables or {}).get(host, {}) for host in hosts}
-    return Inventory({"all": hosts, **groups}, lambda host, name: own[host].get(name), own.__getitem__)
+    hostvars = {host: (variables or {}).get(host, {}) for host in hosts}
+    return Inventory({"all": hosts, **groups}, lambda host, name: hostvars[host].get(name), hostvars.__getitem__)
 
 
 def test_the_only_cluster_is_taken_with_its_balancers() -> None:

@@ -24,7 +24,9 @@ def judge(blocked: Collection[str], variable: object = None, ports: Ports = PORT
     declared = parse_client_ports(variable)
     answers = {
         host: [
-            Answer(**point, error="no answer" * (point["address"] in blocked), is_local=point["address"] == BRIDGE)
+            Answer(
+                **point, error="no answer" if point["address"] in blocked else "", is_local=point["address"] == BRIDGE
+            )
             for point in list_endpoints(host, ports, declared)
         ]
         for host in ports

@@ -26,8 +26,12 @@ def test_each_pattern_of_the_table_matches_a_file_or_a_stage(own_files: list[Pat
 @pytest.mark.parametrize("system", SYSTEMS)
 def test_a_change_in_one_system_needs_no_other_system(own_files: list[Path], system: str) -> None:
     paths = [str(path) for path in own_files]
-    own = [path for path in paths if [name for name in SYSTEMS if f"/{name}" in name_systems(path)] == [system]]
-    product = [path for path in own if path.startswith(("roles/", "plugins/", "playbooks/", "docs/", "molecule/"))]
+    system_paths = [
+        path for path in paths if [name for name in SYSTEMS if f"/{name}" in name_systems(path)] == [system]
+    ]
+    product = [
+        path for path in system_paths if path.startswith(("roles/", "plugins/", "playbooks/", "docs/", "molecule/"))
+    ]
     # These belong to both heartbeat and Pacemaker.
     product = [path for path in product if not re.search("/daemon/migrate/|heartbeat_to_pacemaker", path)]
     assert len(product) > 50

@@ -53,7 +53,7 @@ class ActionModule(ActionBase):
         return internals.get_raw_variables(self.variables["hostvars"], "node")["sum"]
 
     def try_add_facts(self):
-        internals.add_facts(self._templar, self.variables, {"ansible_colour": "red"})
+        internals.add_facts(self._templar, {"ansible_colour": "red"})
         return self._templar.template(self.variables["reads_fact"])
 
     def try_mark_as_data(self):
@@ -75,7 +75,7 @@ class ActionModule(ActionBase):
 
     def try_get_crash_reason(self):
         result = self.call(text="crash")
-        return internals.get_crash_reason(result) or result["module_stderr"]
+        return internals.get_crash_reason(result.get("exception")) or result["module_stderr"]
 
     def try_StopError(self):
         raise internals.StopError("stopped " + "on purpose")

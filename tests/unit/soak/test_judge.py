@@ -29,9 +29,9 @@ def add_duplicate(report: dict[str, Any], duplicate: dict[str, Any]) -> dict[str
 
 
 def make_view(name: str, *vips: str, state: NodeState = NodeState.UP, **facts: Any) -> NodeView:
-    own = frozenset({("eth0", f"10.77.0.{name[1:]}/24")})
-    present = own | {("eth0", f"{vip}/24") for vip in vips}
-    return NodeView(name, state, own, present, frozenset({VIP}), **facts)
+    configured = frozenset({("eth0", f"10.77.0.{name[1:]}/24")})
+    present = configured | {("eth0", f"{vip}/24") for vip in vips}
+    return NodeView(name, state, configured, present, frozenset({VIP}), **facts)
 
 
 N1 = make_view("n1", VIP, status=make_status("n1", n2="active"))
@@ -52,7 +52,7 @@ def test_a_vip_on_a_crashed_or_unplugged_node_is_accepted(state: NodeState) -> N
     ("views", "expected"),
     [
         ([N1, replace(N2, present=N2.present | {("eth0", f"{VIP}/24")})], f"{VIP} is on n1 and n2"),
-        ([replace(N1, present=N1.own), N2], f"{VIP} is on no node"),
+        ([replace(N1, present=N1.configured), N2], f"{VIP} is on no node"),
         ([N1, make_view("n2", VIP, state=NodeState.DOWN)], f"{VIP} is on n2, which was stopped"),
         ([N1, replace(N2, present=frozenset())], "n2 has lost its own address eth0 10.77.0.2/24"),
         ([N1, replace(N2, status={})], "n2 reports its own state as: no answer"),
@@ -86,5 +86,5 @@ def test_a_vip_that_a_crash_has_left_is_a_conflict_and_no_fault(at: str) -> None
     report = add_duplicate(make_status("n2", "n2", n1="dead"), left)
     holder = make_view("n2", VIP, status=report)
     assert list_problems([replace(N1, state=NodeState.CRASHED), holder]) == []
-    gone = replace(N1, state=NodeState.CRASHED, present=N1.own)
+    gone = replace(N1, state=NodeState.CRASHED, present=N1.configured)
     assert list_problems([gone, holder]) == ["hbctl status on n2 exits 4: still there"]

@@ -40,12 +40,14 @@ def list_examples(system: str) -> list[Any]:
         variables = {
             name: value for text in texts if "!vault" not in text for name, value in yaml.safe_load(text).items()
         }
-        own = {
+        system_variables = {
             name: value for name, value in variables.items() if name.startswith(f"{system}_") and "{{" not in str(value)
         }
-        if own:
+        if system_variables:
             examples.append(
-                pytest.param({name[len(system) + 1 :]: value for name, value in own.items()}, id=directory.name)
+                pytest.param(
+                    {name[len(system) + 1 :]: value for name, value in system_variables.items()}, id=directory.name
+                )
             )
     return examples
 
@@ -96,7 +98,9 @@ def test_keepalived(variables: dict[str, Any]) -> None:
     group = Group(2, **{**variables, "instances": instances})
     group.states = {member: {**state, **EL} for member, state in group.states.items()}
     run = group.make_run()
-    run.hosts = {host: {**own, "ansible_facts": make_facts("Rocky 9")} for host, own in run.hosts.items()}
+    run.hosts = {
+        host: {**host_variables, "ansible_facts": make_facts("Rocky 9")} for host, host_variables in run.hosts.items()
+    }
     config = run.render().configs["n1"]
     labelled = [*list_labelled_paths("keepalived"), *read_needs(run, "n1")["selinux_contexts"]]
     assert find_unlabelled(list_texts([config["conf"], config["drop_in"]]), labelled) == set()

@@ -296,8 +296,8 @@ def test_a_package_stays_if_something_else_uses_it(machine: Machine, monkeypatch
         {
             "db.service": "",
             "server": "",
-            "db.conf": "x" * (use == "edited"),
-            "lib/dump": "x" * (use == "data"),
+            "db.conf": "x" if use == "edited" else "",
+            "lib/dump": "x" if use == "data" else "",
             "cache/a": "",
         }
     )

@@ -44,13 +44,13 @@ def check_interfaces(loaded: LoadResult, machine: Machine, severity: Severity) -
 
 def check_own_addresses(loaded: LoadResult, machine: Machine, severity: Severity) -> tuple[Diagnostic, ...]:
     """Check that no VIP is the machine's own address."""
-    own = _find_own_addresses(loaded, machine)
+    device_by_ip = _find_own_addresses(loaded, machine)
     diagnostics: list[Diagnostic] = []
     for group, address in _list_vips(loaded):
-        if address.ip in own:
+        if address.ip in device_by_ip:
             message = (
-                f"the VIP {address.ip} is this machine's own address, the only one on {own[address.ip]}: a VIP moves, "
-                "this address must stay; choose another address for the VIP, on all nodes"
+                f"the VIP {address.ip} is this machine's own address, the only one on {device_by_ip[address.ip]}: "
+                "a VIP moves, this address must stay; choose another address for the VIP, on all nodes"
             )
             position = loaded.positions["resource", group.key, address.text]
             diagnostics.append(Diagnostic(severity, *position, message, address.text))
@@ -86,12 +86,12 @@ def check_machine(
     diagnostics.extend(_check_devices(loaded, machine))
     diagnostics.extend(_check_fencing(loaded, machine))
     diagnostics.extend(_check_peers(loaded, machine))
-    own = _find_own_addresses(loaded, machine)
+    machine_ips = _find_own_addresses(loaded, machine)
     static = [item for file in machine.read_network_files() for item in find_static_addresses(file.path, file.text)]
     for group, address in _list_vips(loaded):
         position = loaded.positions["resource", group.key, address.text]
         diagnostics.extend(_check_vip_network(address, position, machine))
-        if address.ip not in own:
+        if address.ip not in machine_ips:
             copies = [item for item in static if item.ip == address.bare_ip()]
             holding = [item for item in copies if machine.counts_as_holding(address, item.interface)]
             diagnostics.extend(
@@ -230,12 +230,12 @@ def _check_peers(loaded: LoadResult, machine: Machine) -> list[Diagnostic]:
     ucasts = [medium for medium in settings.media if isinstance(medium, Ucast)]
     if len(ucasts) < len(settings.media) or not all(medium.address in local for medium in ucasts):
         return []
-    own = ucasts[0].address
+    first_address = ucasts[0].address
     message = (
-        f"{own} is this machine's own address, and no other medium reaches a peer: ucast needs the other node's "
-        "address (was this ha.cf copied from there?)"
+        f"{first_address} is this machine's own address, and no other medium reaches a peer: ucast needs "
+        "the other node's address (was this ha.cf copied from there?)"
     )
-    return [Diagnostic(Severity.ERROR, *loaded.positions["ucast", own], message, own)]
+    return [Diagnostic(Severity.ERROR, *loaded.positions["ucast", first_address], message, first_address)]
 
 
 def _check_vip_network(address: Address, position: Position, machine: Machine) -> list[Diagnostic]:

@@ -29,16 +29,18 @@ _MAX_PAUSE_NS = 1000 * MS
 _PAUSE_FACTOR = 20
 
 
-def build_public_status(snapshot: Mapping[str, Any], settings: Settings, own: Collection[str]) -> dict[str, Any]:
+def build_public_status(
+    snapshot: Mapping[str, Any], settings: Settings, local_addresses: Collection[str]
+) -> dict[str, Any]:
     """Build the status for ``cl_status``, with nodes and links in the order of ha.cf.
 
-    ``own``: this machine's addresses, and its host names in ha.cf. Only parameters with one value are included,
-    because ``env`` and ``respawn`` may hold passwords.
+    ``local_addresses``: this machine's addresses, and its host names in ha.cf. Only parameters with one value are
+    included, because ``env`` and ``respawn`` may hold passwords.
     """
     devices = [medium.device for medium in settings.media] + [line.device for line in settings.serials]
     state = snapshot["state"].replace("leaving", "active")
     states = {snapshot["node"]: state}
-    up = {snapshot["node"]: {medium.device for medium in settings.media if _is_looped_back(medium, own)}}
+    up = {snapshot["node"]: {medium.device for medium in settings.media if _is_looped_back(medium, local_addresses)}}
     for peer in snapshot["peers"]:
         states[peer["name"]] = peer["state"]
         up[peer["name"]] = {link["name"] for link in peer["links"] if link["state"] == "up"}
@@ -65,10 +67,10 @@ def _build_node_entry(name: str, kind: str, status: str, is_up: Mapping[str, boo
     return {"name": name, "type": kind, "status": status, "links": links}
 
 
-def _is_looped_back(medium: Medium, own: Collection[str]) -> bool:
+def _is_looped_back(medium: Medium, local_addresses: Collection[str]) -> bool:
     """Return whether a node receives its own heartbeats on a medium. The C daemon shows such a link as up."""
     if isinstance(medium, Ucast):
-        return medium.address in own
+        return medium.address in local_addresses
     return medium.loop if isinstance(medium, Mcast) else True
 
 

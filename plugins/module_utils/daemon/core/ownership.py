@@ -260,10 +260,10 @@ class Ownership:
         removed = [key for key in self.states if key not in self.groups]
         self._removed = {key: self._removed.get(key) or identify_group(before[key]) for key in removed}
         owners = {part: key for key, parts in self._removed.items() for part in parts}
-        self._awaited = {
-            key: {owners[part] for part in identify_group(group) if part in owners}
-            for key, group in (self.groups.items() if owners else ())
-        }
+        self._awaited = {}
+        if owners:
+            for key, group in self.groups.items():
+                self._awaited[key] = {owners[part] for part in identify_group(group) if part in owners}
         return tuple(removed)
 
     def apply(self, key: str, trigger: Input, now: int, to: str | None = None) -> tuple[HostEffect, ...] | None:

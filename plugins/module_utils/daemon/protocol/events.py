@@ -172,12 +172,12 @@ class ProcessResumed:
 class UnmanagedAddress:
     """A group address on this machine that the daemon did not add.
 
-    ``place``: the arguments for ``ip address del``. ``own``: it is the machine's own address.
+    ``place``: the arguments for ``ip address del``. ``is_own``: it is the machine's own address.
     """
 
     ip: str
     place: str
-    own: bool = False
+    is_own: bool = False
 
 
 @dataclass(frozen=True)

@@ -85,21 +85,21 @@ class Keys:
 
     def advance_rotation(self, peers: Collection[str]) -> None:
         """Use the new key when all peers have it, and forget the former one when all use the new one."""
-        own = self._get_own_fingerprint()
+        fingerprint = self._get_own_fingerprint()
         self._waiting &= any(
-            own not in (self._pending_by_peer.get(peer), self._used_by_peer.get(peer)) for peer in peers
+            fingerprint not in (self._pending_by_peer.get(peer), self._used_by_peer.get(peer)) for peer in peers
         )
-        if not self._waiting and all(self._used_by_peer.get(peer) == own for peer in peers):
+        if not self._waiting and all(self._used_by_peer.get(peer) == fingerprint for peer in peers):
             self._former = None
 
     def list_differing_peers(self, peers: Collection[str]) -> list[str]:
         """Return the peers that have read another key than this node, so that one of the two waits."""
-        own = self._get_own_fingerprint()
+        fingerprint = self._get_own_fingerprint()
         return sorted(
             peer
             for peer in peers
-            if self._pending_by_peer.get(peer, "") not in ("", own)
-            or (self._waiting and own not in (self._pending_by_peer.get(peer), self._used_by_peer.get(peer)))
+            if self._pending_by_peer.get(peer, "") not in ("", fingerprint)
+            or (self._waiting and fingerprint not in (self._pending_by_peer.get(peer), self._used_by_peer.get(peer)))
         )
 
     def _get_own_fingerprint(self) -> str:

@@ -46,9 +46,9 @@ class Peers:
 
     def uses_our_name(self, envelope: Envelope) -> bool:
         """Return whether the message comes from another machine with our name. A clone also has our uuid."""
-        own = (self._identity.uuid, self._identity.generation)
+        identity = (self._identity.uuid, self._identity.generation)
         named = envelope.src == self._identity.name and envelope.srcuuid is not None
-        return named and (envelope.srcuuid, envelope.generation) != own
+        return named and (envelope.srcuuid, envelope.generation) != identity
 
     def record_uuid(self, envelope: Envelope) -> bool:
         """Remember the uuid of an accepted message's sender. True when it differs from the one known before."""

@@ -163,7 +163,8 @@ def describe_other_systems(settings: Settings, cluster: Cluster, steps: Sequence
     others = {node: sorted(set(facts.get("systems", ())) - {settings.system}) for node, facts in cluster.facts.items()}
     return [
         f"WARNING: {node} also runs {', '.join(names)}. Its loss interrupts their clients, too"
-        f"{', and Pacemaker may fence it' * ('pacemaker' in names)}. To spare them: -e drill_fault=service_stop"
+        f"{', and Pacemaker may fence it' if 'pacemaker' in names else ''}. "
+        "To spare them: -e drill_fault=service_stop"
         for node, names in others.items()
         if names
     ]
@@ -223,7 +224,7 @@ def _fill_options(
         options["on_command"] = ["env", f"NODE={target}", *options["on_command"]]
     if fault in _HOOK_FAULTS:
         options["hook_environment"] = dict(settings.power_environment)
-    if peers := step.get("from") or ["others"] * (fault == "isolate"):
+    if peers := step.get("from") or (["others"] if fault == "isolate" else []):
         # A VIP moves, and a bridge of Docker has the same address on every node.
         shared = {settings.vip, *(cluster.profile.vips if cluster.profile else ()), *cluster.facts[target]["addresses"]}
         nodes = settings.nodes if "others" in peers else peers

@@ -100,7 +100,11 @@ def list_ticks(window: Window) -> list[Label]:
         at = window.locate(at_us)
         is_odd = index % 2 or abs(at - fault) < 0.2
         is_at_edge = not 0.05 < at < 0.95 or abs(at - fault) < 0.11
-        labels += [Label(at, text, " ".join(["odd"] * bool(is_odd) + ["edge"] * is_at_edge))] if at_us else []
+        classes = ["odd"] if is_odd else []
+        if is_at_edge:
+            classes.append("edge")
+        if at_us:
+            labels.append(Label(at, text, " ".join(classes)))
     return labels
 
 

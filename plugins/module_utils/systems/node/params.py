@@ -179,8 +179,8 @@ def _parse_firewall(host_input: HostInput) -> FirewallParams:
         {"name": f"{system} igmp", "protocol": "igmp", "from": ["0.0.0.0/0"]} for system in multicast_systems
     ]
     system_openings = [*play["openings"], *igmp]
-    own = [opening for opening in variables["firewall_openings"] or () if opening not in system_openings]
-    names = [*{opening["name"] for opening in system_openings}, *(opening["name"] for opening in own)]
+    user_openings = [opening for opening in variables["firewall_openings"] or () if opening not in system_openings]
+    names = [*{opening["name"] for opening in system_openings}, *(opening["name"] for opening in user_openings)]
     raise_errors(check_unique("node_firewall_openings and those of the systems", names))
     has_services = any(_to_bool(system, entry.get("has_services")) for system, entry in needs.items())
     ports = [int(port) for entry in needs.values() for port in entry.get("client_ports", ()) if str(port).isdigit()]
@@ -191,7 +191,7 @@ def _parse_firewall(host_input: HostInput) -> FirewallParams:
             entry["port"] for entry in declared if entry["port"] in ports or (has_services and not entry["address"])
         ]
     return {
-        "firewall_openings": [*system_openings, *own],
+        "firewall_openings": [*system_openings, *user_openings],
         "system_openings": system_openings,
         "firewall_addresses": variables["firewall_addresses"],
         "firewall_files": files,

@@ -39,8 +39,8 @@ class Target:
     @property
     def addresses(self) -> list[str]:
         """Its addresses. A link-local one cannot be asked without its interface."""
-        own = [ipaddress.ip_interface(address).ip for address in self.sources[self.params["host"]]]
-        return [str(address) for address in own if not address.is_link_local]
+        sources = [ipaddress.ip_interface(address).ip for address in self.sources[self.params["host"]]]
+        return [str(address) for address in sources if not address.is_link_local]
 
     @property
     def firewall(self) -> HostFirewall:
@@ -104,7 +104,7 @@ def _list_client_probes(opened: Sequence[ResolvedOpening], target: Target) -> It
     """A port that any rule names counts as open: the rule may be for the VIP, or for the clients' network only."""
     params = target.params
     ranges = target.firewall["tcp_ranges"]
-    own = [
+    user_openings = [
         opening for opening in opened if opening["name"] not in {entry["name"] for entry in params["system_openings"]}
     ]
 
@@ -126,7 +126,7 @@ def _list_client_probes(opened: Sequence[ResolvedOpening], target: Target) -> It
     admin_ports = (*_ADMIN_PORTS, target.state["connection"].get("port"))
     if (
         params["has_unknown_client_port"]
-        and not own
+        and not user_openings
         and all(low == high and low in admin_ports for low, high in ranges)
     ):
         yield build_probe(_WEB_PORT, "has no port open for the clients of the service")

@@ -225,7 +225,7 @@ def read_links(run: Run) -> dict[str, Link]:
         links[name] = {
             "addresses": list(addresses),
             # The kernel lists the oldest IPv4 address first, and the oldest IPv6 address last.
-            "own": [ip for ip in static if ":" not in ip][:1] + [ip for ip in static if ":" in ip][-1:],
+            "primary_addresses": [ip for ip in static if ":" not in ip][:1] + [ip for ip in static if ":" in ip][-1:],
             "gateways": [route["gateway"] for route in routes if route.get("dev") == name and "gateway" in route],
             "mac": link.get("address", ""),
             "mtu": link["mtu"],

@@ -128,7 +128,7 @@ class Link(TypedDict):
 
     addresses: list[str]
     #: its first static address of each IP version; the others may be VIPs
-    own: list[str]
+    primary_addresses: list[str]
     gateways: list[str]
     mac: str
     mtu: int

@@ -55,26 +55,26 @@ def _drop_members(recorded: Wanted, system: str, leaving: Collection[str]) -> Wa
 def _drop_needs(recorded: Wanted, system: str) -> Wanted:
     """Return the prerequisites without what only this system needs. ``needs`` is last, for an interrupted run."""
     needs = dict(recorded.get("needs", {}))
-    own = needs.pop(system, None)
-    if own is None:
+    leaving_needs = needs.pop(system, None)
+    if leaving_needs is None:
         return {}
     sysctl = [other.get("sysctl", {}) for other in needs.values()]
     selinux = [other.get("selinux", {}) for other in needs.values()]
     wanted: Wanted = {
-        "sysctl": _drop_settings(recorded.get("sysctl", {}), own.get("sysctl", {}), sysctl),
-        "selinux": _drop_settings(recorded.get("selinux", {}), own.get("selinux", {}), selinux),
+        "sysctl": _drop_settings(recorded.get("sysctl", {}), leaving_needs.get("sysctl", {}), sysctl),
+        "selinux": _drop_settings(recorded.get("selinux", {}), leaving_needs.get("selinux", {}), selinux),
     }
-    only_own = set(own).difference(*needs.values())
+    only_own = set(leaving_needs).difference(*needs.values())
     if "time" in only_own and not recorded.get("time", {}).get("is_chrony"):
         wanted["time"] = {}
-    if "watchdog" in only_own and recorded.get("watchdog", {}).get("module") in own["watchdog"]:
+    if "watchdog" in only_own and recorded.get("watchdog", {}).get("module") in leaving_needs["watchdog"]:
         wanted["watchdog"] = {}
     return {**wanted, "needs": needs}
 
 
-def _drop_settings(present: dict[str, str], own: dict[str, str], others: list[dict[str, str]]) -> dict[str, str]:
+def _drop_settings(present: dict[str, str], leaving: dict[str, str], others: list[dict[str, str]]) -> dict[str, str]:
     shared = {name: value for settings in others for name, value in settings.items()}
-    return {**shared, **{name: value for name, value in present.items() if own.get(name) != value}}
+    return {**shared, **{name: value for name, value in present.items() if leaving.get(name) != value}}
 
 
 def _plan_firewall(state: State, system: str, footprint: Footprint, is_last: bool) -> list[Change]:

@@ -97,11 +97,11 @@ def _list_sources(cluster: NodeCluster, host: str) -> list[str]:
     declared = _list_declared_addresses(cluster.params[host])
     earlier = _list_ips(get_recorded(cluster.states[host]).get("network", {}).get("networks", []))
     needs = _merge_needs(cluster.params[host], cluster.states[host]).get("needs", {})
-    own = [
+    candidates = [
         *cluster.params[host]["firewall_addresses"],
         *(ip for entry in needs.values() for ip in entry.get("addresses", ())),
     ]
-    return list(dict.fromkeys([address for address in own if address not in declared + earlier] + declared))
+    return list(dict.fromkeys([address for address in candidates if address not in declared + earlier] + declared))
 
 
 def _list_probes(cluster: NodeCluster, host: str) -> list[Probe]:
@@ -205,8 +205,8 @@ def _merge_needs(params: Params, state: State) -> Wanted:
             needs.pop("time", None)
         if needs and system not in params["ignored_systems"]:
             needs_by_system[system] = needs
-    own = params["own_needs"]
-    all_needs = [*needs_by_system.values(), own]
+    role_needs = params["own_needs"]
+    all_needs = [*needs_by_system.values(), role_needs]
     wanted: Wanted = {"needs": needs_by_system} if needs_by_system else {}
     if sysctl := {name: value for needs in all_needs for name, value in needs.get("sysctl", {}).items()}:
         wanted["sysctl"] = sysctl
@@ -216,9 +216,9 @@ def _merge_needs(params: Params, state: State) -> Wanted:
     if any("time" in needs for needs in all_needs):
         servers = params["time_servers"]
         max_offset = params["time_max_offset"]
-        wanted["time"] = {"is_chrony": "time" in own, "servers": servers, "max_offset": max_offset}
+        wanted["time"] = {"is_chrony": "time" in role_needs, "servers": servers, "max_offset": max_offset}
     modules = [module for needs in all_needs for module in needs.get("watchdog", ())]
-    if modules and ("watchdog" in own or "watchdog" in state["record"] or not state["watchdog"]["has_device"]):
+    if modules and ("watchdog" in role_needs or "watchdog" in state["record"] or not state["watchdog"]["has_device"]):
         wanted["watchdog"] = {"module": modules[-1]}
     return wanted
 

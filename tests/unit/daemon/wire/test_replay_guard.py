@@ -44,9 +44,9 @@ class Incarnation:
         """Return the pending replies and a new status."""
         fields = [("t", "status"), ("st", "active"), ("dt", "7d0"), ("protocol", "1")]
         if self.native:
-            fields += [("sf", "1"), ("sv", f"{self.run}.{self.version}")] + [
-                ("se", f"{self.other}:{self.peer_version}")
-            ] * bool(self.peer_version)
+            fields += [("sf", "1"), ("sv", f"{self.run}.{self.version}")]
+            if self.peer_version:
+                fields.append(("se", f"{self.other}:{self.peer_version}"))
         datagrams = [
             *self.answers,
             *self.endpoint.send(Message.of(*fields), now, NOW_S + now // SECOND - self.late_s, ""),

@@ -328,8 +328,8 @@ def test_only_ufw_rules_that_differ_are_changed(tool: ModuleType) -> None:
     ],
 )
 def test_a_ufw_rule_moves_above_a_denial(tool: ModuleType, denial: str, is_above: bool, moves: bool) -> None:
-    own = f"### tuple ### allow udp 694 0.0.0.0/0 any 10.0.0.1 in comment={b'steadfast: x'.hex()}\n"
-    lines = [f"### tuple ### deny {denial} in\n", own]
+    our_rule = f"### tuple ### allow udp 694 0.0.0.0/0 any 10.0.0.1 in comment={b'steadfast: x'.hex()}\n"
+    lines = [f"### tuple ### deny {denial} in\n", our_rule]
     stored = "".join(lines if is_above else reversed(lines))
     rules = tool.parse_ufw_rules(stored)
     commands = tool.build_ufw_commands(rules, rules, tuple(tool.find_hidden_ufw_rules(stored)))

@@ -248,8 +248,8 @@ def test_openings_belong_to_their_system_and_close_last(state: dict[str, Any]) -
 
 
 def test_an_opening_of_the_inventory_adds_to_those_of_each_system(state: dict[str, Any]) -> None:
-    def open_ports(system: str, *own: str) -> list[str]:
-        needed, *more = ({"name": name, "port": 1, "from": ["a"]} for name in (system, *own))
+    def open_ports(system: str, *more_names: str) -> list[str]:
+        needed, *more = ({"name": name, "port": 1, "from": ["a"]} for name in (system, *more_names))
         changes = simulate_run(
             state, manage_firewall=True, needs=make_empty_needs([system]), openings=[needed], firewall_openings=more
         )

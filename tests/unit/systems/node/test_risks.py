@@ -29,7 +29,7 @@ def test_a_rule_warns(machines: str, updating: str, is_staggered: bool, rule: st
     }
     params: Any = {host: {"stagger_updates": is_staggered} for host in states}
     warnings = risks.check_risks(Cluster(list(states), params, states)).warnings
-    assert [warning.rpartition(" ")[2] for warning in warnings] == [f"{rule})"] * bool(rule)
+    assert [warning.rpartition(" ")[2] for warning in warnings] == ([f"{rule})"] if rule else [])
 
 
 def test_a_guest_of_hyper_v_knows_its_machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -306,7 +306,7 @@ class NativeDialect:
         """Return the drained nodes, the groups in standby, the configuration differences and isolation warnings."""
         drained_peers = [peer.name for peer, view in self._views.list_live_peers() if view.extensions.drained]
         return {
-            "drained": [self._context.name] * self._context.is_drained + drained_peers,
+            "drained": [self._context.name, *drained_peers] if self._context.is_drained else drained_peers,
             "standby": [key for key in self._context.table.list_configured() if key in self._requests.standby],
             "differences": self._views.list_differences(),
             "warnings": [format_reason(code, {}) for code in self._conditions.isolation.list_warning_codes()],

@@ -34,17 +34,17 @@ class _GroupMapping:
 
 
 class PeerConfigs:
-    """Configuration summaries by digest. ``own`` summarizes the current local configuration."""
+    """Configuration summaries by digest. ``local`` summarizes the current local configuration."""
 
     def __init__(self) -> None:
-        self.own = ConfigSummary("", (), {})
+        self.local = ConfigSummary("", (), {})
         self._summaries: dict[str, ConfigSummary] = {}
         self._mappings: dict[str, _GroupMapping] = {}
 
     def configure(self, configuration: Configuration) -> None:
         """Summarize a new local configuration. Keep the previous summary, because peers may still use it."""
-        self.own = summarize_config(configuration)
-        self._store_summary(self.own.digest, self.own)
+        self.local = summarize_config(configuration)
+        self._store_summary(self.local.digest, self.local)
         self._mappings.clear()
 
     def add_peer_summary(self, extensions: GossipExtensions) -> bool:
@@ -64,8 +64,8 @@ class PeerConfigs:
 
     def is_exchanged(self, extensions: GossipExtensions) -> bool:
         """Return whether a peer and this node know each other's groups."""
-        same = extensions.digest in ("", self.own.digest)
-        return same or (extensions.digest in self._summaries and self.own.digest in extensions.known_digests)
+        same = extensions.digest in ("", self.local.digest)
+        return same or (extensions.digest in self._summaries and self.local.digest in extensions.known_digests)
 
     def has_same_group(self, digest: str, key: str) -> bool:
         """Return whether the peer defines the group with the same addresses and preferred node."""
@@ -75,7 +75,9 @@ class PeerConfigs:
         """Return the differences between a peer's configuration and ours."""
         theirs = self._summaries.get(extensions.digest)
         return (
-            () if theirs is None or extensions.digest == self.own.digest else find_differences(peer, self.own, theirs)
+            ()
+            if theirs is None or extensions.digest == self.local.digest
+            else find_differences(peer, self.local, theirs)
         )
 
     def build_extensions(
@@ -88,11 +90,11 @@ class PeerConfigs:
         relayed_holders: dict[str, str],
     ) -> GossipExtensions:
         """Build the extensions of our status. Add the summary if a peer needs it or ``include_summary`` is set."""
-        others = [extensions for extensions in peers if extensions.digest not in ("", self.own.digest)]
-        needed = include_summary or any(self.own.digest not in extensions.known_digests for extensions in others)
+        others = [extensions for extensions in peers if extensions.digest not in ("", self.local.digest)]
+        needed = include_summary or any(self.local.digest not in extensions.known_digests for extensions in others)
         return GossipExtensions(
-            digest=self.own.digest,
-            summary=(self.own.packed or TOO_LONG) if needed else "",
+            digest=self.local.digest,
+            summary=(self.local.packed or TOO_LONG) if needed else "",
             known_digests=frozenset(extensions.digest for extensions in others if extensions.digest in self._summaries),
             unsteady=unsteady,
             hold_times=hold_times,
@@ -104,7 +106,7 @@ class PeerConfigs:
         self._summaries[digest] = summary
         self._mappings.pop(digest, None)
         if len(self._summaries) > _MAX_SUMMARIES:
-            del self._summaries[next(name for name in self._summaries if name != self.own.digest)]
+            del self._summaries[next(name for name in self._summaries if name != self.local.digest)]
 
     def _get_mapping(self, digest: str) -> _GroupMapping:
         if digest not in self._mappings:
@@ -113,8 +115,8 @@ class PeerConfigs:
 
     def _build_mapping(self, digest: str) -> _GroupMapping:
         theirs = self._summaries.get(digest)
-        if digest == self.own.digest or theirs is None or not theirs.groups:
-            ours = gossip.compute_group_ids(group.key for group in self.own.groups)
+        if digest == self.local.digest or theirs is None or not theirs.groups:
+            ours = gossip.compute_group_ids(group.key for group in self.local.groups)
             return _GroupMapping(
                 {key: (group_id,) for key, group_id in ours.items()},
                 {group_id: [key] for key, group_id in ours.items()},
@@ -128,12 +130,12 @@ class PeerConfigs:
             group.key: tuple(
                 dict.fromkeys(group_id for token in identify_group(group) for group_id in ids_by_token.get(token, ()))
             )
-            for group in self.own.groups
+            for group in self.local.groups
         }
         local_keys: dict[str, list[str]] = {}
         for key, group_ids in peer_ids.items():
             for group_id in group_ids:
                 local_keys.setdefault(group_id, []).append(key)
         same = {(identify_group(group), group.preferred) for group in theirs.groups}
-        mismatched = {group.key for group in self.own.groups if (identify_group(group), group.preferred) not in same}
+        mismatched = {group.key for group in self.local.groups if (identify_group(group), group.preferred) not in same}
         return _GroupMapping(peer_ids, local_keys, frozenset(mismatched))

@@ -228,7 +228,7 @@ class PeerViews:
         return (number + (-number % OUTLINE_KEEPALIVES or 1)) * keepalive
 
     def _is_summary_cheap(self) -> bool:
-        return len(self._configs.own.packed) <= _SHORT_SUMMARY and not self._context.configuration.settings.serials
+        return len(self._configs.local.packed) <= _SHORT_SUMMARY and not self._context.configuration.settings.serials
 
     def list_held_groups(self, view: Gossip) -> Iterable[str]:
         """Return the keys of the groups that the peer holds in this state."""

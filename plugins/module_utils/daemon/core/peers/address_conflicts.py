@@ -34,7 +34,7 @@ class _PeerAddresses:
 
     macs: frozenset[str] = frozenset()
     copies: frozenset[str] = frozenset()
-    own: frozenset[str] = frozenset()
+    own_addresses: frozenset[str] = frozenset()
 
 
 @dataclass(frozen=True)
@@ -109,7 +109,7 @@ class AddressConflicts:
         fields = (
             ("sh", here.macs),
             ("sa", {item.ip for item in here.unmanaged}),
-            ("so", {item.ip for item in here.unmanaged if item.own}),
+            ("so", {item.ip for item in here.unmanaged if item.is_own}),
         )
         return tuple((name, ",".join(sorted(values))) for name, values in fields if values)
 
@@ -119,7 +119,7 @@ class AddressConflicts:
 
     def get_peer_owned_addresses(self) -> frozenset[str]:
         """Return the group addresses that peers report as their own addresses."""
-        return frozenset().union(*(reported.own for reported in self._peers.values()))
+        return frozenset().union(*(reported.own_addresses for reported in self._peers.values()))
 
     def list_foreign_hosts(self, ip: str, membership: Membership) -> tuple[str, ...]:
         """Return the hardware addresses outside the cluster that answer for ``ip``.
@@ -171,7 +171,7 @@ class AddressConflicts:
         holder = dialect.find_holder(group.key) if suspects else None
         for ip in suspects:
             for item in self._local_report.unmanaged:
-                if item.ip == ip and item.own:
+                if item.ip == ip and item.is_own:
                     yield Finding("address-own", key, ip, self._name, False)
                 elif item.ip == ip and holder == self._name:
                     yield Finding("address-stays", key, ip, self._name, False, item.place)
@@ -179,7 +179,7 @@ class AddressConflicts:
                     yield Finding("address-by-hand", key, ip, self._name, True, item.place)
             for peer in membership.list_alive():
                 reported = self._peers.get(peer.name, _PeerAddresses())
-                if ip in reported.own:
+                if ip in reported.own_addresses:
                     yield Finding("address-own", key, ip, peer.name, False)
                 elif ip in reported.copies and holder not in (None, peer.name):
                     yield Finding("address-at-peer", key, ip, peer.name, True)

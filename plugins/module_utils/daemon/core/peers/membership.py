@@ -182,8 +182,8 @@ class Membership:
 
     def get_deadtime_ns(self) -> int:
         """Return the shortest dead time of this node and its live peers (ns)."""
-        own = self.settings.deadtime_ms * MS
-        return min([own] + [peer.dead_time_ns for peer in self.list_alive()])
+        configured_ns = self.settings.deadtime_ms * MS
+        return min([configured_ns] + [peer.dead_time_ns for peer in self.list_alive()])
 
     def may_be_declared_dead(self, gap_ms: int) -> bool:
         """Return whether peers may consider this node dead after a pause of ``gap_ms``.

@@ -83,15 +83,17 @@ class DuplicateDetector:
         self.answers: frozenset[tuple[str, str]] = frozenset()
         self.peers: frozenset[tuple[str, str]] = frozenset()
 
-    def prepare(self, targets: Iterable[Target], own: Iterable[Target], devices: Mapping[str, Device]) -> None:
-        """Set the addresses to probe. ``own``: this machine's own addresses.
+    def prepare(
+        self, targets: Iterable[Target], local_targets: Iterable[Target], devices: Mapping[str, Device]
+    ) -> None:
+        """Set the addresses to probe. ``local_targets``: this machine's own addresses.
 
         A target may be written ``fe80::1%eth1``; ``answers`` then has it in that form.
         """
         self._devices = {name: device for name, device in devices.items() if device.kind == ARPHRD_ETHER}
         self._names = {(ip.partition("%")[0], name): ip for ip, name in targets if name in self._devices}
         self._targets = list(self._names)
-        self._own = {(name, ":" in ip): ip for ip, name in own}
+        self._own = {(name, ":" in ip): ip for ip, name in local_targets}
         self._close_sockets()
 
     def start(self) -> None:
@@ -260,9 +262,9 @@ class DuplicateDetector:
 
     def _update_results(self) -> None:
         """Compute ``answers`` and ``peers`` without ARP proxies, and call ``on_change`` if they have changed."""
-        own = set(self._own.values())
+        local_ips = set(self._own.values())
         wanted = {ip for ip, _name in self._targets}
-        self._proxies = {mac for ip, mac, _name in self._answer_times if ip in own}
+        self._proxies = {mac for ip, mac, _name in self._answer_times if ip in local_ips}
         replies = [answer for answer in self._answer_times if answer[1] not in self._proxies]
         answers = frozenset((self.get_name(ip, name), mac) for ip, mac, name in replies if ip in wanted)
         peers = self._find_peer_macs([answer for answer in replies if answer[0] not in wanted])

@@ -188,15 +188,15 @@ def _resolve_own_openings(
     declared = wanted["openings"]
     try:
         # A member that no run has reached is admitted by the run that sets it up.
-        own = openings.resolve_openings(
+        resolved = openings.resolve_openings(
             declared if wanted["is_exclusive"] else openings.drop_unknown_hosts(declared, addresses), addresses
         )
     except ValidationError as error:
         raise ValidationError(f"node_firewall_openings: {error}") from None
-    own = openings.add_former_sources(
-        own if wanted["is_exclusive"] else openings.add_former_ports(own, earlier), earlier
+    resolved = openings.add_former_sources(
+        resolved if wanted["is_exclusive"] else openings.add_former_ports(resolved, earlier), earlier
     )
-    return [{**opening, "systems": wanted["owners"].get(opening["name"], [])} for opening in own]
+    return [{**opening, "systems": wanted["owners"].get(opening["name"], [])} for opening in resolved]
 
 
 def read_openings(state: State) -> openings.OpeningsFile:

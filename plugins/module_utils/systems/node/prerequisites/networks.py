@@ -47,8 +47,10 @@ _CLUSTER_NETWORK_VARIABLES = {
 def find_named_links(text: str, links: Mapping[str, Link]) -> list[str]:
     """Return the interfaces that a configuration names, itself or by an address. If it names none, it may use any."""
     words = set(re.split(r"[\s,]+", re.sub(r"#.*", "", text)))
-    own = {name: {name, *(address.partition("/")[0] for address in link["addresses"])} for name, link in links.items()}
-    return [name for name in links if own[name] & words] or list(links)
+    words_by_link = {
+        name: {name, *(address.partition("/")[0] for address in link["addresses"])} for name, link in links.items()
+    }
+    return [name for name in links if words_by_link[name] & words] or list(links)
 
 
 def choose_manager(requested: str, state: State) -> str:
@@ -164,9 +166,11 @@ def _list_restore_commands(manager: str, name: str, link: Link, texts: Mapping[s
         commands.append(["ifup", "--force", name])
     elif link["profile"]:
         commands.append(["nmcli", "--wait", "5", "connection", "up", link["profile"]])
-    commands += [["ip", "address", "add", address, "dev", name] for address in link["own"]]
+    commands += [["ip", "address", "add", address, "dev", name] for address in link["primary_addresses"]]
     return commands + [
-        ["ip", "route", "add", "default", "via", gateway, "dev", name] for gateway in link["gateways"] if link["own"]
+        ["ip", "route", "add", "default", "via", gateway, "dev", name]
+        for gateway in link["gateways"]
+        if link["primary_addresses"]
     ]
 
 
@@ -205,7 +209,7 @@ def check_change(params: Params, guard: Guard, state: State) -> list[str]:
         f"{network['variable']}: {address} overlaps {other} on {name}. Choose another network, or set {UNSAFE}"
         for network in coming
         for name in sorted(links.keys() - list_devices([*going, *coming]))
-        for address, other in itertools.product(network["addresses"], links[name]["own"])
+        for address, other in itertools.product(network["addresses"], links[name]["primary_addresses"])
         if ipaddress.ip_interface(address).network.overlaps(ipaddress.ip_interface(other).network)
     ]
     lost = [network for network in going if not set(list_devices([network])) & set(list_devices(coming))]

@@ -35,7 +35,7 @@ def exchange_summaries(ours: Configuration, theirs: Configuration) -> tuple[Peer
     other = summarize_config(theirs)
     configs.configure(ours)
     extensions = GossipExtensions(
-        digest=other.digest, summary=other.packed, known_digests=frozenset({configs.own.digest})
+        digest=other.digest, summary=other.packed, known_digests=frozenset({configs.local.digest})
     )
     configs.add_peer_summary(extensions)
     return configs, extensions
@@ -69,7 +69,7 @@ def test_after_a_reload_peers_with_the_former_file_are_still_understood() -> Non
     after = build_configuration("n1 10.0.0.9/24\n")
     configs = PeerConfigs()
     configs.configure(before)
-    former = configs.own.digest
+    former = configs.local.digest
     configs.configure(after)
     assert configs.find_peer_ids(former, "10.0.0.9/24") == tuple(key_ids(before).values())
 
@@ -82,13 +82,13 @@ def test_the_summary_is_sent_only_while_a_peer_needs_it() -> None:
             peers, include_summary=unasked, unsteady=False, hold_times={}, relayed_holders={}
         )
 
-    assert build_extensions([GossipExtensions(digest=configs.own.digest), GossipExtensions()]).summary == ""
-    assert build_extensions([replace(extensions, known_digests=frozenset())]).summary == configs.own.packed
+    assert build_extensions([GossipExtensions(digest=configs.local.digest), GossipExtensions()]).summary == ""
+    assert build_extensions([replace(extensions, known_digests=frozenset())]).summary == configs.local.packed
     assert build_extensions([extensions]) == GossipExtensions(
-        digest=configs.own.digest, known_digests=frozenset({extensions.digest})
+        digest=configs.local.digest, known_digests=frozenset({extensions.digest})
     )
     assert build_extensions([extensions]).summary == ""
-    assert build_extensions([], unasked=True).summary == configs.own.packed  # for peers that we do not hear
+    assert build_extensions([], unasked=True).summary == configs.local.packed  # for peers that we do not hear
 
 
 def test_without_a_usable_summary_groups_match_by_key() -> None:
@@ -96,7 +96,7 @@ def test_without_a_usable_summary_groups_match_by_key() -> None:
     assert len(summarize_config(many).packed) <= MAX_PACKED
     configs = PeerConfigs()
     configs.configure(many)
-    configs.own = replace(configs.own, packed="")
+    configs.local = replace(configs.local, packed="")
     extensions = configs.build_extensions(
         [GossipExtensions(digest="0" * 16)], include_summary=False, unsteady=False, hold_times={}, relayed_holders={}
     )
@@ -159,7 +159,7 @@ def test_differences_name_the_setting_and_both_values() -> None:
         ("10.0.0.5", "the order", "10.0.0.5 a b", "10.0.0.5 b a"),
         ("db", "the group", "not given", "in haresources"),
     }
-    assert configs.list_differences("n2", GossipExtensions(digest=configs.own.digest)) == ()
+    assert configs.list_differences("n2", GossipExtensions(digest=configs.local.digest)) == ()
 
 
 def test_derived_values_are_not_compared() -> None:
@@ -193,7 +193,7 @@ def test_thousands_of_groups_are_compared_while_heartbeats_are_due(monkeypatch: 
         before = calls[0]
         assert len(configs.list_differences("n2", extensions)) == count
         assert (
-            len(find_renamed_groups(configs.own.groups, parse_summary(extensions.digest, extensions.summary).groups))
+            len(find_renamed_groups(configs.local.groups, parse_summary(extensions.digest, extensions.summary).groups))
             == count
         )
         return calls[0] - before

@@ -35,9 +35,9 @@ def get_vip(node: Node) -> str:
     return next(a.ip for a in node._context.table.groups[VIP].addresses())
 
 
-def build_report(node: Node, *macs: str, own: bool = False, here: bool = False) -> AddressReport:
+def build_report(node: Node, *macs: str, is_own: bool = False, here: bool = False) -> AddressReport:
     ip = get_vip(node)
-    unmanaged = (UnmanagedAddress(ip, f"{ip}/24 dev eth0", own),) if here else ()
+    unmanaged = (UnmanagedAddress(ip, f"{ip}/24 dev eth0", is_own),) if here else ()
     return AddressReport(unmanaged, frozenset({OURS}), frozenset((ip, mac) for mac in macs))
 
 

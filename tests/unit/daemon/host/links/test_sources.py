@@ -22,7 +22,7 @@ SIX_LOCAL = KernelAddress(2, "fe80::1", 64)
 UNFINISHED = KernelAddress(2, "fd77::2", 64, flags=IFA_F_TENTATIVE)
 
 
-def own(*addresses: KernelAddress) -> LocalAddresses:
+def make_local_addresses(*addresses: KernelAddress) -> LocalAddresses:
     return LocalAddresses(addresses, frozenset({VIP.ip}), frozenset({2}))
 
 
@@ -46,7 +46,7 @@ def own(*addresses: KernelAddress) -> LocalAddresses:
 def test_heartbeats_come_from_an_own_address(
     addresses: list[KernelAddress], target: str, index: int, usual: str, expected: str | None
 ) -> None:
-    assert own(*addresses).choose_source(target, index, usual) == expected
+    assert make_local_addresses(*addresses).choose_source(target, index, usual) == expected
 
 
 @given(
@@ -58,4 +58,7 @@ def test_heartbeats_come_from_an_own_address(
 def test_a_vip_that_the_daemon_added_is_never_the_source(
     addresses: list[KernelAddress], target: str, index: int, usual: str
 ) -> None:
-    assert own(*addresses).choose_source(target, index, usual) in {None, *(address.ip for address in addresses)}
+    assert make_local_addresses(*addresses).choose_source(target, index, usual) in {
+        None,
+        *(address.ip for address in addresses),
+    }
