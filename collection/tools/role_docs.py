@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import Any
 
 import rule_docs
+import task_docs
 import template_docs
 import yaml
 
@@ -137,10 +138,11 @@ def render_index() -> str:
 
 
 def main() -> None:
-    """Write the pages of all roles, and their index."""
+    """Write the pages of all roles, their index, and the tables in their READMEs."""
     INDEX.write_text(render_index(), encoding="utf-8")
     for role in list_roles():
         get_page_path(role).write_text(render_page(role), encoding="utf-8")
+        (role / "README.md").write_text(task_docs.render_readme(role), encoding="utf-8")
 
 
 if __name__ == "__main__":
