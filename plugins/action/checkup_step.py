@@ -15,21 +15,27 @@ import shlex
 import time
 from collections.abc import Callable
 from pathlib import Path
-from typing import Any, Optional, TypedDict
+from typing import Any, Literal, Optional, TypedDict, Union
 
 import jinja2
 from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
-from ..module_utils.checkup.node import to_printable
-from ..module_utils.checkup.report import Acceptance, Estate, Report, build_report, check_acceptances, list_rules
-from ..module_utils.checkup.systems import CHECKUPS
-from ..module_utils.checkup.text import format_report, format_summary
-from ..module_utils.pipeline.errors import ValidationError, format_list, raise_errors, suggest
+from ..module_utils.catalogue.finding import Level
+from ..module_utils.catalogue.machine import subtract_clock
+from ..module_utils.checkup.adopt import adopt_cluster
+from ..module_utils.checkup.estate import Estate
+from ..module_utils.checkup.readers import READERS
+from ..module_utils.checkup.report import Report, build_report
+from ..module_utils.checkup.text import format_members, format_report, format_summary
+from ..module_utils.host.inspection import to_printable
+from ..module_utils.pipeline.errors import ValidationError, format_list, group_by_message, raise_errors, suggest
 from ..plugin_utils import adopt_directory
+from ..plugin_utils.acceptance import check_accepted_names, check_removed_switches, read_acceptance
 from ..plugin_utils.ansible_internals import encrypt_with_vault, get_command_option, get_raw_variables
 from ..plugin_utils.no_log import run_hidden
+from ..plugin_utils.systems import SYSTEMS
 from ..plugin_utils.variables import ROLES, find_misspelt, load_options, resolve_variables, to_builtin
 
 #: options of this run that the next commands need, too -> their names in Ansible
@@ -42,8 +48,9 @@ class Settings(TypedDict):
 
     systems: list[str]
     salt: str
-    accepted: list[Acceptance]
-    fail_on: str
+    #: host -> the names in its ``ha_accept``
+    accepted: dict[str, list[str]]
+    fail_on: Union[Level, Literal["never"]]
     report_dir: str
     adopt_dir: str
 
@@ -90,21 +97,34 @@ class ActionModule(ActionBase):
 
     def _check_settings(self) -> TaskResult:
         options = load_options(["checkup"])
-        options.update(ha_system={"type": "str"})
+        options.update(ha_system={"type": "str"}, ha_accept={"type": "raw"})
         raise_errors(find_misspelt([name for name in self._variables if name.startswith(("ch", "ad", "ha_"))], options))
         values = resolve_variables(options, self._variables, self._templar.template)
-        raise_errors(check_acceptances(values["checkup_accepted"], CHECKUPS))
-        if (system := values.get("ha_system")) and system not in CHECKUPS:
-            raise ValidationError(f"ha_system: unknown system {suggest(system, CHECKUPS)}")
+        raise_errors(check_removed_switches(["checkup"], self._variables, self._templar.template))
+        if (system := values.get("ha_system")) and system not in READERS:
+            raise ValidationError(f"ha_system: unknown system {suggest(system, READERS)}")
         settings = Settings(
-            systems=[system] if system else list(CHECKUPS),
+            systems=[system] if system else list(READERS),
             salt=secrets.token_hex(16),
-            accepted=values["checkup_accepted"],
+            accepted=self._read_accepted(),
             fail_on=values["checkup_fail_on"],
             report_dir=os.path.expanduser(values["checkup_report_dir"]),
             adopt_dir=os.path.expanduser(values.get("adopt_dir") or "adopted"),
         )
         return {"settings": settings, "_ansible_no_log": True}
+
+    def _read_accepted(self) -> dict[str, list[str]]:
+        """Each cluster may have its own list in its group. One that the play gives is for all hosts."""
+        hostvars = self._variables["hostvars"]
+        accepted = {
+            str(host): list(read_acceptance(hostvars[host], self._templar.template).names)
+            for host in self._variables["ansible_play_hosts_all"]
+        }
+        of_task = list(read_acceptance(self._variables, self._templar.template).names)
+        if of_task != accepted[self._variables["inventory_hostname"]]:
+            accepted = dict.fromkeys(accepted, of_task)
+        raise_errors(group_by_message({host: check_accepted_names(names) for host, names in accepted.items()}))
+        return accepted
 
     def _read_host(self, *, has_exports: bool = False) -> TaskResult:
         """A host that cannot be read stays in the play: it is a finding."""
@@ -116,8 +136,7 @@ class ActionModule(ActionBase):
             return {"error": " ".join(str(error).split())}
         if "survey" not in result:
             return {"error": (result.get("module_stderr", "").strip() or result["msg"]).splitlines()[-1]}
-        clock = result["survey"]["machine"]["clock"]
-        clock[:] = [clock[0] - started_at, clock[1] - time.time()]
+        subtract_clock(result["survey"]["machine"], started_at, time.time())
         return {"survey": json.dumps(result["survey"]), "_ansible_no_log": True}
 
     def _collect_estate(self) -> Estate:
@@ -131,16 +150,17 @@ class ActionModule(ActionBase):
                 surveys[host] = json.loads(result["survey"])
             else:
                 silent_hosts[host] = str(result.get("error") or result.get("msg") or "it does not answer")
-        checkups = {name: CHECKUPS[name] for name in self._settings["systems"]}
-        return Estate(checkups, surveys, silent_hosts, _format_command())
+        systems = {name: SYSTEMS[name]() for name in self._settings["systems"]}
+        return Estate(systems, surveys, silent_hosts, _format_command(), self._settings["accepted"])
 
     def _compare_hosts(self) -> TaskResult:
-        names = {rule.name for rule in list_rules(CHECKUPS) if rule.is_transient}
-        return {"is_in_doubt": any(finding.rule in names for finding in build_report(self._collect_estate()).findings)}
+        estate = self._collect_estate()
+        names = {rule.name for system in estate.systems.values() for rule in system.rules if rule.is_transient}
+        return {"is_in_doubt": any(entry.rule in names for entry in build_report(estate).findings)}
 
     def _write_report(self) -> TaskResult:
         settings = self._settings
-        report = build_report(self._collect_estate(), settings["accepted"])
+        report = build_report(self._collect_estate())
         directory = Path(settings["report_dir"])
         content = json.dumps(dataclasses.asdict(report), indent=1)
         directory.mkdir(parents=True, exist_ok=True)
@@ -159,7 +179,7 @@ class ActionModule(ActionBase):
             directory = Path(self._settings["adopt_dir"], cluster.name)
             try:
                 adopt_directory.check_is_new(directory)
-                adoption = adopt_directory.adopt_cluster(estate, cluster)
+                adoption = adopt_cluster(estate, cluster)
                 files = adopt_directory.format_files(adoption, cluster.hosts, directory, self._encrypt)
             except ValidationError as error:
                 errors += [f"{cluster.name} was not written: {message}" for message in error.messages]
@@ -193,7 +213,8 @@ def render_page(report: Report) -> str:
     template = jinja2.Environment(autoescape=True, trim_blocks=True, undefined=jinja2.StrictUndefined).from_string(
         source
     )
-    return template.render(report=report, summary=format_summary(report), created=time.strftime("%Y-%m-%d %H:%M %Z"))
+    created = time.strftime("%Y-%m-%d %H:%M %Z")
+    return template.render(report=report, summary=format_summary(report), created=created, members_of=format_members)
 
 
 def _format_command() -> str:

@@ -4,12 +4,10 @@
 
 from __future__ import annotations
 
-from ..plugin_utils.clients import ask_services, inspect_standby
+from ..plugin_utils.clients import ask_services
 from ..plugin_utils.step import StepAction, StepResult
 
 
 class ActionModule(StepAction):
     def run_step(self) -> StepResult:
-        is_verifying = self.task_vars.get("__cluster_is_verifying")
-        standby: StepResult = inspect_standby(self, "__cluster_state") if is_verifying else {}
-        return {**standby, "changed": False, "answers": ask_services(self, "__cluster_state")}
+        return {"changed": False, "answers": ask_services(self, "__cluster_state")}

@@ -1,9 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Action cluster_health: judge the states of all nodes.
-
-Like cluster_plan it runs once, and therefore it never fails. The next task does.
-"""
+"""Action cluster_health: judge the states of all nodes. It runs once, and therefore it never fails."""
 
 from __future__ import annotations
 
@@ -13,12 +10,16 @@ from typing import ClassVar, Literal, TypedDict
 
 from ansible.utils.display import Display
 
-from ..module_utils.pipeline.errors import ValidationError, format_list, group_by_message
-from ..module_utils.pipeline.types import CommonState, Findings
-from ..module_utils.pipeline.verbs import omit_undrain_advice
-from ..plugin_utils.clients import check_answers, check_standbys, is_check_waived
+from ..module_utils.catalogue.finding import FindingData
+from ..module_utils.catalogue.output import format_findings, format_not_checked
+from ..module_utils.catalogue.rules.members import MEMBER_DRAINED
+from ..module_utils.pipeline.assessment import list_absent, verify_cluster
+from ..module_utils.pipeline.errors import ValidationError, format_list
+from ..module_utils.pipeline.policy import Verdict, list_warnings
+from ..module_utils.pipeline.types import AnyCluster
+from ..plugin_utils.clients import collect_clients
 from ..plugin_utils.output import print_section
-from ..plugin_utils.results import AnyCluster, collect_cluster
+from ..plugin_utils.results import collect_cluster
 from ..plugin_utils.step import StepAction
 from ..plugin_utils.variables import Option
 
@@ -27,7 +28,7 @@ TRIES = 6
 PAUSE_S = 0.5
 
 
-class Verdict(TypedDict, total=False):
+class TaskResult(TypedDict, total=False):
     """See RETURN in ``modules/cluster_health.py``."""
 
     verdict: Literal["healthy", "unhealthy", "again"]
@@ -35,6 +36,7 @@ class Verdict(TypedDict, total=False):
     tries: int
     #: The warnings. Ansible would take a key of that name out of the result.
     notes: list[str]
+    findings: list[FindingData]
 
 
 class ActionModule(StepAction):
@@ -45,40 +47,26 @@ class ActionModule(StepAction):
         "strict": {"type": "bool", "default": False},
     }
 
-    def run_step(self) -> Verdict:
+    def run_step(self) -> TaskResult:
         try:
             if self.arguments["state"] is None:
                 cluster = collect_cluster(self, "__cluster_state")
-                states = cluster.states
-                findings = check_answers(self, cluster.states, "__cluster_answers")
-                absent = [f"{host} is absent, and was not checked" for host in cluster.members if host not in states]
-                standby = check_standbys(self, states, "__cluster_answers")
-                findings = Findings(
-                    [*findings.errors, *standby.errors, *self._check_declared(cluster)],
-                    [*findings.warnings, *standby.warnings, *absent],
-                    findings.unverified,
-                )
+                clients = collect_clients(self, cluster.states, "__cluster_answers")
             else:
-                states = {self.host: self.arguments["state"]}
-                findings = Findings()
+                cluster = AnyCluster([self.host], {}, {self.host: self.arguments["state"]}, request=self.request)
+                clients = None
         except ValidationError as error:
-            return {
-                "verdict": "unhealthy",
-                "msg": format_list("The health of the cluster could not be checked.", error.messages),
-            }
-        return self._decide_verdict(states, findings)
-
-    def _check_declared(self, cluster: AnyCluster) -> list[str]:
-        """Return what is declared, but not in use. Only for verify, because a run has just applied the variables."""
-        list_missing = self.system.list_missing
-        advice = f"Run steadfast.ha.{self.system.name}"
-        if not (list_missing and self.arguments["strict"]):
-            return []
-        running = {host: state for host, state in cluster.states.items() if state["running"]}
-        missing = {host: ", ".join(list_missing(cluster.params[host], state)) for host, state in running.items()}
-        return group_by_message(
-            {host: [f"declared, but not in use: {names}. {advice}"] for host, names in missing.items() if names}
-        )
+            message = format_list("The health of the cluster could not be checked.", error.messages)
+            return {"verdict": "unhealthy", "msg": message}
+        is_strict = self.arguments["strict"] and bool(cluster.params)
+        verdict = verify_cluster(self.system, cluster, clients, is_strict=is_strict)
+        if verdict.errors:
+            return self._report_errors(cluster, verdict)
+        is_waived = clients is not None and clients.declared == []
+        if verdict.unverified and self.arguments["strict"] and not is_waived:
+            message = format_list("It is not known whether clients are served.", format_not_checked(verdict.unverified))
+            return {"verdict": "unhealthy", "msg": message}
+        return self._report_health(cluster, verdict)
 
     def _get_drained_node(self) -> str:
         """Return the node that this run has drained, or ''."""
@@ -86,28 +74,37 @@ class ActionModule(StepAction):
             return self.request.node if self.request.verb == "drain" else ""
         return str(self.task_vars.get("__maintain_stage", {}).get("node", ""))
 
-    def _decide_verdict(self, states: Mapping[str, CommonState], findings: Findings) -> Verdict:
-        node_problems = [f"{node}: {problem}" for node, state in states.items() for problem in state["problems"]]
-        health = self.system.check_health(states).add(findings)
-        problems = health.problems
-        if not problems and health.unverified and self.arguments["strict"] and not is_check_waived(self):
-            message = format_list("It is not known whether clients are served.", health.unverified)
-            return {"verdict": "unhealthy", "msg": message}
-        if not problems:
-            # A verb and verify go on, and end with the action cluster_result.
-            if not (self.arguments["strict"] or self.request.verb):
-                print_section(f"Result: {self.system.name}", health.summary)
-            for message in omit_undrain_advice(health.warnings, self._get_drained_node()):
-                Display().warning(message)
-            return {"verdict": "healthy", "msg": health.summary, "notes": list(health.warnings)}
+    def _report_health(self, cluster: AnyCluster, verdict: Verdict) -> TaskResult:
+        summary = self.system.describe_cluster(cluster.states)
+        # A verb and verify go on, and end with the action cluster_result.
+        if not (self.arguments["strict"] or self.request.verb):
+            print_section(f"Result: {self.system.name}", summary)
+        findings = [finding.to_data() for finding in verdict.findings]
+        drained = (MEMBER_DRAINED.name, self._get_drained_node())
+        verdict.warnings = [finding for finding in verdict.warnings if (finding.rule, finding.host) != drained]
+        notes = [*list_warnings(verdict), *(f"{host} is absent, and was not checked" for host in list_absent(cluster))]
+        for message in notes:
+            Display().warning(message)
+        return {"verdict": "healthy", "msg": summary, "notes": notes, "findings": findings}
+
+    def _report_errors(self, cluster: AnyCluster, verdict: Verdict) -> TaskResult:
+        problems = format_findings(verdict.errors)
         last = self.arguments["last"]
         tries = 1 + (int(last["tries"]) if last.get("verdict") == "again" else 0)
+        may_pass = {rule.name for rule in self.system.rules if "runtime" in rule.needs}
         # A node with problems of its own has already had its time to settle.
-        if tries < TRIES and not node_problems:
+        has_settled = any(state["problems"] for state in cluster.states.values())
+        if tries < TRIES and not has_settled and all(finding.rule in may_pass for finding in verdict.errors):
             time.sleep(PAUSE_S)
             return {"verdict": "again", "tries": tries, "msg": "; ".join(problems)}
         # A warning may name the cause, such as a member that was stopped by hand.
-        for warning in health.warnings:
+        for warning in list_warnings(verdict):
             Display().warning(warning)
-        message = format_list(f"The {self.system.name} cluster is not healthy.", problems)
-        return {"verdict": "unhealthy", "msg": f"{message}\nSee {self.system.logs} on these nodes."}
+        lasting = [finding for finding in verdict.errors if finding.rule not in may_pass]
+        lines = [
+            format_list(f"The {self.system.name} cluster is not healthy.", problems),
+            f"See {self.system.logs} on these nodes.",
+            self.request.acceptance.format_advice([finding for finding in lasting if finding.refusal != "consent"]),
+        ]
+        findings = [finding.to_data() for finding in verdict.findings]
+        return {"verdict": "unhealthy", "msg": "\n".join(filter(None, lines)), "findings": findings}

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import base64
+import secrets
 import shlex
 from collections.abc import Mapping
 from typing import ClassVar
@@ -13,7 +14,9 @@ from ansible.errors import AnsibleActionFail, AnsibleError
 from ansible.utils.display import Display
 
 from ..module_utils.pipeline.errors import NEEDS_ROOT, ValidationError, raise_errors
+from ..module_utils.pipeline.refusal import list_messages
 from ..module_utils.pipeline.types import HostInput, Variables
+from ..plugin_utils.acceptance import check_accepted_names, check_removed_switches
 from ..plugin_utils.ansible_internals import hide_output, list_extra_names
 from ..plugin_utils.distributions import check_family, list_distribution_options
 from ..plugin_utils.step import SKIPPED, StepAction, StepResult
@@ -48,8 +51,9 @@ class ActionModule(StepAction):
             )
             params = self.system.parse_params(host_input)
         except ValidationError as error:
-            return {**facts, "errors": error.messages}
-        return {**facts, "params": params, "variables": variables, "errors": [], "_ansible_no_log": self.is_hidden}
+            return {**facts, "errors": list_messages(error)}
+        result: StepResult = {"params": params, "variables": variables, "salt": secrets.token_hex(16), "errors": []}
+        return {**facts, **result, "_ansible_no_log": self.is_hidden}
 
     def _assume_members(self) -> list[str]:
         """Without its group, verify and backup take the hosts of the play. Raises ValidationError with --limit."""
@@ -67,6 +71,8 @@ class ActionModule(StepAction):
     def _resolve_variables(self) -> Variables:
         """Return the variables of the system's roles by their full names. Raises ValidationError."""
         roles = [self.system.name, *self.system.other_roles]
+        errors = check_removed_switches(roles, self.task_vars, self._templar.template)
+        raise_errors([*errors, *check_accepted_names(self.request.acceptance.names)])
         options = load_options(roles)
         names = [name for name in self.task_vars if name.startswith(tuple(f"{role}_" for role in roles))]
         misspelt = [] if self.system.misspelt == "ignore" else find_misspelt(names, options)

@@ -14,22 +14,27 @@ from typing import TypedDict
 
 from ansible.utils.display import Display
 
+from ..module_utils.catalogue.facts import Machine
+from ..module_utils.catalogue.output import format_findings
+from ..module_utils.pipeline.assessment import Decision, decide_plan
 from ..module_utils.pipeline.errors import ValidationError, format_list, group_by_message, raise_errors
 from ..module_utils.pipeline.members import check_all_present
-from ..module_utils.pipeline.plan import Plan, Step, describe_health_before, format_steps, merge_steps
+from ..module_utils.pipeline.plan import Plan, Step, format_steps, merge_steps
+from ..module_utils.pipeline.policy import Verdict, list_warnings
+from ..module_utils.pipeline.refusal import RefusalError, format_refusal
 from ..module_utils.pipeline.templates import mask_secrets
-from ..module_utils.pipeline.types import Findings, Health
+from ..module_utils.pipeline.types import AnyCluster
 from ..module_utils.pipeline.vips import check_node_addresses
 from ..plugin_utils import prerequisites
-from ..plugin_utils.clients import check_answers
+from ..plugin_utils.clients import collect_clients
 from ..plugin_utils.footprints import add_recording
 from ..plugin_utils.no_log import Result
 from ..plugin_utils.output import print_section
-from ..plugin_utils.results import AnyCluster, collect_cluster, raise_host_errors, read_results
+from ..plugin_utils.results import collect_cluster, raise_host_errors, read_results
 from ..plugin_utils.step import StepAction
 from ..plugin_utils.systems import SYSTEMS
 from ..plugin_utils.variables import to_builtin
-from ..plugin_utils.verb_plan import describe_earlier_steps, plan_verb
+from ..plugin_utils.verb_plan import describe_earlier_steps, print_verb_plan
 
 #: The keys that the role reads from every plan.
 _NOTHING_TO_DO: Result = {"error": "", "install_tasks": [], "tasks": [], "verify": False, "installed": []}
@@ -66,29 +71,32 @@ class ActionModule(StepAction):
             return result
         try:
             cluster = self._collect_results()
-            warnings = self._check_rules(cluster) if self.needs_step("validate") else []
+            errors, warnings = self._read_validations(cluster)
+            states = {host: cluster.states[host] for host in cluster.validations}
+            clients = collect_clients(self, states, f"__{self.system.name}_validation") if states else None
+            decision = decide_plan(self.system, cluster, clients, errors)
+            plan = decision.plan
+            warnings = [*decision.warnings, *warnings]
             if self.request.verb:
-                return {**result, **plan_verb(self, cluster, warnings, self._secrets)}
-            states = {host: cluster.states[host] for host in cluster.configs}
-            clients = check_answers(self, states, f"__{self.system.name}_validation")
-            plan = self.system.plan_change(cluster)
+                # A run that changes something ends with the health check, which warns of the rules.
+                accepted = Verdict(accepted=decision.verdict.accepted)
+                warnings += list_warnings(accepted if plan.ends_with_health else decision.verdict)
+                return {**result, **print_verb_plan(self, plan, warnings, self._secrets)}
             warnings += self._check_programs(cluster, plan)
             warnings += plan.possible_refusals if self._task.check_mode else ()
             if plan.install_tasks and "install" not in tags and not self._task.check_mode:
                 steps = "; ".join(f"{step.node}: {step.action}" for step in plan.install_steps)
                 raise ValidationError(f"the tag install is left out, but these steps are needed: {steps}. Add that tag")
         except ValidationError as error:
-            return {
-                **result,
-                "error": mask_secrets(format_list(self._describe_changes(), error.messages), self._secrets),
-            }
+            if isinstance(error, RefusalError):
+                for warning in list_warnings(error.verdict):
+                    Display().warning(mask_secrets(warning, self._secrets))
+            return {**result, "error": mask_secrets(format_refusal(self._describe_changes(), error), self._secrets)}
         result.update(play=self._play_id, installed=self._list_installed(), _ansible_no_log=self.is_hidden)
         if is_dry_run:
             return add_recording(self, cluster, {**result, **self._to_dry_run_result(plan)})
-        health = self.system.check_health(states).add(clients)
-        warnings += prerequisites.check_exposures(self, cluster)
-        self._print_plan(cluster, plan, health, clients, warnings)
-        return add_recording(self, cluster, {**result, **self._to_result(cluster, plan, health)})
+        self._print_plan(cluster, decision, warnings)
+        return add_recording(self, cluster, {**result, **self._to_result(cluster, plan, decision.health)})
 
     def _collect_results(self) -> AnyCluster:
         """Return the results of all earlier steps. Raises ValidationError with the errors of the first that has any."""
@@ -102,7 +110,7 @@ class ActionModule(StepAction):
         validations = read_results(self, f"__{name}_validation")
         if self.system.needs_all_members and self.needs_step("validate"):
             raise_errors(check_all_present(name, list(cluster.params), [], list(validations)))
-        return dataclasses.replace(
+        cluster = dataclasses.replace(
             cluster,
             states={host: prerequisites.predict_state(self, host, state) for host, state in cluster.states.items()},
             values=values["by_host"],
@@ -111,13 +119,21 @@ class ActionModule(StepAction):
             },
             validations={host: result["validation"] for host, result in validations.items()},
             pending_prerequisites=prerequisites.list_pending(self),
+            is_check_mode=bool(self._task.check_mode),
             request=self.request,
         )
+        return dataclasses.replace(cluster, machines=self._predict_machines(cluster, validations))
 
-    def _check_rules(self, cluster: AnyCluster) -> list[str]:
-        """Return the warnings of the rules and of the nodes. Raises ValidationError with their errors."""
-        findings = self.system.check_configs(cluster)
-        raise_errors(findings.errors)
+    def _predict_machines(self, cluster: AnyCluster, results: Mapping[str, Result]) -> dict[str, Machine]:
+        machines = {}
+        for host, validation in cluster.validations.items():
+            if machine := results[host].get("machine") or cluster.states[host].get("machine"):
+                members = self.system.list_planned_members(cluster.params[host], cluster.configs[host], validation)
+                machines[host] = prerequisites.predict_machine(self, host, machine, members)
+        return machines
+
+    def _read_validations(self, cluster: AnyCluster) -> tuple[list[str], list[str]]:
+        """Return the errors and the warnings of the nodes."""
         errors = {}
         warnings = {}
         for host, validation in cluster.validations.items():
@@ -128,11 +144,10 @@ class ActionModule(StepAction):
                     errors[host].append(unmet["message"])
                 else:
                     warnings[host].append(f"not checked until the role node has prepared the node: {unmet['message']}")
-        raise_errors(group_by_message(errors))
-        return [*findings.warnings, *group_by_message(warnings), *self._check_node_addresses(cluster)]
+        return group_by_message(errors), [*group_by_message(warnings), *self._check_node_addresses(cluster)]
 
     def _check_node_addresses(self, cluster: AnyCluster) -> list[str]:
-        if not self.system.list_offers:
+        if not (self.system.list_offers and cluster.validations):
             return []
         running = [state for state in cluster.states.values() if state["running"]]
         vips = {vip for state in running for offer in self.system.list_offers(state) for vip in offer["addresses"]}
@@ -187,12 +202,16 @@ class ActionModule(StepAction):
     def _play_id(self) -> str:
         return str(self.task_vars["ansible_play_name"])
 
-    def _print_plan(
-        self, cluster: AnyCluster, plan: Plan, health: Health, clients: Findings, warnings: Sequence[str]
-    ) -> None:
+    def _print_plan(self, cluster: AnyCluster, decision: Decision, warnings: Sequence[str]) -> None:
         """Print warnings, diffs, the health before the run, and the table of steps."""
+        plan = decision.plan
+        states = {host: cluster.states[host] for host in cluster.configs}
         starts_nodes = bool(plan.steps) and not all(state["running"] for state in cluster.states.values())
-        for warning in [*warnings, *plan.warnings, *(prerequisites.check_role_in_play(self) if starts_nodes else ())]:
+        problems = decision.health.errors if any(state["running"] for state in states.values()) else []
+        # The paragraph about the health names these.
+        others = [finding for finding in decision.verdict.warnings if finding not in decision.health.errors]
+        messages = [*warnings, *list_warnings(dataclasses.replace(decision.verdict, warnings=others)), *plan.warnings]
+        for warning in [*messages, *(prerequisites.check_role_in_play(self) if starts_nodes else ())]:
             Display().warning(mask_secrets(warning, self._secrets))
         if first_plan := self._plan_before_install:
             shown = _describe_steps(first_plan["steps"])
@@ -203,17 +222,15 @@ class ActionModule(StepAction):
         if self._task.diff:
             for host, validation in cluster.validations.items():
                 paragraphs.append(f"{host}:\n{''.join(validation['diffs']).rstrip()}" if validation["diffs"] else "")
-        if plan.report:
-            paragraphs.append(plan.report)
-        elif health.problems and any(cluster.states[host]["running"] for host in cluster.configs):
-            states = {host: cluster.states[host] for host in cluster.configs}
-            paragraphs.append(
-                describe_health_before(self.system.name, self.system.check_health, states, plan, clients.errors)
-            )
-        elif not (plan.install_steps or plan.steps or plan.tasks or health.problems) and health.summary:
-            paragraphs.append(f"Nothing to do. {health.summary}")
-            for message in health.warnings:
-                Display().warning(message)
+        paragraphs.append(plan.report)
+        if any(state["running"] for state in states.values()) and not plan.report:
+            paragraphs += [f"{host} is new." for host in decision.new_hosts]
+        if problems:
+            headline = f"Before this run, the {self.system.name} cluster is not healthy."
+            paragraphs.append(format_list(headline, format_findings(problems)))
+        elif not (plan.report or plan.install_steps or plan.steps or plan.tasks or decision.health.errors):
+            summary = self.system.describe_cluster(states)
+            paragraphs.append(summary and f"Nothing to do. {summary}")
         steps = plan.steps if plan.turns else merge_steps(plan.steps)
         if plan.steps and "config" not in self.selected_tags:
             paragraphs.append(f"{len(plan.steps)} more steps are left out. They need the tag config.")
@@ -247,7 +264,7 @@ class ActionModule(StepAction):
             "dry_run_play": self._play_id,
         }
 
-    def _to_result(self, cluster: AnyCluster, plan: Plan, health: Health) -> Result:
+    def _to_result(self, cluster: AnyCluster, plan: Plan, health: Verdict) -> Result:
         result = {**to_builtin(dataclasses.asdict(plan)), "logs": self.system.logs}
         installed = self._list_installed()
         is_configuring = "config" in self.selected_tags
@@ -257,7 +274,7 @@ class ActionModule(StepAction):
             result.update(install_tasks=[], tasks=[], performed=[])
             result["tasks" if is_configuring else "install_tasks"] = ["report_change"] if is_pending else []
             return result
-        if plan.ends_with_health and (plan.install_tasks or installed or plan.tasks or health.problems):
+        if plan.ends_with_health and (plan.install_tasks or installed or plan.tasks or health.errors):
             result["tasks"].append("health")
         # What later roles of this play name in a refusal, since it will have been done by then.
         performed = [*installed, *self._plan_before_install.get("performed", [])]

@@ -13,6 +13,7 @@ from typing import ClassVar
 from ansible.utils.display import Display
 
 from ..module_utils.pipeline.errors import ValidationError
+from ..module_utils.pipeline.refusal import list_messages
 from ..module_utils.pipeline.templates import mask_secrets
 from ..module_utils.pipeline.types import Host
 from ..plugin_utils import prerequisites
@@ -42,7 +43,7 @@ class ActionModule(StepAction):
         try:
             config = self.system.render_config(host, render)
         except ValidationError as error:
-            return {"errors": [mask_secrets(message, [*secrets, *render.secrets]) for message in error.messages]}
+            return {"errors": [mask_secrets(message, [*secrets, *render.secrets]) for message in list_messages(error)]}
         for warning in render.warnings:
             Display().warning(warning)
         return {

@@ -36,6 +36,7 @@ class ActionModule(StepAction):
             "check_mode": bool(self._task.check_mode),
             "steps": [],
             "warnings": health["notes"],
+            "findings": health["findings"],
             "health": health["msg"],
             "outcome": "No check has failed, but read the warnings above."
             if health["notes"]

@@ -9,8 +9,10 @@ import time
 from collections.abc import Mapping
 from typing import Any, ClassVar
 
+from ..module_utils.catalogue.machine import subtract_clock
 from ..module_utils.pipeline.types import Arguments, StateQuery
 from ..plugin_utils.footprints import build_footprint
+from ..plugin_utils.results import list_hosts, read_results
 from ..plugin_utils.step import SKIPPED, StepAction
 from ..plugin_utils.variables import Option, to_builtin
 
@@ -19,6 +21,7 @@ class ActionModule(StepAction):
     options: ClassVar[Mapping[str, Option]] = {
         "wait": {"type": "float", "default": 0.0},
         "absent": {"type": "list", "elements": "str"},
+        "parts": {"type": "list", "elements": "str", "default": ["files", "runtime", "machine"]},
         "expected": {"type": "dict", "default": {}},
     }
 
@@ -34,6 +37,7 @@ class ActionModule(StepAction):
         query = StateQuery(params, self._get_variable, self.host, absent, request=self.request)
         arguments = {
             **self.system.build_state_arguments(query),
+            **self._choose_parts(),
             **self.arguments["expected"],
             "wait": self.arguments["wait"],
         }
@@ -43,8 +47,18 @@ class ActionModule(StepAction):
         state["read_between"] = [started, time.time()]
         if state.get("failed"):
             return state
+        if "machine" in state:
+            subtract_clock(state["machine"], *state["read_between"])
         # A state has parts of the running configuration, into which a user's template may have put secrets.
         return {**state, "_ansible_no_log": self.is_hidden}
+
+    def _choose_parts(self) -> Arguments:
+        """The role node has no reader: it compares its own record."""
+        if self.system.name == "node":
+            return {}
+        first_host = list_hosts(self)[0]
+        params = read_results(self, f"__{self.system.name}_params", [first_host]).get(first_host, {})
+        return {"parts": self.arguments["parts"], "salt": params.get("salt", "")}
 
     def _read_removal(self) -> Arguments:
         """Ask the record of the node, and not the cluster: that may be broken, or half removed."""

@@ -6,10 +6,12 @@ from __future__ import annotations
 
 import dataclasses
 from collections.abc import Sequence
-from typing import TypedDict
+from typing import Optional, TypedDict
 
 from ansible.errors import AnsibleActionFail
 
+from ..module_utils.catalogue.facts import Machine
+from ..module_utils.catalogue.machine import build_query
 from ..module_utils.host.availability import Availability, PackageRequest
 from ..module_utils.host.systemd import UnitReport
 from ..module_utils.pipeline.templates import RenderedFile, mask_diff, mask_secrets
@@ -21,12 +23,13 @@ from ..plugin_utils.variables import to_builtin
 
 
 class CheckResult(TypedDict, total=False):
-    """What the module SYSTEM_step, cluster_units, cluster_record or cluster_packages returns."""
+    """What the module SYSTEM_step, cluster_units, cluster_record, cluster_packages or cluster_machine returns."""
 
     validation: CommonValidation
     reports: dict[str, UnitReport]
     errors: list[str]
     availability: Availability
+    machine: Machine
 
 
 class ActionModule(StepAction):
@@ -44,17 +47,29 @@ class ActionModule(StepAction):
         for key in ("errors", "warnings"):
             validation[key] = [mask_secrets(text, secrets) for text in validation[key]]
         validation["diffs"] = [mask_diff(diff, secrets) for diff in validation["diffs"]]
+        for finding in validation["findings"]:
+            finding["text"] = mask_secrets(finding["text"], secrets)
         for unmet in validation["unmet"]:
             unmet["message"] = mask_secrets(unmet["message"], secrets)
         return {
             "changed": False,
             "validation": validation,
+            "machine": self._read_machine(rendered["config"], validation),
             "missing_programs": missing_programs,
             "available_packages": self._granted,
             # Here, so that a run with nothing to do needs no further task to see that clients are served.
             "answers": ask_services(self, f"__{self.system.name}_state"),
             "_ansible_no_log": self.is_hidden,
         }
+
+    def _read_machine(self, config: object, validation: CommonValidation) -> Optional[Machine]:
+        """The state has the machine for the present files. New ones may have other names and ports."""
+        machine: Optional[Machine] = to_builtin(self.get_result("state").get("machine"))
+        if machine is None or not validation["is_pending"]:
+            return None
+        members = self.system.list_planned_members(to_builtin(self.get_result("params")["params"]), config, validation)
+        planned = self._run_check("cluster_machine", members=build_query(members))["machine"]
+        return {**planned, "clock": machine["clock"], "machine_id": machine["machine_id"]}
 
     def _run_check(self, module: str, **arguments: object) -> CheckResult:
         """Return the result of a module of this collection. If it fails, fail the task with a masked message."""

@@ -7,6 +7,7 @@ from __future__ import annotations
 import dataclasses
 
 from ..module_utils.pipeline.errors import ValidationError
+from ..module_utils.pipeline.refusal import list_messages
 from ..module_utils.pipeline.verbs import check_node
 from ..plugin_utils import prerequisites
 from ..plugin_utils.results import collect_cluster, read_inventory
@@ -38,4 +39,4 @@ class ActionModule(StepAction):
                 "_ansible_no_log": self.is_hidden,
             }
         except ValidationError as error:
-            return {"errors": error.messages}
+            return {"errors": list_messages(error)}

@@ -14,15 +14,16 @@ from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
+from ..module_utils.catalogue import clients
 from ..module_utils.drill.engine.controller import find_failure
 from ..module_utils.drill.engine.machine import begin_series, build_request, handle_reply
 from ..module_utils.drill.engine.state import Machine, Phase
 from ..module_utils.drill.engine.types import CONTROLLER, Assessment, DrillError, NodeFacts, Reply, Request
-from ..module_utils.pipeline import clients
+from ..module_utils.pipeline.clients import parse_client_ports
 from ..module_utils.pipeline.drill import DrillQuery
 from ..module_utils.pipeline.errors import ValidationError
 from ..module_utils.pipeline.types import CommonParams, StateQuery
-from ..plugin_utils.ansible_internals import StopError, forget_remote_directory
+from ..plugin_utils.ansible_internals import StopError, forget_remote_directory, list_extra_names
 from ..plugin_utils.drill_clock import measure_clock
 from ..plugin_utils.drill_health import assess_states
 from ..plugin_utils.drill_settings import DrillVariables
@@ -54,7 +55,7 @@ class ActionModule(ActionBase):
         super().run(tmp, task_vars)
         choices = [*_BEGINNINGS, *(phase.value for phase in Phase)]
         name = self.validate_argument_spec({"phase": {"type": "str", "required": True, "choices": choices}})[1]["phase"]
-        self._variables = DrillVariables(self._templar, task_vars)
+        self._variables = DrillVariables(self._templar, task_vars, list_extra_names(self))
         self._task_vars = task_vars
         self._result = _Result()
         if name in _BEGINNINGS:
@@ -85,7 +86,7 @@ class ActionModule(ActionBase):
             )
         try:
             settings = self._variables.read_settings(is_gameday=is_gameday, is_check_mode=self._is_check_mode())
-            clients.parse_client_ports(self._variables.get_host_variable(settings.nodes[0], clients.VARIABLE))
+            parse_client_ports(self._variables.get_host_variable(settings.nodes[0], clients.VARIABLE))
             save_machine(begin_series(settings))
         except (ValidationError, DrillError) as error:
             _stop_play(str(error))
@@ -174,10 +175,10 @@ class ActionModule(ActionBase):
     def _assess(self, states: Mapping[str, object], facts: Mapping[str, NodeFacts]) -> Assessment:
         settings = self._machine.settings
         get_variable = self._variables.get_host_variable
-        ports = clients.parse_client_ports(get_variable(settings.nodes[0], clients.VARIABLE))
+        ports = parse_client_ports(get_variable(settings.nodes[0], clients.VARIABLE))
         open_ports = {node: entry["ports"] for node, entry in facts.items()}
         query = DrillQuery(states, open_ports, settings.vip, ports, get_variable, bool(settings.probes))
-        return assess_states(SYSTEMS[settings.system](), query, is_whole=bool(facts))
+        return assess_states(SYSTEMS[settings.system](), query, settings.acceptance, is_whole=bool(facts))
 
 
 def _is_this_machine(facts: NodeFacts) -> bool:

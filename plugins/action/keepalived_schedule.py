@@ -8,7 +8,7 @@ import time
 from collections.abc import Mapping
 from typing import ClassVar, TypedDict
 
-from ..module_utils.systems.keepalived.synchronized import Clock, check_clocks, check_timers, choose_reload_time
+from ..module_utils.systems.keepalived.change.synchronized import Clock, check_clocks, check_timers, choose_reload_time
 from ..plugin_utils.results import read_results
 from ..plugin_utils.step import StepAction
 from ..plugin_utils.variables import Option

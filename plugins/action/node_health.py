@@ -35,7 +35,7 @@ class ActionModule(StepAction):
                 with contextlib.suppress(AnsibleError):
                     missing = health.find_never_applied(self.task_vars["hostvars"][host], state)
                     problems += [f"{host}: {problem}" for problem in missing]
-        fatal = problems if self.arguments["strict"] else self.system.check_health(states).problems
+        fatal = problems if self.arguments["strict"] else health.find_fatal_problems(states)
         if "__maintain_node" not in self.task_vars:
             is_last = self.arguments["strict"] and "__cluster_is_verifying" not in self.task_vars
             print_section("Result: node verify" if is_last else "Nodes", health.summarize(states))

@@ -11,7 +11,7 @@ from ansible.errors import AnsibleFilterError
 
 if TYPE_CHECKING:
     from ..module_utils.pipeline.types import Variables
-    from ..module_utils.systems.keepalived.timing import Bounds
+    from ..module_utils.systems.keepalived.config.timing import Bounds
 
 DOCUMENTATION = r"""
 name: keepalived_failover_bounds
@@ -47,7 +47,7 @@ _value:
 def get_failover_bounds(variables: Variables, members: Sequence[str]) -> dict[str, Bounds]:
     """Return instance -> bounds. Raises AnsibleFilterError."""
     from ..module_utils.pipeline.errors import ValidationError
-    from ..module_utils.systems.keepalived.timing import compute_failover_bounds
+    from ..module_utils.systems.keepalived.config.timing import compute_failover_bounds
 
     try:
         return compute_failover_bounds(variables, members)

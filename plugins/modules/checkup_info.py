@@ -50,12 +50,11 @@ import sys
 import threading
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.checkup.node import Node
+from ansible_collections.steadfast.ha.plugins.module_utils.checkup.readers import READERS
 from ansible_collections.steadfast.ha.plugins.module_utils.checkup.survey import read_survey
-from ansible_collections.steadfast.ha.plugins.module_utils.checkup.systems import CHECKUPS
+from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Node
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
 
-_PREFIX = ("env", "LC_ALL=C", "timeout", "--kill-after=5", "30")
 _HOST_LIMIT_S = 300
 
 
@@ -83,11 +82,9 @@ def main() -> None:
     timer = threading.Timer(_HOST_LIMIT_S, give_up, [module])
     timer.daemon = True
     timer.start()
-    node = Node(
-        lambda command: module.run_command([*_PREFIX, *command], expand_user_and_vars=False), module.params["salt"]
-    )
-    checkups = {name: CHECKUPS[name] for name in module.params["systems"]}
-    module.exit_json(changed=False, survey=read_survey(node, checkups, has_exports=module.params["export"]))
+    node = Node.for_module(module.run_command, module.params["salt"])
+    readers = {name: READERS[name] for name in module.params["systems"]}
+    module.exit_json(changed=False, survey=read_survey(node, readers, has_exports=module.params["export"]))
 
 
 if __name__ == "__main__":

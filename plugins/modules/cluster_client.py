@@ -25,15 +25,6 @@ options:
     type: list
     elements: dict
     default: []
-  units:
-    description: Set by the action. Services that test their configuration, if they are stopped on this node.
-    type: list
-    elements: str
-    default: []
-  read_sockets:
-    description: Set by the action. Whether to return RV(sockets).
-    type: bool
-    default: false
 """
 
 EXAMPLES = r"""
@@ -48,21 +39,10 @@ answers:
   type: list
   elements: dict
   returned: success
-config_tests:
-  description: For each of O(units) that is installed, the error of its test, or an empty string.
-  type: dict
-  returned: success
-sockets:
-  description: The TCP sockets of this node that wait for clients.
-  type: list
-  elements: dict
-  returned: success
 """
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.client import ask_services
-from ansible_collections.steadfast.ha.plugins.module_utils.host.listeners import read_tcp_listeners
-from ansible_collections.steadfast.ha.plugins.module_utils.host.service_config import run_config_tests
 
 
 def main() -> None:
@@ -70,16 +50,9 @@ def main() -> None:
     spec = {
         "system": {"type": "str"},
         "endpoints": {"type": "list", "elements": "dict", "default": []},
-        "units": {"type": "list", "elements": "str", "default": []},
-        "read_sockets": {"type": "bool", "default": False},
     }
     module = AnsibleModule(argument_spec=spec, supports_check_mode=True)
-    module.exit_json(
-        changed=False,
-        answers=ask_services(module.params["endpoints"]),
-        config_tests=run_config_tests(module.run_command, module.params["units"]),
-        sockets=read_tcp_listeners(module.run_command) if module.params["read_sockets"] else [],
-    )
+    module.exit_json(changed=False, answers=ask_services(module.params["endpoints"]))
 
 
 if __name__ == "__main__":

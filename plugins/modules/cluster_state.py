@@ -23,6 +23,11 @@ options:
     description: Inventory names of members that are down on purpose. The default is C(SYSTEM_absent_members).
     type: list
     elements: str
+  parts:
+    description: The parts of the facts to read. A gate between two nodes needs only V(runtime).
+    type: list
+    elements: str
+    default: [files, runtime, machine]
   expected:
     description: More arguments for C(SYSTEM_info).
     type: dict

@@ -18,7 +18,7 @@ description:
   - Makes the kernel look up who answers at the addresses that other nodes hold.
   - Changes nothing. A daemon that is not running does not fail the task.
 author: the steadfast.ha authors (@steadfast-ha)
-extends_documentation_fragment: steadfast.ha.reading
+extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.facts]
 options:
   wait:
     description: Seconds to wait until the node has no problems.
@@ -186,11 +186,29 @@ os_family:
   type: str
   returned: always
   sample: Debian
-start_warnings:
-  description: The programs that the next start needs, and that are damaged or missing.
-  type: list
-  elements: str
+unit:
+  description: The systemd unit.
+  type: str
   returned: always
+  sample: keepalived.service
+error:
+  description: Why a daemon that has a process does not report its instances. Otherwise empty.
+  type: str
+  returned: always
+  sample: ""
+start_programs:
+  description: For a running unit, the programs that its next start needs, and that are C(damaged) or missing.
+  type: list
+  elements: dict
+  returned: always
+files:
+  description: See C(Files) in C(plugins/module_utils/systems/keepalived/types.py).
+  type: dict
+  returned: with the part V(files)
+machine:
+  description: See C(Machine) in C(plugins/module_utils/catalogue/facts.py).
+  type: dict
+  returned: with the part V(machine)
 failed_scripts:
   description: The checks without a weight that fail. They are read only while an instance is in the state fault.
   type: list
@@ -214,8 +232,13 @@ problems:
 import os
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.machine import add_parts
+from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.reader import FACTS_OPTIONS
+from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Node
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.keepalived.state import StateArguments, read_state
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.keepalived.read.members import list_members
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.keepalived.read.state import Daemon, read_state
 
 
 def main() -> None:
@@ -226,14 +249,20 @@ def main() -> None:
             "holds": {"type": "list", "elements": "str", "default": []},
             "service_name": {"type": "str", "default": "keepalived"},
             "config_dir": {"type": "path", "default": "/etc/keepalived"},
+            **FACTS_OPTIONS,
         },
         supports_check_mode=True,
     )
     if os.geteuid():
         module.fail_json(msg=NEEDS_ROOT)
     params = module.params
-    arguments = StateArguments(service_name=params["service_name"], config_dir=params["config_dir"])
-    state = read_state(lambda command: module.run_command(list(command)), arguments, params["wait"], params["holds"])
+    node = Node.for_module(module.run_command, params["salt"])
+    daemon = Daemon(f"{params['service_name']}.service", params["config_dir"])
+    try:
+        state = read_state(node, daemon, params["parts"], params["wait"], params["holds"])
+        add_parts(state, node, params["parts"], list_members(state))
+    except (HostError, OSError) as error:
+        module.fail_json(msg=node.mask(str(error)))
     module.exit_json(changed=False, **state)
 
 

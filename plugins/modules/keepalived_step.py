@@ -44,7 +44,7 @@ from collections.abc import Sequence
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.keepalived.validate import validate_node
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.keepalived.change.validate import validate_node
 
 
 def main() -> None:

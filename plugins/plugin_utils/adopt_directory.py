@@ -5,74 +5,21 @@
 from __future__ import annotations
 
 import os
-import re
 import shlex
 import tempfile
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 
-import yaml
-
-from ..module_utils.checkup.adoption import Adoption, Expression, Value
-from ..module_utils.checkup.common_rules import Cluster, check_stopped, check_unknown_peers
-from ..module_utils.checkup.report import Estate
-from ..module_utils.pipeline.errors import ValidationError, group_by_message, raise_errors
+from ..module_utils.pipeline.adoption import Adoption, Value
+from ..module_utils.pipeline.errors import ValidationError
+from .adopt_variables import drop_defaults, format_yaml
+from .systems import SYSTEMS
+from .variables import load_options
 
 #: Returns a text as Ansible Vault encrypts it. Raises ValidationError.
 Encrypt = Callable[[str], str]
-#: The members reach each other already, so the role node has nothing to add.
-_NODE_VARIABLES = {"node_manage_hosts": False, "node_manage_firewall": False}
-
-
-class _Dumper(yaml.SafeDumper):
-    def ignore_aliases(self, _data: object) -> bool:
-        return True
-
-
-def _represent_text(dumper: _Dumper, text: str) -> yaml.ScalarNode:
-    is_unsafe = not isinstance(text, Expression) and re.search(r"\{[{%#]|^#jinja2:", text)
-    tag = "!unsafe" if is_unsafe else "tag:yaml.org,2002:str"
-    return dumper.represent_scalar(tag, "".join(text), "|" if "\n" in text else None)
-
-
-_Dumper.add_representer(str, _represent_text)
-_Dumper.add_multi_representer(str, _represent_text)
-
-
-def format_yaml(variables: Mapping[str, Value]) -> str:
-    """Return a file of variables. Ansible evaluates only the strings of the type ``Expression``."""
-    return yaml.dump(
-        dict(variables), Dumper=_Dumper, sort_keys=False, explicit_start=True, width=160, allow_unicode=True
-    )
-
-
-def adopt_cluster(estate: Estate, cluster: Cluster) -> Adoption:
-    """Return the adoption of a cluster. Raises ValidationError unless all of its members were read, and run."""
-    unread = estate.list_unread([cluster.system])
-    raise_errors(
-        f"{fact.host} may be a member: {fact.text}. Correct that, or leave it out with -e target=HOSTS"
-        for fact in unread
-    )
-    errors = [f"{fact.host}: {fact.text}. Start it first" for fact in check_stopped(cluster)]
-    errors += [
-        f"{fact.host}: {fact.location}: {fact.text}. Add it to the inventory, or remove it there"
-        for fact in check_unknown_peers(cluster)
-    ]
-    raise_errors(errors)
-    exports = {}
-    for member in cluster.members:
-        survey = estate.surveys[member.host]
-        pairs = zip(survey["members"][cluster.system], survey["exports"][cluster.system])
-        exports[member.label] = next(export for fields, export in pairs if fields["details"] is member.details)
-    raise_errors(group_by_message({label: [export] for label, export in exports.items() if isinstance(export, str)}))
-    try:
-        return estate.checkups[cluster.system].adopt(cluster, exports)
-    except ValidationError:
-        raise
-    except Exception as error:  # A user's process can answer anything. The other clusters are still written.
-        raise ValidationError(
-            f"what its members report is not understood ({type(error).__name__}). Check that they are your servers"
-        ) from None
+_NODE_VARIABLES: dict[str, Value] = {"node_manage_hosts": False, "node_manage_firewall": False}
+_NODE_COMMENTS = {"node_manage_hosts": "The members reach each other already. /etc/hosts and the firewall stay yours"}
 
 
 def format_files(adoption: Adoption, hosts: Sequence[str], directory: Path, encrypt: Encrypt) -> dict[str, str]:
@@ -80,12 +27,21 @@ def format_files(adoption: Adoption, hosts: Sequence[str], directory: Path, encr
     group = _name_group(directory)
     groups = {name: {"hosts": dict.fromkeys(members)} for name, members in {group: hosts, **adoption.groups}.items()}
     location = {f"adopted_{adoption.system}_dir": str(directory.absolute())} if adoption.files else {}
+    options = load_options([adoption.system, *SYSTEMS[adoption.system]().other_roles])
+    variables = {**location, **_NODE_VARIABLES, **drop_defaults(adoption.variables, options)}
     files = {
         "inventory.yml": format_yaml(groups),
-        f"group_vars/{group}/main.yml": format_yaml({**location, **_NODE_VARIABLES, **adoption.variables}),
-        **{f"host_vars/{host}.yml": format_yaml(variables) for host, variables in adoption.host_variables.items()},
+        f"group_vars/{group}/main.yml": format_yaml(
+            variables, {**_NODE_COMMENTS, **adoption.comments}, adoption.accepted
+        ),
         **adoption.files,
     }
+    for host, host_variables in adoption.host_variables.items():
+        # A host needs a default, too, if its group has another value.
+        shortened = drop_defaults(host_variables, options)
+        needed = {name: value for name, value in host_variables.items() if name in variables}
+        if shortened or needed:
+            files[f"host_vars/{host}.yml"] = format_yaml({**needed, **shortened}, adoption.comments)
     if adoption.secrets:
         files[f"group_vars/{group}/vault.yml"] = encrypt(format_yaml(adoption.secrets))
     return files
@@ -97,7 +53,8 @@ def format_instructions(adoption: Adoption, directory: Path, command: str) -> st
         f"{command} -i {shlex.quote(str(directory / 'inventory.yml'))} -e target={_name_group(directory)} steadfast.ha."
     )
     undo = adoption.undo or f"{adoption.system}_uninstall -e ha_confirm=true"
-    playbook = adoption.playbook or adoption.system
+    options = [word for name, value in adoption.first_run.items() for word in ("-e", f"{name}={value}")]
+    playbook = shlex.join([adoption.playbook or adoption.system, *options])
     return "\n".join(
         [
             *(f"- {note.rstrip('.')}." for note in dict.fromkeys(adoption.notes)),

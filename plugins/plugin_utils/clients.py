@@ -5,15 +5,18 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from typing import Optional
 
 from ansible.errors import AnsibleActionFail
 
+from ..module_utils.catalogue import clients, node_ports
+from ..module_utils.catalogue.facts import Clients
 from ..module_utils.host.client import Answer, Endpoint
-from ..module_utils.pipeline import clients, node_ports, standby_config
+from ..module_utils.pipeline.clients import parse_client_ports
 from ..module_utils.pipeline.errors import ValidationError
-from ..module_utils.pipeline.types import CommonState, Findings
+from ..module_utils.pipeline.types import CommonState
 from .results import list_hosts, read_results
-from .step import StepAction, StepResult
+from .step import StepAction
 from .variables import to_builtin
 
 
@@ -48,51 +51,17 @@ def ask_services(action: StepAction, state_variable: str) -> list[Answer]:
     return answers
 
 
-def inspect_standby(action: StepAction, state_variable: str) -> StepResult:
-    """Return ``config_tests`` and ``sockets`` of the module cluster_client, if this host would take over a service."""
-    if not action.system.list_offers:
-        return {}
-    offers = _list_offers(action, to_builtin(read_results(action, state_variable)))
-    units = standby_config.list_units(action.host, offers)
-    has_services = any(offer["listeners"] for host, held in offers.items() if host != action.host for offer in held)
-    reads_sockets = has_services and action.system.name in standby_config.STARTING_SYSTEMS
-    if not units and not reads_sockets:
-        return {}
-    result = action.run_module("steadfast.ha.cluster_client", {"units": units, "read_sockets": reads_sockets})
-    if result.get("failed"):
-        raise AnsibleActionFail(f"cannot check whether the services would start: {result.get('msg')}")
-    return {"config_tests": to_builtin(result["config_tests"]), "sockets": to_builtin(result["sockets"])}
-
-
-def check_standbys(action: StepAction, states: Mapping[str, CommonState], answers_variable: str) -> Findings:
-    """Judge what ``inspect_standby`` has returned on all hosts."""
-    results = to_builtin(read_results(action, answers_variable))
-    tests = standby_config.check_config_tests(
-        {host: result.get("config_tests", {}) for host, result in results.items()}
-    )
-    sockets = {host: result.get("sockets", []) for host, result in results.items()}
-    ports = standby_config.check_free_ports(_list_offers(action, states), sockets)
-    return Findings([*tests.errors, *ports.errors], [*tests.warnings, *ports.warnings])
-
-
-def check_answers(action: StepAction, states: Mapping[str, CommonState], answers_variable: str) -> Findings:
-    """Judge the ``answers`` that the hosts have registered. Raises ValidationError if ``ha_client_ports`` is wrong."""
+def collect_clients(action: StepAction, states: Mapping[str, CommonState], answers_variable: str) -> Optional[Clients]:
+    """Return the ``answers`` that the hosts have registered. Raises ValidationError if ``ha_client_ports`` is wrong."""
     if not (action.system.list_offers or action.system.list_client_ports):
-        return Findings()
+        return None
     answers = {host: result["answers"] for host, result in read_results(action, answers_variable).items()}
-    if action.system.list_client_ports:
-        return node_ports.check_ports(_list_ports(action, states), _read_client_ports(action), answers)
-    return clients.check_clients(_list_offers(action, states), _read_client_ports(action), answers)
-
-
-def is_check_waived(action: StepAction) -> bool:
-    """Return whether the user has turned off the client check with an empty list. Raises ValidationError."""
-    return _read_client_ports(action) == []
+    return Clients(_read_client_ports(action), answers, _list_offers(action, states), _list_ports(action, states))
 
 
 def _read_client_ports(action: StepAction) -> clients.Declared:
     """Return the entries of ``ha_client_ports``. Raises ValidationError."""
-    return clients.parse_client_ports(to_builtin(action._templar.template(action.task_vars.get(clients.VARIABLE))))
+    return parse_client_ports(to_builtin(action._templar.template(action.task_vars.get(clients.VARIABLE))))
 
 
 def _list_offers(action: StepAction, states: Mapping[str, CommonState]) -> clients.Offers:

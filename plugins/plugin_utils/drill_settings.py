@@ -8,16 +8,18 @@ import dataclasses
 import ipaddress
 import os
 import time
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from typing import Any
 
 from ansible.errors import AnsibleError
 from ansible.template import Templar
 
+from ..module_utils.catalogue.acceptance import Acceptance
 from ..module_utils.drill.engine.series import group_steps
 from ..module_utils.drill.engine.types import CONTROLLER, Commands, Drill, Settings
 from ..module_utils.pipeline.errors import ValidationError, raise_errors, suggest
 from ..module_utils.pipeline.inventory import ROLES, Inventory, choose_cluster
+from .acceptance import check_accepted_names, check_removed_switches, read_acceptance
 from .ansible_internals import get_raw_variables
 from .drill_store import load_progress
 from .variables import find_misspelt, load_options, resolve_variables, to_builtin
@@ -31,7 +33,8 @@ _SHARED = {"ha_system": "str", "target": "str"}
 class DrillVariables:
     """The variables of the task on the controller, and those of the inventory."""
 
-    def __init__(self, templar: Templar, task_vars: Any) -> None:
+    def __init__(self, templar: Templar, task_vars: Any, extra_names: Collection[str]) -> None:
+        self._extra_names = extra_names
         self._templar = templar
         self._task_vars = task_vars
         self._hostvars = task_vars["hostvars"]
@@ -61,6 +64,7 @@ class DrillVariables:
         budgets = {} if values["budget_ms"] is None else {"*": values["budget_ms"]}
         return dataclasses.replace(
             Settings(id=f"{time.strftime('%Y%m%dT%H%M%S', time.gmtime())}-{os.getpid()}", **plain),
+            acceptance=self._read_acceptance(nodes[0]),
             nodes=nodes,
             system=system,
             may_break=values["confirm"] and not is_check_mode,
@@ -74,6 +78,14 @@ class DrillVariables:
             is_gameday=is_gameday,
             progress=load_progress(report_dir) if is_gameday and values["resume_enabled"] else None,
         )
+
+    def _read_acceptance(self, node: str) -> Acceptance:
+        """The list of the cluster's group counts, unless the controller has one."""
+        variables = {**get_raw_variables(self._hostvars, node), **self._task_vars}
+        template = self._templar.copy_with_new_env(available_variables=variables).template
+        acceptance = read_acceptance(variables, template, self._extra_names)
+        raise_errors([*check_removed_switches(["drill"], variables, template), *check_accepted_names(acceptance.names)])
+        return acceptance
 
     def _find_cluster(self) -> tuple[str, Sequence[str]]:
         system, target, nodes = (

@@ -7,11 +7,12 @@ from __future__ import annotations
 import dataclasses
 from typing import Any
 
+from ..module_utils.pipeline.system import AnySystem
+from ..module_utils.pipeline.types import AnyCluster
 from ..module_utils.uninstall.types import Footprint
 from .no_log import Result
-from .results import AnyCluster, read_results
+from .results import read_results
 from .step import StepAction
-from .systems import AnySystem
 from .variables import to_builtin
 
 

@@ -4,17 +4,18 @@
 
 from __future__ import annotations
 
+import math
+from collections.abc import Sequence
 from typing import Any, get_args
 
-from ..module_utils.host.packet_filter import Verdict
-from ..module_utils.pipeline.errors import group_by_message
+from ..module_utils.catalogue.facts import Machine, Member
 from ..module_utils.pipeline.types import Prerequisite, Variables
 from ..module_utils.systems.node.member_ports import judge_exposure
 from ..module_utils.systems.node.plan import Details
 from ..module_utils.systems.node.prerequisites.networks import predict_interfaces
 from .ansible_internals import list_roles
 from .play import PREFIX, list_systems
-from .results import AnyCluster, read_results
+from .results import read_results
 from .step import StepAction
 from .variables import to_builtin
 
@@ -94,19 +95,27 @@ def check_role_in_play(action: StepAction) -> list[str]:
     ]
 
 
-def check_exposures(action: StepAction, cluster: AnyCluster) -> list[str]:
-    """Return a warning for each port without a login, unless a firewall keeps strangers out after this run."""
-    if not action.system.list_exposures:
-        return []
-    dangers = {danger.name: danger for danger in action.system.dangers}
-    warnings = {}
-    for host, validation in cluster.validations.items():
-        state = read_results(action, "__node_state", [host]).get(host)
-        node_config = read_results(action, "__node_render", [host]).get(host, {}).get("config")
-        ports: dict[tuple[str, Verdict], list[str]] = {}
-        for exposure in action.system.list_exposures(cluster.configs[host], validation):
-            verdict = judge_exposure(exposure, to_builtin(state), node_config) if state and node_config else "unknown"
-            if verdict != "closed":
-                ports.setdefault((exposure["rule"], verdict), []).append(exposure["port"])
-        warnings[host] = [dangers[rule].format_warning(names, verdict) for (rule, verdict), names in ports.items()]
-    return group_by_message(warnings)
+def predict_machine(action: StepAction, host: str, machine: Machine, members: Sequence[Member[Any, Any]]) -> Machine:
+    """Return a machine as the role node is going to leave it. What cannot be predicted is left out, as not known."""
+    pending = set(list_pending(action))
+    predicted = machine.copy()
+    predicted["interfaces"] = predict_state(action, host, machine)["interfaces"]
+    if not pending.isdisjoint(["network", "hostname", "hosts"]):
+        predicted["addresses"] = {}
+    if not pending.isdisjoint(["network", "firewall", "last"]):
+        predicted["closed_ports"] = {}
+    if "sysctl" in pending:
+        predicted["sysctl"] = {}
+    if "updates" in pending:
+        predicted["update_time"] = ""
+    if "time" in pending:
+        predicted["clock"] = [math.inf, -math.inf]
+    state = read_results(action, "__node_state", [host]).get(host)
+    config = read_results(action, "__node_render", [host]).get(host, {}).get("config")
+    if state and config:
+        predicted["exposures"] = {
+            f"{exposure['rule']} {exposure['port']}": judge_exposure(exposure, to_builtin(state), config)
+            for member in members
+            for exposure in member.exposures
+        }
+    return predicted

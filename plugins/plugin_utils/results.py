@@ -5,18 +5,16 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
-from typing import Any, Optional
+from typing import Optional
 
 from ..module_utils.pipeline.errors import ValidationError, group_by_message, raise_errors
 from ..module_utils.pipeline.maintenance import list_batch
 from ..module_utils.pipeline.members import check_all_present
-from ..module_utils.pipeline.types import Cluster, Variables
+from ..module_utils.pipeline.types import AnyCluster, Cluster, Variables
 from .ansible_internals import get_raw_variables, get_strategy
 from .no_log import Result
 from .step import StepAction
 from .variables import to_builtin
-
-AnyCluster = Cluster[Any, Any, Any, Any, Any]
 
 #: With these strategies, hosts do not reach a task together.
 _FREE_STRATEGIES = ("free", "host_pinned")
@@ -74,7 +72,7 @@ def collect_cluster(action: StepAction, state_variable: str) -> AnyCluster:
     absent = [member for host_params in params.values() for member in host_params["absent_members"]]
     if not action.request.verb or action.system.verbs[action.request.verb].needs_all_members:
         raise_errors(check_all_present(name, members, absent, list(params)))
-    return Cluster(members, params, {host: states[host] for host in params})
+    return Cluster(members, params, {host: states[host] for host in params}, request=action.request)
 
 
 def _collect_batch(action: StepAction, state_variable: str) -> AnyCluster:

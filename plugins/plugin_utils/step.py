@@ -13,11 +13,12 @@ from ansible.errors import AnsibleActionFail
 from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.plugins.action import ActionBase
 
+from ..module_utils.pipeline.system import AnySystem
 from ..module_utils.pipeline.types import Arguments, Request, Variables
 from .ansible_internals import add_facts, list_extra_names
 from .no_log import Result, run_hidden
 from .request import read_request
-from .systems import SYSTEMS, AnySystem
+from .systems import SYSTEMS
 from .variables import Option, to_builtin
 
 TAGS = ("install", "config", "verify")
@@ -41,6 +42,8 @@ class StepResult(TypedDict, total=False):
     # params
     params: object
     variables: object
+    #: random. That of the first host is the salt of all states.
+    salt: str
     # values
     by_host: object
     # render
@@ -55,8 +58,8 @@ class StepResult(TypedDict, total=False):
     answers: object
     #: the requests that the package manager has granted with fresh lists
     available_packages: object
-    config_tests: dict[str, str]
-    sockets: object
+    #: the host as its rendered files would find it, or None if they are those that it has
+    machine: object
 
 
 #: The result of a step that cannot run, because an earlier one has errors or the tags leave it out.

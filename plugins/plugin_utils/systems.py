@@ -10,12 +10,8 @@ when it is used.
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from typing import Any
 
-from ..module_utils.pipeline.system import System
-
-#: A system of any type. The actions pass the data between its steps without looking at the system's own keys.
-AnySystem = System[Any, Any, Any, Any, Any]
+from ..module_utils.pipeline.system import AnySystem
 
 
 def _load_elasticsearch() -> AnySystem:
@@ -62,11 +58,16 @@ def _load_tomcat() -> AnySystem:
 
 #: the name of each system -> the function that returns it
 SYSTEMS: Mapping[str, Callable[[], AnySystem]] = {
-    "elasticsearch": _load_elasticsearch,
-    "heartbeat": _load_heartbeat,
+    # PENDING     "elasticsearch": _load_elasticsearch,
+    #
+    # PENDING     "heartbeat": _load_heartbeat,
+    #
     "keepalived": _load_keepalived,
     "node": _load_node,
-    "pacemaker": _load_pacemaker,
-    "redis_cluster": _load_redis_cluster,
-    "tomcat": _load_tomcat,
+    # PENDING     "pacemaker": _load_pacemaker,
+    #
+    # PENDING     "redis_cluster": _load_redis_cluster,
+    #
+    # PENDING     "tomcat": _load_tomcat,
+    #
 }

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The part of the action cluster_plan that plans a verb, and prints that plan."""
+"""The part of the action cluster_plan that prints the plan of a verb."""
 
 from __future__ import annotations
 
@@ -10,20 +10,18 @@ from collections.abc import Sequence
 from ansible.utils.display import Display
 
 from ..module_utils.pipeline.errors import ValidationError
-from ..module_utils.pipeline.plan import Step, format_steps, merge_steps
+from ..module_utils.pipeline.plan import Plan, Step, format_steps, merge_steps
 from ..module_utils.pipeline.templates import mask_secrets
 from .no_log import Result
 from .output import print_section
-from .results import AnyCluster
 from .step import StepAction
 from .variables import to_builtin
 
 
-def plan_verb(action: StepAction, cluster: AnyCluster, warnings: Sequence[str], secrets: Sequence[str]) -> Result:
+def print_verb_plan(action: StepAction, plan: Plan, warnings: Sequence[str], secrets: Sequence[str]) -> Result:
     """Print the plan, and return it for the role cluster. Raises ValidationError, also if consent is missing."""
-    request = cluster.request
+    request = action.request
     is_check = action._task.check_mode
-    plan = action.system.verbs[request.verb].plan(cluster)
     earlier_steps = _list_earlier_steps(action)
     steps = [dataclasses.replace(step, reason=mask_secrets(step.reason, secrets)) for step in plan.steps]
     warnings = [mask_secrets(warning, secrets) for warning in (*warnings, *plan.warnings)]

@@ -11,10 +11,10 @@ from typing import Any
 import elasticsearch_world
 import redis_world
 from checkup_world import build_machine
-from module_utils.checkup.node import Node
-from module_utils.checkup.types import Member
-from module_utils.systems.keepalived.checkup.read import describe_member
-from module_utils.systems.keepalived.parser import parse_config
+from module_utils.catalogue.facts import Member
+from module_utils.host.inspection import Node
+from module_utils.systems.keepalived.config.parser import parse_config
+from module_utils.systems.keepalived.read.reader import describe_member
 from module_utils.systems.redis_cluster.checkup.read import DEFAULTS
 from module_utils.systems.redis_cluster.state import create_stopped_instance
 from module_utils.systems.redis_cluster.topology.reconcile import create_empty_preview

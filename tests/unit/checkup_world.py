@@ -1,14 +1,19 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Builds machines and clusters for the tests of the check-up's rules."""
+"""Builds machines and facts for the tests of rules."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
-from module_utils.checkup.rule import Evidence, FoundCluster, Rule
-from module_utils.checkup.types import Machine, Member
+from module_utils.catalogue.acceptance import Acceptance
+from module_utils.catalogue.facts import NODE_PARTS, Facts, Machine, Member
+from module_utils.catalogue.finding import Finding
+from module_utils.catalogue.rule import Rule, apply_rules
+from module_utils.pipeline.assessment import collect_facts
+from module_utils.pipeline.policy import Verdict, judge_health
+from module_utils.pipeline.system import AnySystem
 
 
 def build_machine(host: str, number: int) -> Machine:
@@ -32,18 +37,38 @@ def build_machine(host: str, number: int) -> Machine:
         "closed_ports": {},
         "unknown_ports": [],
         "exposures": {},
+        "config_tests": {},
+        "sockets": [],
     }
 
 
-def build_cluster(system: str, members: Sequence[Member[Any]], others: Sequence[Member[Any]] = ()) -> FoundCluster[Any]:
+def build_facts(
+    system: str, members: Sequence[Member[Any, Any]], others: Sequence[Member[Any, Any]] = ()
+) -> Facts[Any, Any]:
     """Return a cluster. Its hosts have the addresses 192.0.2.11, 192.0.2.12 and so on, in their order."""
     hosts = list(dict.fromkeys(member.host for member in [*members, *others]))
     machines = {host: build_machine(host, number) for number, host in enumerate(hosts, 1)}
     known = {name: host for host in hosts for name in (host, machines[host]["interfaces"]["eth0"][0]["address"])}
     peer_hosts = {peer: known.get(peer, "") for member in members for peer in member.peers}
-    return FoundCluster(system, f"{system}-{hosts[0]}", members, machines, peer_hosts, [*members, *others])
+    name = f"{system}-{hosts[0]}"
+    return Facts(system, NODE_PARTS, members, machines, peer_hosts, name=name, all_members=[*members, *others])
 
 
-def list_firing(rules: Iterable[Rule[Any]], cluster: FoundCluster[Any]) -> list[str]:
+def list_findings(rules: Iterable[Rule[Any, Any]], facts: Facts[Any, Any]) -> list[Finding]:
+    """Return what the rules find. Unlike in a run, an exception in a rule is not hidden."""
+    applied = [rule for rule in rules if set(rule.needs) <= set(facts.parts)]
+    for rule in applied:
+        list(rule.check(facts) if rule.check else ())
+    return apply_rules(applied, facts).findings
+
+
+def list_firing(rules: Iterable[Rule[Any, Any]], facts: Facts[Any, Any]) -> list[str]:
     """Return the names of the rules that find something."""
-    return [rule.name for rule in rules if any(isinstance(outcome, Evidence) for outcome in rule.check(cluster))]
+    return list(dict.fromkeys(finding.rule for finding in list_findings(rules, facts)))
+
+
+def judge_states(system: AnySystem, states: Mapping[str, Any], absent: Sequence[str] = ()) -> Verdict:
+    """Return what verify makes of these states, without asking as a client."""
+    facts = collect_facts(system, states, absent=absent)
+    list_findings(system.rules, facts)
+    return judge_health(apply_rules(system.rules, facts), Acceptance())

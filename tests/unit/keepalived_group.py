@@ -10,12 +10,17 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from module_utils.pipeline.errors import ValidationError, raise_errors
+from checkup_world import build_machine
+from module_utils.catalogue.finding import Finding
+from module_utils.host.inspection import Node
+from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import Plan
 from module_utils.pipeline.types import Request
-from module_utils.systems.keepalived import changes, checks, header, parser, routers, validate
+from module_utils.systems.keepalived.change import changes
+from module_utils.systems.keepalived.config import checks, header, parser, routers
+from module_utils.systems.keepalived.read.files import describe_files
 from module_utils.systems.keepalived.system import KEEPALIVED
-from pipeline_run import PipelineRun
+from pipeline_run import PipelineRun, decide, list_messages
 
 PATH = "/etc/keepalived/keepalived.conf"
 VIP = "192.0.2.100"
@@ -45,12 +50,14 @@ def make_idle(name: str, network: str = "192.0.2", interface: str = "eth0") -> d
     return {
         "running": False, "pid": 0, "is_enabled": False, "config_file": PATH, "is_foreign": False, "is_edited": False,
         "shared_hash": "", "maintenance_file": "", "is_in_maintenance": False,
-        "failed_scripts": [], "start_warnings": [], "instances": {}, "neighbours": {},
+        "failed_scripts": [], "start_programs": [], "instances": {}, "neighbours": {},
         "interfaces": {"lo": [], interface: [dict(zip(("address", "prefix", "scope"), entry)) for entry in addresses]},
         "default_interface": interface, "macs": [name], "vips": [], "held_here": [], "members": [], "not_checked": [],
         "os_family": "Debian", "has_selinux": False,
         "problems": ["keepalived.service does not run"], "offers": [], "manual_stop": "",
-        "standby_offers": [], "is_drained_by_move": False, "preempting": [],
+        "standby_offers": [], "is_drained_by_move": False, "preempting": [], "unit": "keepalived.service",
+        "instance": "", "error": "", "holds": [], "checked_names": [], "config_id": name,
+        "binary": "/usr/sbin/keepalived", "version": "2.2.7", "files": None,
     }  # fmt: skip
 
 
@@ -68,6 +75,8 @@ class Group:
         self.restart_reasons: dict[str, list[str]] = {}
         #: host -> keys that replace those of its validation
         self.validations: dict[str, dict[str, Any]] = {}
+        #: host -> what the node finds wrong with the present and with the new file
+        self.node_findings: dict[str, list[Finding]] = {}
         self.inventory: dict[str, dict[str, Any]] = {}
         self.directory = directory
         self.set_variables(**variables)
@@ -121,6 +130,26 @@ class Group:
             running=True, pid=7, shared_hash=shared_hash, is_foreign=not shared_hash, instances=instances, vips=vips,
             problems=[], held_here=list(instances) if is_master else [], members=header.parse_header(content).members,
         )  # fmt: skip
+        state = self.states[name]
+        state["files"] = self._describe_files(name, self._parse(name, content), content, "salt")
+        state["parts"] = ["files", "runtime"]
+        for entries in state["interfaces"].values():
+            entries[:] = [entry for entry in entries if not entry.get("is_vip")]
+        entries = [{"address": vip, "prefix": 24, "scope": "global", "is_vip": True} for vip in vips if is_master]
+        state["interfaces"][state["default_interface"]] += entries
+
+    def _describe_files(self, host: str, document: parser.Document, content: str, salt: str) -> Any:
+        node = Node(lambda _command: (1, "", ""), salt)
+        return describe_files(node, document, header.parse_header(content), self.node_findings.get(host, ()))
+
+    def read_states(self) -> dict[str, Any]:
+        """Return the states of the present nodes, each with its machine."""
+        states = {}
+        for host, state in self.make_run().states.items():
+            machine = {**build_machine(host, int(host[1:])), "interfaces": state["interfaces"]}
+            machine["exposures"] = {"vrrp-open vrrp": "closed"}
+            states[host] = {**state, "parts": ["files", "runtime", "machine"], "machine": machine}
+        return states
 
     def _parse(self, host: str, text: str, template: str = "") -> parser.Document:
         def read_files(pattern: str) -> list[tuple[str, str]]:
@@ -137,22 +166,28 @@ class Group:
             running = changes.RunningConfig(old_document, self.restart_reasons.get(host, []), reload_reasons)
         return {
             **changes.decide_change(running, wanted),
-            **validate.describe_file(wanted, config["salt"]),
+            **self._describe_files(host, wanted, config["conf"]["content"], config["salt"]),
+            "findings": [],
             "is_installed": True,
             "missing": [],
             "new_addresses": [],
             **self.validations.get(host, {}),
         }
 
-    def plan(self, **request: Any) -> Plan:
-        """Return what the next run, or a verb, would do. Its warnings are in ``warnings``."""
+    def build_cluster(self, **request: Any) -> Any:
+        """Return the cluster as the step plan gets it."""
         cluster = self.make_run().render()
         validations = {host: self._validate(host, config) for host, config in cluster.configs.items()}
-        cluster = dataclasses.replace(cluster, validations=validations, request=Request(**request))
-        findings = KEEPALIVED.check_configs(cluster)
-        raise_errors(findings.errors)
-        self.warnings = list(findings.warnings)
-        return KEEPALIVED.verbs[request["verb"]].plan(cluster) if request else KEEPALIVED.plan_change(cluster)
+        return dataclasses.replace(
+            cluster, states=self.read_states(), validations=validations, request=Request(**request)
+        )
+
+    def plan(self, **request: Any) -> Plan:
+        """Return what the next run, or a verb, would do. It also sets ``warnings`` and ``rules``."""
+        decision = decide(KEEPALIVED, self.build_cluster(**request))
+        self.warnings = list_messages(decision)
+        self.rules = [finding.rule for finding in decision.verdict.findings]
+        return decision.plan
 
     def list_steps(self) -> list[tuple[str, str]]:
         """Return node and action of each step."""

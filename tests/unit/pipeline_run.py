@@ -17,7 +17,10 @@ from pathlib import Path
 from typing import Any, Optional
 
 import jinja2
+from module_utils.catalogue.acceptance import Acceptance
+from module_utils.pipeline.assessment import Decision, decide_plan
 from module_utils.pipeline.errors import ValidationError, group_by_message, raise_errors
+from module_utils.pipeline.policy import list_warnings
 from module_utils.pipeline.system import System
 from module_utils.pipeline.types import Cluster, Host, HostInput, Request
 
@@ -117,6 +120,23 @@ def _load_role(role: str) -> tuple[dict[str, Any], dict[str, Any]]:
         if path.exists():
             variables.update(_LOADER.load_from_file(str(path), **_TRUSTED) or {})
     return variables, load_options([role])
+
+
+def decide(system: System[Any, Any, Any, Any, Any], cluster: AnyCluster) -> Decision:
+    """Do what the action cluster_plan does. The machines are those of the states, unless the cluster has others."""
+    machines = {host: state["machine"] for host, state in cluster.states.items() if "machine" in state}
+    errors = group_by_message({host: entry.get("errors", ()) for host, entry in cluster.validations.items()})
+    return decide_plan(system, dataclasses.replace(cluster, machines=cluster.machines or machines), None, errors)
+
+
+def list_messages(decision: Decision) -> list[str]:
+    """Return all warnings that a plan prints."""
+    return [*decision.warnings, *list_warnings(decision.verdict), *decision.plan.warnings]
+
+
+def consent(*names: str) -> Acceptance:
+    """Return ``-e ha_accept=NAMES``."""
+    return Acceptance(names, is_extra=True)
 
 
 @dataclasses.dataclass
@@ -228,13 +248,9 @@ class PipelineRun:
 
         return dataclasses.replace(cluster, configs=self._for_each_host(render_host))
 
-    def check(self, validations: Optional[ByHost] = None) -> AnyCluster:
-        """Return the cluster after the rules have passed it: the argument for ``plan_change``."""
-        cluster = dataclasses.replace(self.render(), validations=validations or {})
-        findings = self.system.check_configs(cluster)
-        raise_errors(findings.errors)
-        self.warnings += findings.warnings
-        return cluster
+    def plan(self, validations: ByHost, **fields: Any) -> Decision:
+        """Return the plan of the run or of its verb, by the rules and the policy. ``fields`` are those of a Cluster."""
+        return decide(self.system, dataclasses.replace(self.render(), validations=validations, **fields))
 
     def _for_each_host(self, step: Any) -> dict[str, Any]:
         results = {}

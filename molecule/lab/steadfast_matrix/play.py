@@ -121,7 +121,7 @@ def _list_arguments(example: Example, cell: Cell, reports: Path) -> list[str]:
     variables = {
         "ha_system": system,
         "drill_confirm": True,
-        "drill_allow_data_loss": True,
+        "ha_accept": ["drill-destroys-data"],
         "drill_series": [step, *end],
         "drill_report_dir": str(reports),
         "drill_power_off_command": _format_lab_command(example, "power off $NODE"),

@@ -4,55 +4,68 @@
 
 from __future__ import annotations
 
+import re
 import shlex
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, field
-from typing import Any, TypedDict
+from typing import Any
 
-from ..pipeline.errors import suggest
-from .common_rules import RULES, Cluster
-from .grouping import find_clusters
-from .rule import Checkup, Evidence, NotChecked, Rule, Severity
-from .survey import Survey
-from .types import Member
+from ..catalogue.acceptance import Acceptance
+from ..catalogue.facts import Facts, Member
+from ..catalogue.finding import LEVELS, Finding, Level, Value
+from ..catalogue.output import format_evidence, list_odd_members
+from ..catalogue.rule import Results, Rule, apply_rules
+from .estate import Estate
+from .reserve import Reserve, judge_reserve
 
-Checkups = Mapping[str, Checkup[Any, Any]]
-SEVERITIES = ("high", "medium")
-SILENT_HOST: Rule[None] = Rule(
+SILENT_HOST: Rule[None, None] = Rule(
     "host-not-read",
     "high",
-    "A host does not answer, or cannot be read",
-    "If it is a member, its cluster may have no reserve now. Its faults are not in this report",
-    "Start the host, or correct the connection. The check-up needs root or sudo, and Python 3.9 or newer",
-    "the inventory",
-    lambda _cluster: (),
+    "failover",
+    needs=[],
+    check=None,
+    title="A host does not answer, or cannot be read",
+    consequence="If it is a member, its cluster may have no reserve now. Its faults are not in this report",
+    remedy="Start the host, or correct the connection. The check-up needs root or sudo, and Python 3.9 or newer",
+    source="the inventory",
 )
-
-
-class Acceptance(TypedDict):
-    """An entry of ``checkup_accepted``. An empty cluster or host means all."""
-
-    rule: str
-    reason: str
-    cluster: str
-    host: str
+_WEB_ADDRESS = re.compile(r"(?:[\w-]+\.)+(?:com|org|io|co|net)/\S+")
 
 
 @dataclass(frozen=True)
-class Finding:
-    """A rule that fires for a cluster. See ``Rule``."""
+class Place:
+    """One ``Finding`` in the report."""
+
+    host: str
+    #: see ``Member.label``
+    member: str
+    #: for ``ha_accept``
+    name: str
+    #: with the values
+    text: str
+    location: str
+    values: Sequence[Value]
+    command: str
+    #: '' if it is that of the rule
+    remedy: str
+
+
+@dataclass(frozen=True)
+class Entry:
+    """The findings of one rule and one level in a cluster. See ``Rule``."""
 
     rule: str
     #: '' for a host that was not read
     cluster: str
-    severity: Severity
+    level: Level
     title: str
     consequence: str
     remedy: str
     source: str
-    evidence: Sequence[Evidence]
-    #: the reason why this risk is accepted, or ''
-    accepted: str
+    #: '' if the source is no web page
+    source_url: str
+    places: Sequence[Place]
+    is_accepted: bool
 
 
 @dataclass(frozen=True)
@@ -76,6 +89,10 @@ class MemberSummary:
     state: str
     #: the first host of the cluster on the same physical machine
     machine: str
+    #: the rules that it is at fault for, at its worst level; without advice, and without what is accepted
+    faults: Sequence[str]
+    #: that level, or ''
+    fault_level: str
 
 
 @dataclass(frozen=True)
@@ -84,6 +101,7 @@ class ClusterSummary:
 
     name: str
     system: str
+    verdict: Reserve
     members: Sequence[MemberSummary]
     #: the members that the nodes name, and that were not read
     unknown_members: Sequence[str]
@@ -97,136 +115,126 @@ class Report:
 
     hosts: Sequence[str]
     clusters: list[ClusterSummary] = field(default_factory=list)
-    #: those of high severity first, and the accepted ones last
-    findings: list[Finding] = field(default_factory=list)
+    #: by their level, and the accepted ones last
+    findings: list[Entry] = field(default_factory=list)
     not_checked: list[Gap] = field(default_factory=list)
-    schema_version: int = 1
+    schema_version: int = 2
 
-    def list_open(self, severity: str = "medium") -> list[Finding]:
-        """Return the findings of this or a higher severity that are not accepted."""
-        severities = SEVERITIES[: SEVERITIES.index(severity) + 1]
-        return [finding for finding in self.findings if finding.severity in severities and not finding.accepted]
-
-
-@dataclass(frozen=True)
-class Estate:
-    """What was read of all hosts."""
-
-    checkups: Checkups
-    surveys: Mapping[str, Survey]
-    #: each host that has no survey -> the reason
-    silent_hosts: Mapping[str, str]
-    #: how the commands in the report begin: ``ansible-playbook -i inventory.yml``
-    command: str
-
-    def find_clusters(self) -> Iterator[Cluster]:
-        """Yield the clusters of all systems."""
-        machines = {host: survey["machine"] for host, survey in self.surveys.items()}
-        for system in self.checkups:
-            members: list[Member[object]] = [
-                Member(**{**fields, "host": host})
-                for host, survey in self.surveys.items()
-                for fields in survey["members"].get(system, ())
-            ]
-            yield from find_clusters(system, members, machines, has_silent_hosts=bool(self.list_unread([system])))
-
-    def list_unread(self, systems: Sequence[str]) -> list[Evidence]:
-        """Return the hosts on which one of these systems could not be looked for, or not be read."""
-        return [Evidence(host, reason) for host, reason in self.silent_hosts.items()] + [
-            Evidence(host, f"{system} cannot be read: {error}")
-            for host, survey in self.surveys.items()
-            for system, error in survey["errors"].items()
-            if system in systems
-        ]
+    def list_open(self, level: Level = "medium") -> list[Entry]:
+        """Return the findings of this or a higher level that are not accepted."""
+        levels = LEVELS[: LEVELS.index(level) + 1]
+        return [entry for entry in self.findings if entry.level in levels and not entry.is_accepted]
 
 
-def list_rules(checkups: Checkups) -> list[Rule[Any]]:
-    """Return the rules of all systems."""
-    return [SILENT_HOST, *RULES, *(rule for checkup in checkups.values() for rule in checkup.rules)]
-
-
-def check_acceptances(accepted: Sequence[Acceptance], checkups: Checkups) -> Iterator[str]:
-    """Yield an error for each unknown rule, and each empty reason."""
-    names = sorted({rule.name for rule in list_rules(checkups)})
-    for entry in accepted:
-        if entry["rule"] not in names:
-            yield f"checkup_accepted: there is no rule {suggest(entry['rule'], names)}"
-        if not entry["reason"].strip():
-            yield f"checkup_accepted {entry['rule']}: reason is empty. Write why you accept this risk"
-
-
-def build_report(estate: Estate, accepted: Sequence[Acceptance] = ()) -> Report:
+def build_report(estate: Estate) -> Report:
     """Return the clusters, the findings, and what was not checked."""
     report = Report([*estate.surveys, *estate.silent_hosts])
-    report.findings += _build_findings(SILENT_HOST, "", estate.list_unread(list(estate.checkups)), accepted)
-    for cluster in estate.find_clusters():
-        report.clusters.append(_summarize(estate, cluster))
+    for finding in estate.list_unread(list(estate.systems)):
+        acceptance = estate.get_acceptance([finding.host])
+        report.findings += _build_entries([SILENT_HOST], "", [SILENT_HOST.complete(finding)], acceptance)
+    for facts in estate.find_clusters():
+        rules = estate.systems[facts.system].rules
+        results = apply_rules(rules, facts)
+        acceptance = estate.get_acceptance(facts.hosts)
+        report.clusters.append(_summarize(estate, facts, results, acceptance))
+        report.findings += _build_entries(rules, facts.name, results.findings, acceptance)
         report.not_checked += [
-            Gap("", cluster.name, f"{member.label}: {reason}")
-            for member in cluster.members
-            for reason in member.not_checked
+            Gap(gap.rule, facts.name, f"{gap.host}: {gap.reason}" if gap.host else gap.reason)
+            for gap in results.not_checked
         ]
-        for rule in (*estate.checkups[cluster.system].rules, *RULES):
-            try:
-                outcomes = list(dict.fromkeys(rule.check(cluster)))
-            except Exception as error:  # A user's process can answer anything, and must not end the report.
-                outcomes = [NotChecked(f"the rule does not understand what the nodes report ({type(error).__name__})")]
-            evidence = [outcome for outcome in outcomes if isinstance(outcome, Evidence)]
-            report.findings += _build_findings(rule, cluster.name, evidence, accepted)
-            report.not_checked += [
-                Gap(rule.name, cluster.name, gap.reason) for gap in outcomes if isinstance(gap, NotChecked)
-            ]
-    report.not_checked += [
-        Gap("", "", f"{host} runs {name} in a container. Add the container to the inventory")
-        for host, survey in estate.surveys.items()
-        for name in survey["skipped"]
-    ]
-    report.not_checked += [
-        Gap("", "", f"{host} has {reason}")
-        for host, survey in estate.surveys.items()
-        for reason in survey["not_checked"]
-    ]
-    report.findings.sort(key=lambda finding: (bool(finding.accepted), SEVERITIES.index(finding.severity)))
+    for host, survey in estate.surveys.items():
+        reasons = [
+            f"{host} runs {name} in a container. Add the container to the inventory" for name in survey["skipped"]
+        ]
+        reasons += [f"{host} has {reason}" for reason in survey["not_checked"]]
+        report.not_checked += [Gap("", "", reason) for reason in reasons]
+    report.findings.sort(key=lambda entry: (entry.is_accepted, LEVELS.index(entry.level)))
     return report
 
 
-def _build_findings(
-    rule: Rule[Any], cluster: str, evidence: Sequence[Evidence], accepted: Sequence[Acceptance]
-) -> list[Finding]:
-    """Return the finding of a rule. It is split if the risk is accepted for some hosts only."""
-    entries = [entry for entry in accepted if entry["rule"] == rule.name and entry["cluster"] in ("", cluster)]
-    by_reason: dict[str, list[Evidence]] = {}
-    for fact in evidence:
-        reason = next((entry["reason"] for entry in entries if entry["host"] in ("", fact.host)), "")
-        by_reason.setdefault(reason, []).append(fact)
-    return [
-        Finding(
-            rule.name, cluster, rule.severity, rule.title, rule.consequence, rule.remedy, rule.source, facts, reason
-        )
-        for reason, facts in by_reason.items()
-    ]
+def _build_entries(
+    rules: Sequence[Rule[Any, Any]], cluster: str, findings: Sequence[Finding], acceptance: Acceptance
+) -> list[Entry]:
+    """What keeps clients from being served comes first."""
+    by_name = {rule.name: rule for rule in rules}
+    groups: dict[tuple[str, Level, bool], list[Finding]] = {}
+    for finding in sorted(findings, key=lambda finding: not finding.is_outage):
+        key = (finding.rule, finding.level or by_name[finding.rule].level, acceptance.names_rule(finding))
+        groups.setdefault(key, []).append(finding)
+    entries = []
+    for (name, level, is_accepted), group in groups.items():
+        rule = by_name[name]
+        places = [_describe_place(finding, rule) for finding in group]
+        texts = (rule.title, rule.consequence, rule.remedy, rule.source, find_source_url(rule.source))
+        entries.append(Entry(name, cluster, level, *texts, places, is_accepted))
+    return entries
 
 
-def _summarize(estate: Estate, cluster: Cluster) -> ClusterSummary:
-    variables = {"target": ",".join(cluster.hosts), **estate.checkups[cluster.system].list_variables(cluster)}
+def find_source_url(source: str) -> str:
+    """Return the web page of a source, or ''."""
+    if address := _WEB_ADDRESS.search(source):
+        return f"https://{address[0]}"
+    if rfc := re.match(r"RFC (\d+)", source):
+        return f"https://www.rfc-editor.org/rfc/rfc{rfc[1]}"
+    if manual := re.match(r"([\w.-]+)\((\d)\)", source):
+        return f"https://manpages.debian.org/{manual[1]}.{manual[2]}"
+    return ""
+
+
+def _describe_place(finding: Finding, rule: Rule[Any, Any]) -> Place:
+    odd_members = list_odd_members(finding.values)
+    return Place(
+        host=finding.host,
+        member=finding.member or ", ".join(dict.fromkeys(odd_members)),
+        name=finding.name,
+        text=format_evidence(finding),
+        location=finding.location,
+        values=finding.values,
+        command=finding.command,
+        remedy="" if finding.remedy == rule.remedy else finding.remedy,
+    )
+
+
+def _summarize(estate: Estate, facts: Facts[Any, Any], results: Results, acceptance: Acceptance) -> ClusterSummary:
+    list_variables = estate.systems[facts.system].list_variables
+    variables = {"target": ",".join(facts.hosts), **(list_variables(facts) if list_variables else {})}
     options = shlex.join(word for name, value in variables.items() for word in ("-e", f"{name}={value}"))
-    first_hosts = {cluster.machines[host]["physical_id"] or host: host for host in reversed(cluster.hosts)}
+    first_hosts = {facts.machines[host]["physical_id"] or host: host for host in reversed(facts.hosts)}
+    faults: dict[str, list[Finding]] = {}
+    for finding in results.findings:
+        if not acceptance.names_rule(finding):
+            for label in [finding.member] if finding.host else list_odd_members(finding.values):
+                faults.setdefault(label, []).append(finding)
     members = [
-        MemberSummary(
-            member.host,
-            " ".join(dict.fromkeys(filter(None, (member.program or cluster.system, member.instance)))),
-            member.role,
-            member.version,
-            "stopped" if not member.pid else "serving" if member.is_serving else "reserve",
-            first_hosts[cluster.machines[member.host]["physical_id"] or member.host],
+        _summarize_member(
+            facts.system,
+            member,
+            first_hosts[facts.machines[member.host]["physical_id"] or member.host],
+            [*faults.get(member.label, ()), *faults.get(member.host, ())],
         )
-        for member in cluster.members
+        for member in facts.members
     ]
     return ClusterSummary(
-        cluster.name,
-        cluster.system,
+        facts.name,
+        facts.system,
+        judge_reserve(facts, results),
         members,
-        [peer for peer, host in cluster.peer_hosts.items() if not host],
-        f"{estate.command} steadfast.ha.{cluster.system}_verify {options}",
-        f"{estate.command} steadfast.ha.drill -e ha_system={cluster.system} {options}",
+        [peer for peer, host in facts.peer_hosts.items() if not host],
+        f"{estate.command} steadfast.ha.{facts.system}_verify {options}",
+        f"{estate.command} steadfast.ha.drill -e ha_system={facts.system} {options}",
+    )
+
+
+def _summarize_member(system: str, member: Member[Any, Any], machine: str, faults: Sequence[Finding]) -> MemberSummary:
+    level = next((level for level in ("high", "medium") if any(fault.level == level for fault in faults)), "")
+    state = "serving" if member.is_serving else "reserve"
+    return MemberSummary(
+        host=member.host,
+        name=" ".join(dict.fromkeys(filter(None, (member.program or system, member.instance)))),
+        role=member.role,
+        version=member.version,
+        state=state if member.pid else "stopped",
+        machine=machine,
+        faults=list(dict.fromkeys(fault.rule for fault in faults if fault.level == level)),
+        fault_level=level,
     )

@@ -4,24 +4,22 @@
 
 from __future__ import annotations
 
-import dataclasses
 import json
-import time
 from collections.abc import Mapping
 from typing import Any, TypedDict
 
-from .machine import read_machine
-from .node import Node
-from .rule import Checkup
-from .types import Machine, Member
+from ..catalogue.facts import Machine, Member
+from ..catalogue.machine import build_query, read_machine
+from ..catalogue.reader import Reader
+from ..host.inspection import Node
 
 
 class Survey(TypedDict):
     """What the module checkup_info returns."""
 
     machine: Machine
-    #: system -> the fields of each ``Member``
-    members: dict[str, list[Any]]
+    #: system -> what ``Reader.find_states`` has returned
+    states: dict[str, list[Any]]
     #: Only for adopt, and with secrets: system -> the export of each member, in their order, or why it has none.
     exports: dict[str, list[object]]
     #: system -> why it could not be read
@@ -32,28 +30,27 @@ class Survey(TypedDict):
     not_checked: list[str]
 
 
-def read_survey(node: Node, checkups: Mapping[str, Checkup[Any, Any]], *, has_exports: bool = False) -> Survey:
+def read_survey(node: Node, readers: Mapping[str, Reader[Any, Any]], *, has_exports: bool = False) -> Survey:
     """Return this host with its members. A system that cannot be read does not hide the others."""
-    started_at = time.time()
+    states = {}
     exports = {}
     errors = {}
-    members: dict[str, list[Member[object]]] = {}
-    for system, checkup in checkups.items():
+    all_members: list[Member[Any, Any]] = []
+    for system, reader in readers.items():
         node.unread_servers.clear()
         try:
-            members[system] = list(checkup.read_members(node))
-            exports[system] = [_read_export(node, checkup, member) for member in members[system] if has_exports]
+            system_states = list(reader.find_states(node))
+            members = [member for state in system_states for member in reader.list_members(state)]
+            exports[system] = [_read_export(node, reader, member) for member in members if has_exports]
+            states[system] = system_states
+            all_members += members
         except Exception as error:  # Other people's files can have anything.
             errors[system] = node.describe_error(error)
         if node.unread_servers:
             errors.setdefault(system, "; ".join(node.not_checked[pid] for pid in sorted(node.unread_servers)))
-    all_members = [member for entries in members.values() for member in entries]
-    for member in all_members:
-        member.config_errors = list(map(node.mask, member.config_errors))
-        member.not_checked = list(map(node.mask, member.not_checked))
     survey: Survey = {
-        "machine": read_machine(node, all_members, started_at),
-        "members": {system: list(map(dataclasses.asdict, entries)) for system, entries in members.items()},
+        "machine": read_machine(node, build_query(all_members)),
+        "states": states,
         "exports": exports,
         "errors": errors,
         "skipped": sorted(node.skipped),
@@ -64,9 +61,9 @@ def read_survey(node: Node, checkups: Mapping[str, Checkup[Any, Any]], *, has_ex
     return encodable
 
 
-def _read_export(node: Node, checkup: Checkup[Any, Any], member: Member[object]) -> object:
+def _read_export(node: Node, reader: Reader[Any, Any], member: Member[Any, Any]) -> object:
     """An error concerns only the cluster of this member."""
     try:
-        return checkup.read_export(node, member)
+        return reader.read_export(node, member)
     except Exception as error:  # as above
         return node.describe_error(error)

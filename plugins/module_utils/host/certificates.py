@@ -8,12 +8,15 @@ import os
 import re
 import shutil
 from collections.abc import Collection
+from typing import Literal
 
 from .accounts import find_unused_account, run_as
 from .files import read_text
 from .process import Run
 
 WARNING_DAYS = 30
+#: soon: within ``WARNING_DAYS``
+Expiry = Literal["valid", "soon", "expired", "unknown"]
 _CERTIFICATE = re.compile(r"-----BEGIN ((?:\w+ )?CERTIFICATE)-----[A-Za-z0-9+/=\s]{1,100000}-----END \1-----", re.ASCII)
 
 
@@ -35,7 +38,15 @@ def check_expiry(run: Run, paths: Collection[str], directory: str) -> list[str]:
     return warnings
 
 
-def _test_certificate(run: Run, path: str) -> tuple[int, str]:
+def read_expiry(run: Run, path: str) -> Expiry:
+    """Return when the first certificate of a PEM file expires."""
+    code, output = _test_certificate(run, path)
+    if "will expire" not in output:
+        return "unknown" if code else "valid"
+    return "expired" if "will expire" in _test_certificate(run, path, days=0)[1] else "soon"
+
+
+def _test_certificate(run: Run, path: str, days: int = WARNING_DAYS) -> tuple[int, str]:
     """The file may be another account's. So openssl gets only the certificate, which is public, and no rights."""
     try:
         certificate = _CERTIFICATE.search(read_text(path))
@@ -43,5 +54,5 @@ def _test_certificate(run: Run, path: str) -> tuple[int, str]:
         certificate = None
     if certificate is None:
         return 1, ""
-    script = f'printf "%s\\n" "$1" | openssl x509 -noout -checkend {WARNING_DAYS * 86400}'
+    script = f'printf "%s\\n" "$1" | openssl x509 -noout -checkend {days * 86400}'
     return run_as(run, find_unused_account())(["sh", "-c", script, "sh", certificate[0]])[:2]

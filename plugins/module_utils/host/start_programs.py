@@ -9,6 +9,7 @@ import os
 import re
 import sys
 from collections.abc import Iterator
+from typing import TypedDict
 
 from .files import read_bytes
 from .process import Run
@@ -20,23 +21,26 @@ _PYTHON_SCRIPT = re.compile(r"\S*/python[\d.]*(?: -[A-Z]+)* (/[^\s$]+\.py)(?: |$
 _OTHER_VIEWS = ("RootDirectory", "RootImage", "BindPaths", "BindReadOnlyPaths")
 
 
-def check_start_programs(run: Run, unit: str) -> list[str]:
-    """Return a warning for each program or Python script of a unit's start that is missing, empty or cannot run.
+class StartPrograms(TypedDict):
+    """Whether a unit could start again."""
 
-    If the files cannot be seen from here, one warning says why.
-    """
+    unit: str
+    #: the programs and Python scripts of its start that are missing, empty or cannot run
+    damaged: list[str]
+    #: why the files cannot be seen from here, or ''
+    not_checked: str
+
+
+def read_start_programs(run: Run, unit: str) -> StartPrograms:
+    """Return what is wrong with the programs that start a unit."""
     properties = ",".join(("ExecStartPre", "ExecStart", *_OTHER_VIEWS))
     code, output, _error = run(["systemctl", "show", unit, f"--property={properties}"])
-    not_checked = f"the programs that start {unit} were not checked"
     if code:
-        return [f"{not_checked}, because this command failed: systemctl show {unit}"]
+        return {"unit": unit, "damaged": [], "not_checked": f"this command failed: systemctl show {unit}"}
     for name in _OTHER_VIEWS:
         if re.search(rf"(?m)^{name}=.", output):
-            return [f"{not_checked}, because {name} gives the unit other files"]
-    return [
-        f"{path} is damaged or missing, so {unit} cannot start again. Install that file again"
-        for path in dict.fromkeys(_find_damaged_files(output))
-    ]
+            return {"unit": unit, "damaged": [], "not_checked": f"{name} gives the unit other files"}
+    return {"unit": unit, "damaged": list(dict.fromkeys(_find_damaged_files(output))), "not_checked": ""}
 
 
 def _find_damaged_files(output: str) -> Iterator[str]:

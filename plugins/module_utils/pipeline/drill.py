@@ -8,9 +8,9 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Generic, TypeVar
 
+from ..catalogue.clients import Declared
 from ..drill.probe.spec import ProbeOptions
 from ..host.listeners import Offer, is_listening_at
-from .clients import Declared
 from .errors import ValidationError
 
 _StateT = TypeVar("_StateT")

@@ -4,11 +4,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from .errors import format_list
-from .types import Arguments, Health, StateT
+from ..catalogue.finding import Finding
+from .types import Arguments
 
 _NODES_PER_ROW = 3
 
@@ -59,12 +59,14 @@ class Plan:
     turns: Sequence[Turn] = ()
     #: for the system's own task files, which read it as ``__SYSTEM_plan.details``
     details: Arguments = field(default_factory=dict)
+    #: What gates object to. The steps are those for the case that the operator accepts all of it.
+    findings: Sequence[Finding] = ()
     warnings: Sequence[str] = ()
     #: Refusals that a later step may make. Only check mode warns of them, so that a real run prints each one once.
     possible_refusals: Sequence[str] = ()
     #: Hosts that the system was never set up on, beside those of ``package_steps``. They are not called unhealthy.
     new_hosts: Sequence[str] = ()
-    #: printed before the steps, in place of the health of the cluster
+    #: printed before the steps
     report: str = ""
     #: Whether the run ends with the health check. That is left out if nothing changes and the cluster is healthy.
     ends_with_health: bool = True
@@ -118,20 +120,3 @@ def shorten_reasons(reasons: Sequence[str]) -> str:
 def add_packages(reason: str, packages: Sequence[str]) -> str:
     """Return the reason of an installation, followed by all packages that it asks for."""
     return f"{reason}; packages: {', '.join(packages)}" if packages else reason
-
-
-def describe_health_before(
-    name: str,
-    check_health: Callable[[Mapping[str, StateT]], Health],
-    states: Mapping[str, StateT],
-    plan: Plan,
-    client_errors: Sequence[str] = (),
-) -> str:
-    """Return what is wrong with a running cluster before the run, or ''. That a new host does not run is no problem."""
-    bare = {*plan.new_hosts, *(step.node for step in plan.package_steps)}
-    new_hosts = [host for host, state in states.items() if host in bare and not state["running"]]
-    problems = check_health({host: state for host, state in states.items() if host not in new_hosts}).problems
-    lines = [f"{host} is new." for host in new_hosts]
-    if problems := [*problems, *client_errors]:
-        lines.append(format_list(f"Before this run, the {name} cluster is not healthy.", problems))
-    return "\n".join(lines)

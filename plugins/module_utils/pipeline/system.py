@@ -4,7 +4,8 @@
 
 ``docs/systems/cluster.md`` explains the steps. Two of them are modules that run on each node:
 
-* ``SYSTEM_info`` takes ``wait`` (seconds) and the result of ``build_state_arguments``. It returns the state.
+* ``SYSTEM_info`` takes ``wait`` (seconds), ``parts``, ``salt`` and the result of ``build_state_arguments``. It returns
+  the state.
 * ``SYSTEM_step`` takes ``config``, the result of ``render_config``. It returns the validation.
 """
 
@@ -14,22 +15,22 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Generic, Literal, Optional
 
+from ..catalogue.facts import Facts, Member
+from ..catalogue.rule import Gate, Rule
 from ..drill.profile import Profile
 from ..host.availability import PackageRequest
 from ..host.client import Endpoint
 from ..host.listeners import Offer
 from ..uninstall.plan import plan_uninstall
 from ..uninstall.types import Footprint
+from .adoption import Adoption
 from .drill import DrillQuery
-from .exposure import Danger, Exposure
 from .plan import Plan
 from .templates import Render, Template
 from .types import (
     Arguments,
     Cluster,
     ConfigT,
-    Findings,
-    Health,
     Host,
     HostInput,
     ParamsT,
@@ -58,12 +59,21 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     compute_values: Callable[[Cluster[ParamsT, StateT, ValuesT, ConfigT, ValidationT]], Mapping[str, ValuesT]]
     #: render, for each host: return the files, and all else that the node needs to validate and apply them
     render_config: Callable[[Host[ParamsT, StateT, ValuesT], Render], ConfigT]
-    #: plan, once: parse the rendered files of all hosts, and apply the rules to them
-    check_configs: Callable[[Cluster[ParamsT, StateT, ValuesT, ConfigT, ValidationT]], Findings]
-    #: plan, once: decide the steps. Only called if the rules and the validations have found no error.
+    #: plan, once: check what the role itself relies on in the rendered files of all hosts. Returns warnings.
+    check_configs: Callable[[Cluster[ParamsT, StateT, ValuesT, ConfigT, ValidationT]], Sequence[str]]
+    #: plan, once: decide the steps. Not called after an error, or after a finding that is always refused.
     plan_change: Callable[[Cluster[ParamsT, StateT, ValuesT, ConfigT, ValidationT]], Plan]
-    #: verify, once: judge the states of all nodes
-    check_health: Callable[[Mapping[str, StateT]], Health]
+
+    #: for plan, verify, check-up and drills; with the shared ones
+    rules: Sequence[Rule[Any, Any]]
+    #: all that its plans and verbs can name
+    gates: Sequence[Gate]
+    #: Return the members that a state describes, from whichever parts it has. See ``Reader.list_members``.
+    list_members: Callable[[StateT], Sequence[Member[Any, Any]]]
+    #: Return the members of a host as its rendered files describe them: the part files.
+    list_planned_members: Callable[[ParamsT, ConfigT, ValidationT], Sequence[Member[Any, Any]]]
+    #: Return one sentence that says who serves.
+    describe_cluster: Callable[[Mapping[str, StateT]], str]
 
     #: Return what this node serves to clients: addresses, or the ports or names of its masters. Drills use this.
     list_served: Callable[[StateT], Sequence[str]]
@@ -72,9 +82,11 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
 
     #: where the operator finds the logs, as in "See ... on these nodes"
     logs: str
-    #: plan: return the ports of a host that ask for no login with its new files. ``dangers`` explains each.
-    list_exposures: Optional[Callable[[ConfigT, ValidationT], Sequence[Exposure]]] = None
-    dangers: Sequence[Danger] = ()
+    #: Return the variables with which the role builds a cluster that a check-up has found. It gets the result of
+    #: ``Reader.read_export`` for each ``Member.label``.
+    adopt: Optional[Callable[[Facts[Any, Any], Mapping[str, Any]], Adoption]] = None
+    #: Return the variables beside ``target`` that drill, verify and backup need for such a cluster. Best is none.
+    list_variables: Optional[Callable[[Facts[Any, Any]], Mapping[str, str]]] = None
     #: validate: return the packages that this run would install on a node. The package manager is asked for them.
     list_packages: Optional[Callable[[ParamsT, ConfigT, ValidationT], Sequence[PackageRequest]]] = None
     #: For systems with VIPs: return what this node offers there. Another node then asks it as a client would.
@@ -111,3 +123,7 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
         if self.describe_footprint:
             verbs = {**self.verbs, "uninstall": Verb(lambda cluster: plan_uninstall(self.name, cluster))}
             object.__setattr__(self, "verbs", verbs)
+
+
+#: A system of any type. The pipeline passes the data between its steps without looking at the system's own keys.
+AnySystem = System[Any, Any, Any, Any, Any]

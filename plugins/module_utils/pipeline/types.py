@@ -11,6 +11,11 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Generic, Literal, Optional, TypedDict, TypeVar
 
+from ..catalogue.acceptance import Acceptance
+from ..catalogue.facts import Machine
+from ..catalogue.finding import FindingData
+from ..catalogue.reader import StateParts
+
 #: Variables of the inventory and of a role, as Ansible delivers them.
 Variables = Mapping[str, Any]
 #: Arguments for a module or a task file. Every TypedDict fits.
@@ -45,11 +50,11 @@ class CommonParams(TypedDict):
     settle_timeout: int
 
 
-class CommonState(TypedDict):
+class CommonState(StateParts):
     """What the module SYSTEM_info returns."""
 
     running: bool
-    #: what is wrong with this node, judged without the other nodes
+    #: Why a rolling change must not go on after this node, judged without the other nodes. Sentences for people.
     problems: list[str]
 
 
@@ -73,6 +78,8 @@ class CommonValidation(TypedDict):
 
     #: why this node cannot run the new files; any error stops the run before the plan
     errors: list[str]
+    #: what gates on the node object to, each with its host
+    findings: list[FindingData]
     unmet: list[Unmet]
     warnings: list[str]
     #: whether the run would change this node; in check mode the task reports this as "changed"
@@ -91,8 +98,10 @@ _ShapeT = TypeVar("_ShapeT")
 
 @dataclass(frozen=True)
 class Request:
-    """What the operator asks of a playbook ``SYSTEM_VERB``. In the main playbook, all fields have their defaults."""
+    """What the operator asks of a run. In the main playbook, all fields but the first have their defaults."""
 
+    #: ``ha_accept``
+    acceptance: Acceptance = field(default_factory=Acceptance)
     verb: str = ""
     #: ``ha_node``: the inventory name of a member that is in this run
     node: str = ""
@@ -171,11 +180,15 @@ class Cluster(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     values: Mapping[str, ValuesT] = field(default_factory=dict)
     configs: Mapping[str, ConfigT] = field(default_factory=dict)
     validations: Mapping[str, ValidationT] = field(default_factory=dict)
+    #: Only for the step plan: each host as it will be when it gets the rendered files.
+    machines: Mapping[str, Machine] = field(default_factory=dict)
     #: Only for the step values: the system's inventory variables of all hosts outside of this run, without the prefix.
     #: Also ``group_names``, ``ansible_host`` and ``node_cluster_address``. Role defaults are not included.
     inventory: Mapping[str, Variables] = field(default_factory=dict)
     #: What the role node has yet to do. Not empty in check mode, and when the plan is tried before that role's changes.
     pending_prerequisites: Sequence[str] = ()
+    #: In check mode, earlier tasks of the play have not installed what they would.
+    is_check_mode: bool = False
     request: Request = field(default_factory=Request)
 
     @property
@@ -184,35 +197,5 @@ class Cluster(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
         return next(iter(self.params.values()))
 
 
-@dataclass(frozen=True)
-class Findings:
-    """What the rules find in the parsed files of all hosts."""
-
-    errors: Sequence[str] = ()
-    #: also what could not be checked, with the reason
-    warnings: Sequence[str] = ()
-    #: see ``Health``
-    unverified: Sequence[str] = ()
-
-
-@dataclass(frozen=True)
-class Health:
-    """The verdict on a cluster. It is healthy if there are no problems."""
-
-    #: also what could not be checked, if that hides whether clients are served
-    problems: Sequence[str]
-    #: one sentence that says who serves
-    summary: str
-    #: other checks that could not be made, with the reason, and redundancy that was given up.
-    warnings: Sequence[str] = ()
-    #: Those of the warnings that say that it is not known what clients ask. ``SYSTEM_verify`` fails on them.
-    unverified: Sequence[str] = ()
-
-    def add(self, findings: Findings) -> Health:
-        """Return this verdict with more problems and warnings."""
-        return Health(
-            [*self.problems, *findings.errors],
-            self.summary,
-            [*self.warnings, *findings.warnings],
-            [*self.unverified, *findings.unverified],
-        )
+#: A cluster of any system. The pipeline passes it between the steps without looking at the system's own keys.
+AnyCluster = Cluster[Any, Any, Any, Any, Any]

@@ -8,6 +8,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Generic, Literal, TypedDict
 
+from ..catalogue.finding import FindingData
 from .errors import ValidationError, raise_errors, suggest
 from .plan import Plan
 from .types import Cluster, ConfigT, ParamsT, Request, StateT, ValidationT, ValuesT, Variables
@@ -48,6 +49,7 @@ class VerbResult(TypedDict, total=False):
     check_mode: bool
     steps: list[dict[str, str]]
     warnings: list[str]
+    findings: list[FindingData]
     health: str
     outcome: str
 
@@ -86,8 +88,3 @@ def select_secrets(request: Request, known: Sequence[str], default: Sequence[str
     """Return the names of the secrets to rotate. Raises ValidationError if ``ha_secrets`` has an unknown name."""
     raise_errors(f"ha_secrets: unknown secret {suggest(name, known)}" for name in request.secrets if name not in known)
     return request.secrets or default
-
-
-def omit_undrain_advice(warnings: Sequence[str], node: str) -> list[str]:
-    """Return the warnings without those that only say that this node is drained: the run has done that on purpose."""
-    return [warning for warning in warnings if not warning.endswith(f"_undrain -e ha_node={node}")]

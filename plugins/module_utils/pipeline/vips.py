@@ -7,14 +7,31 @@ from __future__ import annotations
 import ipaddress
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
+from ..catalogue.finding import Finding
+from ..catalogue.rule import Gate
 from ..host.network import AddressProbe, Interfaces
 from .plan import shorten_reasons
-from .types import Action, Findings
+from .types import Action
 
 #: node -> the addresses or groups that it holds
 Held = Mapping[str, Sequence[str]]
 #: the reason in the plan for a node that leaves
 FORMER_MEMBER = "it is no longer a member; its secrets are removed, and its software stays"
+
+RESTART_WITHOUT_STANDBY = Gate(
+    "restart-without-standby",
+    "The only node that can serve has to restart",
+    "Clients are not served until it is back",
+)
+SPLIT_DURING_CHANGE = Gate(
+    "split-during-change",
+    "Old and new nodes would not hear each other",
+    "All nodes are changed at once, and clients are interrupted",
+)
+REMOVES_ALL_VIPS = Gate("removes-all-vips", "The new files have no address", "All VIPs are removed")
+VIP_IS_GATEWAY = Gate("vip-is-gateway", "A new VIP is the default gateway", "The nodes lose their route", "always")
+VIP_IN_USE = Gate("vip-in-use", "Another machine answers at a new VIP", "Two machines have the address", "never")
+GATES = (RESTART_WITHOUT_STANDBY, SPLIT_DURING_CHANGE, REMOVES_ALL_VIPS, VIP_IS_GATEWAY, VIP_IN_USE)
 
 
 def order_nodes(members: Sequence[str], actions: Mapping[str, Action], held: Held) -> list[str]:
@@ -30,52 +47,53 @@ def order_nodes(members: Sequence[str], actions: Mapping[str, Action], held: Hel
     return sorted(order, key=lambda member: actions[member] in ("start", "write"))
 
 
-def check_takeover(system: str, restarts: Mapping[str, Sequence[str]], held: Held, ready: Sequence[str]) -> list[str]:
-    """Return an error for each holder that has to restart while no other node is ``ready`` to take over.
+def check_takeover(restarts: Mapping[str, Sequence[str]], held: Held, ready: Sequence[str]) -> list[Finding]:
+    """Return a finding for each holder that has to restart while no other node is ``ready`` to take over.
 
     ``restarts``: each node that restarts -> the reasons.
     """
     return [
-        f"{node} holds {', '.join(held[node])} and has to restart ({shorten_reasons(reasons)}), but no other node is "
-        f"ready to take over. Bring one back first, or accept the interruption with {system}_allow_unsafe_change=true"
+        RESTART_WITHOUT_STANDBY.refuse(
+            node,
+            f"it holds {', '.join(held[node])} and has to restart ({shorten_reasons(reasons)}), but no other node is "
+            "ready to take over",
+            "Bring one back first",
+            subject=node,
+        )
         for node, reasons in restarts.items()
         if held[node] and not set(ready) - {node}
     ]
 
 
-def check_not_emptied(system: str, source: str, held: Held) -> list[str]:
-    """Return an error if a cluster serves and its new files have no address. Most likely variables were not loaded.
+def check_not_emptied(source: str, held: Held) -> list[Finding]:
+    """Return a finding if a cluster serves and its new files have no address. Most likely variables were not loaded.
 
     Call it only for such files. ``source`` is the variable or the template that should have the addresses.
     """
     removed = [name for names in held.values() for name in names]
     if not removed:
         return []
-    return [
-        f"{source} is empty, so this run would remove {', '.join(removed)}. Check that Ansible finds your group_vars. "
-        f"To remove all addresses on purpose, set {system}_allow_unsafe_change=true"
-    ]
+    text = f"{source} is empty, so this run would remove {', '.join(removed)}"
+    return [REMOVES_ALL_VIPS.refuse("", text, "Check that Ansible finds your group_vars")]
 
 
-def check_new_addresses(source: str, probes: Iterable[AddressProbe], members: Iterable[Interfaces]) -> Findings:
+def check_new_addresses(source: str, probes: Iterable[AddressProbe], members: Iterable[Interfaces]) -> list[Finding]:
     """Find typing errors in new VIPs: an address that answers although no member has it.
 
-    Only the router's address is an error. With proxy ARP, free addresses answer too.
+    Only the router's address is refused. With proxy ARP, free addresses answer too.
     """
-    member_ips = {entry["address"] for interfaces in members for entries in interfaces.values() for entry in entries}
-    taken = {probe["address"]: probe for probe in probes if probe["mac"] and probe["address"] not in member_ips}
-    return Findings(
-        errors=[
-            f"{source}: {address} is the default gateway of the nodes. Choose a free address"
-            for address, probe in taken.items()
-            if probe["is_gateway"]
-        ],
-        warnings=[
-            f"{source}: another machine ({probe['mac']}) answers at {address}. "
-            "Choose a free address, or remove it there"
-            for address, probe in taken.items()
-        ],
-    )
+    local = {entry["address"] for interfaces in members for entries in interfaces.values() for entry in entries}
+    taken = {probe["address"]: probe for probe in probes if probe["mac"] and probe["address"] not in local}
+    findings = []
+    for address, probe in taken.items():
+        if probe["is_gateway"]:
+            text = f"{address} is the default gateway of the nodes"
+            findings.append(VIP_IS_GATEWAY.refuse("", text, "Choose a free address", subject=address, location=source))
+        else:
+            text = f"another machine ({probe['mac']}) answers at {address}"
+            remedy = "Choose a free address, or remove it there"
+            findings.append(VIP_IN_USE.refuse("", text, remedy, subject=address, location=source))
+    return findings
 
 
 def check_node_addresses(node_addresses: Mapping[str, Sequence[str]], vips: Collection[str]) -> list[str]:
@@ -99,12 +117,6 @@ def _normalize_address(address: str) -> str:
         return str(ipaddress.ip_interface(address).ip)
     except ValueError:
         return address
-
-
-def list_missing_standbys(held: Held, drained: Sequence[str] = ()) -> list[str]:
-    """Return a warning if no second node could serve."""
-    able = [node for node in held if node not in drained]
-    return [f"no node can take over if {able[0]} fails"] if len(able) == 1 else []
 
 
 def describe_holders(held: Held, drained: Sequence[str] = ()) -> str:

@@ -3,5 +3,4 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 checkup_fail_on: never
-checkup_accepted: []
 checkup_report_dir: checkup

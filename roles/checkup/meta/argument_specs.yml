@@ -12,29 +12,8 @@ argument_specs:
         type: str
         default: never
         choices: [never, high, medium]
-        description: The lowest severity of a finding that fails the run. With V(high) or V(medium), it also fails if it finds no cluster.
-      checkup_accepted:
-        type: list
-        elements: dict
-        default: []
-        description: Risks that you know and accept. They stay in the report, and do not fail the run. Set this for all hosts.
-        options:
-          rule:
-            type: str
-            required: true
-            description: The name of the rule, as the report shows it.
-          reason:
-            type: str
-            required: true
-            description: Why you accept the risk.
-          cluster:
-            type: str
-            default: ""
-            description: The name of the cluster, as the report shows it. Empty means all.
-          host:
-            type: str
-            default: ""
-            description: The host of the evidence. Empty means all.
+        description: The lowest level of a finding that fails the run, unless C(ha_accept) names it.
+          With V(high) or V(medium), it also fails if it finds no cluster.
       checkup_report_dir:
         type: str
         default: checkup

@@ -6,6 +6,7 @@
   steadfast.ha.cluster_state:
     system: "{{ cluster_system }}"
     wait: "{{ __cluster_settle_timeout }}"
+    parts: "{{ ['files', 'runtime', 'machine'] + (__cluster_is_verifying | default(false)) | ternary(['slow'], []) }}"
     absent: "{{ __cluster_absent }}"
     expected: "{{ cluster_expected | default(__cluster_plan.expected[inventory_hostname] | default({})) | combine(__cluster_common_expected) }}"
   register: __cluster_state

@@ -7,6 +7,7 @@
   steadfast.ha.cluster_state:
     system: "{{ cluster_system }}"
     wait: "{{ __cluster_settle_timeout }}"
+    parts: [runtime]
     expected: "{{ cluster_turn.expected | default({}) | combine(__cluster_common_expected) }}"
   register: __cluster_state
 

@@ -4,7 +4,6 @@
 
 # Consent
 drill_confirm: false
-drill_allow_data_loss: false
 
 # Who measures what
 drill_client: ""

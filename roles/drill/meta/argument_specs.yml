@@ -11,10 +11,6 @@ argument_specs:
         type: bool
         default: false
         description: Must be true. Without it, the role only prints what it would break.
-      drill_allow_data_loss:
-        type: bool
-        default: false
-        description: Allows faults that can destroy stored data, such as V(disk_full), or cutting off a node with shared storage and no fencing.
       drill_client:
         type: str
         default: ''

@@ -46,7 +46,6 @@ keepalived_runtime_dir: /run/steadfast-keepalived
 keepalived_unit_dir: /etc/systemd/system
 keepalived_sysctl_path: /etc/sysctl.d/60-steadfast-keepalived.conf
 keepalived_tmpfiles_path: /etc/tmpfiles.d/steadfast-keepalived.conf
-keepalived_allow_unsafe_change: false
 keepalived_replace_config: false
 keepalived_settle_timeout: 60
 keepalived_listen_seconds: 3

@@ -627,11 +627,6 @@ argument_specs:
         type: path
         default: /etc/tmpfiles.d/steadfast-keepalived.conf
         description: File that creates the runtime directory of the checks at boot.
-      keepalived_allow_unsafe_change:
-        type: bool
-        default: false
-        description: Carry out a change in which nodes with the old and nodes with the new configuration would not hear each other, or a restart
-          of the only node that serves. All nodes are then changed at the same time.
       keepalived_replace_config:
         type: bool
         default: false

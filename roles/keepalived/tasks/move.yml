@@ -18,6 +18,7 @@
   steadfast.ha.cluster_state:
     system: keepalived
     wait: 10
+    parts: [runtime]
     expected: "{{ __keepalived_plan.expected[inventory_hostname] }}"
   ignore_unreachable: true
   any_errors_fatal: false

@@ -52,5 +52,4 @@ node_stagger_updates: false
 node_update_hour: 1
 
 # How it is changed
-node_allow_unsafe_change: false
 node_settle_timeout: 60

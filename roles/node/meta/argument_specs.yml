@@ -268,10 +268,6 @@ argument_specs:
         type: int
         default: 1
         description: Hour of the first member, in UTC.
-      node_allow_unsafe_change:
-        type: bool
-        default: false
-        description: Allow the removal of a network, an iSCSI session or a disk name, and the change of a network beside a running cluster.
       node_settle_timeout:
         type: int
         default: 60

@@ -7,4 +7,5 @@
   steadfast.ha.cluster_state:
     system: redis_cluster
     wait: "{{ redis_cluster_settle_timeout }}"
+    parts: [runtime]
     expected: "{{ cluster_turn.expected | combine(__redis_cluster_expected) }}"

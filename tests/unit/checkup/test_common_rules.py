@@ -9,11 +9,11 @@ from typing import Any
 
 import pytest
 from checkup_world import build_cluster, list_firing
-from module_utils.checkup.common_rules import RULES
-from module_utils.checkup.firewall import judge_port
-from module_utils.checkup.rule import NotChecked
-from module_utils.checkup.services import VIP_RULES, judge_config_tests
-from module_utils.checkup.types import Member
+from module_utils.catalogue.facts import Member
+from module_utils.catalogue.rule import NotChecked
+from module_utils.catalogue.rules.members import RULES
+from module_utils.catalogue.rules.vips import VIP_RULES, judge_config_tests
+from module_utils.host.firewall_text import judge_port
 
 VIP = {"address": "192.0.2.10", "prefix": 24, "scope": "global", "label": ""}
 OWN = {**VIP, "address": "192.0.2.12"}

@@ -8,10 +8,10 @@ from types import SimpleNamespace
 
 import pytest
 from checkup_world import build_cluster
-from module_utils.checkup.exposure import judge_exposures
-from module_utils.checkup.rule import Evidence, NotChecked
-from module_utils.checkup.systems import CHECKUPS
-from module_utils.checkup.types import Member
+from module_utils.catalogue.facts import Member
+from module_utils.catalogue.rule import Evidence, NotChecked
+from module_utils.catalogue.rules.exposures import judge_exposures
+from module_utils.checkup.readers import CHECKUPS
 from module_utils.systems.redis_cluster.exposure import list_running_exposures
 from module_utils.systems.redis_cluster.parser import Config
 

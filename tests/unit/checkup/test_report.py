@@ -17,9 +17,11 @@ import pipeline_run  # noqa: F401  # makes the collection importable
 import pytest
 import yaml
 from ansible_collections.steadfast.ha.plugins.action.checkup_step import render_page
-from ansible_collections.steadfast.ha.plugins.module_utils.checkup import adoption, report, rule, survey, text, types
-from ansible_collections.steadfast.ha.plugins.module_utils.checkup.node import Node
-from ansible_collections.steadfast.ha.plugins.module_utils.checkup.systems import CHECKUPS
+from ansible_collections.steadfast.ha.plugins.module_utils.catalogue import facts, rule
+from ansible_collections.steadfast.ha.plugins.module_utils.checkup import report, survey, text
+from ansible_collections.steadfast.ha.plugins.module_utils.checkup.readers import CHECKUPS
+from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Node
+from ansible_collections.steadfast.ha.plugins.module_utils.pipeline import adoption
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
 from ansible_collections.steadfast.ha.plugins.plugin_utils import adopt_directory
 from checkup_world import build_machine
@@ -30,7 +32,7 @@ CHECKUP: Any = rule.Checkup(lambda _node: [], [], lambda *_: None, lambda *_: ad
 def build_estate(keys: dict[str, str], silent: Any = (), checkup: Any = CHECKUP, **fields: Any) -> report.Estate:
     surveys: Any = {}
     for number, host in enumerate(keys, 1):
-        member = types.Member({}, list(keys[host]), **{"pid": 7, "version": "1", "units": ["x.service"], **fields})
+        member = facts.Member({}, list(keys[host]), **{"pid": 7, "version": "1", "units": ["x.service"], **fields})
         surveys[host] = {
             "machine": build_machine(host, number),
             "errors": {},
@@ -70,7 +72,7 @@ def test_a_rule_that_breaks_is_not_checked() -> None:
 
 def test_a_reader_that_breaks_hides_no_other_and_shows_no_secret() -> None:
     def read_members(node: Node) -> list[Any]:
-        return [types.Member(node.hide("hunter2"), [], config_errors=["bad line: pw hunter2"])]
+        return [facts.Member(node.hide("hunter2"), [], config_errors=["bad line: pw hunter2"])]
 
     readers: Any = {"x": lambda _node: int("hunter2"), "y": read_members}
     checkups = {name: dataclasses.replace(CHECKUP, read_members=reader) for name, reader in readers.items()}

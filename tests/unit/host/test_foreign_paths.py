@@ -25,7 +25,7 @@ from module_utils.host.ownership import give_tree, set_owner
 from module_utils.host.paths import UnsafePathError, make_directories
 from module_utils.host.process import HostError
 from module_utils.host.trust import find_unsafe_part
-from module_utils.systems.keepalived.config_test import describe_unsafe_includes
+from module_utils.systems.keepalived.read.config_test import describe_unsafe_includes
 
 pytestmark = [pytest.mark.needs_root, pytest.mark.skipif(os.geteuid() != 0, reason="changes owners")]
 USER = Account(61001, 61001)

@@ -12,9 +12,9 @@ import sys
 from pathlib import Path
 
 import pytest
-from module_utils.checkup import node as node_module
-from module_utils.checkup.node import Node
+from module_utils.host import inspection as node_module
 from module_utils.host.accounts import Account, acting_as
+from module_utils.host.inspection import Node
 from module_utils.host.listeners import parse_listeners
 from module_utils.host.peers import is_unit_process
 from module_utils.host.process_table import Process, parse_account, parse_unit_name

@@ -15,9 +15,9 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 import pytest
+from module_utils.catalogue.clients import check_clients, list_endpoints, parse_client_ports
 from module_utils.host.client import Answer, ask_services
 from module_utils.host.listeners import Offer, build_offer, has_connections, parse_listeners, read_listeners
-from module_utils.pipeline.clients import check_clients, list_endpoints, parse_client_ports
 from module_utils.pipeline.errors import ValidationError
 
 VIP = "192.0.2.10"

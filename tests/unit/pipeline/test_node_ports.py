@@ -6,9 +6,9 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
+from module_utils.catalogue.clients import parse_client_ports
+from module_utils.catalogue.node_ports import Ports, check_ports, list_endpoints
 from module_utils.host.client import Answer
-from module_utils.pipeline.clients import parse_client_ports
-from module_utils.pipeline.node_ports import Ports, check_ports, list_endpoints
 from module_utils.pipeline.types import Findings
 
 #: Both balancers have it, as hosts of containers do.

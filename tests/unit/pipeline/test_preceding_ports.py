@@ -7,7 +7,7 @@ from __future__ import annotations
 import itertools
 from typing import Any
 
-from module_utils.pipeline.node_ports import list_endpoints, read_preceding_ports
+from module_utils.catalogue.node_ports import list_endpoints, read_preceding_ports
 
 
 def test_the_result_is_as_with_all_nodes_whichever_are_down_or_serve_nothing() -> None:

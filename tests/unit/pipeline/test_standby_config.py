@@ -5,8 +5,8 @@
 from __future__ import annotations
 
 import pytest
+from module_utils.catalogue.rules.standbys import check_config_tests, check_free_ports, list_units
 from module_utils.host.listeners import build_offer, parse_listeners
-from module_utils.pipeline.standby_config import check_config_tests, check_free_ports, list_units
 
 BROKEN = 'unknown directive "garbage" in /etc/nginx/conf.d/x.conf:1'
 

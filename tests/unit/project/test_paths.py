@@ -26,7 +26,7 @@ EXCEPTIONS = {
     "elasticsearch/local.py": "defaults for modules that run without the role, and the layout of the package",
     "elasticsearch/found.py": "the layout of the package",
     "elasticsearch/params.py": "names the default in a message",
-    "keepalived/options.py": "default for drills, which run without the role",
+    "keepalived/config/options.py": "default for drills, which run without the role",
     "tomcat/discovery/apache.py": "where the packages have the main file, for an Apache that is stopped",
     "tomcat/state.py": "default for modules that run without the role",
     "tomcat/mod_jk/drains.py": "the module mod_jk_worker shares this file with the role, and runs without it",

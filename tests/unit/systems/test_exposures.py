@@ -9,8 +9,9 @@ from typing import Any
 
 import pytest
 from first_examples import SYSTEMS, make_facts, make_run
-from module_utils.checkup.systems import CHECKUPS
-from module_utils.systems.keepalived import exposure, parser, routers
+from module_utils.checkup.readers import CHECKUPS
+from module_utils.systems.keepalived.config import parser, routers
+from module_utils.systems.keepalived.rules import exposure
 from pipeline_run import ROOT
 
 BUS = {"bus-open tcp/17000", "bus-open tcp/17001"}

@@ -17,8 +17,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from module_utils.checkup import node as checkup_node
 from module_utils.checkup.grouping import _group_by_keys
+from module_utils.host import inspection as checkup_node
 from module_utils.host.accounts import find_account
 from module_utils.host.process import poll
 from module_utils.systems.elasticsearch import api, apply, keystore, local

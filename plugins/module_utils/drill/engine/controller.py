@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Optional
 
+from ...catalogue.output import format_findings
 from ..analysis.clock import Clock
 from ..analysis.measures import EVERY_PROBE
 from ..probe.spec import KINDS as PROBE_KINDS
@@ -15,6 +16,7 @@ from ..profile import NO_OUTAGE
 from ..report.formatting import format_seconds
 from ..report.text import format_table
 from .client import describe_client, list_probes
+from .gates import DESTROYS_DATA
 from .names import find_missing_names
 from .series import format_title, suggest_word
 from .state import Machine, Measurement, Phase
@@ -203,10 +205,19 @@ def _check_steps(machine: Machine, steps: Sequence[PlannedStep]) -> None:
         is_controller = machine.cluster.facts[planned.target].get("is_controller")
         if is_controller and planned.fault in ("isolate", "reboot"):
             raise DrillError(f"'{planned.title}' would break this controller. Run the drill from another host.")
-        if (risk := find_data_risk(planned, machine.cluster)) and not settings.allow_data_loss:
-            raise DrillError(
-                f"'{planned.title}' can destroy stored data: {risk}. To accept that, add -e drill_allow_data_loss=yes."
-            )
+    _check_data_risks(machine, steps)
+
+
+def _check_data_risks(machine: Machine, steps: Sequence[PlannedStep]) -> None:
+    acceptance = machine.settings.acceptance
+    findings = [
+        DESTROYS_DATA.refuse("", f"'{planned.title}' can destroy stored data: {risk}", "", subject=planned.fault)
+        for planned in steps
+        if (risk := find_data_risk(planned, machine.cluster))
+    ]
+    if refused := [finding for finding in findings if not acceptance.accepts(finding)]:
+        advice = acceptance.format_advice(refused, [DESTROYS_DATA.name])
+        raise DrillError("\n".join([*format_findings(refused), advice]))
 
 
 def _get_process(machine: Machine, node: str) -> Optional[Mapping[str, object]]:

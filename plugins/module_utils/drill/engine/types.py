@@ -8,6 +8,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Optional, TypedDict
 
+from ...catalogue.acceptance import Acceptance
 from ..analysis.clock import Clock
 from ..analysis.measures import Budgets
 from ..fault.types import FaultArguments, FaultOptions, FaultReply
@@ -86,7 +87,8 @@ class Settings:
     system: str = ""
     #: false without ``drill_confirm``, and in check mode
     may_break: bool = False
-    allow_data_loss: bool = False
+    #: ``ha_accept``
+    acceptance: Acceptance = field(default_factory=Acceptance)
     client: str = ""
     vip: str = ""
     service: str = ""

@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from ...pipeline.exposure import CLOSE_PORT, Danger, Exposure
+from ...catalogue.exposure import CLOSE_PORT, Danger, Exposure
 from .schema import to_list
 from .settings import SECURITY, get_first_setting, get_http_port, get_transport_port
 from .types import Config, Settings

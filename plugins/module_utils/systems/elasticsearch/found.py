@@ -11,10 +11,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
 
-from ...checkup.node import Node as Host
 from ...host import systemd
 from ...host.accounts import ROOT, Account, acting_as, find_unit_account
 from ...host.files import read_bytes
+from ...host.inspection import Node as Host
 from ...host.peers import is_unit_process
 from ...host.process import Run, read_environment
 from ...host.process_table import Process, read_process

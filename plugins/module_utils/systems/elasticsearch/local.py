@@ -16,10 +16,10 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, fields, replace
 from functools import cached_property
 
-from ...checkup.node import Node as Host
 from ...host import systemd
 from ...host.accounts import ROOT, Account, acting_as, build_command_as, find_account, find_unit_account
 from ...host.files import read_text
+from ...host.inspection import Node as Host
 from ...host.listeners import Listener, is_listening_at, read_tcp_listeners
 from ...host.paths import open_regular_file
 from ...host.peers import is_local_address

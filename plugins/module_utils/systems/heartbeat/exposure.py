@@ -4,10 +4,10 @@
 
 from __future__ import annotations
 
+from ...catalogue.exposure import Danger, Exposure
 from ...daemon.config.authkeys import parse_authkeys
 from ...daemon.config.ha_cf import parse_ha_cf
 from ...daemon.config.model import KeyRing, Method, Settings
-from ...pipeline.exposure import Danger, Exposure
 from .types import Config
 
 UNSIGNED = Danger(

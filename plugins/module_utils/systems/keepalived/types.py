@@ -4,16 +4,20 @@
 
 from __future__ import annotations
 
-from typing import TypedDict
+from typing import Optional, TypedDict
 
+from ...catalogue.facts import Facts
+from ...catalogue.finding import FindingData
+from ...catalogue.rule import Rule
 from ...host.files import FileEntry
 from ...host.listeners import Offer
 from ...host.network import AddressProbe, Interfaces
 from ...host.packages import OsFamily
+from ...host.start_programs import StartPrograms
 from ...pipeline.templates import RenderedFile
 from ...pipeline.types import Action, Cluster, CommonParams, CommonValidation, DaemonState, Host
-from .routers import Router
-from .weights import WeightedCheck
+from .config.routers import Router
+from .config.weights import WeightedCheck
 
 
 class InstanceParams(TypedDict):
@@ -49,7 +53,6 @@ class RoleParams(CommonParams):
     packages: list[str]
     version: str
     enabled: bool
-    allow_unsafe_change: bool
     replace_config: bool
     listen_seconds: float
 
@@ -93,13 +96,74 @@ class InstanceState(TypedDict):
     became_master: int
 
 
+class Line(TypedDict):
+    """A setting that members compare. See ``Setting``."""
+
+    value: str
+    location: str
+    is_digest: bool
+
+
+class Files(TypedDict):
+    """What the rules know of the keepalived.conf of one node, be it the present or the new one. It has no secrets."""
+
+    #: The instances, with includes and conditions resolved on the node. Passwords are hashed.
+    routers: list[Router]
+    #: whether it lets keepalived wait for interfaces
+    has_dynamic_interfaces: bool
+    #: see ``Member.findings``
+    file_findings: list[FindingData]
+    weighted_checks: list[WeightedCheck]
+    #: the file that drains the node, or ''
+    maintenance_file: str
+    #: file and line of each virtual server whose real servers have the VIP, too
+    direct_routing: list[str]
+    #: the instances that track nothing
+    unchecked_instances: list[str]
+    #: the parts that the parser does not understand
+    unreadable: list[str]
+    included_paths: list[str]
+    #: each keyword of ``global_defs`` -> its file and line
+    global_keywords: dict[str, str]
+    #: the instances with ``state MASTER``
+    initial_masters: list[str]
+    #: the lines that may differ between members, but seldom should
+    settings: dict[str, Line]
+    #: see ``Member.shared``
+    shared: dict[str, Line]
+    #: see ``Header``
+    shared_hash: str
+    is_edited: bool
+    #: only for the present file: the checked units that do not start at boot
+    disabled_services: list[str]
+
+
+class Export(TypedDict):
+    """The files of one node, with their secrets."""
+
+    text: str
+    #: the pattern of each include -> path and text of its files
+    includes: dict[str, list[tuple[str, str]]]
+    #: the user of the scripts if the file names none
+    script_user: str
+    options: list[str]
+
+
 class State(DaemonState):
     """See RETURN of the module keepalived_info."""
 
     pid: int
     is_enabled: bool
-    #: why the running daemon could not start again
-    start_warnings: list[str]
+    unit: str
+    instance: str
+    error: str
+    holds: list[str]
+    start_programs: list[StartPrograms]
+    checked_names: list[str]
+    config_id: str
+    binary: str
+    version: str
+    files: Optional[Files]
     instances: dict[str, InstanceState]
     held_here: list[str]
     offers: list[Offer]
@@ -219,6 +283,8 @@ class Change(TypedDict):
     split_brain_risks: list[str]
     #: what all nodes have to load at the same moment
     synchronized_changes: list[str]
+    #: those of ``reasons`` that are not about a password
+    other_reasons: list[str]
     #: the virtual servers, real servers, routes and rules that the new configuration no longer has
     removed: list[str]
     #: the instances that get a check which has not run on this node yet
@@ -227,27 +293,7 @@ class Change(TypedDict):
     regrouped: list[str]
 
 
-class FileSummary(TypedDict):
-    """The facts about the new file of one node that the rules check. They contain no secrets."""
-
-    #: The instances of the new file, with its includes and conditions resolved on the node. Passwords are hashed.
-    routers: list[Router]
-    #: whether that file lets keepalived wait for interfaces
-    has_dynamic_interfaces: bool
-    #: what is wrong with that file, judged without the other nodes
-    file_errors: list[str]
-    weighted_checks: list[WeightedCheck]
-    #: the file that drains the node, or ''
-    maintenance_file: str
-    #: a warning for each virtual server whose real servers have the VIP, too
-    direct_routing: list[str]
-    #: a warning for each instance that tracks nothing
-    unchecked_instances: list[str]
-    #: the parts of that file that the parser does not understand
-    unreadable: list[str]
-
-
-class Validation(CommonValidation, Change, FileSummary):
+class Validation(CommonValidation, Change, Files):
     """The result of the module keepalived_step."""
 
     is_installed: bool
@@ -268,3 +314,5 @@ class Validation(CommonValidation, Change, FileSummary):
 
 KeepalivedHost = Host[Params, State, Values]
 KeepalivedCluster = Cluster[Params, State, Values, Config, Validation]
+KeepalivedFacts = Facts[Files, State]
+KeepalivedRule = Rule[Files, State]

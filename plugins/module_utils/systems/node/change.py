@@ -12,13 +12,13 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Union
 
+from ...catalogue.finding import Finding
 from .types import Before, Command, Guard, Link, State, Wanted
 
 RECORD = "/etc/steadfast/node.json"
 #: The first word of a command that may fail, as in a unit of systemd.
 MAY_FAIL = "-"
 DAEMON_RELOAD = ["systemctl", "daemon-reload"]
-UNSAFE = "node_allow_unsafe_change=true"
 
 
 @dataclass(frozen=True)
@@ -39,6 +39,8 @@ class Change:
     before: Mapping[str, Union[str, bool, Link]] = field(default_factory=dict)
     #: whether other prerequisites need its result, so that the nodes are read again after it
     is_early: bool = False
+    #: what gates object to, without a host
+    risks: Sequence[Finding] = ()
     #: only for a network change; see rollback.py
     guard: Guard = field(default_factory=Guard)
 

@@ -31,6 +31,8 @@ def render_config(host: NodeHost, _render: Render) -> Config:
     diffs = [
         diff_texts(path, host.state["files"].get(path, ""), text, _SECRET_KEYWORDS) for path, text in files.items()
     ]
+    name_of_host = host.params["host"]
+    risks = [risk for change in changes.values() for risk in change.risks]
     return {
         "changes": {name: _to_planned(name, change, host) for name, change in changes.items()},
         "packages": sorted({package for change in changes.values() for package in change.packages}),
@@ -39,17 +41,18 @@ def render_config(host: NodeHost, _render: Render) -> Config:
         "apply": ordinary,
         "diffs": [diff for diff in diffs if diff],
         "probes": host.values["probes"],
+        "host": name_of_host,
+        "findings": [
+            *host.values["findings"],
+            *(dataclasses.replace(risk, host=name_of_host).to_data() for risk in risks),
+        ],
     }
 
 
 def _find_changes(host: NodeHost) -> dict[str, Change]:
     params = host.params
     wanted = host.values["wanted"]
-    state: State = {
-        **host.state,
-        "is_unsafe_allowed": params["allow_unsafe_change"],
-        "package_names": params["package_names"],
-    }
+    state: State = {**host.state, "package_names": params["package_names"]}
     errors = disks.check_shared_disks(params, state, host.values["own_disks"])
     changes = {}
     for name in PREREQUISITES:
@@ -67,7 +70,7 @@ def _find_changes(host: NodeHost) -> dict[str, Change]:
                 "reach": _list_addresses_to_reach(host, change),
                 "seconds": params["rollback_seconds"],
             }
-            change = dataclasses.replace(change, guard=guard)
+            change = dataclasses.replace(change, guard=guard, risks=networks.find_risks(guard, state))
         if change.reasons:
             changes[name] = change
     if "time" in changes and "network" not in changes:

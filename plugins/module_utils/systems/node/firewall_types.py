@@ -94,5 +94,7 @@ class Probe(TypedDict):
     protocol: str
     addresses: list[str]
     ports: list[int]
-    #: the message if none does
+    #: the subject of the finding if none does: the name of an opening, or a port
+    name: str
     error: str
+    remedy: str

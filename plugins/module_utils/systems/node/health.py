@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from ...pipeline.errors import ValidationError
-from ...pipeline.types import Health, Variables
+from ...pipeline.types import Variables
 from .blocks import BEGIN, END, split_block
 from .change import Observation, get_recorded
 from .prerequisites import clock, disks, members, networks, updates
@@ -90,7 +90,7 @@ def find_never_applied(inventory_variables: Variables, state: State) -> list[str
     ]
 
 
-def check_health(states: States) -> Health:
+def find_fatal_problems(states: States) -> list[str]:
     """Return the problems that stop a run. A new cluster needs the right time; a running one must stay repairable."""
     problems = [f"{host}: {difference}" for host, state in states.items() for difference in find_drift(state)]
     timed = {host: state for host, state in states.items() if "time" in get_recorded(state)}
@@ -99,7 +99,7 @@ def check_health(states: States) -> Health:
             f"{host}: {problem}" for host, state in timed.items() for problem in describe_status(state)["time"].problems
         ]
         problems += clock.compare_clocks(timed)
-    return Health(problems, summary="")
+    return problems
 
 
 def summarize(states: States) -> str:

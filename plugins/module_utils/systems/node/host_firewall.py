@@ -80,12 +80,12 @@ def parse_outgoing_rules(rules: str) -> list[OutgoingRule]:
     return [OutgoingRule(protocol=protocol, ports=ports, destination=network) for protocol, ports, network in matches]
 
 
-def find_blocked(probes: Sequence[Probe]) -> list[str]:
-    """Return the error of each probe that is blocked at all of its addresses and ports."""
+def find_blocked(probes: Sequence[Probe]) -> list[Probe]:
+    """Return each probe that is blocked at all of its addresses and ports."""
     targets = sorted({target for probe in probes for target in _list_targets(probe)})
     with ThreadPoolExecutor(_PARALLEL_PROBES) as pool:
         blocked: Mapping[tuple[str, str, int], bool] = dict(zip(targets, pool.map(_is_blocked, targets)))
-    return [probe["error"] for probe in probes if all(blocked[target] for target in _list_targets(probe))]
+    return [probe for probe in probes if all(blocked[target] for target in _list_targets(probe))]
 
 
 def _list_targets(probe: Probe) -> list[tuple[str, str, int]]:

@@ -10,8 +10,8 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator
 
+from ...catalogue.exposure import Exposure
 from ...host.packet_filter import Verdict, choose_worst, is_in_ranges, judge_stranger
-from ...pipeline.exposure import Exposure
 from .host_firewall import MANAGERS
 from .prerequisites import members, openings
 from .types import Config, NodeCluster, Params, State

@@ -11,18 +11,19 @@ from __future__ import annotations
 import ipaddress
 from collections.abc import Sequence
 
-from .change import UNSAFE
+from ...catalogue.finding import Finding
 from .firewall_types import OutgoingRule
+from .gates import TRAFFIC_BLOCKED
 from .prerequisites import members, openings
 from .probes import Target
 from .types import Params, State
 
 
-def check_outgoing(params: Params, state: State, addresses: Sequence[str], target: Target) -> list[str]:
-    """Return an error for each kind of traffic that this node, with these addresses, cannot send to ``target``."""
+def check_outgoing(params: Params, state: State, addresses: Sequence[str], target: Target) -> list[Finding]:
+    """Return a finding for each kind of traffic that this node, with these addresses, cannot send to ``target``."""
     rules = state["host_firewall"].get("outgoing_rules")
     is_running = set(params["systems"]) <= set(members.list_running_systems(state))
-    if rules is None or is_running or params["allow_unsafe_change"]:
+    if rules is None or is_running:
         return []
     required = [
         opening
@@ -31,9 +32,13 @@ def check_outgoing(params: Params, state: State, addresses: Sequence[str], targe
         if opening["name"] not in target.params["optional_openings"] and opening["protocol"] not in ("icmp", "igmp")
     ]
     return [
-        f"ufw on this node blocks outgoing {opening['protocol']}{ports and f'/{ports}'} to the other members, and the "
-        f"cluster needs it ({opening['name']}). Run 'ufw allow out to ADDRESS' for each address of a member, and "
-        f"for each VIP. If this test is wrong, set {UNSAFE}"
+        TRAFFIC_BLOCKED.refuse(
+            params["host"],
+            f"ufw blocks outgoing {opening['protocol']}{ports and f'/{ports}'} to the other members, and the cluster "
+            "needs it",
+            "Run 'ufw allow out to ADDRESS' for each address of a member, and for each VIP",
+            subject=opening["name"],
+        )
         for opening in openings.resolve_openings(openings.drop_unknown_hosts(required, target.sources), target.sources)
         if set(opening["sources"]) & set(addresses)
         for ports in opening["ports"] or [""]

@@ -14,6 +14,7 @@ from ...pipeline.types import CommonValidation
 from . import health
 from .prerequisites.clock import compare_clocks
 from .prerequisites.table import UNRECORDED
+from .risks import find_risks
 from .types import Config, Network, NodeCluster, Params, PlannedChange
 
 #: A change of these needs no health check afterwards.
@@ -59,7 +60,7 @@ def plan_change(cluster: NodeCluster) -> Plan:
     if "last" in pending:
         tasks.append("last")
     states = {host: cluster.states[host] for host in configs}
-    if set(pending) - set(_WITHOUT_HEALTH_CHECK) or (not pending and health.check_health(states).problems):
+    if set(pending) - set(_WITHOUT_HEALTH_CHECK) or (not pending and health.find_fatal_problems(states)):
         tasks.append("check_health")
     changes = {host: config["changes"]["network"] for host, config in configs.items() if "network" in config["changes"]}
     return Plan(
@@ -74,6 +75,7 @@ def plan_change(cluster: NodeCluster) -> Plan:
             lacks_user_packages=any("packages" in config["install"] for config in configs.values()),
         ),
         warnings=[] if "check_health" in tasks else compare_clocks(states) if tasks else health.find_problems(states),
+        findings=find_risks(cluster),
         ends_with_health=False,
     )
 

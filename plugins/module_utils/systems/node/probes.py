@@ -11,7 +11,6 @@ import ipaddress
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
-from .change import UNSAFE
 from .firewall_types import HostFirewall, Probe
 from .prerequisites import members, openings
 from .prerequisites.openings import ResolvedOpening
@@ -52,7 +51,7 @@ def list_probes(sender_addresses: Sequence[str], target: Target, is_client: bool
     """Return what a node sends to another one. One of the other nodes ``is_client``. Raises ValidationError."""
     params = target.params
     is_running = set(params["systems"]) <= set(members.list_running_systems(target.state))
-    if not target.firewall["name"] or not target.addresses or params["allow_unsafe_change"]:
+    if not target.firewall["name"] or not target.addresses:
         return []
     declared = openings.drop_unknown_hosts(params["firewall_openings"], target.sources)
     resolved = openings.resolve_openings(declared, target.sources)
@@ -78,11 +77,14 @@ def _list_peer_probes(opening: ResolvedOpening, target: Target) -> Iterator[Prob
     name = target.firewall["name"]
 
     def build_probe(addresses: list[str], ports: list[int], traffic: str) -> Probe:
-        error = (
-            f"{name} on {host} blocks {traffic} from this node, and the cluster needs it ({opening['name']}). "
-            f"Set node_manage_firewall to true, or open it yourself. If this test is wrong, set {UNSAFE}"
-        )
-        return {"protocol": protocol.replace("vrrp", "udp"), "addresses": addresses, "ports": ports, "error": error}
+        return {
+            "protocol": protocol.replace("vrrp", "udp"),
+            "addresses": addresses,
+            "ports": ports,
+            "name": opening["name"],
+            "error": f"{name} on {host} blocks {traffic} from this node, and the cluster needs it",
+            "remedy": "Set node_manage_firewall to true, or open it yourself",
+        }
 
     # VRRP itself cannot be the probe: it has no ports, so each node would take the other's probe for its answer.
     if protocol == "vrrp" and not (target.params["has_multicast"] and target.firewall["names_vrrp_group"]):
@@ -109,13 +111,20 @@ def _list_client_probes(opened: Sequence[ResolvedOpening], target: Target) -> It
     ]
 
     def build_probe(port: int, problem: str) -> Probe:
-        error = (
-            f"{target.firewall['name']} on {params['host']} {problem}. Say who may connect: add "
+        remedy = (
+            "Say who may connect: add "
             f"{{name: clients, protocol: tcp, port: {port}, from: [0.0.0.0/0, '::/0']}} with your port and networks to "
             f"node_firewall_openings{'' if target.is_opened else ', and set node_manage_firewall to true'}. "
             "Or open the port yourself. If clients need no TCP port, set ha_client_ports to []"
         )
-        return {"protocol": "tcp", "addresses": target.addresses, "ports": [port], "error": error}
+        return {
+            "protocol": "tcp",
+            "addresses": target.addresses,
+            "ports": [port],
+            "name": f"tcp/{port}",
+            "error": f"{target.firewall['name']} on {params['host']} {problem}",
+            "remedy": remedy,
+        }
 
     # Without even a rule for SSH, the rules were not understood.
     if not ranges:

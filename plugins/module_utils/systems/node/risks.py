@@ -1,72 +1,57 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Rules for faults that would hit several members at once. Each gives a warning in the plan."""
+"""Faults that would hit several members at once. The role node also runs without a system, so it names them too."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
+from dataclasses import replace
 
-from ...pipeline.exposure import QNETD
-from ...pipeline.types import Findings
+from ...catalogue.exposure import QNETD
+from ...catalogue.finding import Finding
+from ...catalogue.rules import machines
+from ...catalogue.rules.exposures import build_rules, judge_port
+from .gates import NO_CLIENT_SOURCES
 from .member_ports import judge_exposure
 from .prerequisites.openings import resolve_openings
 from .probes import is_named
 from .types import NodeCluster
 
 
-def _check_machines(cluster: NodeCluster) -> Iterator[str]:
-    hosts_by_machine: dict[str, list[str]] = {}
-    for host, state in cluster.states.items():
-        hosts_by_machine.setdefault(state["machine_id"], []).append(host)
-    for machine, hosts in hosts_by_machine.items():
-        if machine and len(hosts) > 1:
-            yield f"{', '.join(hosts)} are on one physical machine, so they fail together. Move them apart"
-
-
-def _check_updates(cluster: NodeCluster) -> Iterator[str]:
-    hosts = [
-        host
+def find_risks(cluster: NodeCluster) -> list[Finding]:
+    """Return findings that a plan only warns of."""
+    physical_ids = {host: state["machine_id"] for host, state in cluster.states.items()}
+    update_times = {
+        host: "the default"
         for host, state in cluster.states.items()
         if state["has_automatic_updates"] and not cluster.params[host]["stagger_updates"]
+    }
+    return [
+        *map(machines.ONE_MACHINE.complete, machines.find_shared_machines(physical_ids)),
+        *map(machines.SIMULTANEOUS_UPDATES.complete, machines.find_equal_update_times(update_times)),
+        *_check_client_sources(cluster),
+        *_check_qnetd(cluster),
     ]
-    if len(hosts) > 1:
-        yield (
-            f"{', '.join(hosts)} install updates automatically, and may restart their services in the same hour. "
-            "Set node_stagger_updates to true"
-        )
 
 
-def _check_client_sources(cluster: NodeCluster) -> Iterator[str]:
-    hosts_by_system: dict[str, list[str]] = {}
+def _check_client_sources(cluster: NodeCluster) -> Iterator[Finding]:
     for host in cluster.members:
         params = cluster.params[host]
         firewall = cluster.states[host]["host_firewall"]
         if firewall["name"] and not all(is_named(port, firewall) for port in params["client_ports"]):
             for system in params["systems_without_clients"]:
-                hosts_by_system.setdefault(system, []).append(host)
-    for system, hosts in hosts_by_system.items():
-        yield f"the firewall of {', '.join(hosts)} lets no client in. Name their networks in {system}_client_sources"
+                remedy = f"Name their networks in {system}_client_sources"
+                yield NO_CLIENT_SOURCES.refuse(host, "the firewall lets no client in", remedy, subject=system)
 
 
-def _check_qnetd(cluster: NodeCluster) -> Iterator[str]:
-    """The host of qnetd has no other plan that could say this."""
+def _check_qnetd(cluster: NodeCluster) -> Iterator[Finding]:
+    """The host of qnetd has no other plan that could say this. This role does not start qnetd, so it only warns."""
+    [rule] = build_rules([QNETD])
     for host, config in cluster.configs.items():
         declared = [opening for opening in cluster.params[host]["system_openings"] if opening["name"] == "qnetd"]
         resolved = resolve_openings([{**opening, "from": []} for opening in declared], {})
-        for port in (f"tcp/{port}" for opening in resolved for port in opening["ports"]):
+        for port in [f"tcp/{number}" for opening in resolved for number in opening["ports"]]:
             verdict = judge_exposure(QNETD.expose(port, ["*"])[0], cluster.states[host], config)
-            if verdict != "closed":
-                yield f"{host}: {QNETD.format_warning([port], verdict)}"
-
-
-RULES: dict[str, Callable[[NodeCluster], Iterator[str]]] = {
-    "one-machine": _check_machines,
-    "simultaneous-updates": _check_updates,
-    "no-client-sources": _check_client_sources,
-}
-
-
-def check_risks(cluster: NodeCluster) -> Findings:
-    """Return a warning for each rule that does not hold."""
-    warnings = [f"{text} (rule {name})" for name, check in RULES.items() for text in check(cluster)]
-    return Findings(warnings=[*warnings, *_check_qnetd(cluster)])
+            for outcome in judge_port(host, port, verdict):
+                finding = outcome if isinstance(outcome, Finding) else Finding(host, outcome.reason, level="medium")
+                yield rule.complete(replace(finding, refusal="never"))

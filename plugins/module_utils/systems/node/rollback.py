@@ -109,7 +109,7 @@ def _find_problems(run: Run, guard: Guard) -> list[str]:
     if differences := [difference for network in guard["coming"] for difference in find_differences(network, links)]:
         return differences
     if unplugged := [network["name"] for network in guard["coming"] if not links[network["name"]]["has_carrier"]]:
-        return [f"{name} has no carrier" for name in unplugged]
+        return [f"{name} has no carrier" if links[name]["is_up"] else f"{name} is switched off" for name in unplugged]
     macs = resolve_neighbours(run, guard["reach"], 1.5)
     return [f"{address} does not answer" for address, mac in macs.items() if not mac]
 

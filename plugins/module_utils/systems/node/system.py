@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from ...pipeline.system import System
 from ...pipeline.types import CommonValidation
-from . import config, health, params, plan, risks, state, values
+from . import config, gates, params, plan, state, values
 from .types import Config, Params, State, Values
 
 NODE: System[Params, State, Values, Config, CommonValidation] = System(
@@ -16,9 +16,14 @@ NODE: System[Params, State, Values, Config, CommonValidation] = System(
     build_state_arguments=state.build_state_arguments,
     compute_values=values.compute_values,
     render_config=config.render_config,
-    check_configs=risks.check_risks,
+    check_configs=lambda _cluster: [],
     plan_change=plan.plan_change,
-    check_health=health.check_health,
+    # It is no cluster. It compares each node with its record: see health.py.
+    rules=(),
+    gates=gates.GATES,
+    list_members=lambda _state: [],
+    list_planned_members=lambda _params, _config, _validation: [],
+    describe_cluster=lambda _states: "",
     list_served=lambda _state: [],
     list_secrets=lambda _host: [],
     logs="'journalctl'",

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from typing import Any, Optional, TypedDict
 
+from ...catalogue.finding import FindingData
 from ...host.packages import OsFamily
 from ...host.packet_filter import Table
 from ...pipeline.types import Cluster, CommonParams, CommonState, CommonValidation, Host
@@ -115,7 +116,6 @@ class PlainParams(CommonParams):
     manage_multipath: bool
     stagger_updates: bool
     update_hour: int
-    allow_unsafe_change: bool
     ignored_systems: list[str]
 
 
@@ -217,9 +217,8 @@ class _OptionalState(TypedDict, total=False):
     #: by WWID
     disks: dict[str, Disk]
     disk_names: list[str]
-    #: Added on the controller: its time before and after it has read the node, and ``node_allow_unsafe_change``.
+    #: Added on the controller: its time before and after it has read the node.
     read_between: list[float]
-    is_unsafe_allowed: bool
     #: see ``Params``
     package_names: dict[str, str]
 
@@ -374,6 +373,8 @@ class Values(TypedDict):
     #: the WWIDs of disks that a member has taken before
     own_disks: list[str]
     probes: list[Probe]
+    #: the traffic that its own firewall does not let out
+    findings: list[FindingData]
 
 
 class Guard(TypedDict, total=False):
@@ -419,6 +420,9 @@ class Config(TypedDict):
     apply: list[str]
     diffs: list[str]
     probes: list[Probe]
+    host: str
+    #: what gates object to
+    findings: list[FindingData]
 
 
 NodeHost = Host[Params, State, Values]

@@ -20,7 +20,6 @@ DIRECTORIES = ("/etc/steadfast", "/usr/local/lib/steadfast")
 
 def plan_undo(state: State, system: str, footprint: Footprint, others: Mapping[str, Footprint]) -> list[PlannedChange]:
     """Return the changes in their order. ``others`` are the other systems in the record of the node."""
-    state = {**state, "is_unsafe_allowed": True}
     recorded = get_recorded(state)
     unknown = {*members.list_running_systems(state), *recorded.get("needs", {})} - {system, *others}
     is_last = not (others or unknown)

@@ -7,6 +7,7 @@ from __future__ import annotations
 import ipaddress
 from collections.abc import Iterable
 
+from ...catalogue.finding import Finding
 from ...pipeline.errors import ValidationError, group_by_message, raise_errors
 from . import member_ports, probes
 from .change import get_recorded
@@ -29,7 +30,7 @@ def compute_values(cluster: NodeCluster) -> dict[str, Values]:
         errors[host] = _check_members_agree(cluster, host)
         try:
             wanted = _compute_wanted(cluster, host)
-            own_probes = _list_probes(cluster, host)
+            host_probes, blocked = _list_probes(cluster, host)
         except ValidationError as error:
             errors[host] += error.messages
             continue
@@ -40,7 +41,8 @@ def compute_values(cluster: NodeCluster) -> dict[str, Values]:
                 ip for peer, params in peers.items() if peer != host for ip in _list_declared_addresses(params)
             ],
             "own_disks": [wwid for names in recorded_disks for wwid in names.values()],
-            "probes": own_probes,
+            "probes": host_probes,
+            "findings": [finding.to_data() for finding in blocked],
         }
     raise_errors(group_by_message(errors))
     return values
@@ -104,14 +106,14 @@ def _list_sources(cluster: NodeCluster, host: str) -> list[str]:
     return list(dict.fromkeys([address for address in candidates if address not in declared + earlier] + declared))
 
 
-def _list_probes(cluster: NodeCluster, host: str) -> list[Probe]:
-    """Return what this host sends to the other hosts of the play. The next host in the play stands for the clients.
+def _list_probes(cluster: NodeCluster, host: str) -> tuple[list[Probe], list[Finding]]:
+    """Return what this host sends to the other hosts of the play, and what its own firewall would not let out.
 
-    Raises ValidationError if its own firewall would not let the cluster's traffic out.
+    The next host in the play stands for the clients.
     """
     hosts = list(cluster.members)
     own_probes = list[Probe]()
-    errors = list[str]()
+    blocked = list[Finding]()
     own_state = cluster.states[host]
     for name in hosts:
         if name == host:
@@ -124,9 +126,8 @@ def _list_probes(cluster: NodeCluster, host: str) -> list[Probe]:
         target = probes.Target(params, state, sources, members.is_firewall_opened(params, state))
         addresses = _list_sources(cluster, host)
         own_probes += probes.list_probes(addresses, target, hosts[hosts.index(host) - 1] == name)
-        errors += check_outgoing(cluster.params[host], own_state, addresses, target)
-    raise_errors(dict.fromkeys(errors))
-    return own_probes
+        blocked += check_outgoing(cluster.params[host], own_state, addresses, target)
+    return own_probes, blocked
 
 
 def _compute_ssh_trust(cluster: NodeCluster, host: str) -> SshWanted:

@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from ...pipeline.exposure import Danger, Exposure
+from ...catalogue.exposure import Danger, Exposure
 from .corosync.parser import Keys, get_link_port, list_nodes, parse_config
 from .rules import get_crypto
 from .types import Config

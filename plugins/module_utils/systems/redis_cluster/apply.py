@@ -8,9 +8,9 @@ import tempfile
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 
-from ...checkup.node import Node
 from ...host.copies import copy_content
 from ...host.deletion import remove_file
+from ...host.inspection import Node
 from ...host.process import Run
 from .arguments import build_credentials
 from .instance.adoption import adopt_instance

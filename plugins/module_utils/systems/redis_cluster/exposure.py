@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ...pipeline.exposure import CLOSE_PORT, Danger, Exposure
+from ...catalogue.exposure import CLOSE_PORT, Danger, Exposure
 from .acl import Acl, parse_acl
 from .parser import Config, parse_config
 from .types import NodeConfig

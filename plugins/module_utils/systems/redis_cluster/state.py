@@ -10,9 +10,9 @@ from collections.abc import Collection
 from dataclasses import replace
 from typing import Optional
 
-from ...checkup.node import Node
 from ...host.accounts import find_account
 from ...host.files import read_text
+from ...host.inspection import Node
 from ...host.memory import read_memory_limit
 from ...host.packages import detect_os_family
 from ...host.peers import list_listening_uids

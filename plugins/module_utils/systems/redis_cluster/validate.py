@@ -10,10 +10,10 @@ import re
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
-from ...checkup.node import Node
 from ...host.accounts import find_account, run_as
 from ...host.certificates import check_expiry
 from ...host.files import diff_entries, diff_texts, find_differing, read_text
+from ...host.inspection import Node
 from ...host.packages import read_versions
 from ...host.process import Run
 from ...pipeline.errors import ValidationError

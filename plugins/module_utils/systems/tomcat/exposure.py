@@ -7,7 +7,7 @@ from __future__ import annotations
 import re
 from fnmatch import fnmatchcase
 
-from ...pipeline.exposure import CLOSE_PORT, Danger, Exposure
+from ...catalogue.exposure import CLOSE_PORT, Danger, Exposure
 from .catalina.parser import Server, get_java_options, parse_environment, parse_server
 from .mod_jk.apache_parser import Directive
 from .mod_jk.parser import ParsedBalancer, ParsedSite, parse_rendered

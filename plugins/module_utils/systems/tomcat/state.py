@@ -11,9 +11,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Optional
 
-from ...checkup.node import Node
 from ...host import network, systemd
 from ...host.files import read_text
+from ...host.inspection import Node
 from ...host.process import Run
 from ...host.start_programs import check_start_programs
 from ...pipeline.templates import format_mark

@@ -11,10 +11,10 @@ import re
 import stat
 from typing import Optional
 
-from ...checkup.node import Node
 from ...host import systemd
 from ...host.accounts import find_unused_account
 from ...host.files import FileEntry, hash_file, is_left_alone
+from ...host.inspection import Node
 from ...host.process import Run
 from ...host.trust import describe_unsafe_files, expand_pattern, format_refusal
 from ...pipeline.types import Unmet

@@ -9,9 +9,9 @@ from typing import Any
 import pytest
 from checkup_world import build_cluster, list_firing
 from elasticsearch_world import HOSTS, FakeCluster, make_state
-from module_utils.checkup.adoption import Adoption
-from module_utils.checkup.rule import FoundCluster, NotChecked
-from module_utils.checkup.types import Member
+from module_utils.catalogue.facts import Member
+from module_utils.catalogue.rule import FoundCluster, NotChecked
+from module_utils.pipeline.adoption import Adoption
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.elasticsearch.checkup.adopt import adopt_cluster
 from module_utils.systems.elasticsearch.checkup.rules import RULES, compute_reserve

@@ -10,9 +10,9 @@ from typing import Any
 
 import pytest
 from checkup_world import build_cluster, list_firing
-from module_utils.checkup.node import Node
-from module_utils.checkup.services import VIP_RULES
+from module_utils.catalogue.rules.vips import VIP_RULES
 from module_utils.daemon.config.load import load_directory
+from module_utils.host.inspection import Node
 from module_utils.systems.heartbeat.checkup.adopt import adopt_cluster, read_export
 from module_utils.systems.heartbeat.checkup.read import describe_member
 from module_utils.systems.heartbeat.checkup.rules import RULES

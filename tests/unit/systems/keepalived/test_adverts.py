@@ -10,8 +10,9 @@ from typing import Any
 
 import pytest
 from keepalived_group import parse
-from module_utils.systems.keepalived import adverts, routers
-from module_utils.systems.keepalived.adverts import Advert
+from module_utils.systems.keepalived.change import adverts
+from module_utils.systems.keepalived.change.adverts import Advert
+from module_utils.systems.keepalived.config import routers
 
 #: protocol, type and version, virtual router id, priority, count, and what is left of an advert
 BODY_2 = bytes([0x21, 51, 100, 1, 1, 1, 0, 0])

@@ -10,8 +10,9 @@ from typing import Any
 import pytest
 from keepalived_group import PATH, parse
 from module_utils.host import systemd
-from module_utils.systems.keepalived import config_test, validate
-from module_utils.systems.keepalived.changes import RunningConfig, decide_change
+from module_utils.systems.keepalived.change import validate
+from module_utils.systems.keepalived.change.changes import RunningConfig, decide_change
+from module_utils.systems.keepalived.read import config_test
 
 
 def write(*lines: str) -> str:

@@ -12,14 +12,14 @@ from typing import Any
 import pytest
 from checkup_world import build_cluster, list_firing
 from keepalived_group import PATH, Group
-from module_utils.checkup.node import Node
-from module_utils.checkup.services import VIP_RULES
+from module_utils.catalogue.rules.vips import VIP_RULES
+from module_utils.host.inspection import Node
 from module_utils.host.listeners import build_offer
-from module_utils.systems.keepalived.checkup.adopt import adopt_cluster
-from module_utils.systems.keepalived.checkup.read import check_scripts, describe_member
-from module_utils.systems.keepalived.checkup.rules import RULES
-from module_utils.systems.keepalived.parser import parse_config, walk_statements
-from module_utils.systems.keepalived.routers import read_routers
+from module_utils.systems.keepalived.adopt.variables import adopt_cluster
+from module_utils.systems.keepalived.config.parser import parse_config, walk_statements
+from module_utils.systems.keepalived.config.routers import read_routers
+from module_utils.systems.keepalived.read.reader import check_scripts, describe_member
+from module_utils.systems.keepalived.rules.instances import RULES
 
 OWN_RULES = [rule for rule in RULES if rule not in VIP_RULES]
 TEXT = """global_defs {

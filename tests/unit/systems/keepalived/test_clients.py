@@ -10,9 +10,9 @@ import pytest
 from keepalived_group import VIP, WEB, Group, parse
 from module_utils.host.listeners import build_offer, parse_listeners
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.keepalived.checks import list_checked_names
-from module_utils.systems.keepalived.health import list_ready_nodes
-from module_utils.systems.keepalived.parser import parse_config
+from module_utils.systems.keepalived.config.checks import list_checked_names
+from module_utils.systems.keepalived.config.parser import parse_config
+from module_utils.systems.keepalived.rules.runtime import list_ready_nodes
 
 SERVER = "virtual_server 192.0.2.100 80 {\nreal_server 192.0.2.50 80 {\n}\n}"
 CHECKED = {

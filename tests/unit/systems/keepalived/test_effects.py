@@ -21,8 +21,9 @@ from module_utils.host import systemd
 from module_utils.host.listeners import build_offer
 from module_utils.pipeline.errors import ValidationError, raise_errors
 from module_utils.pipeline.plan import Plan
-from module_utils.systems.keepalived import health, validate
-from module_utils.systems.keepalived.options import Options
+from module_utils.systems.keepalived.change import validate
+from module_utils.systems.keepalived.config.options import Options
+from module_utils.systems.keepalived.rules import runtime
 from module_utils.systems.keepalived.system import KEEPALIVED
 from pipeline_run import ROOT
 
@@ -269,7 +270,7 @@ def test_a_node_that_starts_and_preempts_is_named() -> None:
 
 def test_a_node_that_was_stopped_by_hand_gets_only_its_files(group: ServingGroup) -> None:
     group.stop("n2", STOP)
-    verdict = health.check_health(group.states)
+    verdict = runtime.check_health(group.states)
     assert (group.describe_plan(), group.plan().warnings, verdict.problems) == ("", [f"n2: {STOP}"], [])
     assert {f"n2: {STOP}", "no node can take over if n1 fails"} <= set(verdict.warnings)
     group.change(priority_step=5)
@@ -278,7 +279,7 @@ def test_a_node_that_was_stopped_by_hand_gets_only_its_files(group: ServingGroup
     group.change(unit_extra="Nice=1")
     assert "no other node is ready to take over" in group.describe_plan()
     group.stop("n1", STOP)
-    assert "no node runs, so no client is served" in health.check_health(group.states).problems
+    assert "no node runs, so no client is served" in runtime.check_health(group.states).problems
 
 
 @pytest.mark.parametrize(
@@ -295,7 +296,7 @@ def test_a_backup_has_to_listen_like_the_master(at_master: str, at_backup: str, 
     for host, key, address in (("n1", "offers", at_master), ("n2", "standby_offers", at_backup)):
         socket: Any = {"protocol": "tcp", "address": address, "port": 80, "owners": ["nginx"]}
         states[host][key] = [build_offer("web", [VIP], ["nginx"], [socket])]
-    assert ("n2" in health.list_ready_nodes(states), not health.check_health(states).problems) == (is_ready, is_ready)
+    assert ("n2" in runtime.list_ready_nodes(states), not runtime.check_health(states).problems) == (is_ready, is_ready)
 
 
 def test_direct_routing_gets_a_warning_about_arp(group: ServingGroup) -> None:

@@ -11,8 +11,10 @@ from typing import Any
 import pytest
 from keepalived_group import PATH, VIP, make_idle
 from module_utils.host.process import HostError
-from module_utils.systems.keepalived import dump, health, options, state
-from module_utils.systems.keepalived.node_health import find_node_problems
+from module_utils.systems.keepalived.config import options
+from module_utils.systems.keepalived.read import dump, state
+from module_utils.systems.keepalived.rules import runtime
+from module_utils.systems.keepalived.rules.node import find_node_problems
 
 #: two instances as keepalived 2.2.7 writes them, shortened
 RECORDED = [
@@ -102,8 +104,8 @@ def test_a_fault_is_told_with_its_check() -> None:
 def test_a_node_that_waits_for_a_silent_master_is_at_rest_but_the_group_is_not_healthy() -> None:
     waiting = make_state("fault", failed_scripts=["arp_check_web"], neighbours={"2001:db8::100": ""})
     assert find_node_problems(waiting) == []
-    assert "n2 hears no adverts" in " ".join(health.check_health({"n1": make_state("master"), "n2": waiting}).problems)
-    assert health.list_ready_nodes({"n2": waiting}) == []
+    assert "n2 hears no adverts" in " ".join(runtime.check_health({"n1": make_state("master"), "n2": waiting}).problems)
+    assert runtime.list_ready_nodes({"n2": waiting}) == []
     assert find_node_problems({**waiting, "failed_scripts": ["arp_check_web", "chk_nginx"]})
 
 
@@ -116,7 +118,7 @@ def test_an_address_without_an_answer_and_an_instance_that_had_to_stay_are_probl
 
 
 def test_a_healthy_group_ends_with_who_holds_what() -> None:
-    verdict = health.check_health(
+    verdict = runtime.check_health(
         {
             "n1": make_state("master", macs=["aa"]),
             "n2": make_state("backup", neighbours={VIP: "aa"}, shared_hash="unknown"),
@@ -131,7 +133,7 @@ def test_a_healthy_group_ends_with_who_holds_what() -> None:
 
 
 def test_files_that_the_role_did_not_write_are_not_called_equal() -> None:
-    verdict = health.check_health(
+    verdict = runtime.check_health(
         {"n1": make_state("master", shared_hash=""), "n2": make_state("backup", shared_hash="")}
     )
     assert ["the files were not compared" in message for message in verdict.warnings] == [True]
@@ -152,17 +154,17 @@ def test_files_that_the_role_did_not_write_are_not_called_equal() -> None:
     ],
 )
 def test_problems_of_a_group(second: Any, problem: str) -> None:
-    assert problem in "; ".join(health.check_health({"n1": make_state("master", macs=["aa"]), "n2": second}).problems)
+    assert problem in "; ".join(runtime.check_health({"n1": make_state("master", macs=["aa"]), "n2": second}).problems)
 
 
 def test_a_group_without_a_master_is_not_healthy() -> None:
-    assert health.check_health({"n1": make_state("backup"), "n2": make_state("backup")}).problems == [
+    assert runtime.check_health({"n1": make_state("backup"), "n2": make_state("backup")}).problems == [
         "web has 0 masters"
     ]
 
 
 def test_a_group_without_instances_is_not_called_ready() -> None:
-    verdict = health.check_health({"n1": make_state("backup", instances={})})
+    verdict = runtime.check_health({"n1": make_state("backup", instances={})})
     assert "ready" not in verdict.summary
     assert verdict.warnings
 
@@ -183,7 +185,7 @@ def test_the_file_and_the_id_of_a_daemon_follow_from_its_arguments(arguments: li
 
 def test_a_daemon_that_does_not_start_at_boot_is_a_warning_also_if_none_does() -> None:
     states = {"n1": make_state("master", is_enabled=False), "n2": make_state("backup", is_enabled=False)}
-    assert ["does not start at boot" in warning for warning in health.check_health(states).warnings] == [True, True]
+    assert ["does not start at boot" in warning for warning in runtime.check_health(states).warnings] == [True, True]
 
 
 @pytest.mark.parametrize(("latency_s", "waits"), [(0.01, [0.2]), (1.0, [0.2, 3.0])])

@@ -11,7 +11,8 @@ from typing import Any
 
 import pytest
 from keepalived_group import parse, to_lines
-from module_utils.systems.keepalived import dump, parser, preprocessor, routers
+from module_utils.systems.keepalived.config import parser, preprocessor, routers
+from module_utils.systems.keepalived.read import dump
 
 INSTANCE = """\
 vrrp_instance NAME {

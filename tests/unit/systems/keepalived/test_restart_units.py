@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from unittest.mock import Mock
 
-from module_utils.systems.keepalived.restart_units import name_restart_units, read_restart_units
+from module_utils.systems.keepalived.config.restart_units import name_restart_units, read_restart_units
 
 STATES = {"kept": "enabled", "masked": "masked", "new": "disabled", "own": "enabled", "removed": "enabled"}
 

@@ -8,7 +8,7 @@ import time
 from unittest.mock import Mock
 
 import pytest
-from module_utils.systems.keepalived import state
+from module_utils.systems.keepalived.read import state
 
 
 def test_a_slow_answer_at_a_vip_does_not_take_the_whole_wait(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -7,7 +7,7 @@ from __future__ import annotations
 from typing import Optional
 
 import pytest
-from module_utils.systems.keepalived.synchronized import Clock, check_clocks, check_timers
+from module_utils.systems.keepalived.change.synchronized import Clock, check_clocks, check_timers
 
 
 @pytest.mark.parametrize(("node_time", "is_wrong"), [(98, True), (99, False), (104, False), (105, True)])

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 import yaml
 from keepalived_group import VIP, WEB, Group, find_block, make_idle
-from module_utils.systems.keepalived import header, params, values
+from module_utils.systems.keepalived.config import header, params, values
 from pipeline_run import ROOT
 
 DUAL_STACK = [{"ip": VIP}, {"ip": "2001:db8::100"}]

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 import yaml
-from module_utils.systems.keepalived import timing
+from module_utils.systems.keepalived.config import timing
 
 ROOT = Path(__file__).resolve().parents[4]
 MEMBERS = ["a", "b", "c"]

@@ -11,7 +11,7 @@ from xml.etree.ElementTree import fromstring
 
 import pytest
 from checkup_world import build_cluster, list_firing
-from module_utils.checkup.node import Node
+from module_utils.host.inspection import Node
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.pacemaker import uninstall, values
 from module_utils.systems.pacemaker.checkup import adopt as checkup_adopt

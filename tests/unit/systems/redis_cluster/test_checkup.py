@@ -12,8 +12,8 @@ from unittest.mock import Mock
 
 import pytest
 from checkup_world import build_cluster, list_firing
-from module_utils.checkup.rule import FoundCluster, NotChecked
-from module_utils.checkup.types import Member
+from module_utils.catalogue.facts import Member
+from module_utils.catalogue.rule import FoundCluster, NotChecked
 from module_utils.host.accounts import find_account
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.redis_cluster.acl import hash_password

@@ -13,7 +13,7 @@ from typing import Any
 import jinja2
 import pytest
 from checkup_world import build_cluster, build_machine, list_firing
-from module_utils.checkup.node import Node
+from module_utils.host.inspection import Node
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.tomcat import ajp
 from module_utils.systems.tomcat.catalina.parser import parse_server, parse_xml

@@ -9,8 +9,8 @@ import posixpath
 import re
 from collections.abc import Iterator, Mapping
 
-from ....checkup.adoption import Adoption, Value
 from ....host.secret_lines import is_plain_value, may_be_secret_option
+from ....pipeline.adoption import Adoption, Value
 from ....pipeline.errors import ValidationError, group_by_message, raise_errors
 from ..heap import OPTION
 from ..local import PACKAGE_HOME

@@ -17,15 +17,15 @@ from functools import partial
 from typing import TypedDict
 from urllib.parse import quote
 
+from ....catalogue.facts import Member
 from ....checkup.grouping import limit_keys
-from ....checkup.node import Node as Host
-from ....checkup.node import resolve_name
-from ....checkup.types import Member
 from ....host import systemd
 from ....host.accounts import run_as
 from ....host.certificates import WARNING_DAYS
 from ....host.claims import check_plain_paths, check_writable_directories
 from ....host.files import read_text
+from ....host.inspection import Node as Host
+from ....host.inspection import resolve_name
 from ....host.mounts import is_in_memory
 from ....host.process import HostError, read_arguments
 from ....host.process_table import describe_stopped_unit

@@ -7,8 +7,8 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 
-from ....checkup.rule import Evidence, FoundCluster, NotChecked, Outcome, Rule
-from ....checkup.types import Member
+from ....catalogue.facts import Member
+from ....catalogue.rule import Evidence, FoundCluster, NotChecked, Outcome, Rule
 from ....pipeline.plan import shorten_reasons
 from .. import health, types
 from ..allocation import ALLOCATION

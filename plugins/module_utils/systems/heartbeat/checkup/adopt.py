@@ -6,14 +6,14 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from ....checkup.adoption import Adoption, Value
-from ....checkup.node import Node
-from ....checkup.rule import FoundCluster
-from ....checkup.types import Member
+from ....catalogue.facts import Member
+from ....catalogue.rule import FoundCluster
 from ....daemon.config.authkeys import parse_authkeys
 from ....daemon.config.haresources import parse_haresources
 from ....daemon.config.model import Address, Group
 from ....host.files import read_text
+from ....host.inspection import Node
+from ....pipeline.adoption import Adoption, Value
 from ....pipeline.errors import raise_errors
 from ..config import MARK
 from .read import Details, list_variables

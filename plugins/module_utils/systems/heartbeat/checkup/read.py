@@ -9,9 +9,8 @@ import re
 import time
 from typing import TypedDict
 
-from ....checkup.node import Node
-from ....checkup.rule import FoundCluster
-from ....checkup.types import Member
+from ....catalogue.facts import Member
+from ....catalogue.rule import FoundCluster
 from ....daemon.config.authkeys import parse_authkeys
 from ....daemon.config.fingerprint import hash_configuration, hash_files
 from ....daemon.config.live import check_services
@@ -22,6 +21,7 @@ from ....daemon.control.client import find_daemon_pid, send_request
 from ....daemon.directories import CONFIG_DIRECTORY, RUNTIME_DIRECTORY
 from ....host import systemd
 from ....host.files import read_text
+from ....host.inspection import Node
 from ....host.process import HostError, read_arguments
 from ....host.process_table import read_unit_name
 from ....host.service_config import TEST_COMMANDS, run_config_tests

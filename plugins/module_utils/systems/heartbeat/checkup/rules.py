@@ -8,9 +8,9 @@ import ipaddress
 import itertools
 from collections.abc import Iterator, Sequence
 
-from ....checkup.rule import Evidence, FoundCluster, Outcome, Rule
-from ....checkup.services import VIP_RULES, judge_config_tests
-from ....checkup.types import Member
+from ....catalogue.facts import Member
+from ....catalogue.rule import Evidence, FoundCluster, Outcome, Rule
+from ....catalogue.rules.vips import VIP_RULES, judge_config_tests
 from ..drill import STORAGE
 from .read import Details
 

@@ -4,8 +4,8 @@
 
 from __future__ import annotations
 
-from ....checkup.exposure import build_rules
-from ....checkup.rule import Checkup
+from ....catalogue.rule import Checkup
+from ....catalogue.rules.exposures import build_rules
 from ..exposure import DANGERS
 from .adopt import adopt_cluster, read_export
 from .read import list_variables, read_members

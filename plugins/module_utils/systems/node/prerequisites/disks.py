@@ -4,13 +4,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 
+from ....catalogue.finding import Finding
 from ....pipeline.errors import ValidationError, suggest
 from ..blocks import DISABLED, append_block, format_own_file, remove_block
 from ..change import (
     MAY_FAIL,
-    UNSAFE,
     Change,
     Observation,
     check_running,
@@ -18,6 +18,7 @@ from ..change import (
     get_recorded,
     list_packages,
 )
+from ..gates import REMOVES_DISK
 from ..types import (
     Command,
     DisksWanted,
@@ -59,10 +60,10 @@ def plan_iscsi(wanted: IscsiWanted, state: State) -> Change:
             raise ValidationError(
                 f"node_iscsi_targets: the disk {wwid} of {disk['sessions'][0]} is in use. Unmount it first"
             )
-    if leaving and not state["is_unsafe_allowed"]:
-        raise ValidationError(
-            f"node_iscsi_targets: this run would log out of {', '.join(leaving)}. To do so, set {UNSAFE}"
-        )
+    risks = [
+        REMOVES_DISK.refuse("", f"node_iscsi_targets: this run would log out of {session}", "", subject=session)
+        for session in leaving
+    ]
     is_renamed = name and name != get_initiator(state)
     if is_renamed and set(present["sessions"]) - set(leaving):
         raise ValidationError(f"node_iscsi_initiator: the node is logged in as {get_initiator(state)}. Log out first")
@@ -79,6 +80,7 @@ def plan_iscsi(wanted: IscsiWanted, state: State) -> Change:
         "log in to iSCSI targets" if sessions else "log out of iSCSI targets",
         [f"no session with {session}" for session in missing],
         packages=list_packages(state, "iscsiadm"),
+        risks=risks,
         first=[
             [MAY_FAIL, *_build_iscsiadm_command(session, verb)]
             for session in leaving
@@ -120,7 +122,7 @@ def plan_shared_disks(wanted: DisksWanted, state: State) -> Change:
     """Give each disk one name on all members. Multipath gets the named disks only."""
     names = wanted.get("names", {})
     is_multipath = wanted.get("is_multipath")
-    _refuse_removal(wanted, state)
+    risks = list(_find_removals(wanted, state))
     joined = list(names.values()) if is_multipath else []
     # WWID, or multipathd -> whether it was there before us
     was = {wwid: wwid in state["disks"] and state["disks"][wwid]["is_multipath"] for wwid in joined}
@@ -154,20 +156,21 @@ def plan_shared_disks(wanted: DisksWanted, state: State) -> Change:
         },
         commands=[*commands, _SETTLE],
         before=before,
+        risks=risks,
     )
 
 
-def _refuse_removal(wanted: DisksWanted, state: State) -> None:
+def _find_removals(wanted: DisksWanted, state: State) -> Iterator[Finding]:
+    """Raises ValidationError for a disk that is in use."""
     earlier = get_recorded(state).get("disks", {})
     for name, wwid in earlier.get("names", {}).items():
         if wanted.get("names", {}).get(name) == wwid and wanted["is_multipath"] == earlier["is_multipath"]:
             continue
         if wwid in state["disks"] and state["disks"][wwid]["is_busy"]:
             raise ValidationError(f"node_shared_disks: {NAMES}/{name} is in use. Stop its resource first")
-        if not state["is_unsafe_allowed"]:
-            raise ValidationError(
-                f"node_shared_disks: this run would remove or change {NAMES}/{name}. To do so, set {UNSAFE}"
-            )
+        yield REMOVES_DISK.refuse(
+            "", f"node_shared_disks: this run would remove or change {NAMES}/{name}", "", subject=name
+        )
 
 
 def describe_status(wanted: DisksWanted, state: State) -> Observation:

@@ -8,11 +8,13 @@ import dataclasses
 import json
 from collections.abc import Mapping
 
+from ....catalogue.finding import Finding
 from ....pipeline.errors import ValidationError
 from ....pipeline.plan import shorten_reasons
 from ..blocks import append_block, remove_block
-from ..change import DAEMON_RELOAD, MAY_FAIL, UNSAFE, Change, check_running, get_before, list_packages
+from ..change import DAEMON_RELOAD, MAY_FAIL, Change, check_running, get_before, list_packages
 from ..firewall_types import FirewallWanted
+from ..gates import REMOVES_NAMES, REMOVES_OPENINGS
 from ..host_firewall import MANAGERS
 from ..types import HostnameWanted, HostsWanted, Params, SshWanted, State
 from . import hosts, openings, trust
@@ -45,13 +47,12 @@ def plan_hostname(wanted: HostnameWanted, state: State) -> Change:
 
 def plan_hosts_file(wanted: HostsWanted, state: State) -> Change:
     """Let the members find each other without DNS."""
-    if not wanted and state["daemons"] and not state["is_unsafe_allowed"]:
-        raise ValidationError(
-            f"node_manage_hosts: this run would remove the members from {HOSTS} while {state['daemons'][0]} runs. "
-            f"Check that DNS knows them, then set {UNSAFE}"
-        )
+    risks = []
+    if not wanted and state["daemons"]:
+        risk = f"node_manage_hosts: this run would remove the members from {HOSTS} while {state['daemons'][0]} runs"
+        risks.append(REMOVES_NAMES.refuse("", risk, "Check that DNS knows them"))
     text = hosts.set_rows(state["files"].get(HOSTS, ""), wanted.get("rows", []))
-    return Change(f"{'write' if wanted else 'remove'} the names of the members", files={HOSTS: text})
+    return Change(f"{'write' if wanted else 'remove'} the names of the members", files={HOSTS: text}, risks=risks)
 
 
 def plan_ssh_trust(wanted: SshWanted, state: State) -> Change:
@@ -102,8 +103,7 @@ def plan_firewall(wanted: FirewallWanted, state: State, is_last: bool = False) -
     if not wanted:
         return _remove_firewall(state)
     earlier = read_openings(state)
-    if wanted["is_closing_only"] and earlier and _is_exclusive(state):
-        _check_removal(state)
+    risks = _check_removal(state) if wanted["is_closing_only"] and earlier and _is_exclusive(state) else []
     content = _build_content(wanted, state, is_last)
     merged = content["openings"]
     closed = openings.list_closed(content)
@@ -119,6 +119,7 @@ def plan_firewall(wanted: FirewallWanted, state: State, is_last: bool = False) -
         [f"{name} is no longer asked for" for name in dropped] + find_firewall_drift(state),
         clients="; ".join(effects) or "nothing",
         files={**wanted["files"], OPENINGS: json.dumps(content, indent=4, sort_keys=True) + "\n"},
+        risks=risks,
     )
     if needs_unit(content):
         commands = [DAEMON_RELOAD, ["systemctl", "enable", FIREWALL_UNIT], ["systemctl", "restart", FIREWALL_UNIT]]
@@ -209,22 +210,21 @@ def _is_exclusive(state: State) -> bool:
     return read_openings(state).get("is_exclusive", True)
 
 
-def _check_removal(state: State) -> None:
-    if state["daemons"] and not state["is_unsafe_allowed"]:
-        raise ValidationError(
-            f"node_manage_firewall: this run would remove the openings while {state['daemons'][0]} runs. "
-            f"Set it to true. Or check that your own firewall admits the members, then set {UNSAFE}"
-        )
+def _check_removal(state: State) -> list[Finding]:
+    if not state["daemons"]:
+        return []
+    text = f"node_manage_firewall: this run would remove the openings while {state['daemons'][0]} runs"
+    return [REMOVES_OPENINGS.refuse("", text, "Set it to true. Or check that your own firewall admits the members")]
 
 
 def _remove_firewall(state: State) -> Change:
-    # Without rules that only close, the members still reach each other.
-    if not read_openings(state).get("is_closing_only"):
-        _check_removal(state)
     first = [[MAY_FAIL, "systemctl", "disable", "--now", FIREWALL_UNIT], [*FIREWALL_COMMAND, "remove"]]
     ports = openings.find_newly_restricted(openings.list_closed(read_openings(state)), {})
     clients = f"the role no longer closes {shorten_reasons(ports)} to others" if ports else "nothing"
-    return Change("remove the firewall openings", clients=clients, first=first, files=dict.fromkeys(FIREWALL_FILES, ""))
+    # Without rules that only close, the members still reach each other.
+    risks = [] if read_openings(state).get("is_closing_only") else _check_removal(state)
+    files = dict.fromkeys(FIREWALL_FILES, "")
+    return Change("remove the firewall openings", clients=clients, first=first, files=files, risks=risks)
 
 
 def find_firewall_drift(state: State) -> list[str]:

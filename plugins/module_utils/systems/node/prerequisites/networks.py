@@ -9,17 +9,18 @@ import itertools
 import re
 from collections.abc import Mapping, Sequence
 
+from ....catalogue.finding import Finding
 from ....host.network import InterfaceAddress, Interfaces
 from ....pipeline.errors import ValidationError, suggest
 from ..change import (
     MAY_FAIL,
-    UNSAFE,
     Change,
     Observation,
     check_running,
     get_before,
     get_recorded,
 )
+from ..gates import NETWORKS_OVERLAP, PAUSES_NETWORK, REMOVES_NETWORK
 from ..types import (
     Command,
     Guard,
@@ -203,26 +204,32 @@ def check_change(params: Params, guard: Guard, state: State) -> list[str]:
         for unit, names in state.get("used_by", {}).items()
         if name in names
     ]
-    if errors or params["allow_unsafe_change"]:
-        return errors
-    errors += [
-        f"{network['variable']}: {address} overlaps {other} on {name}. Choose another network, or set {UNSAFE}"
+    return errors
+
+
+def find_risks(guard: Guard, state: State) -> list[Finding]:
+    """Return what gates object to in a planned change of the network."""
+    links = state["links"]
+    coming = guard["coming"]
+    going = guard["going"]
+    risks = [
+        NETWORKS_OVERLAP.refuse(
+            "", f"{network['variable']}: {address} overlaps {other} on {name}", "Choose another network", subject=name
+        )
         for network in coming
         for name in sorted(links.keys() - list_devices([*going, *coming]))
         for address, other in itertools.product(network["addresses"], links[name]["primary_addresses"])
         if ipaddress.ip_interface(address).network.overlaps(ipaddress.ip_interface(other).network)
     ]
     lost = [network for network in going if not set(list_devices([network])) & set(list_devices(coming))]
-    errors += [
-        f"{network['variable']}: this run would remove {_describe_network(network)}. To do so, set {UNSAFE}"
-        for network in lost
-    ]
-    if used and state["daemons"] and not lost:
-        errors.append(
-            f"{', '.join(used)} would pause while {', '.join(state['daemons'])} runs. "
-            f"Stop it on this node first, or set {UNSAFE}"
-        )
-    return errors
+    for network in lost:
+        text = f"{network['variable']}: this run would remove {_describe_network(network)}"
+        risks.append(REMOVES_NETWORK.refuse("", text, "", subject=network["name"]))
+    if state["daemons"] and not lost:
+        for name in _list_in_use([*going, *coming], links):
+            text = f"{name} would pause while {', '.join(state['daemons'])} runs"
+            risks.append(PAUSES_NETWORK.refuse("", text, "Stop it on this node first", subject=name))
+    return risks
 
 
 def _check_interface_unused(name: str, params: Params, state: State) -> list[str]:
@@ -237,11 +244,18 @@ def _check_interface_unused(name: str, params: Params, state: State) -> list[str
     ]
 
 
+def describe_missing_carrier(name: str, link: Link) -> str:
+    """Return why an interface carries nothing, and what to do."""
+    if link["is_up"]:
+        return f"{name} has no carrier. Check its cable"
+    return f"{name} is switched off. To switch it on: ip link set {name} up"
+
+
 def describe_status(wanted: NetworkWanted, state: State) -> Observation:
     """Return the networks, the cables that are out, and a manager that would not bring them back after a boot."""
     links = state["links"]
     unplugged = [name for name in list_devices(wanted["networks"]) if name in links and not links[name]["has_carrier"]]
-    problems = [f"{name} has no carrier. Check its cable" for name in unplugged]
+    problems = [describe_missing_carrier(name, links[name]) for name in unplugged]
     unit = managers.UNITS[wanted["manager"]]
     problems += [f"{reason}. Run 'systemctl enable --now {unit}'" for reason in check_running(state, unit)]
     return Observation(list(map(_describe_network, wanted["networks"])), problems)

@@ -9,11 +9,11 @@ from collections.abc import Mapping
 from ....pipeline.errors import ValidationError
 from ..change import (
     MAY_FAIL,
-    UNSAFE,
     Change,
     check_running,
     get_before,
 )
+from ..gates import ENABLES_SERVICE
 from ..types import (
     Command,
     State,
@@ -43,6 +43,7 @@ def plan_services(wanted: Mapping[str, str], state: State) -> Change:
     was_enabled = {**{unit: unit in state["enabled"] for unit in wanted}, **get_before(state).get("services", {})}
     steps = []
     reasons = []
+    risks = []
     commands = list[Command]()
     for unit, was in sorted(was_enabled.items()):
         if wanted.get(unit) == "started":
@@ -53,12 +54,13 @@ def plan_services(wanted: Mapping[str, str], state: State) -> Change:
             steps.append(f"leave the start of {unit} to the cluster")
             reasons += [f"{unit} starts at boot"] if unit in state["enabled"] else []
             commands.append(["systemctl", "disable", unit])
-        elif was and unit not in state["enabled"] and state["daemons"] and not state["is_unsafe_allowed"]:
-            raise ValidationError(
-                f"node_services: {unit} would start at boot again, beside the cluster. To do so, set {UNSAFE}"
-            )
         else:
+            if was and unit not in state["enabled"] and state["daemons"]:
+                text = f"node_services: {unit} would start at boot again, beside the cluster"
+                risks.append(ENABLES_SERVICE.refuse("", text, "Keep it in node_services", subject=unit))
             verb = "enable" if was else "disable"
             steps.append(f"{verb} {unit} as before")
             commands.append([MAY_FAIL, "systemctl", verb, unit])
-    return Change(", ".join(steps), reasons, commands=commands, before={unit: was_enabled[unit] for unit in wanted})
+    return Change(
+        ", ".join(steps), reasons, commands=commands, before={unit: was_enabled[unit] for unit in wanted}, risks=risks
+    )

@@ -10,13 +10,13 @@ import re
 from collections.abc import Mapping
 from typing import Optional, TypedDict
 
-from ....checkup.adoption import Adoption, Value
-from ....checkup.node import Node
-from ....checkup.rule import FoundCluster
-from ....checkup.types import Member
+from ....catalogue.facts import Member
+from ....catalogue.rule import FoundCluster
 from ....host.files import read_text
+from ....host.inspection import Node
 from ....host.packages import detect_os_family, find_missing
 from ....host.secret_lines import mask_after_keywords
+from ....pipeline.adoption import Adoption, Value
 from ....pipeline.errors import ValidationError, raise_errors
 from ..cib.export import Export
 from ..corosync.parser import Keys, index_nodes, parse_config

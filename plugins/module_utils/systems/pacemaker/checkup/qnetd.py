@@ -6,10 +6,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from ....checkup.exposure import build_rule, check_port
-from ....checkup.rule import FoundCluster, NotChecked, Outcome
-from ....checkup.types import Machine
-from ....pipeline.exposure import QNETD
+from ....catalogue.exposure import QNETD
+from ....catalogue.facts import Machine
+from ....catalogue.rule import FoundCluster, NotChecked, Outcome
+from ....catalogue.rules.exposures import build_rule, check_port
 from .read import Details
 
 

@@ -12,13 +12,13 @@ from collections.abc import Iterator
 from typing import Optional, TypedDict
 from xml.etree.ElementTree import Element
 
-from ....checkup.node import Node
-from ....checkup.types import Member
-from ....checkup.units import list_program_needs, list_unit_needs
+from ....catalogue.facts import Member
 from ....host.files import hash_file, read_text
+from ....host.inspection import Node
 from ....host.process import HostError, Run
 from ....host.service_config import TEST_COMMANDS, run_config_tests
 from ....host.trust import describe_unsafe_files
+from ....host.unit_needs import list_program_needs, list_unit_needs
 from ....pipeline.errors import ValidationError
 from ..cib.elements import get_id, list_primitives, read_pairs
 from ..cib.fencing import read_targets

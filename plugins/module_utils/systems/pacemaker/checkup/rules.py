@@ -6,8 +6,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 
-from ....checkup.rule import Evidence, FoundCluster, NotChecked, Outcome, Rule
-from ....checkup.services import judge_config_tests
+from ....catalogue.rule import Evidence, FoundCluster, NotChecked, Outcome, Rule
+from ....catalogue.rules.vips import judge_config_tests
 from ..corosync.parser import index_nodes
 from ..health import check_cluster_properties, check_corosync, check_status, list_switches
 from ..rules import count_device_votes

@@ -7,8 +7,8 @@ from __future__ import annotations
 import os
 from collections.abc import Iterator, Mapping
 
-from ....checkup.adoption import Adoption, Value
-from ....checkup.types import Member
+from ....catalogue.facts import Member
+from ....pipeline.adoption import Adoption, Value
 from ....pipeline.errors import group_by_message, raise_errors
 from ..acl import index_users, parse_acl
 from ..instance.adoption import SECRET_DIRECTIVE, list_unit_settings

@@ -13,13 +13,13 @@ from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
 from typing import TypedDict
 
+from ....catalogue.facts import Member
 from ....checkup.grouping import limit_keys
-from ....checkup.node import Node
-from ....checkup.types import Member
 from ....host import systemd
 from ....host.accounts import Account, acting_as
 from ....host.claims import check_plain_paths
 from ....host.files import read_text
+from ....host.inspection import Node
 from ....host.memory import read_memory_limit
 from ....host.mounts import is_in_memory
 from ....host.process import HostError

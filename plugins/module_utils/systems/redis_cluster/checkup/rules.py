@@ -7,8 +7,8 @@ from __future__ import annotations
 import functools
 from collections.abc import Callable, Iterable, Iterator, Sequence
 
-from ....checkup.rule import Evidence, FoundCluster, NotChecked, Outcome, Rule
-from ....checkup.types import Member
+from ....catalogue.facts import Member
+from ....catalogue.rule import Evidence, FoundCluster, NotChecked, Outcome, Rule
 from .. import risks
 from ..memory import parse_size
 from ..parser import Config, Directive

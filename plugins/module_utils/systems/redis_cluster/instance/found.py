@@ -15,10 +15,10 @@ from functools import partial
 from pathlib import Path
 from typing import Optional
 
-from ....checkup.node import Node
 from ....host import systemd
 from ....host.accounts import ROOT, Account, acting_as, find_unit_account
 from ....host.files import read_text
+from ....host.inspection import Node
 from ....host.peers import is_unit_process
 from ....host.process import Run
 from ....host.process_table import Process, describe_stopped_unit

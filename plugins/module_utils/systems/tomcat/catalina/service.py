@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Optional
 
-from ....checkup.node import Node
+from ....host.inspection import Node
 from ....host.listeners import has_connections
 from ....host.process import HostError, Run, poll
 from ....host.process_unit import attach_process

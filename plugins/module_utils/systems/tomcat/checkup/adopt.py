@@ -14,10 +14,10 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 from urllib.parse import quote
 
-from ....checkup.adoption import Adoption, Value
-from ....checkup.rule import FoundCluster
+from ....catalogue.rule import FoundCluster
 from ....host.process_table import BY_HAND_PREFIX
 from ....host.secret_lines import is_plain_value, may_be_secret_option
+from ....pipeline.adoption import Adoption, Value
 from ....pipeline.errors import ValidationError
 from ..catalina.edit import add_children, edit_tags, set_attribute
 from ..discovery.apache import PACKAGED_WORKERS

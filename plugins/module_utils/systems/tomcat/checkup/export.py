@@ -18,12 +18,12 @@ from pathlib import Path
 from typing import TypedDict
 from xml.etree import ElementTree
 
-from ....checkup.node import Node
-from ....checkup.types import Member
+from ....catalogue.facts import Member
 from ....host import systemd
 from ....host.accounts import acting_as
 from ....host.claims import check_plain_paths
 from ....host.files import MAX_ARCHIVE_BYTES, hash_file, read_blocks, read_text
+from ....host.inspection import Node
 from ....host.process import HostError, read_environment
 from ....host.process_table import read_program
 from ....host.process_unit import find_supervisor, format_unit

@@ -14,12 +14,12 @@ import zipfile
 from dataclasses import replace
 from typing import Optional, TypedDict
 
+from ....catalogue.facts import Member
 from ....checkup.grouping import limit_keys
-from ....checkup.node import Node, resolve_name
-from ....checkup.types import Member
 from ....host.accounts import acting_as
 from ....host.files import hash_file
 from ....host.includes import describe_unsafe_config
+from ....host.inspection import Node, resolve_name
 from ....host.listeners import is_listening_at
 from ....host.process import read_environment
 from ....host.process_table import read_program

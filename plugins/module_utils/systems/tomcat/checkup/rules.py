@@ -7,8 +7,8 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from typing import NamedTuple
 
-from ....checkup.rule import Evidence, FoundCluster, NotChecked, Outcome, Rule
-from ....checkup.types import Member
+from ....catalogue.facts import Member
+from ....catalogue.rule import Evidence, FoundCluster, NotChecked, Outcome, Rule
 from ..mod_jk.mounts import find_worker
 from ..ports import is_loopback
 from .read import Details, Endpoint, TomcatDetails, WorkerDetails

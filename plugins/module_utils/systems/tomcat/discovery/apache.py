@@ -12,9 +12,9 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Optional
 
-from ....checkup.node import Node, resolve_name
 from ....host.accounts import ROOT, Account, acting_as
 from ....host.files import read_text
+from ....host.inspection import Node, resolve_name
 from ....host.process import read_environment
 from ....host.process_table import Process, read_program
 from ....host.trust import describe_unsafe_files

@@ -10,7 +10,7 @@ import time
 from collections.abc import Sequence
 from dataclasses import replace
 
-from ....checkup.node import Node, resolve_name
+from ....host.inspection import Node, resolve_name
 from .. import ajp
 from ..mod_jk import sessions
 from ..mod_jk.pages import describe_page, list_used_workers

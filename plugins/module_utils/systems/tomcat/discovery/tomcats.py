@@ -14,10 +14,10 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property
 
-from ....checkup.node import Node
 from ....host import systemd
 from ....host.accounts import ROOT, Account, acting_as, find_unit_account
 from ....host.files import read_text
+from ....host.inspection import Node
 from ....host.peers import is_unit_process
 from ....host.process import HostError
 from ....host.process_table import Process

@@ -1,0 +1,210 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Decides who asks which service at the VIPs as a client would, and judges the answers.
+
+The holder asks, and so does one other node. The answer of the other node counts. That of the holder shows the cause.
+"""
+
+from __future__ import annotations
+
+import ipaddress
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Optional
+
+from ..host.client import SERVER_ERROR, Answer, Endpoint
+from ..host.listeners import Listener, Offer, is_listening_at
+from .finding import Finding, Level, NotChecked, Outcome
+
+VARIABLE = "ha_client_ports"
+#: MySQL and MariaDB block a host after 100 connections without a login (``max_connect_errors``).
+_MYSQL_PORT = 3306
+#: Other ports get no request, unless a web server has them: databases log it as an attack, and printers print it.
+_WEB_PORTS = {80: "http", 8000: "http", 8080: "http", 443: "https", 8443: "https"}
+_WEB_SERVERS = frozenset(("apache2", "httpd", "lighttpd", "caddy", "varnishd"))
+
+#: running node -> what it offers
+Offers = Mapping[str, Sequence[Offer]]
+#: The entries of ``ha_client_ports``. An empty address means every VIP. None if the variable is not set.
+Declared = Optional[Sequence[Endpoint]]
+
+
+@dataclass(frozen=True)
+class _Service:
+    """A service at a VIP. One endpoint that answers is enough: a firewall may close those for administrators."""
+
+    name: str
+    holder: str
+    endpoints: Sequence[Endpoint]
+
+
+@dataclass(frozen=True)
+class _Failure:
+    """Why clients are not served at an endpoint."""
+
+    text: str
+    remedy: str
+    is_server_error: bool = False
+
+
+def build_endpoint(address: str, port: int, owners: Sequence[str] = ()) -> Endpoint:
+    """Return what to ask at a port. ``owners`` are the programs that have it."""
+    scheme = _WEB_PORTS.get(port, "" if _WEB_SERVERS.isdisjoint(owners) else "http")
+    endpoint = Endpoint(address=address, port=port)
+    return {**endpoint, "url": f"{scheme}:///"} if scheme else endpoint
+
+
+def list_endpoints(host: str, offers: Offers, declared: Declared) -> list[Endpoint]:
+    """Return the endpoints that a node has to test as a client."""
+    services = [service for holder in offers for service in _list_services(holder, offers[holder], declared)]
+    asked = [service for service in services if host in (service.holder, _choose_client(service.holder, offers))]
+    return [endpoint for service in asked for endpoint in service.endpoints]
+
+
+def check_clients(offers: Offers, declared: Declared, answers: Mapping[str, Sequence[Answer]]) -> Iterator[Outcome]:
+    """Yield a finding for each service that does not serve. ``answers``: node -> what it got."""
+    for holder, held in offers.items():
+        client = _choose_client(holder, offers)
+        for service in _list_services(holder, held, declared):
+            results = [_find_client_error(endpoint, service, client, answers) for endpoint in service.endpoints]
+            failures = [failure for failure in results if failure]
+            # A firewall may close a port on purpose. It never answers with an error page.
+            is_down = len(failures) == len(results) or any(failure.is_server_error for failure in failures)
+            summary = f"clients are not served by {service.name}" if is_down else f"{service.name} serves only in part"
+            for failure in failures:
+                level: Level = "high" if is_down else "medium"
+                yield Finding("", f"{summary}: {failure.text}", "", service.name, level=level, remedy=failure.remedy)
+        if declared is None:
+            for offer in held:
+                yield from _check_sockets(holder, offer)
+    vips = {address for held in offers.values() for offer in held for address in offer["addresses"]}
+    not_held = [entry for entry in declared or () if entry["address"] not in ("", *vips)]
+    for entry in not_held:
+        reason = (
+            f"no node of this cluster holds the address of {_format_endpoint(entry['address'], entry['port'])}. "
+            f"If it is mistyped, correct {VARIABLE}"
+        )
+        # One variable may serve several clusters. But at least one entry has to be for this one.
+        yield NotChecked(reason, hides_service=len(not_held) == len(declared or ()))
+
+
+def _choose_client(holder: str, offers: Offers) -> str:
+    return next((host for host in offers if host != holder), holder)
+
+
+def _list_services(holder: str, offers: Sequence[Offer], declared: Declared) -> Iterator[_Service]:
+    for offer in offers:
+        # A link-local address cannot be asked without its interface.
+        addresses = [address for address in offer["addresses"] if not ipaddress.ip_address(address).is_link_local]
+        for entry in declared or ():
+            for address in addresses:
+                if entry["address"] in ("", address):
+                    yield _Service(offer["name"], holder, [{**entry, "address": address}])
+        if declared is None:
+            for name, listeners in _choose_listeners(offer).items():
+                endpoints = {
+                    (address, listener["port"]): build_endpoint(address, listener["port"], listener["owners"])
+                    for address in addresses
+                    for listener in listeners
+                    if _can_probe(listener) and is_listening_at(listener, address)
+                }
+                if endpoints:
+                    yield _Service(name, holder, [endpoints[key] for key in sorted(endpoints)])
+
+
+def _list_sockets_at_vips(offer: Offer) -> list[Listener]:
+    sockets = [listener for listeners in offer["listeners"].values() for listener in listeners]
+    return [entry for entry in sockets if any(is_listening_at(entry, vip) for vip in offer["addresses"])]
+
+
+def list_web_sockets(offer: Offer) -> list[Listener]:
+    """Return the web ports at the VIPs if no service has a socket there: a script is not called like its program."""
+    others = [] if _list_sockets_at_vips(offer) else offer["other_listeners"]
+    return [entry for entry in others if entry["port"] in _WEB_PORTS]
+
+
+def _choose_listeners(offer: Offer) -> Mapping[str, Sequence[Listener]]:
+    web_sockets = list_web_sockets(offer)
+    return {offer["name"]: web_sockets} if web_sockets else offer["listeners"]
+
+
+def _can_probe(listener: Listener) -> bool:
+    return listener["protocol"] == "tcp" and listener["port"] != _MYSQL_PORT
+
+
+def _find_client_error(
+    endpoint: Endpoint, service: _Service, client: str, answers: Mapping[str, Sequence[Answer]]
+) -> Optional[_Failure]:
+    """Return why clients are not served at an endpoint, or None."""
+
+    def find_answer(host: str) -> Optional[Answer]:
+        keys = "address", "port", "url"
+        given = answers.get(host, ())
+        return next((answer for answer in given if all(answer.get(key) == endpoint.get(key) for key in keys)), None)
+
+    holder = service.holder
+    place = _format_endpoint(endpoint["address"], endpoint["port"])
+    inside = find_answer(holder)
+    outside = find_answer(client)
+    if inside is None or outside is None:
+        silent = client if outside is None else holder
+        return _Failure(f"{silent} has not asked {place}", f"Set {VARIABLE} for all nodes alike")
+    if outside["error"].startswith(SERVER_ERROR) and not (outside["is_local"] and client != holder):
+        remedy = (
+            f"Look at the service on {holder}, and at its backends. If clients use another host name or path, put "
+            f"that URL into {VARIABLE}"
+        )
+        return _Failure(f"{place}: {outside['error']}", remedy, is_server_error=True)
+    if inside["error"] and (outside["error"] or outside["is_local"]):
+        is_server_error = inside["error"].startswith(SERVER_ERROR)
+        return _Failure(f"{place}: {inside['error']}", f"Look at the service on {holder}", is_server_error)
+    # With direct routing every node has the VIP on lo, and reaches only itself.
+    if outside["error"] and not outside["is_local"]:
+        return _Failure(
+            f"{place} answers on {holder} itself, but {client} gets: {outside['error']}",
+            f"Check the firewall of {holder}, and the cables of both. If other nodes must not reach this port, leave "
+            f"it out of {VARIABLE}",
+        )
+    return None
+
+
+def _check_sockets(holder: str, offer: Offer) -> Iterator[Outcome]:
+    """Yield the outcome for the case that no port of the services can be asked."""
+    if not offer["addresses"] or not offer["has_services"]:
+        return
+    vips = ", ".join(offer["addresses"])
+    sockets = [(name, listener) for name, listeners in offer["listeners"].items() for listener in listeners]
+    if any(_list_services(holder, [offer], None)):
+        if ports := ", ".join(dict.fromkeys(str(entry["port"]) for entry in list_web_sockets(offer))):
+            yield NotChecked(
+                f"the port of the service at {vips} is not known, so the web server on port {ports} was asked. Put "
+                f"the port that clients use into {VARIABLE}"
+            )
+    elif at_vips := _list_sockets_at_vips(offer) or offer["other_listeners"]:
+        ports = ", ".join(dict.fromkeys(f"{entry['port']}/{entry['protocol']}" for entry in at_vips))
+        is_mysql = any(entry["port"] == _MYSQL_PORT for entry in at_vips)
+        caution = " MySQL blocks a host after 100 connections without a login, so prefer the port of a health check."
+        reason = (
+            f"whether the service at {vips} answers clients. Open ports: {ports}. Put a TCP port that shows it into "
+            f"{VARIABLE}.{caution if is_mysql else ''} To do without this check, set it to []"
+        )
+        yield NotChecked(reason, hides_service=True)
+    elif not sockets:
+        reason = (
+            f"{vips} has a service or a check, but on {holder} no port for clients was found at that address. If one "
+            f"should be open, see where the service listens (ss -ltnp). Otherwise name the ports in {VARIABLE}, "
+            "or set it to []"
+        )
+        yield NotChecked(reason, hides_service=True)
+    else:
+        places = ", ".join(f"{name} on {_format_endpoint(entry['address'], entry['port'])}" for name, entry in sockets)
+        yield Finding(
+            holder,
+            f"clients are not served at {vips}: the services listen only elsewhere ({places})",
+            subject=offer["name"],
+            remedy=f"Let one listen on that address, or on all. If clients need no port, set {VARIABLE} to []",
+        )
+
+
+def _format_endpoint(address: str, port: int) -> str:
+    return f"[{address}]:{port}" if ":" in address else f"{address}:{port}"

@@ -1,0 +1,150 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Rules for the systems that move VIPs."""
+
+from __future__ import annotations
+
+import ipaddress
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Any
+
+from ...host.network import Interfaces
+from ..differences import list_equal
+from ..finding import Finding, NotChecked, Outcome
+from ..rule import Rule
+from .members import AnyFacts
+
+
+def list_held_vips(interfaces: Interfaces, vips: Iterable[str]) -> list[str]:
+    """Return ``Member.held_vips``. A real server has a VIP where clients do not find it: on lo, a dummy or a tunnel."""
+    visible = [name for name in interfaces if not re.match(r"lo$|dummy|tunl", name)]
+    addresses = {entry["address"] for name in visible for entry in interfaces[name]}
+    return sorted({vip.partition("/")[0] for vip in vips} & addresses)
+
+
+def _list_vips(facts: AnyFacts) -> list[str]:
+    return sorted({vip.partition("/")[0] for member in facts.members for vip in member.vips if "fe80:" not in vip})
+
+
+def _may_have_other_members(facts: AnyFacts) -> bool:
+    """With multicast no file names the other members. A sound member that does not take the VIP hears one."""
+    is_lone_standby = len(facts.hosts) == 1 and any(member.can_serve for member in facts.members)
+    return not facts.absent and (facts.is_partial or is_lone_standby)
+
+
+def _check_holders(facts: AnyFacts) -> Iterator[Outcome]:
+    for vip in _list_vips(facts):
+        holders = list(dict.fromkeys(member.host for member in facts.members if vip in member.held_vips))
+        if len(holders) > 1:
+            for host in holders:
+                yield Finding(host, f"{vip} is on {len(holders)} hosts", subject=vip, command="ip address")
+        elif not holders and _may_have_other_members(facts):
+            reason = f"{vip} is on none of the hosts that were read, and may be on another one"
+            yield NotChecked(reason, hides_service=True)
+        elif not holders:
+            yield Finding("", f"no member has {vip}", subject=vip, remedy="Read the logs of the members")
+
+
+def _check_standby(facts: AnyFacts) -> Iterator[Outcome]:
+    able = list(dict.fromkeys(member.host for member in facts.members if member.can_serve))
+    if len(able) != 1:
+        return
+    others = [member for member in facts.members if member.host != able[0]]
+    if facts.is_partial and not facts.absent:
+        yield NotChecked(f"only {able[0]} can serve, of the members that were read")
+        return
+    is_alone = not others and not facts.absent
+    yield Finding(
+        "",
+        f"no node can take over if {able[0]} fails",
+        is_intended=not is_alone and all(member.is_drained or member.manual_stop for member in others),
+        critical_hosts=able,
+        level="medium" if is_alone else None,
+        remedy="Add a second member" if is_alone else "",
+    )
+
+
+def _check_real_servers(facts: AnyFacts) -> Iterator[Finding]:
+    vips = [vip for vip in _list_vips(facts) if "." in vip]
+    for host, machine in facts.machines.items():
+        hidden = [entry["address"] for entry in machine["interfaces"].get("lo", ()) if entry["address"] in vips]
+        names = ("all", *(name for name in machine["interfaces"] if name != "lo"))
+        settings = {machine["sysctl"].get(f"net.ipv4.conf.{name}.arp_ignore") for name in names} - {None}
+        if hidden and settings == {"0"}:
+            command = "sysctl -w net.ipv4.conf.all.arp_ignore=1 net.ipv4.conf.all.arp_announce=2"
+            yield Finding(host, f"it has {hidden[0]} on lo, and arp_ignore is 0", subject=hidden[0], command=command)
+
+
+def _check_secondaries(facts: AnyFacts) -> Iterator[Finding]:
+    """The first address of a subnet is the primary one. If that is a VIP, the others go with it."""
+    for member in facts.members:
+        machine = facts.machines[member.host]
+        settings = {value for name, value in machine["sysctl"].items() if name.endswith("promote_secondaries")}
+        if settings != {"0"}:
+            continue
+        vips = [ipaddress.ip_interface(vip) for vip in member.vips]
+        addresses = [
+            ipaddress.ip_interface(f"{entry['address']}/{entry['prefix']}")
+            for entries in machine["interfaces"].values()
+            for entry in entries
+        ]
+        fixed_networks = {address.network for address in addresses if address not in vips}
+        pairs = [(str(vip.ip), str(vip.network)) for vip in vips if vip.version == 4]
+        for names, network in list_equal(pairs):
+            if ipaddress.ip_network(network) not in fixed_networks:
+                command = "sysctl -w net.ipv4.conf.all.promote_secondaries=1"
+                yield Finding(member.host, f"{', '.join(names)} are alone in {network}", "", network, command=command)
+
+
+VIP_HOLDERS: Rule[Any, Any] = Rule(
+    "vip-not-on-one-host",
+    "high",
+    "service",
+    needs=["runtime"],
+    check=_check_holders,
+    title="A VIP is on two hosts, or on none",
+    consequence="Some clients reach the wrong host, or none is served",
+    remedy="Check that the members hear each other: their cables, their firewalls and their configuration",
+    source="github.com/acassen/keepalived/issues/2649",
+    is_transient=True,
+)
+
+NO_STANDBY: Rule[Any, Any] = Rule(
+    "no-standby",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=_check_standby,
+    title="Only one member can serve",
+    consequence="Its loss ends the service",
+    remedy="Bring another member back",
+    source="the running members",
+    is_transient=True,
+)
+
+REAL_SERVER_ARP: Rule[Any, Any] = Rule(
+    "real-server-answers-arp",
+    "high",
+    "service",
+    needs=["files", "machine"],
+    check=_check_real_servers,
+    title="A real server answers ARP for the VIP",
+    consequence="Clients bypass the balancer",
+    remedy="Set net.ipv4.conf.all.arp_ignore=1 and arp_announce=2 there, also in /etc/sysctl.d",
+    source="the kernel's ip-sysctl.rst",
+)
+
+VIPS_LEAVE_TOGETHER: Rule[Any, Any] = Rule(
+    "vips-leave-together",
+    "high",
+    "failover",
+    needs=["files", "machine"],
+    check=_check_secondaries,
+    title="Removing one VIP removes others",
+    consequence="When the first one moves, the kernel deletes the other addresses of its subnet",
+    remedy="Set net.ipv4.conf.all.promote_secondaries=1 in /etc/sysctl.d, or write the VIPs with /32",
+    source="github.com/acassen/keepalived/issues/442",
+)
+
+RULES: Sequence[Rule[Any, Any]] = (VIP_HOLDERS, NO_STANDBY, REAL_SERVER_ARP, VIPS_LEAVE_TOGETHER)

@@ -1,0 +1,164 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Compares the running and the new configuration of one node, and decides what the change takes."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Optional
+
+from ....pipeline.types import Action
+from ..config.checks import describe_checks, list_sections
+from ..config.parser import Document, Statement, find_all, merge_blocks
+from ..config.routers import Router, list_advert_differences, list_protocol_differences, read_routers
+from ..types import Change
+
+#: global keywords that keepalived reads only when it starts (keepalived.conf(5))
+_READ_AT_START = ("net_namespace", "net_namespace_ipvs", "instance", "use_pid_dir", "nftables", "vrrp_notify_fifo")
+
+
+@dataclass(frozen=True)
+class RunningConfig:
+    """The configuration of a running keepalived."""
+
+    document: Document
+    #: why it needs a restart or a reload, even if both documents mean the same
+    restart_reasons: Sequence[str] = ()
+    reload_reasons: Sequence[str] = ()
+
+
+def decide_change(running: Optional[RunningConfig], new_document: Document) -> Change:
+    """Return the smallest action (none, reload, restart or start) that applies the new file, with its risks."""
+    if running is None:
+        return Change(
+            action="start",
+            reasons=["keepalived does not run"],
+            other_reasons=["keepalived does not run"],
+            split_brain_risks=[],
+            synchronized_changes=[],
+            removed=[],
+            newly_checked=[],
+            regrouped=[],
+        )
+    old_routers, unreadable = read_routers(running.document)
+    new_routers = read_routers(new_document)[0]
+    pairs = _pair_routers(old_routers, new_routers)
+    restart_reasons = [*running.restart_reasons, *_list_global_restart_reasons(running.document, new_document)]
+    # keepalived loses addresses when a reload removes an instance, or changes what it is bound to.
+    for old in old_routers:
+        if all(new["name"] != old["name"] for new in new_routers):
+            restart_reasons.append(
+                f"{old['name']} is {'renamed' if any(old is pair[0] for pair in pairs) else 'removed'}"
+            )
+    restart_reasons += _format_changed_keywords([(old, _list_binding_differences(old, new)) for old, new in pairs])
+    differences = _describe_differences(running.document, new_document)
+    reload_reasons = differences or list(running.reload_reasons)
+    other_differences = _describe_differences(running.document, new_document, ignored="authentication")
+    action: Action = "restart" if restart_reasons else "reload" if reload_reasons else "none"
+    risks = _format_changed_keywords([(old, list_protocol_differences(old, new)) for old, new in pairs])
+    if action != "none":
+        risks += [f"the running configuration cannot be compared ({entry})" for entry in unreadable]
+    regrouped = _list_regrouped_instances(new_document, {new["name"] for _old, new in pairs})
+    return {
+        "action": action,
+        "regrouped": regrouped,
+        "reasons": restart_reasons or reload_reasons,
+        "other_reasons": restart_reasons or (other_differences if differences else reload_reasons),
+        "split_brain_risks": risks,
+        "synchronized_changes": [
+            *_format_changed_keywords([(old, list_advert_differences(old, new)) for old, new in pairs]),
+            *(f"the sync group of {name} gets a new instance" for name in regrouped),
+        ],
+        "removed": sorted(_list_servers_and_routes(running.document) - _list_servers_and_routes(new_document)),
+        "newly_checked": [
+            old["name"]
+            for old, new in pairs
+            if describe_checks(new_document, new["name"]) - describe_checks(running.document, old["name"])
+        ],
+    }
+
+
+def _list_regrouped_instances(new_document: Document, existing_names: set[str]) -> list[str]:
+    """Return the existing instances whose sync group gets a new instance.
+
+    A new instance follows its sync group. Loaded on a backup alone, it would never get a master.
+    """
+    return [
+        name
+        for name in sorted(existing_names)
+        if any(
+            entry.value not in existing_names for entry in find_all(list_sections(new_document, name), "vrrp_instance")
+        )
+    ]
+
+
+def _list_servers_and_routes(document: Document) -> set[str]:
+    """Return the virtual servers, the real servers, and the routes and rules of all instances."""
+    servers = find_all(document.statements, "virtual_server")
+    names = {" ".join(entry.words) for server in servers for entry in (server, *find_all(server.block, "real_server"))}
+    names |= {
+        f"virtual_server {' '.join(line.words)}" for line in merge_blocks(document.statements, "virtual_server_group")
+    }
+    return names | {
+        f"{kind} {' '.join(line.words)}"
+        for instance in find_all(document.statements, "vrrp_instance")
+        for kind in ("route", "rule")
+        for line in merge_blocks(instance.block, f"virtual_{kind}s")
+    }
+
+
+def _list_binding_differences(old: Router, new: Router) -> list[str]:
+    """Return the changed settings of an instance that need a restart: its device, and its identity in VRRP."""
+    before, after = ({"interface": router["interface"], **router["bindings"]} for router in (old, new))
+    changed = [keyword for keyword in {**before, **after} if before.get(keyword) != after.get(keyword)]
+    return changed + [name for name in list_protocol_differences(old, new) if not name.startswith("mode")]
+
+
+def _format_changed_keywords(differences: Sequence[tuple[Router, list[str]]]) -> list[str]:
+    return [f"{router['name']} changes {', '.join(keywords)}" for router, keywords in differences if keywords]
+
+
+def _pair_routers(old_routers: Sequence[Router], new_routers: Sequence[Router]) -> list[tuple[Router, Router]]:
+    """Return each instance that stays, before and after. A renamed one is recognised by its addresses."""
+    existing_names = {router["name"] for router in old_routers} & {router["name"] for router in new_routers}
+    return [
+        (old, new)
+        for old in old_routers
+        for new in new_routers
+        if old["name"] == new["name"]
+        or (
+            existing_names.isdisjoint([old["name"], new["name"]])
+            and set(old["virtual_ipaddress"]) & set(new["virtual_ipaddress"])
+        )
+    ]
+
+
+def _list_global_restart_reasons(old: Document, new: Document) -> list[str]:
+    before, after = ([*entry.statements, *merge_blocks(entry.statements, "global_defs")] for entry in (old, new))
+    changed = [keyword for keyword in _READ_AT_START if find_all(before, keyword) != find_all(after, keyword)]
+    return [f"{keyword} is read only at the start" for keyword in changed]
+
+
+def _describe_differences(old: Document, new: Document, ignored: str = "") -> list[str]:
+    """Return a few words for each block that differs. They never contain a value, which might be secret."""
+    before = _index_blocks(old)
+    after = _index_blocks(new)
+    differences = [f"new {title}" for title in after if title not in before]
+    differences += [f"no {title} any more" for title in before if title not in after]
+    for title in before:
+        if title in after and before[title] != after[title]:
+            keywords = dict.fromkeys(statement.keyword for statement in [*before[title], *after[title]])
+            changed = [word for word in keywords if find_all(before[title], word) != find_all(after[title], word)]
+            if changed != [ignored]:
+                differences.append(f"{title.split()[-1]} changes {', '.join(changed or ['the order of its lines'])}")
+    return differences
+
+
+def _index_blocks(document: Document) -> dict[str, list[Statement]]:
+    """Return the content of the top-level blocks by their titles, such as ``vrrp_instance web``."""
+    blocks: dict[str, list[Statement]] = {}
+    for statement in document.statements:
+        title = " ".join(statement.words) if statement.block else statement.keyword
+        blocks.setdefault(title, []).extend(statement.block or [statement])
+    return blocks

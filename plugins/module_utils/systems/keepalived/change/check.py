@@ -1,0 +1,102 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks the rendered files against the nodes and the inventory. The rules judge the files themselves."""
+
+from __future__ import annotations
+
+import itertools
+from collections.abc import Iterator, Sequence
+
+from ....catalogue.finding import Finding
+from ....catalogue.rule import Gate
+from ....pipeline.errors import group_by_message, suggest
+from ....pipeline.refusal import RefusalError
+from ..config.routers import Router, get_location, is_same_segment, list_vips
+from ..config.values import NOT_A_FREE_ADDRESS
+from ..rules.instances import ROUTER_ID_SHARED
+from ..types import KeepalivedCluster, OtherRouter, State
+
+NOT_UNDERSTOOD = Gate(
+    "config-not-understood",
+    "The role does not understand a line of keepalived.conf",
+    "The file is not checked, so two nodes might take the same address",
+    "new",
+)
+
+
+def check_configs(cluster: KeepalivedCluster) -> list[str]:
+    """Return the warnings about the variables. Raises ValidationError; each error names host, file and line."""
+    errors = {}
+    findings: list[Finding] = []
+    for host, validation in cluster.validations.items():
+        state = cluster.states[host]
+        errors[host] = [*_check_interfaces(cluster, host), *_check_local_addresses(validation["routers"], state)]
+        findings += _check_other_groups(host, validation["routers"], state, cluster.values[host]["other_routers"])
+    if findings or any(errors.values()):
+        raise RefusalError(
+            [*findings, *check_understood(cluster)], cluster.request.acceptance, group_by_message(errors)
+        )
+    return list(dict.fromkeys(warning for params in cluster.params.values() for warning in params["warnings"]))
+
+
+def check_understood(cluster: KeepalivedCluster) -> list[Finding]:
+    """Return a finding for each part of the new files that the parser does not understand."""
+    remedy = "The role cannot check this file, so two nodes might take the same address. Correct the line"
+    return [
+        NOT_UNDERSTOOD.refuse(host, entry, remedy)
+        for host, validation in cluster.validations.items()
+        for entry in validation["unreadable"]
+    ]
+
+
+def _check_interfaces(cluster: KeepalivedCluster, host: str) -> Iterator[str]:
+    validation = cluster.validations[host]
+    interfaces = cluster.states[host]["interfaces"]
+    if validation["has_dynamic_interfaces"] or "network" in cluster.pending_prerequisites:
+        return
+    local_addresses = [entry["address"] for entries in interfaces.values() for entry in entries]
+    for router in validation["routers"]:
+        if router["interface"] not in ("", *interfaces):
+            yield (
+                f"{get_location(router, 'interface')}: there is no interface {suggest(router['interface'], interfaces)}"
+            )
+        if router["unicast_src_ip"] not in ("", *local_addresses):
+            yield (
+                f"{get_location(router, 'unicast_src_ip')}: {router['unicast_src_ip']} is not an address of this "
+                "node, so its adverts would not arrive. Correct it, or keepalived_addresses"
+            )
+
+
+def _check_local_addresses(routers: Sequence[Router], state: State) -> Iterator[str]:
+    """Yield errors for VIPs that the node has already. A backup would remove them, and might become unreachable."""
+    local_addresses = {
+        entry["address"]: interface for interface, entries in state["interfaces"].items() for entry in entries
+    }
+    for router in routers:
+        for address in list_vips([router]):
+            if address in local_addresses and address not in state["vips"]:
+                yield (
+                    f"{get_location(router, 'virtual_ipaddress')}: {address} is on {local_addresses[address]} already, "
+                    + NOT_A_FREE_ADDRESS
+                )
+
+
+def _check_other_groups(
+    host: str, routers: Sequence[Router], state: State, others: Sequence[OtherRouter]
+) -> Iterator[Finding]:
+    for router, other in itertools.product(routers, others):
+        if router["virtual_router_id"] != other["virtual_router_id"] or router["family"] not in other["families"]:
+            continue
+        local_addresses = [
+            f"{entry['address']}/{entry['prefix']}" for entry in state["interfaces"].get(router["interface"], [])
+        ]
+        if any(
+            is_same_segment(*pair)
+            for pair in itertools.product([*local_addresses, *router["addresses"]], other["networks"])
+        ):
+            text = (
+                f"{router['name']} and {other['name']} of {other['host']}, which is in another group, have the same "
+                f"virtual_router_id {other['virtual_router_id']} on one segment"
+            )
+            location = get_location(router, "virtual_router_id")
+            yield ROUTER_ID_SHARED.complete(Finding(host, text, location, router["name"], refusal="always"))

@@ -1,0 +1,342 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Step plan: decides which node does what, and in which order."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import TypedDict
+
+from ....catalogue.finding import Finding
+from ....catalogue.rule import Gate
+from ....host.availability import PackageRequest, build_request
+from ....pipeline import vips
+from ....pipeline.plan import Plan, Step, Turn, add_packages, shorten_reasons
+from ....pipeline.refusal import RefusalError
+from ..config.render import CONF
+from ..config.routers import list_vips
+from ..config.timing import compute_bounds
+from ..rules.runtime import list_ready_nodes
+from ..types import Config, KeepalivedCluster, Params, Validation
+from .check import NOT_UNDERSTOOD, check_understood
+
+RESTARTS_ALL = Gate(
+    "restarts-all-at-once",
+    "A change needs both a common reload and restarts",
+    "All nodes restart at once, and clients are interrupted",
+)
+GATES = (*vips.GATES, RESTARTS_ALL, NOT_UNDERSTOOD)
+
+
+class FormerMember(TypedDict):
+    """A node that has left the group, as the shared task file remove_members takes it."""
+
+    name: str
+    host: str
+    state: str
+
+
+class Details(TypedDict):
+    """The values that the task files read from the plan."""
+
+    former_members: list[FormerMember]
+    #: the hosts that reload at the same moment
+    reloading: list[str]
+    #: so that the first member becomes master, not the fastest
+    starts_in_order: bool
+
+
+class ExpectedArguments(TypedDict):
+    """Arguments of the module keepalived_info."""
+
+    holds: list[str]
+
+
+class TurnArguments(TypedDict):
+    """The values for the task files of one node."""
+
+    expected: ExpectedArguments
+
+
+def plan_change(cluster: KeepalivedCluster) -> Plan:
+    """Return the plan. Raises ValidationError with every reason against it."""
+    validations = cluster.validations
+    new_addresses = vips.check_new_addresses(
+        _describe_vip_source(cluster),
+        [probe for validation in validations.values() for probe in validation["new_addresses"]],
+        [state["interfaces"] for state in cluster.states.values()],
+    )
+    interruptions = _check_order(cluster)
+    findings = [*check_understood(cluster), *new_addresses, *interruptions, *_check_not_emptied(cluster)]
+    if errors := [*_check_foreign_files(cluster), *_check_drained(cluster)]:
+        raise RefusalError(findings, cluster.request.acceptance, errors)
+    is_synchronized = any(validation["synchronized_changes"] for validation in validations.values())
+    is_new = not any(state["pid"] for state in cluster.states.values())
+    is_all_at_once = is_new or is_synchronized or any(_is_for_all_nodes(finding) for finding in interruptions)
+    actions = {host: validation["action"] for host, validation in validations.items()}
+    order = vips.order_nodes(cluster.members, actions, _get_held_instances(cluster))
+    known_members = dict.fromkeys(name for state in cluster.states.values() for name in state["members"])
+    former_members = [name for name in known_members if name not in cluster.members]
+    # Only an installed keepalived can test the configuration.
+    package_steps = [
+        Step(host, "install keepalived", add_packages("it is not installed", cluster.configs[host]["packages"]))
+        for host, validation in validations.items()
+        if not validation["is_installed"]
+    ]
+    package_tasks = ["packages", "replan"] if package_steps else []
+    install_steps = package_steps + [
+        Step(host, "install support files", shorten_reasons(validation["missing"]))
+        for host, validation in validations.items()
+        if validation["missing"]
+    ]
+    tasks = ["remove_members"] if former_members else []
+    if order:
+        tasks.append("load_together" if is_all_at_once else "rolling")
+    return Plan(
+        install_steps=install_steps,
+        install_tasks=[*package_tasks, "install"] if install_steps else [],
+        package_steps=package_steps,
+        package_tasks=package_tasks,
+        steps=[
+            *(Step(name, "stop keepalived", vips.FORMER_MEMBER, _describe_removal(cluster)) for name in former_members),
+            *(_describe_step(cluster, host, is_all_at_once) for host in order),
+        ],
+        tasks=tasks,
+        turns=[] if is_all_at_once else [_build_turn(cluster, host) for host in order],
+        details=Details(
+            former_members=[{"name": name, "host": name, "state": "unknown"} for name in former_members],
+            reloading=[host for host in order if actions[host] == "reload"],
+            starts_in_order=True,
+        ),
+        findings=findings,
+    )
+
+
+def _describe_vip_source(cluster: KeepalivedCluster) -> str:
+    """Return where the user has written the VIPs."""
+    template = next(iter(cluster.configs.values()))["conf"]["template"]
+    return "keepalived_instances" if template == CONF.name else f"keepalived.conf (rendered from {template})"
+
+
+def _get_held_instances(cluster: KeepalivedCluster) -> vips.Held:
+    return {host: state["held_here"] for host, state in cluster.states.items()}
+
+
+def _check_foreign_files(cluster: KeepalivedCluster) -> list[str]:
+    return [
+        f"{host} runs with {state['config_file']}, which this role did not write"
+        + (f". It moves {', '.join(state['vips'])}" if state["vips"] else "")
+        + ". To replace it, set keepalived_replace_config=true; a dated copy is kept. To keep its settings, run "
+        "steadfast.ha.adopt"
+        for host, state in cluster.states.items()
+        if state["is_foreign"] and not cluster.params[host]["replace_config"]
+    ]
+
+
+def _check_drained(cluster: KeepalivedCluster) -> list[str]:
+    """Return an error for each drained node that the new configuration would put back into service."""
+    return [
+        f"{host} is drained by {state['maintenance_file']}, which its new configuration does not track. End that "
+        f"first (keepalived_undrain -e ha_node={host}), or keep keepalived_maintenance_file as it is"
+        for host, state in cluster.states.items()
+        if state["is_in_maintenance"] and cluster.validations[host]["maintenance_file"] != state["maintenance_file"]
+    ]
+
+
+def _is_for_all_nodes(finding: Finding) -> bool:
+    """Return whether all nodes are changed at once if the operator accepts a finding."""
+    return finding.rule in (vips.SPLIT_DURING_CHANGE.name, RESTARTS_ALL.name)
+
+
+def _check_not_emptied(cluster: KeepalivedCluster) -> list[Finding]:
+    if any(validation["routers"] for validation in cluster.validations.values()):
+        return []
+    return vips.check_not_emptied(_describe_vip_source(cluster), _get_held_instances(cluster))
+
+
+def _check_order(cluster: KeepalivedCluster) -> list[Finding]:
+    """Return why the nodes cannot be changed one at a time, or together by a reload."""
+    validations = cluster.validations
+    running = {host: state for host, state in cluster.states.items() if state["pid"]}
+    risks = dict.fromkeys(risk for validation in validations.values() for risk in validation["split_brain_risks"])
+    if risks and len(running) > 1:
+        text = (
+            "While this change goes through the nodes one at a time, they do not hear each other, and two take the "
+            f"same address: {'; '.join(risks)}"
+        )
+        remedy = "If you accept this, all nodes change at once, with a short interruption"
+        if any(state["is_foreign"] for state in cluster.states.values()):
+            remedy += (
+                ". To replace a running configuration one node at a time, write its values into keepalived_instances: "
+                "virtual_router_id, addresses, version, advert_interval, auth, and 'mode: multicast' if it has no "
+                "unicast_peer. Or use your file as it is, with keepalived_config_template"
+            )
+        return [vips.SPLIT_DURING_CHANGE.refuse("", text, remedy)]
+    restarts = {host: entry["reasons"] for host, entry in validations.items() if entry["action"] == "restart"}
+    synchronized = dict.fromkeys(change for entry in validations.values() for change in entry["synchronized_changes"])
+    if synchronized and restarts:
+        text = (
+            f"All nodes have to load at once, because {'; '.join(synchronized)}. Another part of this change needs "
+            "restarts, one node at a time"
+        )
+        return [RESTARTS_ALL.refuse("", text, "Make them in two runs. If you accept this, all nodes restart at once")]
+    return vips.check_takeover(restarts, _get_held_instances(cluster), list_ready_nodes(cluster.states))
+
+
+def _list_remaining_instances(cluster: KeepalivedCluster, host: str) -> list[str]:
+    """Return the instances that a node is master of, and that its new configuration still has."""
+    names = [router["name"] for router in cluster.validations[host]["routers"]]
+    return [name for name in cluster.states[host]["held_here"] if name in names]
+
+
+def _list_preempted_instances(cluster: KeepalivedCluster, host: str) -> list[str]:
+    """Return the instances that a node is master of, and that another node takes when all run the new files."""
+    priorities: dict[str, dict[str, int]] = {}
+    for node, validation in cluster.validations.items():
+        for router in validation["routers"]:
+            instance = cluster.states[node]["instances"].get(router["name"])
+            if instance and instance["state"] != "fault" and (node == host or router["preempts"]):
+                check_weights = instance["effective_priority"] - instance["priority"]
+                priorities.setdefault(router["name"], {})[node] = router["priority"] + check_weights
+    return [
+        name
+        for name in _list_remaining_instances(cluster, host)
+        if priorities[name][host] < max(priorities[name].values())
+    ]
+
+
+def _list_briefly_preempted_instances(cluster: KeepalivedCluster, host: str) -> list[str]:
+    """Return the instances of a master that a backup takes with its new priority, before the master has its own."""
+    instances = cluster.states[host]["instances"]
+    return [
+        name
+        for name in _list_remaining_instances(cluster, host)
+        if any(
+            router["name"] == name
+            and router["preempts"]
+            and router["priority"] > instances[name]["priority"] >= old["priority"]
+            for node in list_ready_nodes(cluster.states)
+            if node != host and (old := cluster.states[node]["instances"].get(name))
+            for router in cluster.validations[node]["routers"]
+        )
+    ]
+
+
+def _list_instances_taken_at_start(cluster: KeepalivedCluster, host: str) -> list[str]:
+    """Return the instances that a starting node takes from their masters."""
+    masters = {
+        router["name"]: router["priority"]
+        for node, validation in cluster.validations.items()
+        for router in validation["routers"]
+        if router["name"] in cluster.states[node]["held_here"]
+    }
+    routers = [] if cluster.states[host]["is_in_maintenance"] else cluster.validations[host]["routers"]
+    return [
+        router["name"]
+        for router in routers
+        if router["preempts"] and router["priority"] > masters.get(router["name"], 255)
+    ]
+
+
+def _list_returning_instances(cluster: KeepalivedCluster, host: str, names: Sequence[str]) -> list[str]:
+    """Return those of these instances that a node takes back when it has restarted."""
+    preempted = _list_preempted_instances(cluster, host)
+    routers = [router for router in cluster.validations[host]["routers"] if router["name"] in names]
+    return [
+        router["name"]
+        for router in routers
+        if router["preempts"]
+        and router["name"] not in preempted
+        and all(
+            other["priority"] < router["priority"]
+            for node in list_ready_nodes(cluster.states)
+            for other in cluster.validations[node]["routers"]
+            if node != host and other["name"] == router["name"]
+        )
+    ]
+
+
+def _describe_removal(cluster: KeepalivedCluster) -> str:
+    """Return what clients notice when former members stop: the instances move that no current member holds."""
+    held = {name for names in _get_held_instances(cluster).values() for name in names}
+    names = sorted({name for state in cluster.states.values() for name in state["instances"]} - held)
+    return f"{', '.join(names)} moves" if names else "nothing"
+
+
+def _build_turn(cluster: KeepalivedCluster, host: str) -> Turn:
+    """Return one node's part of a rolling change. A reload must not move an address, unless that is planned."""
+    if cluster.validations[host]["action"] == "write":
+        return Turn(host, {host: {}}, ["apply", "load"])
+    remaining_instances = (
+        _list_remaining_instances(cluster, host) if cluster.validations[host]["action"] == "reload" else []
+    )
+    holds = [
+        name
+        for name in remaining_instances
+        if name not in (*_list_preempted_instances(cluster, host), *_list_briefly_preempted_instances(cluster, host))
+    ]
+    return Turn(host, {host: TurnArguments(expected={"holds": holds})}, ["apply", "load", "wait_healthy"])
+
+
+def _describe_step(cluster: KeepalivedCluster, host: str, is_all_at_once: bool) -> Step:
+    validation = cluster.validations[host]
+    action = validation["action"]
+    title = f"{action}, all at once" if is_all_at_once and action in ("reload", "restart") else action
+    return Step(host, title, shorten_reasons(validation["reasons"]), _describe_effect(cluster, host, is_all_at_once))
+
+
+def _describe_effect(cluster: KeepalivedCluster, host: str, is_all_at_once: bool) -> str:
+    """Return what clients will notice."""
+    state = cluster.states[host]
+    validation = cluster.validations[host]
+    held = state["held_here"]
+    remaining_instances = _list_remaining_instances(cluster, host)
+    new_vips = set(list_vips(validation["routers"]))
+    ending = [
+        name
+        for name in held
+        if name not in remaining_instances and new_vips.isdisjoint(state["instances"][name]["addresses"])
+    ]
+    addresses = [address for name in held if name not in ending for address in state["instances"][name]["addresses"]]
+    lost = [
+        *ending,
+        *(address for address in addresses if address not in new_vips),
+        *(validation["removed"] if held else []),
+    ]
+    effects = [f"{', '.join(lost)} ends"] if lost else []
+    released = held if validation["action"] == "restart" else validation["regrouped"]
+    moving = [name for name in held if name in released and name not in ending]
+    if moving:
+        is_interrupted = is_all_at_once or not set(list_ready_nodes(cluster.states)) - {host}
+        bounds = [
+            compute_bounds(router["advert_int"], router["version"], router["priority"])
+            for entry in cluster.validations.values()
+            for router in entry["routers"]
+            if router["name"] in remaining_instances
+        ]
+        longest_ms = max(
+            (bound["silent_loss"] if is_interrupted else bound["clean_stop"] for bound in bounds), default=0
+        )
+        duration = f", up to {longest_ms / 1000:.1f} s" if longest_ms else ""
+        effects.append(f"{', '.join(moving)} {'interrupted' if is_interrupted else 'moves'}{duration}")
+        if not is_interrupted and (returning := _list_returning_instances(cluster, host, moving)):
+            effects[-1] += f", then {', '.join(returning)} moves back"
+    elif preempted := _list_preempted_instances(cluster, host):
+        effects.append(f"{', '.join(preempted)} moves")
+    elif not is_all_at_once and (overtaken := _list_briefly_preempted_instances(cluster, host)):
+        effects.append(f"{', '.join(overtaken)} moves, and may come back")
+    elif validation["action"] == "start" and (taken := _list_instances_taken_at_start(cluster, host)):
+        effects.append(f"{', '.join(taken)} moves")
+    if checked := [name for name in remaining_instances if name in validation["newly_checked"]]:
+        # A node that is ready has passed the new check in its turn, which comes first.
+        has_standby = set(list_ready_nodes(cluster.states)) - {host} and not is_all_at_once
+        effects.append(f"{', '.join(checked)} {'moves' if has_standby else 'ends'} if its new check fails")
+    return "; ".join(effects) or "nothing"
+
+
+def list_packages(_params: Params, config: Config, validation: Validation) -> list[PackageRequest]:
+    """Return what the run installs on a node."""
+    if validation["is_installed"]:
+        return []
+    variables = "keepalived_packages or keepalived_version" if config["version"] else "keepalived_packages"
+    return [build_request((config["packages"], variables))]

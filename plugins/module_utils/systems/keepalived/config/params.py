@@ -1,0 +1,199 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Step params: checks the variables of one host. The rules for the rendered file come later."""
+
+from __future__ import annotations
+
+import ipaddress
+from collections.abc import Iterator, Mapping
+from typing import Union
+
+from ....pipeline.errors import ValidationError, check_single_line, check_unique, raise_errors, suggest
+from ....pipeline.members import check_members
+from ....pipeline.types import HostInput, Variables, select_keys
+from ..types import InstanceParams, Params, RoleParams
+from .errors import check_advert_interval
+from .routers import PASSWORD_BYTES
+from .weights import has_weighted_check
+
+#: the variables that keepalived.conf.j2 writes as words
+_TEMPLATE_VARIABLES = (
+    "instances", "sync_groups", "scripts", "track_files", "track_processes", "bfd_instances", "virtual_server_groups",
+    "virtual_servers", "mail", "notify_fifo", "router_id", "global_options", "script_user", "maintenance_file",
+)  # fmt: skip
+#: keys whose text is written without quotation marks, because it has several words
+_UNQUOTED_KEYS = ("virtual_routes", "virtual_rules", "user", "script_user", "server", "members", "options")
+_NON_EMPTY_KEYS = ("name", "file", "process", "router_id")
+_EVENTS = ("master", "backup", "fault", "stop", "deleted", "master_rx_lower_pri", "any")
+_TRACK_LISTS = ("track_interfaces", "track_scripts", "track_files", "track_processes", "track_bfds")
+
+
+def parse_params(host_input: HostInput) -> Params:
+    """Return the checked variables. Raises ValidationError."""
+    variables = host_input.variables
+    errors = check_members("keepalived", host_input)
+    for name in _TEMPLATE_VARIABLES:
+        errors += _check_text(f"keepalived_{name}", name, variables[name], is_keyword_value=False)
+    for name in ("sysctl", "binary", "runtime_dir"):
+        errors += check_single_line(f"keepalived_{name}", variables[name])
+    errors += [error for name in ("packages", "script_user") if not variables[name] for error in _report_empty(name)]
+    raise_errors(errors)
+    instances = []
+    for instance in variables["instances"]:
+        groups = [group for group in variables["sync_groups"] if instance["name"] in group["instances"]]
+        instances.append(parse_instance(instance, is_weighted=has_weighted_check([instance, *groups], variables)))
+    vips = [
+        _parse_address(f"keepalived_instances {instance['name']}", entry["ip"])
+        for instance in variables["instances"]
+        for entry in [*instance["addresses"], *instance["excluded_addresses"]]
+    ]
+    raise_errors([*check_unique("keepalived_instances", vips), *_check_sections(variables), *_check_lvs(variables)])
+    passwords = [instance["auth"].get("password", "") for instance in variables["instances"]]
+    return {
+        **select_keys(RoleParams, variables),
+        "options_variable": variables["__keepalived_distribution"]["options_variable"],
+        "instances": instances,
+        "vips": vips,
+        "addresses": parse_source_addresses(variables["addresses"]),
+        "services": [script["service"] for script in variables["scripts"] if script.get("service")],
+        "sysctl": {name: str(value) for name, value in variables["sysctl"].items()},
+        "has_dynamic_interfaces": bool(variables["global_options"].get("dynamic_interfaces")),
+        "secrets": [part for password in passwords if password for part in (password, password[:PASSWORD_BYTES])],
+        "warnings": list(_find_warnings(variables)),
+    }
+
+
+def parse_instance(instance: Variables, *, is_weighted: bool = False) -> InstanceParams:
+    """Return an entry of ``keepalived_instances``, also one without the role's defaults. Raises ValidationError."""
+    where = f"keepalived_instances {instance.get('name')}"
+    addresses = [_parse_address(where, entry.get("ip")) for entry in instance.get("addresses") or ()]
+    try:
+        network = instance.get("network") or ""
+        if network:
+            ipaddress.ip_network(network, strict=False)
+        priorities = {name: int(priority) for name, priority in (instance.get("priorities") or {}).items()}
+    except (ValueError, TypeError) as error:
+        raise ValidationError(f"{where}: {error}. Correct network or priorities") from None
+    return {
+        "name": str(instance.get("name")),
+        "interface": instance.get("interface") or "",
+        "network": network,
+        "is_unicast": instance.get("mode") != "multicast",
+        "preferred": instance.get("preferred") or "",
+        "priorities": priorities,
+        "is_weighted": is_weighted,
+        "families": sorted({6 if ":" in address else 4 for address in addresses}),
+    }
+
+
+def parse_source_addresses(addresses: Mapping[str, Union[str, list[str]]]) -> dict[str, list[str]]:
+    """Return ``keepalived_addresses`` with a list for each key. Raises ValidationError."""
+    lists = {key: value if isinstance(value, list) else [value] for key, value in addresses.items() if value}
+    return {key: [_parse_address(f"keepalived_addresses {key}", entry) for entry in lists[key]] for key in lists}
+
+
+def _parse_address(where: str, text: object) -> str:
+    try:
+        return str(ipaddress.ip_interface(str(text)).ip)
+    except ValueError:
+        raise ValidationError(f"{where}: {text!r} is not an IP address. Write it like 192.0.2.10") from None
+
+
+def _report_empty(name: str) -> list[str]:
+    return [f"keepalived_{name} is empty. Give it a value, or remove it to get the default"]
+
+
+def _check_text(where: str, key: str, value: object, is_keyword_value: bool) -> list[str]:
+    """Return errors for text that would change the syntax of the file. keepalived has no reliable escapes."""
+    if isinstance(value, Mapping):
+        has_raw_keywords = is_keyword_value or key.endswith("options")
+        errors = [error for name in value for error in _check_text(where, "options", name, False)]
+        for name, entry in value.items():
+            if name != "extra" or has_raw_keywords:
+                errors += _check_text(f"{where}, {name}", "" if has_raw_keywords else name, entry, has_raw_keywords)
+        return errors
+    if isinstance(value, list):
+        names = [entry.get("name") if isinstance(entry, Mapping) else None for entry in value]
+        # Below options, the entries of a list are lines of a block.
+        entry_key = "options" if is_keyword_value else key
+        return [
+            error
+            for number, (name, entry) in enumerate(zip(names, value), 1)
+            for error in _check_text(f"{where} {name or f'entry {number}'}", entry_key, entry, is_keyword_value)
+        ]
+    return _check_string(where, key, value, is_keyword_value) if isinstance(value, str) else []
+
+
+def _check_string(where: str, key: str, text: str, is_keyword_value: bool) -> list[str]:
+    """Return errors for one string. ``is_keyword_value``: it is below ``options``, where any keyword is allowed."""
+    if not text.strip() and (is_keyword_value or key in _NON_EMPTY_KEYS):
+        return [f"{where} is empty. Give it a value"]
+    if key in _UNQUOTED_KEYS and set(text) & set("#!{}"):
+        return [f"{where}: the value cannot contain any of # ! {{ }}. Remove them, or write the line into 'extra'"]
+    if key not in _UNQUOTED_KEYS and set(text) & set('"\\'):
+        return [f"{where}: the value cannot contain double quotation marks or backslashes. Remove them"]
+    return check_single_line(where, text)
+
+
+def _list_versions(instance: Variables) -> set[int]:
+    """Return the VRRP versions that an instance uses. IPv6 has only version 3 (RFC 5798)."""
+    return {3 if ":" in entry["ip"] else instance["version"] for entry in instance["addresses"]}
+
+
+def _check_sections(variables: Variables) -> Iterator[str]:
+    for instance in variables["instances"]:
+        where = f"keepalived_instances {instance['name']}"
+        if not instance["addresses"]:
+            yield f"{where}: the instance needs at least one address"
+        if not 1 <= instance["virtual_router_id"] <= 255:
+            yield f"{where}: virtual_router_id must be between 1 and 255, not {instance['virtual_router_id']}"
+        problems = (check_advert_interval(instance["advert_interval"], entry) for entry in _list_versions(instance))
+        yield from (f"{where}: {problem}" for problem in problems if problem)
+        if instance["arp_check"] and all(":" in entry["ip"] for entry in instance["addresses"]):
+            yield f"{where}: arp_check needs an IPv4 address. Add one, or remove arp_check"
+        if instance["arp_check"] and instance["advert_interval"] < 1:
+            yield f"{where}: arp_check is too slow for an advert_interval below 1. Change one of them"
+    names = [instance["name"] for instance in variables["instances"]]
+    for group in variables["sync_groups"]:
+        for name in group["instances"]:
+            if name not in names:
+                yield f"keepalived_sync_groups {group['name']}: there is no instance {suggest(name, names)}"
+    for variable, section in ((name, entry) for name in ("instances", "sync_groups") for entry in variables[name]):
+        where = f"keepalived_{variable} {section['name']}"
+        for event in section["notify"]:
+            if event not in _EVENTS:
+                yield f"{where}: notify has no event {suggest(event, _EVENTS)}"
+        for key in _TRACK_LISTS:
+            if any(isinstance(entry, Mapping) and "name" not in entry for entry in section[key]):
+                yield f"{where}, {key}: each entry is a name, or a dictionary with 'name' and 'weight'"
+    for script in variables["scripts"]:
+        if bool(script.get("service")) == bool(script.get("command")):
+            yield f"keepalived_scripts {script['name']}: give either service or command"
+
+
+def _check_lvs(variables: Variables) -> Iterator[str]:
+    groups = [group["name"] for group in variables["virtual_server_groups"]]
+    for number, server in enumerate(variables["virtual_servers"], 1):
+        where = f"keepalived_virtual_servers entry {number}"
+        if sum(server.get(key, "") != "" for key in ("ip", "fwmark", "group")) != 1:
+            yield f"{where}: give exactly one of ip, fwmark and group"
+        if server.get("group") and server["group"] not in groups:
+            yield f"{where}: keepalived_virtual_server_groups has no {suggest(server['group'], groups)}"
+
+
+def _find_warnings(variables: Variables) -> Iterator[str]:
+    for instance in variables["instances"]:
+        password = instance["auth"].get("password", "")
+        versions = _list_versions(instance)
+        if password and 3 in versions:
+            yield (
+                f"{instance['name']}: VRRP version 3 has no authentication (RFC 5798, 9), so auth is left out there. "
+                "Use unicast and the firewall to keep other machines out"
+            )
+        if len(password) > PASSWORD_BYTES and 2 in versions:
+            yield f"{instance['name']}: VRRP sends only the first 8 characters of the password, and not encrypted"
+    if str(variables["sysctl"].get("net.ipv4.ip_nonlocal_bind")) != "1":
+        yield (
+            "keepalived_sysctl: without net.ipv4.ip_nonlocal_bind=1, a node that gets its own address after keepalived "
+            "has started never takes a VIP"
+        )

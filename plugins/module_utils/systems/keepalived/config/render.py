@@ -1,0 +1,113 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Step render: the templates of keepalived, and the files that they become."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from ....host.files import FileEntry
+from ....host.packages import pin_version
+from ....host.secret_lines import remove_secret_mark
+from ....host.systemd import add_revision
+from ....pipeline.templates import NoValues, Render, RenderedFile, Template
+from ..types import Config, ConfValues, KeepalivedHost, Params, UnitValues
+from .header import OWN_TEMPLATE, add_header, hash_text
+from .parser import Statement, find_all, parse_config
+from .restart_units import name_restart_units
+
+CONF = Template("keepalived", "keepalived.conf.j2", ConfValues, "keepalived_config_template")
+DROP_IN = Template("keepalived", "steadfast.conf.j2", UnitValues, "keepalived_unit_template", is_parsed=False)
+SYSCTL = Template("keepalived", "sysctl.conf.j2", NoValues, "keepalived_sysctl_template", is_parsed=False)
+TMPFILES = Template("keepalived", "tmpfiles.conf.j2", NoValues)
+CHECK = Template("keepalived", "steadfast-check.j2", NoValues)
+ARP_CHECK = Template("keepalived", "steadfast-arp-check.j2", NoValues)
+RESTART_PATH = Template("keepalived", "steadfast-keepalived-restart@.path.j2", NoValues)
+RESTART_SERVICE = Template("keepalived", "steadfast-keepalived-restart@.service.j2", NoValues)
+TEMPLATES = (CONF, DROP_IN, SYSCTL, TMPFILES, CHECK, ARP_CHECK, RESTART_PATH, RESTART_SERVICE)
+
+#: Keywords that are not in the shared hash: they differ between nodes, or they are secret.
+NOT_SHARED = ("router_id", "state", "interface", "priority", "unicast_src_ip", "unicast_peer", "auth_pass")
+
+
+def render_config(host: KeepalivedHost, render: Render) -> Config:
+    """Return all files of one node. Raises ValidationError."""
+    params = host.params
+    conf = render(CONF, host.values["conf"], f"{params['config_dir']}/keepalived.conf")
+    conf["content"] = add_header(conf["text"], _hash_shared_part(conf, host), params["members"])
+    unit_values: UnitValues = {
+        "options_variable": params["options_variable"],
+        "has_virtual_servers": bool(find_all(parse_config(conf["text"], conf["path"]).statements, "virtual_server")),
+        "has_selinux": host.state["has_selinux"],
+    }
+    drop_in = render(DROP_IN, unit_values, f"{_get_drop_in_dir(params)}/steadfast.conf")
+    return {
+        "conf": conf,
+        "drop_in": {"path": [drop_in["path"]], "content": add_revision(drop_in["content"])},
+        "support_files": _list_support_files(params, render),
+        "service_name": params["service_name"],
+        "binary": params["binary"],
+        "runtime_dir": params["runtime_dir"],
+        "sysctl": params["sysctl"],
+        "restart_units": name_restart_units(params["services"]),
+        "services": params["services"],
+        "user": params["script_user"].split()[0],
+        "enabled": params["enabled"],
+        "is_stopped_by_hand": bool(host.state["manual_stop"]),
+        "package": params["packages"][0],
+        "packages": [
+            pin_version(params["packages"][0], params["version"], host.state["os_family"]),
+            *params["packages"][1:],
+        ],
+        "version": params["version"],
+        "member_addresses": host.values["member_addresses"],
+        "listen_seconds": params["listen_seconds"],
+        "salt": host.values["salt"],
+    }
+
+
+def list_secrets(host: KeepalivedHost) -> list[str]:
+    """Return the passwords in the variables. Those in a user's template are masked on the node."""
+    return host.params["secrets"]
+
+
+def _get_drop_in_dir(params: Params) -> str:
+    return f"{params['unit_dir']}/{params['service_name']}.service.d"
+
+
+def _list_support_files(params: Params, render: Render) -> list[FileEntry]:
+    files = [
+        (CHECK, f"{params['script_dir']}/steadfast-check", "0755"),
+        (ARP_CHECK, f"{params['script_dir']}/steadfast-arp-check", "0755"),
+        (RESTART_PATH, f"{params['unit_dir']}/steadfast-keepalived-restart@.path", "0644"),
+        (RESTART_SERVICE, f"{params['unit_dir']}/steadfast-keepalived-restart@.service", "0644"),
+        (SYSCTL, params["sysctl_path"], "0644"),
+        (TMPFILES, params["tmpfiles_path"], "0644"),
+    ]
+    entries: list[FileEntry] = [
+        {"path": [path], "content": render(template, NoValues(), path)["content"], "mode": mode}
+        for template, path, mode in files
+    ]
+    return [
+        {"path": [params["config_dir"], _get_drop_in_dir(params)], "state": "directory"},
+        {"path": [params["script_dir"]], "state": "directory", "mode": "0755", "entries": ["steadfast-*"]},
+        *entries,
+    ]
+
+
+def _hash_shared_part(conf: RenderedFile, host: KeepalivedHost) -> str:
+    """Return a hash that is equal on all nodes of a group, unless one has missed a change."""
+    if conf["template"] != CONF.name:
+        return OWN_TEMPLATE
+    shared_text = remove_secret_mark(conf["text"]).rstrip().removesuffix(host.params["host_extra"].strip())
+    lines = list(_list_shared_lines(parse_config(shared_text, conf["path"]).statements))
+    priorities = [sorted(blocks[0]["priorities"].items()) for blocks in host.values["conf"]["instances"].values()]
+    return hash_text(f"{lines} {priorities}")
+
+
+def _list_shared_lines(statements: Iterable[Statement]) -> Iterator[str]:
+    for statement in statements:
+        if statement.keyword not in NOT_SHARED:
+            # The arguments of this check have the name of the interface.
+            yield "" if "/steadfast-arp-check " in statement.value else " ".join(statement.words)
+            yield from _list_shared_lines(statement.block)

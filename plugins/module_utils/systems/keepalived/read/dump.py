@@ -1,0 +1,128 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Asks the running daemon for its dumps, and reads them."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import os
+import re
+import shutil
+import signal
+import time
+from collections.abc import Callable, Iterator, Mapping
+from typing import Any, Optional, TypeVar
+
+from ....host.files import read_text
+from ....host.process import HostError, Run
+from ....host.process_table import read_program
+from ....host.trust import describe_unsafe_files, format_refusal
+from ..types import InstanceState
+
+#: from keepalived's vrrp.h
+_STATES = {0: "init", 1: "backup", 2: "master", 3: "fault", 97: "deleted", 98: "stop"}
+#: Where the versions write the dump, below the root of the process: its /tmp may be private.
+_DUMP_DIRECTORIES = ("tmp", "run/keepalived", "run")
+_T = TypeVar("_T")
+
+
+def request_dump(run: Run, pid: int, timeout_s: float) -> Optional[dict[str, InstanceState]]:
+    """Return the instances by name, or None if the daemon writes no dump in time. Raises HostError and OSError."""
+    program = shutil.which("keepalived") or read_program(pid)
+    if reason := describe_unsafe_files([program]):
+        raise HostError(format_refusal("keepalived has to be asked", reason))
+    code, output, error_output = run([program, "--signum=JSON"])
+    if code or not output.strip().isdigit():
+        raise HostError(f"this keepalived has no JSON dump: {error_output.strip() or output.strip()}")
+    return _request_file(pid, int(output), "keepalived.json", timeout_s, parse_dump)
+
+
+def request_failed_scripts(pid: int, timeout_s: float) -> list[str]:
+    """Return the names of the checks that fail. The JSON dump does not have them. Raises OSError."""
+    try:
+        return _request_file(pid, signal.SIGUSR1, "keepalived.data", timeout_s, parse_failed_scripts) or []
+    except HostError:
+        return []
+
+
+@contextlib.contextmanager
+def remove_new_dumps(pid: int) -> Iterator[None]:
+    """Leave no dump behind that was not there before. It has the passwords."""
+    names = [f"{directory}/keepalived.{kind}" for directory in _DUMP_DIRECTORIES for kind in ("json", "data")]
+    paths = [path for name in names if not os.path.lexists(path := f"/proc/{pid}/root/{name}")]
+    try:
+        yield
+    finally:
+        for path in paths:
+            with contextlib.suppress(OSError):
+                if _read_inode_and_mtime(path):
+                    os.unlink(path)
+
+
+def _request_file(
+    pid: int, signal_number: int, name: str, timeout_s: float, parse: Callable[[str], _T]
+) -> Optional[_T]:
+    """Signal keepalived to write a dump file, and return it parsed; None after the timeout. Raises HostError."""
+    paths = (f"/proc/{pid}/root/{directory}/{name}" for directory in _DUMP_DIRECTORIES)
+    versions = {path: _read_inode_and_mtime(path) for path in paths}
+    os.kill(pid, signal_number)
+    deadline = time.monotonic() + timeout_s
+    last_error = None
+    while time.monotonic() < deadline:
+        time.sleep(0.05)
+        for path in (path for path, version in versions.items() if _read_inode_and_mtime(path) not in (None, version)):
+            try:
+                return parse(read_text(path))
+            except HostError as error:  # The daemon may still be writing.
+                last_error = error
+    if last_error:
+        raise last_error
+    return None
+
+
+def parse_failed_scripts(text: str) -> list[str]:
+    """Return the scripts without a weight that have failed, from keepalived.data. Raises HostError."""
+    if "------< Interfaces >------" not in text:
+        raise HostError("keepalived.data is not complete")
+    blocks = re.findall(r"(?m)^ VRRP Script = (.+)\n((?:   .*\n)*)", text)
+    return [name for name, lines in blocks if "Status = BAD" in lines and "Weight = 0" in lines]
+
+
+def parse_dump(text: str) -> dict[str, InstanceState]:
+    """Return the instances by name. A dump is a list, or an object with the list ``vrrp``. Raises HostError."""
+    try:
+        content = json.loads(text)
+        entries = content["vrrp"] if isinstance(content, dict) else content
+        return {entry["data"]["iname"]: _parse_instance(entry["data"], entry.get("stats") or {}) for entry in entries}
+    except (ValueError, KeyError, TypeError) as error:
+        raise HostError(f"keepalived's JSON dump cannot be read: {type(error).__name__} {error}") from None
+
+
+def _read_inode_and_mtime(path: str) -> Optional[tuple[int, int]]:
+    """Return None unless keepalived has written the file. One of the two changes when it writes it again."""
+    try:
+        status = os.lstat(path)
+    except OSError:
+        return None
+    if status.st_uid != os.geteuid():  # Any user can put a file of this name into /tmp.
+        return None
+    return status.st_ino, status.st_mtime_ns
+
+
+def _parse_instance(data: Mapping[str, Any], stats: Mapping[str, int]) -> InstanceState:
+    lines = [str(line).split() for key in ("vips", "evips") for line in data.get(key) or ()]
+    return {
+        "state": _STATES.get(int(data["state"]), str(data["state"])),
+        "virtual_router_id": int(data.get("vrid", 0)),
+        "interface": str(data.get("ifp_ifname", "")),
+        "version": int(data.get("version", 2)),
+        "priority": int(data.get("base_priority", 0)),
+        "effective_priority": int(data.get("effective_priority", 0)),
+        "advert_interval": float(data.get("adver_int", 0)),
+        "addresses": [line[0].split("/")[0] for line in lines if line],
+        "last_transition": float(data.get("last_transition", 0)),
+        "adverts_sent": stats.get("advert_sent", 0),
+        "adverts_received": stats.get("advert_rcvd", 0),
+        "became_master": stats.get("become_master", 0),
+    }

@@ -1,0 +1,53 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Finds keepalived on a node, for a check-up."""
+
+from __future__ import annotations
+
+import shutil
+
+from ....catalogue.facts import NODE_PARTS
+from ....catalogue.reader import Reader
+from ....host.files import read_text
+from ....host.inspection import Node
+from ....host.process import read_arguments
+from ..config.options import DEFAULT_CONFIG_DIR
+from ..config.parser import parse_config
+from ..config.preprocessor import read_matching_files
+from ..types import Export, State
+from .config_test import has_user
+from .dump import remove_new_dumps
+from .members import KeepalivedMember, list_members
+from .state import Daemon, read_state
+
+
+def find_states(node: Node) -> list[State]:
+    """Return each running keepalived; or the one that is installed and has a configuration."""
+    states = []
+    for process in node.find_root_processes("keepalived"):
+        with remove_new_dumps(process.pid):
+            states.append(read_state(node, Daemon(process.unit, DEFAULT_CONFIG_DIR, process.pid), NODE_PARTS))
+    if len(states) > 1:
+        for state in states:
+            state["instance"] = state["config_file"]
+    if not states and shutil.which("keepalived"):
+        stopped = read_state(node, Daemon("keepalived.service", DEFAULT_CONFIG_DIR, 0), NODE_PARTS)
+        return [stopped] if stopped["vips"] else []
+    return states
+
+
+def read_export(_node: Node, member: KeepalivedMember) -> Export:
+    """Return the files of a member."""
+    text = read_text(member.paths[0])
+    includes: dict[str, list[tuple[str, str]]] = {}
+    parse_config(
+        text,
+        member.paths[0],
+        member.runtime["config_id"] if member.runtime else "",
+        lambda pattern: includes.setdefault(pattern, list(read_matching_files(pattern))),
+    )
+    user = "keepalived_script" if has_user("keepalived_script") else "root"
+    return {"text": text, "includes": includes, "script_user": user, "options": read_arguments(member.pid)[1:]}
+
+
+READER = Reader(find_states, list_members, read_export)

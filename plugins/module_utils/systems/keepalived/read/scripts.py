@@ -1,0 +1,79 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Finds the checks and notify scripts of a configuration that cannot run. Version 2.2 does not in its own test."""
+
+from __future__ import annotations
+
+import os
+import shlex
+import shutil
+from collections.abc import Collection, Iterator
+from dataclasses import replace
+from typing import Optional
+
+from ....catalogue.finding import Finding
+from ....host.process import Run
+from ....host.scripts import find_missing_interpreter
+from ....host.trust import find_unsafe_part
+from ..config.parser import Document, Statement, find_all, get_value, merge_blocks, walk_statements
+from .config_test import has_user
+
+NOTIFY_KEYWORDS = ("notify", "notify_master", "notify_backup", "notify_fault", "notify_stop")
+#: What they do depends on the name by which they are called. On Debian, pidof is a link to killall5.
+_MULTI_CALL_PROGRAMS = ("killall5", "busybox")
+
+
+def check_scripts(run: Run, document: Document, role_files: Collection[str] = ()) -> Iterator[Finding]:
+    """Yield why scripts cannot run. ``role_files`` are the programs that the role has yet to install."""
+    settings = merge_blocks(document.statements, "global_defs")
+    default_user = get_value(settings, "script_user", "keepalived_script" if has_user("keepalived_script") else "root")
+    scripts = [
+        (line, "".join(line.words[2:3]) or default_user)
+        for line in find_all(walk_statements(document.statements), *NOTIFY_KEYWORDS)
+    ]
+    for check in find_all(document.statements, "vrrp_script"):
+        scripts += [(line, get_value(check.block, "user", default_user)) for line in find_all(check.block, "script")]
+    is_secured = bool(find_all(settings, "enable_script_security"))
+    for line, user in scripts:
+        program = line.value.partition(" ")[0]
+        if program not in role_files and (finding := _check_script(run, line, program, user, is_secured=is_secured)):
+            yield finding
+
+
+def _check_script(run: Run, line: Statement, program: str, user: str, *, is_secured: bool) -> Optional[Finding]:
+    def describe(text: str, remedy: str, command: str = "", *, may_come: bool = False) -> Finding:
+        return Finding(
+            "",
+            text,
+            line.location,
+            program,
+            command=command,
+            may_come=may_come,
+            rule="script-cannot-run",
+            remedy=remedy,
+        )
+
+    path = shutil.which(program)
+    if not path and os.path.exists(program):
+        return describe(f"{program} is not executable", "Correct its mode", f"chmod +x {shlex.quote(program)}")
+    if not path:
+        return describe(f"{program} is not on the node", "Install it", may_come=True)
+    if os.path.islink(path) and os.path.basename(os.path.realpath(path)) in _MULTI_CALL_PROGRAMS:
+        text = f"keepalived follows the link {program}, and may run it under another name, so that it always fails"
+        return replace(describe(text, "Call it from a script"), level="medium")
+    if interpreter := find_missing_interpreter(path):
+        return describe(f"{program} needs {interpreter}, which is not on the node", "Install it", may_come=True)
+    if is_secured and user == "root" and (part := find_unsafe_part(path)):
+        text = f"keepalived disables {path}, because others than root can change {part}"
+        return describe(text, "Let only root change it", f"namei -l {shlex.quote(path)}")
+    if not _may_execute(run, user, path):
+        remedy = "Correct the modes of that file and its directories, or give it another user"
+        return describe(f"the user {user} may not run {program}", remedy, may_come=not has_user(user))
+    return None
+
+
+def _may_execute(run: Run, user: str, path: str) -> bool:
+    """Return whether a user may run a program. A user that does not exist yet is tested as 'nobody'."""
+    if user == "root" or os.geteuid() or not shutil.which("runuser"):
+        return True
+    return run(["runuser", "--user", user if has_user(user) else "nobody", "--", "test", "-x", path])[0] == 0

@@ -1,0 +1,28 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""All rules for keepalived. To add one, put it into ``RULES`` of the file with its topic."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from ....catalogue.rules import machines, members, vips
+from ....catalogue.rules.clients import CLIENTS_NOT_SERVED
+from ....catalogue.rules.exposures import build_rules
+from ....catalogue.rules.standbys import SERVICE_CONFIG
+from ..types import KeepalivedRule
+from . import checks, instances, runtime
+from .exposure import DANGERS
+
+RULES: Sequence[KeepalivedRule] = (
+    CLIENTS_NOT_SERVED,
+    *vips.RULES,
+    *runtime.RULES,
+    *instances.RULES,
+    *checks.RULES,
+    SERVICE_CONFIG,
+    *build_rules(DANGERS),
+    *members.RULES,
+    members.DECLARED_NOT_IN_USE,
+    *machines.RULES,
+)

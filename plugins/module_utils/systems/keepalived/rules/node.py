@@ -1,0 +1,65 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What one node can judge alone. It also holds while another node is changing, so a rolling change waits for it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from ....catalogue.finding import Finding
+from ..config.checks import ARP_CHECK
+from ..types import State
+
+_JOURNAL = "journalctl -e -u"
+
+
+def is_blocked_by_arp_check(state: State) -> bool:
+    """Return whether only ``arp_check`` keeps the node in the state fault, to prevent a second master."""
+    return bool(state["failed_scripts"]) and all(name.startswith(ARP_CHECK) for name in state["failed_scripts"])
+
+
+def find_silent_addresses(host: str, state: State) -> Iterator[Finding]:
+    """Yield the VIPs of other nodes at which no node answers."""
+    for address, mac in state["neighbours"].items():
+        if not mac and not is_blocked_by_arp_check(state):
+            yield Finding(host, f"no node answers at {address}", subject=address)
+
+
+def find_faults(host: str, state: State) -> Iterator[Finding]:
+    """Yield why the instances of a running daemon could not become master."""
+    command = f"{_JOURNAL} {state['unit']}" if state["unit"] else ""
+    if state["error"]:
+        yield Finding(host, state["error"], command=command)
+    for name, instance in state["instances"].items():
+        role = instance["state"]
+        if role == "fault" and not (state["is_in_maintenance"] or is_blocked_by_arp_check(state)):
+            failed = ", ".join(state["failed_scripts"])
+            cause = f"the check {failed} fails" if failed else "a check fails, or an interface is down"
+            yield Finding(host, f"{name} is in state fault: {cause}", subject=name, command=command)
+        elif role not in ("master", "backup", "fault"):
+            yield Finding(host, f"{name} is in state {role}", subject=name, command=command)
+
+
+def find_misplaced(host: str, state: State) -> Iterator[Finding]:
+    """Yield the instances whose state does not fit the addresses of the node, or what the run expects of it."""
+    for name in state["holds"]:
+        if name not in state["held_here"]:
+            yield Finding(host, f"{name} has moved away from this node", subject=name)
+    local_addresses = {entry["address"] for entries in state["interfaces"].values() for entry in entries}
+    for name, instance in state["instances"].items():
+        role = instance["state"]
+        missing = [address for address in instance["addresses"] if address not in local_addresses]
+        remaining = [address for address in instance["addresses"] if address in local_addresses]
+        if role == "master" and state["is_in_maintenance"]:
+            text = f"{name} is master, although {state['maintenance_file']} should drain this node"
+            yield Finding(host, text, subject=name)
+        if role == "master" and missing:
+            yield Finding(host, f"{name} is master, but the interface lacks {', '.join(missing)}", subject=name)
+        if role != "master" and remaining:
+            yield Finding(host, f"{name} is {role}, but the interface still has {', '.join(remaining)}", subject=name)
+
+
+def list_problems(state: State) -> list[str]:
+    """Return ``problems`` of a node whose daemon has a process."""
+    findings = [*find_silent_addresses("", state), *find_faults("", state), *find_misplaced("", state)]
+    return [finding.text for finding in findings]

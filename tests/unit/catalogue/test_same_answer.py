@@ -1,0 +1,167 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The example of every rule goes through plan, verify and check-up. All that have its facts have to name it."""
+
+from __future__ import annotations
+
+import dataclasses
+import importlib
+from collections import Counter
+from pathlib import Path
+from typing import Any
+
+import pytest
+from checkup_world import list_findings
+from module_utils.catalogue.acceptance import Acceptance
+from module_utils.catalogue.facts import NODE_PARTS
+from module_utils.catalogue.finding import Finding
+from module_utils.catalogue.rule import Rule
+from module_utils.checkup.estate import Estate
+from module_utils.checkup.report import Report, build_report
+from module_utils.pipeline.assessment import collect_facts, collect_planned_facts, decide_plan, verify_cluster
+from module_utils.pipeline.policy import Verdict
+from module_utils.pipeline.refusal import RefusalError
+from module_utils.pipeline.system import AnySystem
+from module_utils.pipeline.types import AnyCluster, Request
+from rule_examples import Scene, machines
+
+NAMES = sorted({path.stem for path in Path(machines.__file__).parent.glob("*.py")} - {"__init__", "machines"})
+SYSTEMS: dict[str, AnySystem] = {
+    name: getattr(importlib.import_module(f"module_utils.systems.{name}.system"), name.upper()) for name in NAMES
+}
+EXAMPLES = {name: importlib.import_module(f"rule_examples.{name}") for name in NAMES}
+RULES = {(name, rule.name): rule for name, system in SYSTEMS.items() for rule in system.rules}
+CASES = [key for key in RULES if key[1] in EXAMPLES[key[0]].EXAMPLES or key[1] in machines.CHANGES]
+#: the parts that each of the three reads
+PARTS = {
+    "plan": {"files", "runtime", "machine", "clients"},
+    "verify": {*NODE_PARTS, "clients", "variables"},
+    "checkup": set(NODE_PARTS),
+}
+#: Each system fills the fields for these rules in its own way, so each needs an example.
+IN_EACH_SYSTEM = ("member-stopped", "member-drained", "config-invalid")
+
+
+def build_scene(name: str, rule: str, directory: Path) -> Scene:
+    if rule in EXAMPLES[name].EXAMPLES:
+        return EXAMPLES[name].EXAMPLES[rule](directory)
+    scene = EXAMPLES[name].build_sound(directory)
+    for number, state in enumerate(scene.cluster.states.values()):
+        state["machine"].update(machines.CHANGES[rule](number))
+    return scene
+
+
+def read_parts(cluster: AnyCluster, place: str, **fields: Any) -> AnyCluster:
+    """Return the cluster with the parts that plan or verify would read, and with the machines of its states."""
+    parts = [part for part in NODE_PARTS if part in PARTS[place]]
+    states = {host: {**state, "parts": parts} for host, state in cluster.states.items()}
+    fields.setdefault("machines", {host: state["machine"] for host, state in states.items()})
+    return dataclasses.replace(cluster, **{"states": states, **fields})
+
+
+def run_plan(system: AnySystem, scene: Scene, **fields: Any) -> Verdict:
+    cluster = read_parts(scene.cluster, "plan", **fields)
+    list_findings(system.rules, collect_planned_facts(system, cluster))
+    try:
+        return decide_plan(system, cluster, scene.clients).verdict
+    except RefusalError as refusal:
+        return refusal.verdict
+
+
+def run_verify(system: AnySystem, scene: Scene, **fields: Any) -> Verdict:
+    cluster = read_parts(scene.cluster, "verify", **fields)
+    list_findings(system.rules, collect_facts(system, cluster.states, clients=scene.clients))
+    return verify_cluster(system, cluster, scene.clients, is_strict=True)
+
+
+def run_checkup(system: AnySystem, scene: Scene) -> Report:
+    states = {host: [state] for host, state in scene.cluster.states.items()}
+    for host, others in scene.others.items():
+        states[host] = [*states.get(host, ()), *others]
+    surveys: Any = {
+        host: {
+            "machine": entries[0]["machine"],
+            "states": {system.name: entries},
+            "exports": {},
+            "errors": {},
+            "skipped": [],
+            "not_checked": [],
+        }
+        for host, entries in states.items()
+    }
+    return build_report(Estate({system.name: system}, surveys, {}, "ansible-playbook"))
+
+
+def select(findings: list[Finding], rule: Rule[Any, Any]) -> list[Finding]:
+    return [finding for finding in findings if finding.rule == rule.name]
+
+
+def test_each_rule_has_an_example() -> None:
+    """A rule that several systems share needs one in any of them."""
+    with_example = {id(RULES[key]) for key in CASES}
+    lacking = [key for key, rule in RULES.items() if id(rule) not in with_example]
+    lacking += [key for key in RULES if key[1] in IN_EACH_SYSTEM and key not in CASES]
+    assert lacking == []
+    assert [(name, rule) for name in NAMES for rule in EXAMPLES[name].EXAMPLES if (name, rule) not in RULES] == []
+
+
+@pytest.mark.parametrize("name", NAMES)
+def test_a_name_means_one_thing(name: str) -> None:
+    names = Counter(entry.name for entry in (*SYSTEMS[name].rules, *SYSTEMS[name].gates))
+    assert [entry for entry, count in names.items() if count > 1] == []
+
+
+@pytest.mark.parametrize("name", NAMES)
+def test_a_sound_cluster_has_no_high_finding(name: str, tmp_path: Path) -> None:
+    system = SYSTEMS[name]
+    scene = EXAMPLES[name].build_sound(tmp_path)
+    for verdict in (run_plan(system, scene), run_verify(system, scene)):
+        assert [finding for finding in verdict.findings if finding.level == "high"] == []
+    report = run_checkup(system, scene)
+    assert report.list_open("high") == []
+    assert [cluster.verdict.state for cluster in report.clusters] == ["sound"]
+
+
+@pytest.mark.parametrize(("name", "rule_name"), CASES)
+def test_all_that_have_the_facts_name_the_rule(name: str, rule_name: str, tmp_path: Path) -> None:
+    system = SYSTEMS[name]
+    rule = RULES[name, rule_name]
+    scene = build_scene(name, rule_name, tmp_path)
+    verdict = run_verify(system, scene)
+    levels = {
+        "plan": {finding.level for finding in select(run_plan(system, scene).findings, rule)},
+        "verify": {finding.level for finding in select(verdict.findings, rule)},
+        "checkup": {entry.level for entry in run_checkup(system, scene).findings if entry.rule == rule_name},
+    }
+    expected = [place for place, parts in PARTS.items() if set(rule.needs) <= parts and place not in scene.blind]
+    assert [place for place in PARTS if levels[place]] == expected
+    assert len({frozenset(levels[place]) for place in expected}) == 1, levels
+
+    outages = [finding for finding in select(verdict.findings, rule) if finding.is_outage and not finding.is_intended]
+    assert select(verdict.errors, rule) == outages
+    accepted = run_verify(system, scene, request=Request(Acceptance([rule_name])))
+    assert select(accepted.errors, rule) == []
+    # What stops a rolling change must not pass verify in silence.
+    if any(state["problems"] for state in scene.cluster.states.values()):
+        assert verdict.errors or any(finding.is_intended for finding in verdict.warnings)
+
+
+@pytest.mark.parametrize(("name", "rule_name"), [key for key in CASES if set(RULES[key].needs) <= {"files", "machine"}])
+def test_a_plan_refuses_the_danger_that_it_adds(name: str, rule_name: str, tmp_path: Path) -> None:
+    system = SYSTEMS[name]
+    rule = RULES[name, rule_name]
+    sound = read_parts(EXAMPLES[name].build_sound(tmp_path).cluster, "plan")
+    scene = build_scene(name, rule_name, tmp_path)
+    before = {host: sound.states.get(host, state) for host, state in scene.cluster.states.items()}
+    verdict = run_plan(system, scene, states=before)
+    findings = select(verdict.findings, rule)
+    assert bool(findings) == ("plan" not in scene.blind)
+    dangers = [finding for finding in findings if finding.level == "high" and finding.refusal != "never"]
+    assert [finding for finding in dangers if finding not in verdict.errors] == []
+
+    never_passing = [finding for finding in findings if finding.refusal == "always"]
+    names = [finding.name for finding in findings]
+    accepted = run_plan(system, scene, states=before, request=Request(Acceptance(names, is_extra=True)))
+    assert select(accepted.errors, rule) == never_passing
+    # The danger that a cluster has already does not keep other changes from it.
+    assert select(run_plan(system, scene).errors, rule) == never_passing

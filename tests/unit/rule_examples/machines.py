@@ -1,0 +1,17 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Examples for the rules that need only machines. Each spoils the sound cluster of any system."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+#: rule -> what each machine gets, from its number
+CHANGES: dict[str, Callable[[int], dict[str, Any]]] = {
+    "one-machine": lambda _number: {"physical_id": "rack-1"},
+    "simultaneous-updates": lambda _number: {"update_time": "06:00"},
+    "clocks-differ": lambda number: {"clock": [number * 9.0, number * 9.0]},
+    "mtus-differ": lambda number: {"mtus": {"eth0": 1500 - number}},
+    "cloned-machine": lambda _number: {"machine_id": "clone"},
+}
