@@ -21,6 +21,7 @@ ansible:
       ansible_playbook:
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/build/lab/${MOLECULE_SCENARIO_NAME}/inventory.yml
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/lab/inventory
+        - --extra-vars=${STEADFAST_EXTRA:-lab_has_extra=false}
   env:
     # The built artefact, installed; `make build` puts it there. STEADFAST_COLLECTIONS_PATH names another place.
     ANSIBLE_COLLECTIONS_PATH: ${STEADFAST_COLLECTIONS_PATH:-/nonexistent}:${MOLECULE_PROJECT_DIRECTORY}/build/collections

@@ -46,8 +46,6 @@
     <<: *alone
     target: node3
     keepalived_replace_config: true
-    # In a group of one, no other node can take over.
-    keepalived_allow_unsafe_change: true
 
 - name: Record the state with the new configuration
   ansible.builtin.import_playbook: record.yml

@@ -16,7 +16,7 @@ import os
 import shutil
 import subprocess
 import sys
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -70,12 +70,16 @@ class Cluster:
         """A file that exists only while the cluster is as ``baseline.yml`` builds it."""
         return self.proof / "is-at-baseline"
 
-    def play(self, playbook: str) -> Part:
-        """Run a playbook of the scenario. The test fails if it or a drill fails, or if its output shows a secret."""
+    def play(self, playbook: str, accept: Sequence[str] = ()) -> Part:
+        """Run a playbook of the scenario. The test fails if it or a drill fails, or if its output shows a secret.
+
+        ``accept`` becomes ``-e ha_accept=...``, because a consent counts only from there.
+        """
         earlier_runs = Runs.read(self.proof / "runs").runs
         earlier_drills = self._read_drills()
         secrets = read_secrets(self.lab, self.hosts)
-        output = self.run_molecule("side-effect", STEADFAST_PART=playbook)
+        extra = {"STEADFAST_EXTRA": f"ha_accept={','.join(accept)}"} if accept else {}
+        output = self.run_molecule("side-effect", STEADFAST_PART=playbook, **extra)
         secrets |= read_secrets(self.lab, self.hosts)
         assert find_output_faults(output, {*secrets, self.lab.state.power_token}) == []
         drills = [run for run in self._read_drills() if run not in earlier_drills]

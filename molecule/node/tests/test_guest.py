@@ -113,7 +113,7 @@ def test_an_active_backup_bond_survives_its_active_cable(guest: Call, client: Ho
 
 
 def test_all_is_undone(run: Call, guest: Call) -> None:
-    run(node_allow_unsafe_change=True)
+    run(ha_accept=["removes-network", "removes-disk"])
     leftovers = (
         "/sys/class/net/habond /dev/watchdog /dev/disk/cluster/* /sys/block/sd? /sys/block/dm-* /etc/steadfast/*"
     )
@@ -125,7 +125,7 @@ def test_all_is_undone(run: Call, guest: Call) -> None:
 def test_a_broadcast_bond_loses_no_probe(manager: str, run: Call, guest: Call, client: Host) -> None:
     run(**BOND, node_network_manager=manager, node_bond_mode="broadcast")
     assert [count_lost_pings(client, port) for port in ("eth1", "eth2")] == [0, 0]
-    run(node_allow_unsafe_change=True)
+    run(ha_accept=["removes-network", "removes-disk"])
     assert "habond" not in guest("ip link")
 
 
