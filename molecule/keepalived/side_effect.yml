@@ -20,7 +20,7 @@
     - name: Expect a refusal
       ansible.builtin.include_tasks: ../lab/tasks/expect_refusal.yml
       vars:
-        step: {refusal: "node2: keepalived.conf:[0-9]+ .rendered from own-keepalived.conf.j2.: web has the same priority"}
+        step: {refusal: "node2, node3: keepalived.conf:[0-9]+ .rendered from own-keepalived.conf.j2.: web has the same priority"}
 
 - name: Watch a change that needs a reload
   ansible.builtin.import_playbook: ../lab/watch_begin.yml

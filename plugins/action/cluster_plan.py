@@ -208,9 +208,7 @@ class ActionModule(StepAction):
         states = {host: cluster.states[host] for host in cluster.configs}
         starts_nodes = bool(plan.steps) and not all(state["running"] for state in cluster.states.values())
         problems = decision.health.errors if any(state["running"] for state in states.values()) else []
-        # The paragraph about the health names these.
-        others = [finding for finding in decision.verdict.warnings if finding not in decision.health.errors]
-        messages = [*warnings, *list_warnings(dataclasses.replace(decision.verdict, warnings=others)), *plan.warnings]
+        messages = [*warnings, *decision.list_warnings(), *plan.warnings]
         for warning in [*messages, *(prerequisites.check_role_in_play(self) if starts_nodes else ())]:
             Display().warning(mask_secrets(warning, self._secrets))
         if first_plan := self._plan_before_install:

@@ -30,7 +30,7 @@ def test_keepalived_that_has_crashed(machines: UserExample) -> None:
     check_machines(machines, installed)
     inventory = machines.directory / "inventory.yml"
     inventory.write_text(re.sub(r" +web2: null\n", "", inventory.read_text()))
-    run_verb(machines, "", keepalived_allow_unsafe_change=True)
+    run_verb(machines, "", ha_accept=["restart-without-standby"])
     machines.write_inventory()
     machines.shell("web2", "test ! -e /etc/keepalived/keepalived.conf")
     # The VIPs stay on the interface.

@@ -5,11 +5,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any
+from typing import Any, NamedTuple
 
 from module_utils.catalogue.acceptance import Acceptance
 from module_utils.catalogue.facts import NODE_PARTS, Facts, Machine, Member
-from module_utils.catalogue.finding import Finding
+from module_utils.catalogue.finding import Finding, Outcome
+from module_utils.catalogue.output import format_problem
 from module_utils.catalogue.rule import Rule, apply_rules
 from module_utils.pipeline.assessment import collect_facts
 from module_utils.pipeline.policy import Verdict, judge_health
@@ -72,3 +73,23 @@ def judge_states(system: AnySystem, states: Mapping[str, Any], absent: Sequence[
     facts = collect_facts(system, states, absent=absent)
     list_findings(system.rules, facts)
     return judge_health(apply_rules(system.rules, facts), Acceptance())
+
+
+class Sorted(NamedTuple):
+    """The outcomes of a check as messages."""
+
+    errors: list[str]
+    warnings: list[str]
+    unverified: list[str]
+
+
+def sort_outcomes(outcomes: Iterable[Outcome]) -> Sorted:
+    """Return the high findings, all others, and what hides whether clients are served."""
+    messages = Sorted([], [], [])
+    for outcome in outcomes:
+        if isinstance(outcome, Finding):
+            (messages.errors if outcome.level in (None, "high") else messages.warnings).append(format_problem(outcome))
+        else:
+            messages.warnings.append(outcome.reason)
+            messages.unverified.extend([outcome.reason] if outcome.hides_service else [])
+    return messages

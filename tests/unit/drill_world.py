@@ -9,11 +9,11 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from drill.engine.machine import begin_series, build_request, handle_reply
-from drill.engine.state import Machine, Phase
-from drill.engine.types import Assessment, Commands, Reply, Request, Settings
-from drill.fault.kinds import KINDS
-from drill.profile import NO_OUTAGE, Bound, ClientFile, Effect, Profile
+from module_utils.drill.engine.machine import begin_series, build_request, handle_reply
+from module_utils.drill.engine.state import Machine, Phase
+from module_utils.drill.engine.types import Assessment, Commands, Reply, Request, Settings
+from module_utils.drill.fault.kinds import KINDS
+from module_utils.drill.profile import NO_OUTAGE, Bound, ClientFile, Effect, Profile
 
 NODES = ["n1", "n2", "n3"]
 VIP = "192.0.2.10"

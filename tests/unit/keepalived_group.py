@@ -20,7 +20,7 @@ from module_utils.systems.keepalived.change import changes
 from module_utils.systems.keepalived.config import checks, header, parser, routers
 from module_utils.systems.keepalived.read.files import describe_files
 from module_utils.systems.keepalived.system import KEEPALIVED
-from pipeline_run import PipelineRun, decide, list_messages
+from pipeline_run import PipelineRun, consent, decide, list_messages
 
 PATH = "/etc/keepalived/keepalived.conf"
 VIP = "192.0.2.100"
@@ -182,10 +182,11 @@ class Group:
             cluster, states=self.read_states(), validations=validations, request=Request(**request)
         )
 
-    def plan(self, **request: Any) -> Plan:
+    def plan(self, *accepted: str, **request: Any) -> Plan:
         """Return what the next run, or a verb, would do. It also sets ``warnings`` and ``rules``."""
-        decision = decide(KEEPALIVED, self.build_cluster(**request))
+        decision = decide(KEEPALIVED, self.build_cluster(acceptance=consent(*accepted), **request))
         self.warnings = list_messages(decision)
+        self.variable_warnings = list(decision.warnings)
         self.rules = [finding.rule for finding in decision.verdict.findings]
         return decision.plan
 

@@ -20,7 +20,6 @@ import jinja2
 from module_utils.catalogue.acceptance import Acceptance
 from module_utils.pipeline.assessment import Decision, decide_plan
 from module_utils.pipeline.errors import ValidationError, group_by_message, raise_errors
-from module_utils.pipeline.policy import list_warnings
 from module_utils.pipeline.system import System
 from module_utils.pipeline.types import Cluster, Host, HostInput, Request
 
@@ -131,7 +130,7 @@ def decide(system: System[Any, Any, Any, Any, Any], cluster: AnyCluster) -> Deci
 
 def list_messages(decision: Decision) -> list[str]:
     """Return all warnings that a plan prints."""
-    return [*decision.warnings, *list_warnings(decision.verdict), *decision.plan.warnings]
+    return [*decision.warnings, *decision.list_warnings(), *decision.plan.warnings]
 
 
 def consent(*names: str) -> Acceptance:

@@ -121,10 +121,9 @@ def test_all_is_undone(play: Play, run_on_all: Play) -> None:
         "cluster_interfaces": [],
         "time_servers": [],
         "sysctl": {},
-        "allow_unsafe_change": True,
     }
     off.update(dict.fromkeys(["stagger_updates", "promote_secondaries", "manage_firewall", *NAMING], False))
-    play("node", **{f"node_{name}": value for name, value in off.items()})
+    play("node", **{f"node_{name}": value for name, value in off.items()}, ha_accept=["removes-network"])
     assert (
         run_on_all(
             "ip -4 address show eth1; grep -rls steadfast.ha.node /etc /root/.ssh; ls /etc/steadfast; nft list tables"

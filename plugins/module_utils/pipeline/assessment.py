@@ -14,7 +14,7 @@ from ..catalogue.peers import find_peer_hosts, index_hosts
 from ..catalogue.rule import Results, apply_rules
 from .errors import ValidationError
 from .plan import Plan
-from .policy import Verdict, judge_health, judge_plan
+from .policy import Verdict, judge_health, judge_plan, list_warnings
 from .refusal import RefusalError
 from .system import AnySystem
 from .types import AnyCluster, CommonState
@@ -35,6 +35,11 @@ class Decision:
     new_hosts: Sequence[str] = ()
     #: about variables and files, from ``System.check_configs``
     warnings: Sequence[str] = field(default_factory=list)
+
+    def list_warnings(self) -> list[str]:
+        """Return the warnings of the rules. What makes the cluster unhealthy now is shown with the plan instead."""
+        others = [finding for finding in self.verdict.warnings if finding not in self.health.errors]
+        return list_warnings(replace(self.verdict, warnings=others))
 
 
 def collect_facts(

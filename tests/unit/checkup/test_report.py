@@ -10,6 +10,7 @@ import shutil
 import subprocess
 import tempfile
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import jinja2
@@ -17,31 +18,44 @@ import pipeline_run  # noqa: F401  # makes the collection importable
 import pytest
 import yaml
 from ansible_collections.steadfast.ha.plugins.action.checkup_step import render_page
-from ansible_collections.steadfast.ha.plugins.module_utils.catalogue import facts, rule
+from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.facts import Member, Setting
+from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.finding import Finding
+from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.reader import Reader
+from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.rules import machines, members, vips
 from ansible_collections.steadfast.ha.plugins.module_utils.checkup import report, survey, text
-from ansible_collections.steadfast.ha.plugins.module_utils.checkup.readers import CHECKUPS
+from ansible_collections.steadfast.ha.plugins.module_utils.checkup.adopt import adopt_cluster
+from ansible_collections.steadfast.ha.plugins.module_utils.checkup.estate import Estate
+from ansible_collections.steadfast.ha.plugins.module_utils.checkup.readers import READERS
 from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Node
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline import adoption
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
 from ansible_collections.steadfast.ha.plugins.plugin_utils import adopt_directory
+from ansible_collections.steadfast.ha.plugins.plugin_utils.adopt_variables import drop_defaults, format_yaml
 from checkup_world import build_machine
 
-CHECKUP: Any = rule.Checkup(lambda _node: [], [], lambda *_: None, lambda *_: adoption.Adoption("x"))
+RULES = [*members.RULES, *machines.RULES, vips.NO_STANDBY]
 
 
-def build_estate(keys: dict[str, str], silent: Any = (), checkup: Any = CHECKUP, **fields: Any) -> report.Estate:
+def build_estate(keys: dict[str, str], silent: Any = (), rules: Any = RULES, of_b: Any = (), **fields: Any) -> Estate:
+    """``keys``: host -> the keys of its member, one in each character. The state of a member is its fields."""
     surveys: Any = {}
     for number, host in enumerate(keys, 1):
-        member = facts.Member({}, list(keys[host]), **{"pid": 7, "version": "1", "units": ["x.service"], **fields})
+        state = {"keys": list(keys[host]), "pid": 7, "version": "1", "units": ["x.service"], "can_serve": True}
         surveys[host] = {
             "machine": build_machine(host, number),
+            "states": {"x": [{**state, "is_serving": host == "a", **fields, **dict(of_b if host == "b" else ())}]},
             "errors": {},
             "skipped": [],
             "not_checked": [],
             "exports": {"x": [None]},
         }
-        surveys[host]["members"] = {"x": [dataclasses.asdict(member)]}
-    return report.Estate({"x": checkup}, surveys, dict(silent), "ansible-playbook -i hosts")
+    system: Any = SimpleNamespace(
+        rules=rules,
+        list_members=lambda state: [Member(**state)],
+        list_variables=None,
+        adopt=lambda *_arguments: adoption.Adoption("x"),
+    )
+    return Estate({"x": system}, surveys, dict(silent), "ansible-playbook -i hosts")
 
 
 def test_members_with_a_common_key_are_one_cluster() -> None:
@@ -52,38 +66,90 @@ def test_members_with_a_common_key_are_one_cluster() -> None:
 
 def test_a_silent_host_and_an_unknown_member_are_findings() -> None:
     result = report.build_report(build_estate({"a": "1"}, {"b": "no route"}, peers={"192.0.2.11": "", "c": "f:1"}))
-    assert [finding.rule for finding in result.list_open("high")] == ["host-not-read", "member-unknown"]
+    assert [finding.rule for finding in result.list_open()] == ["host-not-read", "member-unknown"]
     assert text.format_report(result, "").endswith("steadfast.ha.drill -e ha_system=x -e target=a")
 
 
 def test_a_risk_is_accepted_only_where_it_is_named() -> None:
-    accepted: Any = [{"rule": "member-stopped", "reason": "in repair", "cluster": "x-a", "host": "b"}]
-    findings = report.build_report(build_estate({"a": "1", "b": "1"}, pid=0), accepted).findings
-    assert [(finding.evidence[0].host, finding.accepted) for finding in findings] == [("a", ""), ("b", "in repair")]
-    accepted[0].update(rule="member-stoped", reason=" ")
-    assert len(list(report.check_acceptances(accepted, {}))) == 2
+    estate = build_estate({"a": "1", "b": "1", "c": "2", "d": "2"}, pid=0)
+    entries = report.build_report(dataclasses.replace(estate, accepted={"a": ["member-stopped:b"]})).findings
+    places = [(place.host, entry.is_accepted) for entry in entries for place in entry.places]
+    assert places == [("a", False), ("c", False), ("d", False), ("b", True)]
 
 
-def test_a_rule_that_breaks_is_not_checked() -> None:
-    broken = dataclasses.replace(report.SILENT_HOST, name="broken", check=lambda cluster: cluster.members[9])
-    estate = build_estate({"a": "1", "b": "1"}, checkup=dataclasses.replace(CHECKUP, rules=[broken]))
-    assert [gap.rule for gap in report.build_report(estate).not_checked] == ["broken"]
+@pytest.mark.parametrize(
+    ("hosts", "of_b", "silent", "expected"),
+    [
+        ("ab", {}, {}, ("sound", ["a", "b"], [])),
+        ("ab", {"pid": 0, "can_serve": False}, {}, ("exposed", ["b"], ["a"])),
+        ("ab", {"is_drained": True, "can_serve": False}, {}, ("exposed", ["b"], ["a"])),
+        ("abc", {"pid": 0, "can_serve": False}, {}, ("sound", ["a", "b", "c"], [])),
+        ("a", {}, {}, ("exposed", [], ["a"])),
+        ("ab", {}, {"c": "no route"}, ("unknown", [], [])),
+        ("b", {"pid": 0, "can_serve": False}, {}, ("down", [], ["b"])),
+    ],
+)
+def test_the_report_begins_with_which_machine_may_fail(hosts: str, of_b: Any, silent: Any, expected: Any) -> None:
+    result = report.build_report(build_estate(dict.fromkeys(hosts, "1"), silent, of_b=of_b))
+    verdict = result.clusters[0].verdict
+    assert (verdict.state, verdict.may_fail, verdict.must_not_fail) == expected
+    assert text.format_report(result, "").splitlines()[0].endswith(verdict.text)
+    page = render_page(result)
+    assert page.index(verdict.text) < page.index("<figure")
+
+
+def test_the_picture_marks_the_member_whose_value_differs() -> None:
+    shared = {"timeout": Setting("15000", "b.conf:9")}
+    estate = build_estate(dict.fromkeys("abcd", "1"), of_b={"shared": shared}, shared={"timeout": Setting("5000")})
+    result = report.build_report(estate)
+    assert [member.faults for member in result.clusters[0].members] == [[], ["members-differ"], [], []]
+    [place] = result.findings[0].places
+    assert (place.member, place.text) == ("b", "timeout differs: b has 15000 (b.conf:9), the 3 others have 5000")
+
+
+def test_a_rule_that_breaks_is_not_checked_and_hides_no_other() -> None:
+    broken = dataclasses.replace(report.SILENT_HOST, name="broken", check=lambda facts: facts.members[9])
+    result = report.build_report(build_estate({"a": "1", "b": "1"}, rules=[broken, *RULES], of_b={"version": "2"}))
+    assert [gap.rule for gap in result.not_checked] == ["broken"]
+    assert [entry.rule for entry in result.findings] == ["versions-differ"]
 
 
 def test_a_reader_that_breaks_hides_no_other_and_shows_no_secret() -> None:
-    def read_members(node: Node) -> list[Any]:
-        return [facts.Member(node.hide("hunter2"), [], config_errors=["bad line: pw hunter2"])]
-
-    readers: Any = {"x": lambda _node: int("hunter2"), "y": read_members}
-    checkups = {name: dataclasses.replace(CHECKUP, read_members=reader) for name, reader in readers.items()}
-    result = survey.read_survey(Node(lambda _command: (1, "", "")), checkups)
-    assert (list(result["errors"]), list(result["members"])) == (["x"], ["y"])
+    finders: Any = {"x": lambda _node: int("hunter2"), "y": lambda node: [{"version": node.hide("hunter2")}]}
+    readers: Any = {name: Reader(find, lambda state: [Member(**state)], print) for name, find in finders.items()}
+    result = survey.read_survey(Node(lambda _command: (1, "", "")), readers)
+    assert (list(result["errors"]), list(result["states"])) == (["x"], ["y"])
     assert "hunter2" not in str(result)
 
 
 def test_the_page_runs_nothing_that_a_node_has_written() -> None:
-    page = render_page(report.build_report(build_estate({"a": "1"}, role="<script>", config_errors=["<script>"])))
-    assert (page.count("&lt;script&gt;"), page.count("<script"), page.count("src=")) == (2, 0, 0)
+    finding = Finding("", "<script>", "<script>", command="<script>", rule="config-invalid")
+    page = render_page(report.build_report(build_estate({"a": "1"}, role="<script>", findings=[finding])))
+    assert (page.count("&lt;script&gt;"), page.count("<script"), page.count("src=")) == (4, 0, 0)
+
+
+def test_adopt_accepts_by_name_what_verify_would_fail_on_and_refuses_what_the_plan_would() -> None:
+    estate = build_estate({"a": "1", "b": "1"}, of_b={"shared": {"key": Setting("2")}}, shared={"key": Setting("1")})
+    accepted = adopt_cluster(estate, next(estate.find_clusters())).accepted
+    content = format_yaml({}, accepted={**accepted, "x:a\nb: {{ c }}": "one\ntwo: 2"})
+    assert yaml.load(content.replace("!unsafe", ""), yaml.SafeLoader) == {
+        "ha_accept": ["members-differ:key", "x:a\nb: {{ c }}"]
+    }
+    estate = build_estate({"a": "1", "b": "1"}, findings=[Finding("", "bad", rule="config-invalid")])
+    with pytest.raises(ValidationError, match="config-invalid"):
+        adopt_cluster(estate, next(estate.find_clusters()))
+
+
+def test_adopt_writes_no_default_and_numbers_as_numbers() -> None:
+    entry = {"port": {"type": "int", "default": 1}, "fall": {"type": "int"}, "name": {"type": "str"}}
+    options: Any = {
+        "a": {"type": "bool", "default": True},
+        "b": {"type": "str", "default": "{{ c }}"},
+        "list": {"type": "list", "elements": "dict", "default": [], "options": entry},
+    }
+    variables = {"a": True, "b": "{{ c }}", "list": [{"port": "1", "fall": "3", "name": "7"}]}
+    assert drop_defaults(variables, options) == {"b": "{{ c }}", "list": [{"fall": 3, "name": "7"}]}
+    assert format_yaml({"a": False}, {"a": "Off, as it was"}) == "---\n# Off, as it was.\na: false\n"
 
 
 @pytest.mark.parametrize(
@@ -98,7 +164,7 @@ def test_a_template_renders_to_the_file_and_has_no_secret(content: str) -> None:
 
 
 def test_text_of_a_node_is_never_evaluated() -> None:
-    content = adopt_directory.format_yaml({"a": "{{ lookup('pipe', 'id') }}", "b": adoption.Expression("{{ c }}")})
+    content = format_yaml({"a": "{{ lookup('pipe', 'id') }}", "b": adoption.Expression("{{ c }}")})
     assert [value.tag for _name, value in yaml.compose(content).value] == ["!unsafe", "tag:yaml.org,2002:str"]
 
 
@@ -106,7 +172,7 @@ def test_text_of_a_node_is_never_evaluated() -> None:
 def test_a_part_of_a_cluster_is_not_adopted(fields: Any) -> None:
     estate = build_estate({"a": "1", "b": "1"}, **fields)
     with pytest.raises(ValidationError):
-        adopt_directory.adopt_cluster(estate, next(estate.find_clusters()))
+        adopt_cluster(estate, next(estate.find_clusters()))
 
 
 def test_no_file_is_overwritten(tmp_path: Path) -> None:
@@ -136,7 +202,7 @@ def test_no_reader_runs_the_program_of_another_user(name: str) -> None:
             process.stdin.write(b"runs\n")
             assert process.stdout.readline() == b"runs\n"
             node = Node(run)
-            vars(node)["_processes"] = [own for own in node.find_processes(name) if own.pid == process.pid]
+            vars(node)["_processes"] = [entry for entry in node.find_processes(name) if entry.pid == process.pid]
             assert node.find_processes(name)
-            survey.read_survey(node, CHECKUPS)
+            survey.read_survey(node, READERS)
     assert [command for command in commands if directory in command or f"/proc/{process.pid}/" in command] == []

@@ -9,12 +9,11 @@ from pathlib import Path
 from typing import Any
 
 import yaml
-
-from drill.analysis.events import LINE_PARSERS
-from drill.engine.series import group_steps, list_drills
-from drill.engine.types import Commands, Settings
-from drill.fault.kinds import KINDS
-from drill.fault.types import FaultOptions
+from module_utils.drill.analysis.events import LINE_PARSERS
+from module_utils.drill.engine.series import group_steps, list_drills
+from module_utils.drill.engine.types import Commands, Settings
+from module_utils.drill.fault.kinds import KINDS
+from module_utils.drill.fault.types import FaultOptions
 
 
 def load(path: Path) -> Any:

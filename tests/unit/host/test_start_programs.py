@@ -9,7 +9,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
-from module_utils.host.start_programs import check_start_programs
+from module_utils.host.start_programs import read_start_programs
 
 DAMAGES: dict[str, Callable[[Path], object]] = {
     "removed": Path.unlink,
@@ -29,7 +29,9 @@ def show_command(name: str, words: str, ignore_errors: str = "no") -> str:
 
 
 def check(output: str, code: int = 0) -> list[str]:
-    return check_start_programs(lambda *_arguments, **_options: (code, output, ""), "shop.service")
+    """Return the damaged files, and why none could be checked."""
+    programs = read_start_programs(lambda *_arguments, **_options: (code, output, ""), "shop.service")
+    return [*programs["damaged"], *filter(None, [programs["not_checked"]])]
 
 
 @pytest.mark.parametrize(
@@ -51,8 +53,7 @@ def test_a_damaged_file_is_named(tmp_path: Path, name: str, damage: str) -> None
     )
     assert check(output) == []
     DAMAGES[damage](tmp_path / name)
-    (warning,) = check(output)
-    assert warning.startswith(f"{tmp_path / name} ")
+    assert check(output) == [str(tmp_path / name)]
 
 
 @pytest.mark.parametrize(
@@ -72,7 +73,6 @@ def test_a_unit_that_may_start_gets_no_warning(output: str) -> None:
 )
 def test_files_that_cannot_be_seen_are_not_checked(setting: str, code: int, reason: str) -> None:
     (warning,) = check(show_command("ExecStart", "/no/such/program") + setting, code)
-    assert "not checked" in warning
     assert reason in warning
 
 

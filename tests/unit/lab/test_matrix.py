@@ -108,7 +108,7 @@ def test_the_matrix_only_names_its_faults_and_tunes_no_drill(tmp_path: Path) -> 
             variables = json.loads(_list_arguments(make_example(cell), cell, tmp_path)[2])
             names.update(variables, *variables["drill_series"])
     assert names == {
-        *("ha_system", "drill_confirm", "drill_allow_data_loss", "drill_report_dir"),
+        *("ha_system", "drill_confirm", "ha_accept", "drill_report_dir"),
         *("drill_power_off_command", "drill_power_on_command"),
         *("drill_series", "title", "fault", "target", "options", "from"),
     }

@@ -7,8 +7,6 @@ from __future__ import annotations
 import random
 
 from module_utils.pipeline.plan import Step, merge_steps
-from module_utils.pipeline.verbs import omit_undrain_advice
-from module_utils.pipeline.vip_verbs import describe_drained
 
 
 def test_the_same_step_of_several_nodes_is_one_row() -> None:
@@ -23,9 +21,3 @@ def test_each_node_keeps_its_steps_and_their_order() -> None:
         for node in "abcde":
             shown = [row.action for row in merge_steps(steps) if node in row.node]
             assert shown == [step.action for step in steps if step.node == node]
-
-
-def test_only_the_advice_for_the_node_that_the_run_has_drained_is_left_out() -> None:
-    warnings = [describe_drained("keepalived", "web1"), describe_drained("keepalived", "web10"), "web1 has one link"]
-    assert omit_undrain_advice(warnings, "web1") == warnings[1:]
-    assert omit_undrain_advice(warnings, "") == warnings

@@ -105,7 +105,7 @@ def build_second_group(directory: Path) -> Scene:
     group = build_group(directory)
     group.inventory = {
         "n9": {
-            "group_names": ["db"],
+            "group_names": ["keepalived"],
             "instances": [{"name": "db", "virtual_router_id": 51, "addresses": [{"ip": "192.0.2.20", "prefix": 24}]}],
         }
     }
@@ -160,6 +160,7 @@ EXAMPLES: dict[str, Example] = {
     "unicast-peer-missing": in_file("interface", UNICAST.replace(".11", ".99")),
     "no-common-network": build_other_segment,
     "equal-priorities": in_file("y 90", "y 100"),
+    "instance-names-differ": in_file("vrrp_instance VI_1", "@n1 vrrp_instance VI_1\n@n2 vrrp_instance B\n"),
     "router-id-shared": build_second_group,
     "nopreempt-ignored": in_file("interface", "@n1 nopreempt\ninterface"),
     "strict-mode": in_file("60", "60\nvrrp_strict"),

@@ -27,15 +27,29 @@ _LACKS_FILE = re.compile(
 
 def _is_inconclusive(member: Member[Any, Any], error: str) -> bool:
     """Return whether the error of a configuration test may go away with the takeover."""
-    return NO_RESULT in error or bool(_LACKS_ADDRESS.search(error) or (member.may_get_files and _LACKS_FILE.search(error)))
+    return NO_RESULT in error or bool(
+        _LACKS_ADDRESS.search(error) or (member.may_get_files and _LACKS_FILE.search(error))
+    )
+
+
+def _list_started_elsewhere(facts: AnyFacts) -> set[str]:
+    """Return the services that another unit has started on a holder. They may read other files than the test does."""
+    return {
+        name
+        for member in facts.members
+        for offer in member.offers
+        for name, listeners in offer["listeners"].items()
+        if all(listener["owners"] != [name] for listener in listeners)
+    }
 
 
 def _check_config_tests(facts: AnyFacts) -> Iterator[Outcome]:
     errors: dict[str, dict[str, str]] = {}
     able: dict[str, list[str]] = {}
+    foreign = _list_started_elsewhere(facts)
     for member in facts.running:
         for unit, error in facts.machines[member.host]["config_tests"].items():
-            if unit not in member.services:
+            if unit not in member.services or unit in foreign:
                 continue
             if error and not _is_inconclusive(member, error):
                 errors.setdefault(unit, {})[member.host] = error

@@ -7,8 +7,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from drill_world import POWER, PROFILE, World
-
-from drill.engine.series import group_steps
+from module_utils.drill.engine.series import group_steps
 
 BY_HAND = replace(PROFILE, processes={"n1": {"pid": 7}})
 

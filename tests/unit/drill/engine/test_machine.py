@@ -10,11 +10,13 @@ from typing import Any
 
 import pytest
 from drill_world import POWER, PROFILE, SILENCE, VIP, World
+from module_utils.catalogue.acceptance import Acceptance
+from module_utils.drill.engine.controller import find_failure, finish_plan
+from module_utils.drill.engine.series import group_steps
+from module_utils.drill.engine.types import Assessment, DrillError, Reply, Request
+from module_utils.drill.profile import NO_OUTAGE, Bound, Effect, ModuleCall, Profile
 
-from drill.engine.controller import find_failure, finish_plan
-from drill.engine.series import group_steps
-from drill.engine.types import Assessment, DrillError, Reply, Request
-from drill.profile import NO_OUTAGE, Bound, Effect, ModuleCall, Profile
+CONSENT = Acceptance(["drill-destroys-data"], is_extra=True)
 
 
 def test_the_standard_series_goes_from_gentle_to_hard_and_heals_everything() -> None:
@@ -104,9 +106,9 @@ def test_the_password_is_brought_from_a_node_to_the_client() -> None:
 )
 def test_a_fault_that_can_destroy_data_needs_its_own_consent(profile: Profile, steps: Any) -> None:
     world = World(profile)
-    assert "drill_allow_data_loss" in find_failure(world.play(drills=group_steps(steps)))
+    assert "-e ha_accept=drill-destroys-data:" in find_failure(world.play(drills=group_steps(steps)))
     assert world.list_faults() == []
-    assert find_failure(world.play(drills=group_steps(steps), allow_data_loss=True)) == ""
+    assert find_failure(world.play(drills=group_steps(steps), acceptance=CONSENT)) == ""
 
 
 @pytest.mark.parametrize("commands", [{}, POWER], ids=["cut", "power"])
@@ -292,7 +294,7 @@ def test_while_a_disk_is_full_the_client_judges_and_afterwards_the_nodes_do() ->
         {"fault": "disk_full", "target": "holder", "options": {"path": "/var"}},
         {"fault": "heal", "target": "last"},
     ]
-    world.play(drills=group_steps(steps), allow_data_loss=True)
+    world.play(drills=group_steps(steps), acceptance=CONSENT)
     readings = [request.state for _host, request in world.requests if request.state]
     assert [reading.absent for reading in readings] == [[]] * 9
 
@@ -362,7 +364,7 @@ def test_a_name_that_the_node_lacks_is_refused_before_any_fault(step: Any, messa
     drills = group_steps(
         [{"fault": "freeze", "target": "holder", "options": {"unit": "nginx"}}, {"target": "holder", **step}]
     )
-    assert message in find_failure(world.play(drills=drills, may_break=may_break, allow_data_loss=True))
+    assert message in find_failure(world.play(drills=drills, may_break=may_break, acceptance=CONSENT))
     assert world.list_faults() == []
 
 

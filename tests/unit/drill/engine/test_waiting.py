@@ -8,10 +8,9 @@ import subprocess
 from dataclasses import replace
 
 from drill_world import PROFILE, VIP, World
-
-from drill.engine.series import group_steps
-from drill.engine.types import Reply, Request
-from drill.profile import Bound, Effect
+from module_utils.drill.engine.series import group_steps
+from module_utils.drill.engine.types import Reply, Request
+from module_utils.drill.profile import Bound, Effect
 
 
 def test_the_probes_of_a_reboot_run_until_the_node_is_back_and_all_have_settled() -> None:

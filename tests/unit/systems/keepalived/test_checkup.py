@@ -10,101 +10,57 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from checkup_world import build_cluster, list_firing
+from checkup_world import judge_states, list_firing
 from keepalived_group import PATH, Group
-from module_utils.catalogue.rules.vips import VIP_RULES
 from module_utils.host.inspection import Node
 from module_utils.host.listeners import build_offer
+from module_utils.pipeline.assessment import collect_facts
 from module_utils.systems.keepalived.adopt.variables import adopt_cluster
+from module_utils.systems.keepalived.config.header import Header
 from module_utils.systems.keepalived.config.parser import parse_config, walk_statements
 from module_utils.systems.keepalived.config.routers import read_routers
-from module_utils.systems.keepalived.read.reader import check_scripts, describe_member
-from module_utils.systems.keepalived.rules.instances import RULES
-
-OWN_RULES = [rule for rule in RULES if rule not in VIP_RULES]
-TEXT = """global_defs {
-    vrrp_garp_master_refresh 60
-}
-vrrp_script chk {
-    script "killall -0 nginx"
-    weight -20
-}
-vrrp_instance VI_1 {
-    @n1 state MASTER
-    interface eth0
-    virtual_router_id 51
-    @n1 priority 100
-    @n2 priority 90
-    authentication {
-        auth_type PASS
-        auth_pass s3cr3t-and-long
-    }
-    virtual_ipaddress {
-        192.0.2.10/24 dev eth0 label eth0:1
-    }
-    track_script {
-        chk
-    }
-    notify_fault "/usr/local/bin/mail.sh now"
-}
-"""
-UNICAST = "unicast_peer {\n@n1 192.0.2.12\n@n2 192.0.2.11\n}\ninterface"
-#: rule -> a text of the file, what replaces it, and what the nodes report
-EXAMPLES: dict[str, tuple[str, str, Any]] = {
-    "instances-disagree": ("interface", "@n2 advert_int 2\ninterface", {}),
-    "unicast-peer-missing": ("interface", UNICAST.replace(".11", ".99"), {}),
-    "router-id-shared": ("id 51", "id 52", {}),
-    "check-cannot-move-vip": ("-20", "-5", {}),
-    "script-cannot-run": ("", "", {"blocked_scripts": ["f:5: killall is missing"]}),
-    "service-not-checked": ("  chk\n", "", {}),
-    "nopreempt-ignored": ("interface", "@n1 nopreempt\ninterface", {"weighted_checks": []}),
-    "strict-mode": ("60", "60\nvrrp_strict", {}),
-    "arp-not-repeated": ("vrrp_garp_master_refresh 60", "", {}),
-    "member-not-ready": (
-        "",
-        "",
-        {"state": {"is_in_maintenance": True, "maintenance_file": "m", "problems": [], "offers": []}},
-    ),
-    "service-no-start-at-boot": ("", "", {"disabled_services": ["nginx.service"]}),
-}
+from module_utils.systems.keepalived.read.config_test import parse_test_output
+from module_utils.systems.keepalived.read.files import describe_files
+from module_utils.systems.keepalived.read.scripts import check_scripts
+from module_utils.systems.keepalived.system import KEEPALIVED
+from rule_examples.keepalived import TEXT, UNICAST
 
 
-def build_pair(text: str, details: Any = ()) -> Any:
-    members = []
-    for host, content in (("n1", text), ("n2", text), ("n3", TEXT.replace("id 51", "id 52").replace(".10/", ".20/"))):
-        member = describe_member(Node(lambda _command: (1, "", "")), parse_config(content, PATH, host), PATH)
-        member.host = host
-        member.pid = 7
-        member.units = ["keepalived.service"]
-        member.details.update({**dict(details), "config_id": host, "binary": "/usr/sbin/keepalived"})
-        members.append(member)
-    cluster = build_cluster("keepalived", members[:2], members[2:])
-    for machine in cluster.machines.values():
-        machine["starts_at_boot"]["keepalived.service"] = True
-    return cluster
-
-
-@pytest.mark.parametrize("name", [rule.name for rule in OWN_RULES])
-def test_a_rule_fires(name: str) -> None:
-    old, new, details = EXAMPLES[name]
-    assert list_firing(OWN_RULES, build_pair(TEXT.replace(old, new), details)) == [name]
+def build_pair(text: str) -> Any:
+    """Return the facts of a pair that runs this file, which the role did not write."""
+    group = Group(2)
+    for host in group.members:
+        group.run_file(host, text)
+    states = group.read_states()
+    for state in states.values():
+        state["machine"]["starts_at_boot"]["keepalived.service"] = True
+    return collect_facts(KEEPALIVED, states)
 
 
 @pytest.mark.parametrize(
     ("old", "new"),
     [
         ("interface", UNICAST),
-        ("vrrp_instance VI_1", "@n1 vrrp_instance A\n@n2 vrrp_instance B\n"),
         ("and-long", "and-long\n@n2 auth_pass s3cr3t-also-long"),
     ],
 )
 def test_no_rule_fires(old: str, new: str) -> None:
-    assert list_firing(OWN_RULES, build_pair(TEXT.replace(old, new))) == []
+    assert list_firing(KEEPALIVED.rules, build_pair(TEXT.replace(old, new))) == []
 
 
 @pytest.mark.parametrize(
     ("old", "new", "is_template"),
-    [("", "", False), ("interface", UNICAST, False), ("y 90", "y 100", True), ("now", "--token=s3cr3t", False)],
+    [
+        ("", "", False),
+        ("interface", UNICAST, False),
+        ("y 90", "y 100", True),
+        ("now", "--token=s3cr3t", False),
+        # Members differ in harmless ways.
+        ("60", "60\n@n2 vrrp_garp_master_repeat 3", False),
+        ("-20", "-20\n@n2 fall 3", False),
+        ("interface", "@n1 garp_master_delay 2\n@n2 smtp_alert\ninterface", False),
+        ("vrrp_instance VI_1", "@n1 vrrp_instance A\n@n2 vrrp_instance B\n", True),
+    ],
 )
 def test_the_role_builds_the_adopted_pair(tmp_path: Path, old: str, new: str, is_template: bool) -> None:
     text = TEXT.replace(old, new)
@@ -112,13 +68,13 @@ def test_the_role_builds_the_adopted_pair(tmp_path: Path, old: str, new: str, is
     adoption = adopt_cluster(build_pair(text), {"n1": export, "n2": export})
     assert bool(adoption.files) == is_template
     assert "s3cr3t" not in str([adoption.variables, adoption.host_variables, adoption.files, adoption.notes])
-    variables: Any = {name.removeprefix("keepalived_"): value for name, value in adoption.variables.items()}
+    by_host = {host: {**adoption.variables, **adoption.host_variables.get(host, {})} for host in ("n1", "n2")}
+    source = re.sub(r"{{ (vault_\w+) }}", lambda match: adoption.secrets[match[1]], json.dumps(by_host))
+    by_host = json.loads(source.replace('"keepalived_', '"'))
     if is_template:
-        (tmp_path / "own.j2").write_text(text)
-        variables["config_template"] = "own.j2"
-    else:
-        variables = json.loads(re.sub(r"{{ (\w+) }}", lambda match: adoption.secrets[match[1]], json.dumps(variables)))
-    group = Group(2, tmp_path, **{"instances": [], **variables})
+        (tmp_path / "user.j2").write_text(text)
+        by_host = {host: {**variables, "config_template": "user.j2"} for host, variables in by_host.items()}
+    group = Group(2, tmp_path, by_host=by_host, instances=[], replace_config=True)
     for host in group.members:
         group.run_file(host, text)
         before, after = (parse_config(content, PATH, host) for content in (text, group.render(host)))
@@ -128,6 +84,27 @@ def test_the_role_builds_the_adopted_pair(tmp_path: Path, old: str, new: str, is
         assert {line.keyword for line in walk_statements(before.statements) if line.words not in lines} <= {"auth_pass"}
     assert group.list_steps() == [("n2", "reload"), ("n1", "reload")]
     assert ("same priority" in str(group.warnings)) == (new == "y 100")
+    assert judge_states(KEEPALIVED, group.start().read_states()).errors == []
+
+
+def test_adopt_writes_the_variables_of_the_page() -> None:
+    text = TEXT.replace("-20", "-20\nfall 3").replace("interface", "garp_master_delay 2\ninterface")
+    export: Any = {"text": text, "includes": {}, "script_user": "root", "options": []}
+    adoption = adopt_cluster(build_pair(text), {"n1": export, "n2": export})
+    variables: Any = adoption.variables
+    [script] = variables["keepalived_scripts"]
+    [instance] = variables["keepalived_instances"]
+    assert (script["fall"], script["weight"], script["extra"], instance.get("extra")) == (3, -20, "", None)
+    assert (instance["garp"], instance["notify"]) == ({"master_delay": 2}, {"fault": "/usr/local/bin/mail.sh now"})
+    assert variables["keepalived_global_options"] == {"vrrp_garp_master_refresh": 60}
+    assert list(adoption.secrets) == ["vault_keepalived_vi_1_password"]
+    assert "keepalived_replace_config" in adoption.first_run.keys() - variables.keys()
+    assert {name for name, value in variables.items() if value is False} <= adoption.comments.keys()
+
+
+def test_a_notice_of_keepalived_is_no_error() -> None:
+    notice = "SECURITY VIOLATION - scripts are being executed but script_security not enabled."
+    assert parse_test_output(6, f"{notice}\n(Line 3) Unknown keyword 'x'") == ["(Line 3) Unknown keyword 'x'"]
 
 
 @pytest.mark.parametrize(
@@ -146,14 +123,16 @@ def test_a_script_that_is_there_and_cannot_run(tmp_path: Path, first_line: str, 
     script.write_text(f"{first_line}\n")
     script.chmod(0o777)
     text = f"global_defs {{\n{setting}\n}}\nvrrp_sync_group G {{\nnotify {script}\n}}\n"
-    messages = list(check_scripts(parse_config(text, PATH, "n1", lambda _pattern: {})))
+    document = parse_config(text, PATH, "n1", lambda _pattern: {})
+    messages = [finding.text for finding in check_scripts(lambda _command: (0, "", ""), document)]
     assert [expected in message for message in messages] == [True] * bool(expected)
 
 
 def test_routes_have_to_lead_to_the_same_networks() -> None:
     def read_shared(route: str) -> dict[str, str]:
         text = TEXT.replace("track_script", f"virtual_routes {{\n{route}\n}}\ntrack_script")
-        return describe_member(Node(None), parse_config(text, PATH, "n1", lambda _pattern: {}), PATH).shared
+        files = describe_files(Node(None), parse_config(text, PATH, "n1", lambda _pattern: {}), Header())
+        return {name: line["value"] for name, line in files["shared"].items()}
 
     assert read_shared("10.1.0.0/16 dev eth0") == read_shared("10.1.0.0/16 dev bond0") != read_shared("10.2.0.0/16")
 
@@ -181,6 +160,6 @@ def test_a_secret_in_a_command_is_vaulted(tmp_path: Path, command: str) -> None:
 
 
 def test_a_port_is_not_closed_because_it_is_also_open_for_ipv6() -> None:
-    sockets: Any = [{"protocol": "tcp", "address": own, "port": 80, "owners": ["nginx"]} for own in ("::", "0.0.0.0")]
+    sockets: Any = [{"protocol": "tcp", "address": ip, "port": 80, "owners": ["nginx"]} for ip in ("::", "0.0.0.0")]
     assert build_offer("VI_1", ["192.0.2.10"], [], sockets[:1])["ports_elsewhere"] == [80]
     assert build_offer("VI_1", ["192.0.2.10"], [], sockets)["ports_elsewhere"] == []

@@ -10,17 +10,16 @@ from __future__ import annotations
 import copy
 import re
 from collections.abc import Sequence
-from dataclasses import replace
 from typing import Any
 from unittest.mock import Mock
 
 import pytest
 import yaml
+from checkup_world import judge_states
 from keepalived_group import VIP, WEB, Group, make_idle
 from module_utils.host import systemd
 from module_utils.host.listeners import build_offer
-from module_utils.pipeline.errors import ValidationError, raise_errors
-from module_utils.pipeline.plan import Plan
+from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.keepalived.change import validate
 from module_utils.systems.keepalived.config.options import Options
 from module_utils.systems.keepalived.rules import runtime
@@ -129,7 +128,6 @@ EFFECTS: dict[str, list[tuple[Any, ...]]] = {
     "sysctl_path": [("./other.conf", INSTALL)],
     "tmpfiles_path": [("./other.conf", INSTALL)],
     "unit_dir": [("./other", "install .*n1 reload: nothing$")],
-    "allow_unsafe_change": [(True, "n1 restart, all at once: web interrupted", {"unit_extra": "Nice=1"})],
     "packages": [(["keepalived", "ipvsadm"], NOTHING)],
     "replace_config": [(True, NOTHING)],
     "settle_timeout": [(5, NOTHING)],
@@ -194,7 +192,7 @@ class ServingGroup(Group):
 
     def stop(self, host: str, manual_stop: str = "") -> None:
         """Stop the daemon of a node."""
-        self.states[host] = {**make_idle(host), "manual_stop": manual_stop}
+        self.states[host] = {**make_idle(host), "manual_stop": manual_stop, "shared_hash": "1"}
 
     def _validate(self, host: str, config: Any) -> Any:
         self.host = host
@@ -211,16 +209,6 @@ class ServingGroup(Group):
         with pytest.MonkeyPatch.context() as monkeypatch:
             self._replace_node(monkeypatch)
             return validate.validate_node(run, config, is_check_mode=False)
-
-    def plan(self) -> Plan:
-        """Return what the next run would do. Raises ValidationError."""
-        cluster = self.make_run().render()
-        validations = {host: self._validate(host, config) for host, config in cluster.configs.items()}
-        cluster = replace(cluster, validations=validations)
-        findings = KEEPALIVED.check_configs(cluster)
-        raise_errors([*findings.errors, *(error for entry in validations.values() for error in entry["errors"])])
-        self.warnings = list(findings.warnings)
-        return KEEPALIVED.plan_change(cluster)
 
     def describe_plan(self) -> str:
         """Return each step with what clients will notice, or the refusal."""
@@ -270,16 +258,31 @@ def test_a_node_that_starts_and_preempts_is_named() -> None:
 
 def test_a_node_that_was_stopped_by_hand_gets_only_its_files(group: ServingGroup) -> None:
     group.stop("n2", STOP)
-    verdict = runtime.check_health(group.states)
-    assert (group.describe_plan(), group.plan().warnings, verdict.problems) == ("", [f"n2: {STOP}"], [])
-    assert {f"n2: {STOP}", "no node can take over if n1 fails"} <= set(verdict.warnings)
+    assert (group.describe_plan(), judge_states(KEEPALIVED, group.states).errors) == ("", [])
+    assert {"member-stopped", "no-standby"} <= set(group.rules)
+    assert f"n2: {STOP}" in str(group.warnings)
     group.change(priority_step=5)
     assert group.describe_plan() == "n1 reload: nothing; n2 write: nothing"
     assert group.plan().turns[-1].tasks == ["apply", "load"]
     group.change(unit_extra="Nice=1")
     assert "no other node is ready to take over" in group.describe_plan()
     group.stop("n1", STOP)
-    assert "no node runs, so no client is served" in runtime.check_health(group.states).problems
+    assert [finding.stake for finding in judge_states(KEEPALIVED, group.states).errors] == ["service"] * 2
+
+
+@pytest.mark.parametrize("preempts", [False, True])
+def test_a_restart_names_the_move_back(preempts: bool) -> None:
+    group = ServingGroup(instances=[{**INSTANCE, "preempt": preempts}])
+    group.change(unit_extra="Nice=1")
+    assert group.describe_plan().endswith("then web moves back") == preempts
+
+
+def test_the_diff_is_against_the_file_in_use(group: ServingGroup) -> None:
+    group.installed["n1"]["conf"]["path"] = "/etc/site.conf"
+    group.files["/etc/site.conf"] = "vrrp_instance old {\n}\n"
+    diffs = "".join(group.build_cluster().validations["n1"]["diffs"])
+    assert "/etc/site.conf (in use now" in diffs
+    assert "-vrrp_instance old" in diffs
 
 
 @pytest.mark.parametrize(
@@ -296,7 +299,7 @@ def test_a_backup_has_to_listen_like_the_master(at_master: str, at_backup: str, 
     for host, key, address in (("n1", "offers", at_master), ("n2", "standby_offers", at_backup)):
         socket: Any = {"protocol": "tcp", "address": address, "port": 80, "owners": ["nginx"]}
         states[host][key] = [build_offer("web", [VIP], ["nginx"], [socket])]
-    assert ("n2" in runtime.list_ready_nodes(states), not runtime.check_health(states).problems) == (is_ready, is_ready)
+    assert ("n2" in runtime.list_ready_nodes(states)) == (not judge_states(KEEPALIVED, states).errors) == is_ready
 
 
 def test_direct_routing_gets_a_warning_about_arp(group: ServingGroup) -> None:

@@ -9,12 +9,16 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from checkup_world import judge_states
 from keepalived_group import PATH, VIP, make_idle
+from module_utils.catalogue.output import format_findings
+from module_utils.host.inspection import Node
 from module_utils.host.process import HostError
 from module_utils.systems.keepalived.config import options
 from module_utils.systems.keepalived.read import dump, state
 from module_utils.systems.keepalived.rules import runtime
-from module_utils.systems.keepalived.rules.node import find_node_problems
+from module_utils.systems.keepalived.rules.node import list_problems
+from module_utils.systems.keepalived.system import KEEPALIVED
 
 #: two instances as keepalived 2.2.7 writes them, shortened
 RECORDED = [
@@ -33,8 +37,13 @@ RECORDED = [
 def make_state(role: str, addresses: tuple[str, ...] = (VIP,), seconds: int = 1, **changes: Any) -> Any:
     settings = {"virtual_router_id": 51, "version": 2, "advert_interval": seconds}
     instances = {"web": {"state": role, "addresses": list(addresses), **settings}}
-    running = {"running": True, "problems": [], "shared_hash": "1", "held_here": ["web"] if role == "master" else []}
-    return {**make_idle("n1"), **running, "is_enabled": True, "instances": instances, **changes}
+    running = {"running": True, "pid": 7, "problems": [], "held_here": ["web"] if role == "master" else []}
+    entries = [{"address": address} for address in addresses if role == "master"]
+    return {**make_idle("n1"), **running, "instances": instances, "interfaces": {"eth0": entries}, **changes}
+
+
+def list_errors(**states: Any) -> list[str]:
+    return [finding.rule for finding in judge_states(KEEPALIVED, states).errors]
 
 
 def test_a_dump_is_read() -> None:
@@ -68,8 +77,8 @@ def test_the_daemon_is_asked_whatever_its_file_says(
     monkeypatch.setattr(state.network, "resolve_neighbours", lambda *_arguments: {})
     unit = "Id=keepalived.service\nActiveState=active\nMainPID=4194304\n"
     result = state.read_state(
-        lambda command: (0, unit if command[0] == "systemctl" else "", ""),
-        {"service_name": "keepalived", "config_dir": str(tmp_path)},
+        Node(lambda command: (0, unit if command[0] == "systemctl" else "", "")),
+        state.Daemon("keepalived.service", str(tmp_path)),
     )
     assert (result["held_here"], result["running"]) == (held, is_running)
 
@@ -86,7 +95,7 @@ def test_the_daemon_is_asked_whatever_its_file_says(
 )
 def test_problems_of_one_node(role: str, is_drained: bool, addresses: list[str], problem: str) -> None:
     interfaces = {"eth0": [{"address": address} for address in addresses]}
-    problems = find_node_problems(make_state(role, is_in_maintenance=is_drained, interfaces=interfaces))
+    problems = list_problems(make_state(role, is_in_maintenance=is_drained, interfaces=interfaces))
     assert [problem in message for message in problems] == ([True] if problem else [])
 
 
@@ -96,77 +105,78 @@ def test_a_fault_is_told_with_its_check() -> None:
     with pytest.raises(HostError):
         dump.parse_failed_scripts(text)
     failed = dump.parse_failed_scripts(f"{text}------< Interfaces >------\n")
-    assert find_node_problems(make_state("fault", failed_scripts=failed)) == [
+    assert list_problems(make_state("fault", failed_scripts=failed)) == [
         "web is in state fault: the check chk_nginx fails"
     ]
 
 
 def test_a_node_that_waits_for_a_silent_master_is_at_rest_but_the_group_is_not_healthy() -> None:
     waiting = make_state("fault", failed_scripts=["arp_check_web"], neighbours={"2001:db8::100": ""})
-    assert find_node_problems(waiting) == []
-    assert "n2 hears no adverts" in " ".join(runtime.check_health({"n1": make_state("master"), "n2": waiting}).problems)
+    assert list_problems(waiting) == []
+    assert "member-not-ready" in list_errors(n1=make_state("master"), n2=waiting)
     assert runtime.list_ready_nodes({"n2": waiting}) == []
-    assert find_node_problems({**waiting, "failed_scripts": ["arp_check_web", "chk_nginx"]})
+    assert list_problems({**waiting, "failed_scripts": ["arp_check_web", "chk_nginx"]})
 
 
 def test_an_address_without_an_answer_and_an_instance_that_had_to_stay_are_problems() -> None:
     backup = make_state("backup", neighbours={"192.0.2.1": "", "192.0.2.2": "aa"})
-    assert find_node_problems(backup, ["web"]) == [
+    assert list_problems({**backup, "holds": ["web"]}) == [
         "no node answers at 192.0.2.1",
         "web has moved away from this node",
     ]
 
 
 def test_a_healthy_group_ends_with_who_holds_what() -> None:
-    verdict = runtime.check_health(
-        {
-            "n1": make_state("master", macs=["aa"]),
-            "n2": make_state("backup", neighbours={VIP: "aa"}, shared_hash="unknown"),
-            "n3": make_state("fault", is_in_maintenance=True),
-        }
-    )
-    assert verdict.problems == []
-    assert verdict.warnings == [
-        "n3 is drained, and cannot take over. To end that, run steadfast.ha.keepalived_undrain -e ha_node=n3"
-    ]
-    assert verdict.summary == "n1 holds web (192.0.2.100); n2 is ready to take over; n3 is drained."
+    states = {
+        "n1": make_state("master", macs=["aa"]),
+        "n2": make_state("backup", neighbours={VIP: "aa"}),
+        "n3": make_state("fault", is_in_maintenance=True),
+    }
+    verdict = judge_states(KEEPALIVED, states)
+    assert (verdict.errors, [finding.name for finding in verdict.warnings]) == ([], ["member-drained:n3"])
+    assert KEEPALIVED.describe_cluster(states) == "n1 holds web (192.0.2.100); n2 is ready to take over; n3 is drained."
 
 
-def test_files_that_the_role_did_not_write_are_not_called_equal() -> None:
-    verdict = runtime.check_health(
-        {"n1": make_state("master", shared_hash=""), "n2": make_state("backup", shared_hash="")}
-    )
-    assert ["the files were not compared" in message for message in verdict.warnings] == [True]
+@pytest.mark.parametrize(
+    "second",
+    [make_state("fault", is_in_maintenance=True), {**make_idle("n2"), "manual_stop": "it was stopped by hand"}],
+)
+def test_a_standby_that_an_operator_has_taken_out_is_a_warning(second: Any) -> None:
+    verdict = judge_states(KEEPALIVED, {"n1": make_state("master"), "n2": second})
+    assert verdict.errors == []
+    assert [finding.critical_hosts for finding in verdict.warnings if finding.rule == "no-standby"] == [["n1"]]
+
+
+def test_a_group_that_was_stopped_by_hand_serves_no_client() -> None:
+    stopped = {**make_idle("n1"), "manual_stop": "it was stopped by hand"}
+    assert list_errors(n1=stopped, n2=stopped) == ["member-stopped"] * 2
 
 
 @pytest.mark.parametrize(
     ("second", "problem"),
     [
         (make_state("master"), "2 masters: n1, n2"),
-        (make_state("backup", shared_hash="2"), "configurations differ"),
-        (make_state("backup", ("192.0.2.101",)), "different addresses"),
-        (make_state("backup", seconds=2), "different advert intervals"),
-        (make_state("backup", is_edited=True), "n2: keepalived.conf was changed by hand"),
+        (make_state("backup", ("192.0.2.101",)), "differs in addresses: n1 has 192.0.2.100, n2 has 192.0.2.101"),
+        (make_state("backup", seconds=2), "differs in advert_int: n1 has 1, n2 has 2"),
         (make_state("backup", neighbours={VIP: "bb"}), "not n1's"),
-        (make_state("backup", problems=["x"]), "n2: x"),
+        (make_state("backup", error="x"), "n2: x"),
         (make_state("backup", instances={}), "does not run the instance web"),
         (make_idle("n2"), "does not run"),
     ],
 )
 def test_problems_of_a_group(second: Any, problem: str) -> None:
-    assert problem in "; ".join(runtime.check_health({"n1": make_state("master", macs=["aa"]), "n2": second}).problems)
+    verdict = judge_states(KEEPALIVED, {"n1": make_state("master", macs=["aa"]), "n2": second})
+    assert problem in "; ".join(format_findings(verdict.errors))
 
 
 def test_a_group_without_a_master_is_not_healthy() -> None:
-    assert runtime.check_health({"n1": make_state("backup"), "n2": make_state("backup")}).problems == [
-        "web has 0 masters"
-    ]
+    assert list_errors(n1=make_state("backup"), n2=make_state("backup")) == ["not-one-master"]
 
 
 def test_a_group_without_instances_is_not_called_ready() -> None:
-    verdict = runtime.check_health({"n1": make_state("backup", instances={})})
-    assert "ready" not in verdict.summary
-    assert verdict.warnings
+    states = {"n1": make_state("backup", instances={})}
+    assert "ready" not in KEEPALIVED.describe_cluster(states)
+    assert judge_states(KEEPALIVED, states).unverified
 
 
 @pytest.mark.parametrize(
@@ -183,11 +193,6 @@ def test_the_file_and_the_id_of_a_daemon_follow_from_its_arguments(arguments: li
     assert options.parse_options([*arguments, "-i", "left"], PATH) == options.Options(path, "left")
 
 
-def test_a_daemon_that_does_not_start_at_boot_is_a_warning_also_if_none_does() -> None:
-    states = {"n1": make_state("master", is_enabled=False), "n2": make_state("backup", is_enabled=False)}
-    assert ["does not start at boot" in warning for warning in runtime.check_health(states).warnings] == [True, True]
-
-
 @pytest.mark.parametrize(("latency_s", "waits"), [(0.01, [0.2]), (1.0, [0.2, 3.0])])
 def test_only_a_slow_master_gets_the_long_wait(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, latency_s: float, waits: list[float]
@@ -202,7 +207,7 @@ def test_only_a_slow_master_gets_the_long_wait(
     monkeypatch.setattr(state.network, "resolve_neighbours", resolve)
     unit = "Id=keepalived.service\nActiveState=active\nMainPID=4194304\n"
     result = state.read_state(
-        lambda command: (0, unit if command[0] == "systemctl" else "", ""),
-        {"service_name": "keepalived", "config_dir": str(tmp_path)},
+        Node(lambda command: (0, unit if command[0] == "systemctl" else "", "")),
+        state.Daemon("keepalived.service", str(tmp_path)),
     )
     assert (result["problems"], timeouts) == ([], waits)

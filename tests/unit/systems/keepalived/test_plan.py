@@ -8,6 +8,7 @@ from typing import Any
 
 import pytest
 from keepalived_group import VIP, WEB, Group
+from module_utils.pipeline.errors import ValidationError
 
 BY_HAND = "vrrp_instance VI_1 {\ninterface eth0\nvirtual_router_id 51\nvirtual_ipaddress {\n192.0.2.100/24\n}\n}\n"
 LONG_PASSWORD = BY_HAND.replace("interface", "authentication {\nauth_type PASS\nauth_pass aminglinux>com\n}\ninterface")
@@ -78,21 +79,31 @@ def test_a_change_of_the_adverts_is_loaded_by_all_at_once() -> None:
     assert group.plan().tasks == ["load_together"]
     group.restart_reasons["n3"] = ["x"]
     assert "Make them in two runs" in group.get_error()
-    group.set_variables(instances=instances, allow_unsafe_change="true")
-    assert (group.plan().tasks, group.plan().details["reloading"]) == (["load_together"], ["n2", "n1"])
+    plan = group.plan("restarts-all-at-once")
+    assert (plan.tasks, plan.details["reloading"]) == (["load_together"], ["n2", "n1"])
+
+
+def test_a_consent_waves_nothing_else_through() -> None:
+    group = Group().start()
+    group.restart_reasons = {host: ["x"] for host in group.members}
+    assert group.plan("split-during-change", "restarts-all-at-once").tasks == ["rolling"]
+    group.set_variables(instances=[{**WEB, "virtual_router_id": 52}])
+    with pytest.raises(ValidationError, match=r"ha_accept=restarts-all-at-once,split-during-change$"):
+        group.plan("restarts-all-at-once")
 
 
 def test_nodes_that_would_not_hear_each_other_do_not_take_turns() -> None:
     group = Group().start()
     group.set_variables(instances=[{**WEB, "virtual_router_id": 52}])
-    assert "web changes virtual_router_id. To change all nodes at once" in group.get_error()
+    assert "web changes virtual_router_id. If you accept this" in group.get_error()
 
 
 def test_the_only_node_that_serves_is_not_restarted() -> None:
     group = Group(2).start()
     group.restart_reasons["n1"] = ["x"]
     group.states["n2"]["is_in_maintenance"] = True
-    assert group.get_error().startswith("n1 holds web and has to restart (x), but no other node is ready to take over")
+    assert group.get_error().endswith("-e ha_accept=restart-without-standby:n1")
+    assert group.plan("restart-without-standby:n1").steps[0].clients.startswith("web interrupted")
 
 
 def test_an_absent_member_stays_in_the_configuration() -> None:
@@ -108,15 +119,15 @@ def test_variables_that_were_not_loaded_remove_no_address() -> None:
     group = Group().start()
     group.set_variables(instances=[])
     assert "keepalived_instances is empty" in group.get_error()
-    group.set_variables(instances=[], allow_unsafe_change=True)
-    assert group.plan().steps[-1].clients == "web ends"
+    assert group.plan("removes-all-vips").steps[-1].clients == "web ends"
 
 
 def test_the_address_of_another_machine_is_noticed() -> None:
     group = Group(2)
     probe = {"address": "192.0.2.7", "is_local": True, "mac": "02:01", "is_gateway": False}
     group.validations["n1"] = {"new_addresses": [probe, {**probe, "address": "192.0.2.12"}]}
-    (warning,) = group.plan().warnings
+    group.plan()
+    (warning,) = (warning for warning in group.warnings if "vip-in-use" in warning)
     assert "another machine (02:01) answers at 192.0.2.7" in warning
     group.validations["n1"] = {"new_addresses": [{**probe, "is_gateway": True}]}
     assert "is the default gateway" in group.get_error()

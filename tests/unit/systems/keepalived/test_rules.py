@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 from typing import Any
 
@@ -39,17 +40,17 @@ def test_a_plain_file_works_and_a_second_run_has_nothing_to_do(tmp_path: Path) -
 @pytest.mark.parametrize(
     ("old", "new", "line", "message"),
     [
-        ("id 51", "id {{ 51 if inventory_hostname == 'n1' else 52 }}", 3, "another virtual_router_id than on n1"),
+        ("id 51", "id {{ 51 if inventory_hostname == 'n1' else 52 }}", 3, "differs in virtual_router_id"),
         ("priority 90", "priority 100", 5, "VI_1 has the same priority 100 as on n1"),
         ("    @n2 priority 90\n", "", 1, "VI_1 has the same priority 100 as on n1"),
-        ("advert_int 1", "@n2 advert_int 2", 6, "another advert_int than on n1"),
-        ("advert_int 1", "@n2 version 3", 6, "another version than on n1"),
-        ("secret-1", "secret-{{ inventory_hostname[1] }}", 7, "another authentication than on n1"),
-        ("2.100/24", "2.10{{ inventory_hostname[1] }}", 9, "another virtual_ipaddress than on n1"),
+        ("advert_int 1", "@n2 advert_int 2", 6, "differs in advert_int"),
+        ("advert_int 1", "@n2 version 3", 6, "differs in version"),
+        ("secret-1", "secret-{{ inventory_hostname[1] }}", 7, "differs in authentication"),
+        ("2.100/24", "2.10{{ inventory_hostname[1] }}", 9, "differs in virtual_ipaddress"),
         ("advert_int 1", "unicast_peer { 192.0.2.12 }", 6, "unicast_peer of VI_1 has no address of n1"),
-        ("advert_int 1", "@n2 unicast_peer { 192.0.2.11 }", 1, "another mode (unicast or multicast) than on n1"),
+        ("advert_int 1", "@n2 unicast_peer { 192.0.2.11 }", 1, "differs in mode (unicast or multicast)"),
         ("advert_int 1", "unicast_src_ip 192.0.2.11", 6, "192.0.2.11 is not an address of this node"),
-        ("advert_int 1", "@n2 virtual_ipaddress_excluded { 192.0.2.7 }", 6, "other excluded addresses than on n1"),
+        ("advert_int 1", "@n2 virtual_ipaddress_excluded { 192.0.2.7 }", 6, "differs in its excluded addresses"),
         ("advert_int 1", "advert_int 0.5", 6, "whole seconds"),
         ("advert_int 1", "track_script { chk }", 6, "there is no 'chk'"),
         ("id 51", "id 256", 3, "between 1 and 255, not 256"),
@@ -64,7 +65,8 @@ def test_a_wrong_template_is_refused_with_host_file_and_line(
     tmp_path: Path, old: str, new: str, line: int, message: str
 ) -> None:
     error = make_group(tmp_path, PLAIN.replace(old, new)).get_error()
-    assert f"n2: keepalived.conf:{line} (rendered from my.j2): " in error
+    place = re.escape(f"keepalived.conf:{line} (rendered from my.j2)")
+    assert re.search(rf"n2: {place}: |n2 has [^(]*\({place}\)", error), error
     assert message in error
     assert "secret" not in error
 
@@ -77,9 +79,9 @@ def test_an_undefined_variable_and_a_missing_template_are_refused(tmp_path: Path
 
 def test_an_instance_that_one_node_lacks_is_refused(tmp_path: Path) -> None:
     text = PLAIN.replace("VI_1", "VI_{{ inventory_hostname }}")
-    assert (
-        "n1: keepalived.conf:1 (rendered from my.j2): VI_n1 is missing on n2" in make_group(tmp_path, text).get_error()
-    )
+    assert "instance-names-differ" in make_group(tmp_path, text).get_error()
+    error = make_group(tmp_path, text.replace("2.100/24", "2.10{{ inventory_hostname[1] }}")).get_error()
+    assert "n1: keepalived.conf:1 (rendered from my.j2): VI_n1 is missing on n2" in error
 
 
 def test_multicast_between_different_networks_is_refused(tmp_path: Path) -> None:
@@ -97,9 +99,9 @@ def test_the_rules_see_included_files(tmp_path: Path) -> None:
 
 
 def test_with_consent_an_unreadable_line_is_reported_as_not_checked(tmp_path: Path) -> None:
-    group = make_group(tmp_path, PLAIN + "${_ENV MORE}\n", allow_unsafe_change=True)
-    group.plan()
-    assert [warning.partition(":")[0] for warning in group.warnings] == ["not checked"]
+    group = make_group(tmp_path, PLAIN + "${_ENV MORE}\n")
+    group.plan("config-not-understood")
+    assert "n1, n2: not checked: keepalived.conf:11" in str(group.warnings)
 
 
 def test_a_vip_that_keepalived_has_left_behind_is_not_the_nodes_own() -> None:

@@ -176,7 +176,7 @@ def test_a_check_that_only_looks_like_shell_is_accepted(command: str) -> None:
 def test_a_surprising_effect_gets_a_warning(variables: dict[str, Any], message: str) -> None:
     group = Group(1, **variables)
     group.plan()
-    assert [message in warning for warning in group.warnings] == ([True] if message else [])
+    assert [message in warning for warning in group.variable_warnings] == ([True] if message else [])
 
 
 def test_a_boolean_may_be_a_string() -> None:
@@ -292,7 +292,8 @@ def test_the_example_does_what_the_tutorial_does() -> None:
 @pytest.mark.parametrize("name", ["keepalived_pair", "keepalived_haproxy"])
 def test_the_other_examples_are_accepted_without_a_warning(name: str) -> None:
     group = load_example(name, "192.0.2", "eth0")
-    assert (group.list_steps(), group.warnings) == ([("n1", "start"), ("n2", "start")], [])
+    assert (group.list_steps(), group.variable_warnings) == ([("n1", "start"), ("n2", "start")], [])
+    assert set(group.rules) <= {"arp-not-repeated"}
 
 
 def test_no_support_file_has_a_variable_that_was_not_rendered() -> None:

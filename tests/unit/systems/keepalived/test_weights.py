@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 from keepalived_group import VIP, WEB, Group, find_block
+from module_utils.pipeline.errors import ValidationError
 
 #: the key of an instance -> the variable that defines what it tracks, and an entry of that variable
 TRACKED: dict[str, tuple[str, dict[str, Any]]] = {
@@ -28,8 +29,12 @@ def make_group(key: str, weight: int, *, is_on_entry: bool = False, **instance: 
 
 
 def list_warnings(group: Group) -> list[str]:
-    group.plan()
-    return [warning for warning in group.warnings if "tracks no script" not in warning]
+    """Return the refusals of checks that cannot move the address."""
+    try:
+        group.plan()
+    except ValidationError as error:
+        return [message for message in error.messages if "check-cannot-move-vip" in message] or [str(error)]
+    return []
 
 
 @pytest.mark.parametrize("key", TRACKED)
@@ -51,7 +56,7 @@ def test_a_weight_works_without_other_options(key: str, is_on_entry: bool, addre
         (2, {}, "too small to move the address"),
     ],
 )
-def test_a_weight_without_effect_gets_a_warning(weight: int, instance: dict[str, Any], message: str) -> None:
+def test_a_weight_without_effect_is_refused(weight: int, instance: dict[str, Any], message: str) -> None:
     warnings = list_warnings(make_group("track_scripts", weight, **instance))
     assert warnings
     assert all(message in warning and "keepalived.conf:" in warning for warning in warnings)

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import json
 import socket
+from collections.abc import Sequence
 from contextlib import nullcontext
 from typing import Any
 
@@ -14,7 +15,8 @@ from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.types import Cluster
 from module_utils.systems.node import addresses, host_firewall, risks
 from module_utils.systems.node.prerequisites import members
-from node_platforms import build_params, build_state, plan_hosts
+from node_plans import plan_hosts
+from node_platforms import build_params, build_state
 
 #: as nft 1.0.6 lists the rules of firewalld 1.3.3, shortened
 FIREWALLD = """table inet firewalld {
@@ -46,8 +48,8 @@ def make_params(**variables: Any) -> dict[str, Any]:
     return {host: build_params(host, **variables) for host in "ab"}
 
 
-def render(states: dict[str, Any], **variables: Any) -> Any:
-    return plan_hosts(["a", "b"], make_params(**variables), states)[1]["a"]
+def render(states: dict[str, Any], accept: Sequence[str] = (), **variables: Any) -> Any:
+    return plan_hosts(["a", "b"], make_params(**variables), states, accept)[1]["a"]
 
 
 def list_probes(states: dict[str, Any], **variables: Any) -> list[str]:
@@ -126,8 +128,8 @@ def test_a_service_needs_a_port_for_its_clients(rule: str, variables: dict[str, 
 @pytest.mark.parametrize(("sources", "warnings"), [([], 1), (["192.0.2.0/24"], 0)])
 def test_a_store_that_no_client_reaches_gets_a_warning(sources: list[str], warnings: int) -> None:
     params = make_params(needs={"redis_cluster": {"firewall": {"client_ports": [7000], "client_sources": sources}}})
-    findings = risks.check_risks(Cluster(["a", "b"], params, make_states()))
-    assert sum("redis_cluster_client_sources" in warning for warning in findings.warnings) == warnings
+    findings = risks.find_risks(Cluster(["a", "b"], params, make_states()))
+    assert len({finding.name for finding in findings if finding.rule == "no-client-sources"}) == warnings
 
 
 def test_multicast_lets_the_queries_of_a_switch_in() -> None:
@@ -149,7 +151,7 @@ def test_a_closed_port_answers_and_a_silent_one_counts_as_blocked(monkeypatch: p
     with socket.socket(type=socket.SOCK_DGRAM) as silent:
         silent.bind(("127.0.0.1", 0))
         probe: Any = {"protocol": "udp", "addresses": ["127.0.0.1"], "ports": [silent.getsockname()[1]], "error": "x"}
-        assert host_firewall.find_blocked([probe]) == ["x"]
+        assert host_firewall.find_blocked([probe]) == [probe]
         assert host_firewall.find_blocked([{**probe, "addresses": ["127.0.0.1", "127.0.0.2"]}]) == []
 
 
@@ -183,6 +185,6 @@ def test_ufw_has_to_let_the_cluster_send(rule: str, opening: Any, is_refused: bo
     states = make_states(name="")
     outgoing_rules = host_firewall.parse_outgoing_rules(f"### tuple ### {rule}\n")
     states["b"]["host_firewall"] = {**host_firewall.parse_rules("ufw", ""), "outgoing_rules": outgoing_rules}
-    with pytest.raises(ValidationError, match="b: ufw on this node blocks outgoing") if is_refused else nullcontext():
+    with pytest.raises(ValidationError, match="b: ufw blocks outgoing") if is_refused else nullcontext():
         render(states, openings=[opening])
-    render(states, openings=[opening], allow_unsafe_change=True)
+    render(states, openings=[opening], accept=["traffic-blocked"])

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Sequence
 from typing import Any
 
 import pytest
@@ -13,7 +14,8 @@ from module_utils.pipeline.types import Cluster
 from module_utils.systems.node import addresses, risks, uninstall
 from module_utils.systems.node.prerequisites import members
 from module_utils.uninstall.types import Footprint
-from node_platforms import build_params, build_state, plan_hosts
+from node_plans import plan_hosts
+from node_platforms import build_params, build_state
 
 FILES = "/etc/steadfast-redis/*.acl"
 NEEDS = {"redis_cluster": {"firewall": {"member_ports": {"openings": ["bus"], "files": FILES}}}}
@@ -29,7 +31,7 @@ def make_states(hosts: str = "ab", firewall: str = "", **changes: Any) -> States
     return states
 
 
-def run_role(states: States, absent: str = "", **variables: Any) -> Any:
+def run_role(states: States, absent: str = "", accept: Sequence[str] = (), **variables: Any) -> Any:
     """Bring the states to where a run leaves them, and return its configs."""
     openings = [
         {"name": name, "protocol": "tcp", "port": port, "from": list(states)}
@@ -37,7 +39,7 @@ def run_role(states: States, absent: str = "", **variables: Any) -> Any:
     ]
     variables = {"manage_hosts": False, "members": list(states), "needs": NEEDS, "openings": openings, **variables}
     params = {host: build_params(host, **variables) for host in states if host != absent}
-    configs = plan_hosts(list(params), params, {host: states[host] for host in params})[1]
+    configs = plan_hosts(list(params), params, {host: states[host] for host in params}, accept)[1]
     for host, config in configs.items():
         state = states[host]
         for change in config["changes"].values():
@@ -94,7 +96,7 @@ def test_they_stay_closed_when_true_is_removed() -> None:
     run_role(states, manage_firewall=True)
     with pytest.raises(ValidationError, match="would remove the openings"):
         run_role(states)
-    run_role(states, allow_unsafe_change=True)
+    run_role(states, accept=["removes-openings"])
     assert list(read_closed(states["a"])) == ["bus"]
 
 
@@ -123,8 +125,8 @@ def test_an_open_qnetd_is_reported(is_managed: bool, source: str, is_reported: b
     opening = {"name": "qnetd", "protocol": "tcp", "port": [5403], "from": [source]}
     params = {host: build_params(host, openings=[opening], manage_firewall=is_managed) for host in "ab"}
     states = make_states()
-    findings = risks.check_risks(Cluster(["a"], params, states, configs=plan_hosts(["a"], params, states)[1]))
-    assert any("qnetd-open" in warning for warning in findings.warnings) == is_reported
+    findings = risks.find_risks(Cluster(["a"], params, states, configs=plan_hosts(["a"], params, states)[1]))
+    assert any(finding.rule == "qnetd-open" for finding in findings) == is_reported
 
 
 @pytest.mark.parametrize(

@@ -19,7 +19,8 @@ from module_utils.pipeline.plan import Plan
 from module_utils.systems.node import apply, health
 from module_utils.systems.node.blocks import BEGIN, END, append_block, remove_block, split_block
 from module_utils.systems.node.prerequisites import managers, members, networks, table, updates
-from node_platforms import SPEC, build_params, build_state, plan_hosts, render_files
+from node_plans import EVERY_GATE, plan_hosts
+from node_platforms import SPEC, build_params, build_state, render_files
 from pipeline_run import collection_errors, load_options, resolve_variables
 
 ALL = SPEC["variables"]
@@ -41,9 +42,10 @@ def make_empty_needs(names: list[str]) -> dict[str, Any]:
 
 
 def run_steps(state: dict[str, Any], others: dict[str, Any] | None = None, **variables: Any) -> tuple[Plan, Any]:
+    accepted = variables.pop("accept", ())
     states = {"a": state, **(others or {})}
     params = {host: build_params(host, **{"manage_hosts": False, **variables}) for host in states}
-    return plan_hosts(["a"], params, states)
+    return plan_hosts(["a"], params, states, accepted)
 
 
 def make_plan(state: dict[str, Any], others: dict[str, Any] | None = None, **variables: Any) -> Plan:
@@ -80,7 +82,7 @@ def test_an_undo_leaves_every_file_as_it_was(platform: str, manager: str, time_d
     state = {**build_state(platform), "active": [manager, time_daemon]}
     state["files"].update(KEYS)
     before = dict(state["files"])
-    assert simulate_run(state, **ALL, **HOSTS_AND_TRUST).keys() == simulate_run(state, allow_unsafe_change=True).keys()
+    assert simulate_run(state, **ALL, **HOSTS_AND_TRUST).keys() == simulate_run(state, accept=EVERY_GATE).keys()
     assert (state["files"], state["record"]) == (before, {})
 
 
@@ -114,7 +116,9 @@ def test_a_block_that_has_lost_a_mark_takes_no_line_along(lost: str) -> None:
 def test_no_undo_surprises_a_running_cluster(state: dict[str, Any], variables: dict[str, Any]) -> None:
     state["enabled"] = ["nginx.service"]
     simulate_run(state, **variables)
-    with pytest.raises(ValidationError, match="node_allow_unsafe_change"):
+    with pytest.raises(
+        ValidationError, match=r"-e ha_accept=(removes-host-names|enables-cluster-service:nginx.service)$"
+    ):
         make_plan({**state, "enabled": [], "daemons": ["corosync.service"]})
 
 
@@ -206,10 +210,10 @@ def test_no_flag_cuts_a_link_of_a_running_cluster(state: dict[str, Any], text: s
     simulate_run(state, **CLUSTER_NETWORK)
     state["links"]["eth1"]["addresses"] = ["10.0.0.1/24"]
     state["used_by"] = {"x": networks.find_named_links("bcast eth0", state["links"])}
-    assert "network" in make_plan(state, allow_unsafe_change=True, **variables).tasks
+    assert "network" in make_plan(state, accept=EVERY_GATE, **variables).tasks
     state["used_by"] = {"x": networks.find_named_links(text, state["links"])}
     with pytest.raises(ValidationError, match="x uses eth1"):
-        make_plan(state, allow_unsafe_change=True, **variables)
+        make_plan(state, accept=EVERY_GATE, **variables)
 
 
 def test_verify_wants_the_network_manager_at_boot(state: dict[str, Any]) -> None:
@@ -223,7 +227,7 @@ def test_our_disk_stays_ours_with_data_on_it(state: dict[str, Any]) -> None:
     state["disks"]["36a"].update(content="xfs", is_busy=True)
     assert make_plan({**state, "disk_names": ["data"]}, **SHARED_DISK).tasks == []
     with pytest.raises(ValidationError, match="is in use"):
-        make_plan(state, allow_unsafe_change=True)
+        make_plan(state, accept=EVERY_GATE)
 
 
 def test_the_play_of_one_system_keeps_what_another_needs(state: dict[str, Any]) -> None:
@@ -436,3 +440,10 @@ def test_a_refusal_after_the_network_change_names_it_and_no_later_step(state: di
     assert "replan" in plan.tasks
     assert plan.package_steps[0] == plan.steps[0]
     assert len(plan.package_steps) < len(plan.steps)
+
+
+@pytest.mark.parametrize(("is_up", "advice"), [(True, "Check its cable"), (False, "ip link set eth1 up")])
+def test_a_link_that_is_switched_off_is_no_fault_of_its_cable(state: dict[str, Any], is_up: bool, advice: str) -> None:
+    simulate_run(state, **CLUSTER_NETWORK)
+    state["links"]["eth1"].update(addresses=["10.0.0.1/24"], has_carrier=False, is_up=is_up)
+    assert [problem for problem in health.find_node_problems(state) if "eth1" in problem][-1].endswith(advice)

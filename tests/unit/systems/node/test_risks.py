@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -28,17 +27,8 @@ def test_a_rule_warns(machines: str, updating: str, is_staggered: bool, rule: st
         for host, machine in zip("ab", machines)
     }
     params: Any = {host: {"stagger_updates": is_staggered} for host in states}
-    warnings = risks.check_risks(Cluster(list(states), params, states)).warnings
-    assert [warning.rpartition(" ")[2] for warning in warnings] == ([f"{rule})"] if rule else [])
-
-
-def test_a_guest_of_hyper_v_knows_its_machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    records = {"PhysicalHostNameFullyQualified": "hv1.example.com", "PhysicalHostName": "hv1"}
-    (tmp_path / "pool").write_text(
-        "".join(key.ljust(512, "\0") + value.ljust(2048, "\0") for key, value in records.items())
-    )
-    monkeypatch.setattr(host_machine, "_HYPER_V_VALUES", str(tmp_path / "pool"))
-    assert host_machine.read_machine_id() == "hv1"
+    findings = risks.find_risks(Cluster(list(states), params, states))
+    assert [finding.rule for finding in findings] == ([rule] if rule else [])
 
 
 @pytest.mark.parametrize(("days", "timer_status", "expected"), [("1", 0, True), ("0", 0, False), ("1", 3, False)])

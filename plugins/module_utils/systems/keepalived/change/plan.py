@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import TypedDict
 
 from ....catalogue.finding import Finding
@@ -26,6 +27,11 @@ RESTARTS_ALL = Gate(
     "All nodes restart at once, and clients are interrupted",
 )
 GATES = (*vips.GATES, RESTARTS_ALL, NOT_UNDERSTOOD)
+_KEEP_VALUES = (
+    "To replace a running configuration one node at a time, write its values into keepalived_instances: "
+    "virtual_router_id, addresses, version, advert_interval, auth, and 'mode: multicast' if it has no unicast_peer. "
+    "Or use your file as it is, with keepalived_config_template"
+)
 
 
 class FormerMember(TypedDict):
@@ -67,6 +73,8 @@ def plan_change(cluster: KeepalivedCluster) -> Plan:
         [state["interfaces"] for state in cluster.states.values()],
     )
     interruptions = _check_order(cluster)
+    if any(state["is_foreign"] for state in cluster.states.values()):
+        interruptions = [replace(finding, remedy=f"{finding.remedy}. {_KEEP_VALUES}") for finding in interruptions]
     findings = [*check_understood(cluster), *new_addresses, *interruptions, *_check_not_emptied(cluster)]
     if errors := [*_check_foreign_files(cluster), *_check_drained(cluster)]:
         raise RefusalError(findings, cluster.request.acceptance, errors)
@@ -109,6 +117,7 @@ def plan_change(cluster: KeepalivedCluster) -> Plan:
             starts_in_order=True,
         ),
         findings=findings,
+        new_hosts=[host for host, state in cluster.states.items() if not (state["shared_hash"] or state["is_foreign"])],
     )
 
 
@@ -165,12 +174,6 @@ def _check_order(cluster: KeepalivedCluster) -> list[Finding]:
             f"same address: {'; '.join(risks)}"
         )
         remedy = "If you accept this, all nodes change at once, with a short interruption"
-        if any(state["is_foreign"] for state in cluster.states.values()):
-            remedy += (
-                ". To replace a running configuration one node at a time, write its values into keepalived_instances: "
-                "virtual_router_id, addresses, version, advert_interval, auth, and 'mode: multicast' if it has no "
-                "unicast_peer. Or use your file as it is, with keepalived_config_template"
-            )
         return [vips.SPLIT_DURING_CHANGE.refuse("", text, remedy)]
     restarts = {host: entry["reasons"] for host, entry in validations.items() if entry["action"] == "restart"}
     synchronized = dict.fromkeys(change for entry in validations.values() for change in entry["synchronized_changes"])

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from ....catalogue.finding import Finding, NotChecked, Outcome
+from ....catalogue.finding import Finding, Level, NotChecked, Outcome
 from ....catalogue.rule import Rule
 from ..config.routers import get_location
 from ..config.weights import WeightedCheck
@@ -23,7 +23,9 @@ def _check_weights(facts: KeepalivedFacts) -> Iterator[Finding]:
                 text, remedy = reason
                 subject = f"{check['instance']}/{check['name']}"
                 heading = f"{check['instance']}: {check['name']} has a weight"
-                yield Finding(member.host, heading + text, check["location"], subject, remedy=remedy)
+                # A large number in a tracked file still puts the node into the state fault.
+                level: Level = "high" if check["size"] else "medium"
+                yield Finding(member.host, heading + text, check["location"], subject, level=level, remedy=remedy)
 
 
 def _explain_useless_check(facts: KeepalivedFacts, host: str, files: Files, check: WeightedCheck) -> tuple[str, ...]:

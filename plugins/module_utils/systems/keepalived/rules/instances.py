@@ -93,6 +93,15 @@ def _check_agreement(facts: KeepalivedFacts) -> Iterator[Finding]:
             )
 
 
+def _check_names(facts: KeepalivedFacts) -> Iterator[Finding]:
+    for name, routers in _index_instances(facts).items():
+        if len({router["name"] for router in routers.values()}) > 1:
+            values = [
+                Value(member=host, value=entry["name"], location=get_location(entry)) for host, entry in routers.items()
+            ]
+            yield Finding("", "the name of an instance differs", subject=name, values=values)
+
+
 def _check_priorities(facts: KeepalivedFacts) -> Iterator[Finding]:
     for name, routers in _index_instances(facts).items():
         for (host, router), (other_host, other) in itertools.combinations(routers.items(), 2):
@@ -258,6 +267,18 @@ RULES: Sequence[KeepalivedRule] = (
         consequence="Both may become master for a moment. Then the higher address wins",
         remedy="Give each node its own",
         source="RFC 5798, 6.4.3",
+        refusal="new",
+    ),
+    Rule(
+        "instance-names-differ",
+        "advice",
+        "upkeep",
+        needs=["files"],
+        check=_check_names,
+        title="Members have different names for one instance",
+        consequence="VRRP works, but move and drill do not find the instance on the other members",
+        remedy="Give it one name",
+        source=MANUAL,
         refusal="new",
     ),
     ROUTER_ID_SHARED,

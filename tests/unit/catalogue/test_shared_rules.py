@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Each common rule has an example for which it fires, and no other rule does."""
+"""Each shared rule has an example for which it fires, and no other rule does."""
 
 from __future__ import annotations
 
@@ -8,53 +8,58 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
-from checkup_world import build_cluster, list_firing
-from module_utils.catalogue.facts import Member
-from module_utils.catalogue.rule import NotChecked
-from module_utils.catalogue.rules.members import RULES
-from module_utils.catalogue.rules.vips import VIP_RULES, judge_config_tests
+from checkup_world import build_facts, list_firing
+from module_utils.catalogue.facts import Member, Setting
+from module_utils.catalogue.finding import Finding
+from module_utils.catalogue.rules import machines, members, vips
 from module_utils.host.firewall_text import judge_port
 
+RULES = [*members.RULES, *machines.RULES, *vips.RULES]
 VIP = {"address": "192.0.2.10", "prefix": 24, "scope": "global", "label": ""}
-OWN = {**VIP, "address": "192.0.2.12"}
+LOCAL = {**VIP, "address": "192.0.2.12"}
+NOT_PROMOTED = {"net.ipv4.conf.all.promote_secondaries": "0"}
 #: rule -> what is different on b: in its member, and in its machine
 EXAMPLES: dict[str, tuple[dict[str, Any], dict[str, Any]]] = {
     "member-stopped": ({"pid": 0}, {}),
     "member-unknown": ({"peers": {"c": "x.conf:1"}}, {}),
     "one-machine": ({}, {"physical_id": "a"}),
     "name-resolves-wrong": ({}, {"addresses": {"a": ["192.0.2.11"], "b": ["127.0.1.1"]}}),
-    "members-differ": ({"shared": {"key": "2"}}, {}),
+    "members-differ": ({"shared": {"key": Setting("2")}}, {}),
     "versions-differ": ({"version": "2"}, {}),
     "simultaneous-updates": ({}, {"update_time": "06:00"}),
     "clocks-differ": ({}, {"clock": [9, 8]}),
-    "firewall-closed": ({}, {"closed_ports": {"vrrp": "nft list ruleset"}}),
+    "firewall-closed": ({}, {"closed_ports": {"vrrp": {"source": "nft list ruleset", "is_at_boot": False}}}),
     "no-start-at-boot": ({}, {"starts_at_boot": {"x.service": False}}),
-    "certificate-expires": ({"certificates": ["/c"]}, {"certificates": {"/c": "/c has expired"}}),
-    "vips-leave-together": ({"vips": ["198.51.100.1/24", "198.51.100.2/24"]}, {"sysctl": {}}),
+    "certificate-expires": ({"certificates": ["/c"]}, {"certificates": {"/c": "expired"}}),
+    "vips-leave-together": ({"vips": ["198.51.100.1/24", "198.51.100.2/24"]}, {"sysctl": NOT_PROMOTED}),
     "mtus-differ": ({}, {"mtus": {"eth0": 9000}}),
     "cloned-machine": ({}, {"machine_id": "a"}),
     "restart-pending": ({}, {"changed_files": {"7": ["x.conf"]}}),
-    "config-invalid": ({"config_errors": ["x.conf:3: unknown word"]}, {}),
-    "vip-not-on-one-host": ({}, {"interfaces": {"eth0": [OWN, VIP]}}),
-    "real-server-answers-arp": ({}, {"interfaces": {"eth0": [OWN], "lo": [VIP]}}),
+    "config-invalid": ({"findings": [Finding("", "unknown word", "x.conf:3", rule="config-invalid")]}, {}),
+    "vip-not-on-one-host": ({"held_vips": ["192.0.2.10"]}, {}),
+    "real-server-answers-arp": (
+        {},
+        {"interfaces": {"eth0": [LOCAL], "lo": [VIP]}, "sysctl": {"net.ipv4.conf.all.arp_ignore": "0"}},
+    ),
+    "no-standby": ({"can_serve": False}, {}),
+    "member-drained": ({"is_drained": True}, {}),
+    "start-program-damaged": ({"start_programs": [{"unit": "x.service", "damaged": ["/x"], "not_checked": ""}]}, {}),
 }
 
 
 def judge(member: dict[str, Any], machine: Any) -> list[str]:
-    first = Member(
-        None, [], pid=7, units=["x.service"], version="1", peers={"a": "", "b": ""}, ports=["vrrp"], host="a"
-    )
-    first.shared = {"key": "1"}
+    first: Any = Member(host="a", pid=7, units=["x.service"], version="1", peers={"a": "", "b": ""}, ports=["vrrp"])
+    first.shared = {"key": Setting("1")}
     first.vips = ["192.0.2.10/24"]
-    cluster: Any = build_cluster("x", [first, replace(first, host="b", **member)])
-    vips = [{**VIP, "address": vip.partition("/")[0]} for vip in member.get("vips", ())]
-    cluster.machines["a"]["interfaces"]["eth0"] += [VIP, *vips]
-    cluster.machines["a"].update(update_time="06:00", addresses={"a": ["192.0.2.11"], "b": ["192.0.2.12"]})
-    cluster.machines["b"].update(machine)
-    return list_firing([*RULES, *VIP_RULES], cluster)
+    first.can_serve = True
+    facts: Any = build_facts("x", [first, replace(first, host="b", **member)])
+    first.held_vips = [vip.partition("/")[0] for vip in (*first.vips, *member.get("vips", ()))]
+    facts.machines["a"].update(update_time="06:00", addresses={"a": ["192.0.2.11"], "b": ["192.0.2.12"]})
+    facts.machines["b"].update(machine)
+    return list_firing(RULES, facts)
 
 
-@pytest.mark.parametrize("name", [rule.name for rule in (*RULES, *VIP_RULES)])
+@pytest.mark.parametrize("name", [rule.name for rule in RULES])
 def test_a_rule_fires(name: str) -> None:
     assert judge(*EXAMPLES[name]) == [name]
 
@@ -66,18 +71,16 @@ def test_a_rule_fires(name: str) -> None:
         ({}, {"update_time": "08:00"}),
         ({}, {"clock": [30, -0.1]}),  # a slow connection
         ({"labels": ["b"]}, {"addresses": {"b": ["127.0.1.1"]}}),
-        ({"vips": ["192.0.2.8/24", "192.0.2.9/24"]}, {"sysctl": {}}),  # the node's own address is the primary one
+        (
+            {"vips": ["192.0.2.8/24", "192.0.2.9/24"]},
+            {"sysctl": NOT_PROMOTED},
+        ),  # the node's own address is the primary one
         ({"program": "other", "version": "2"}, {}),
-        ({}, {"interfaces": {"eth0": [OWN], "lo": [VIP]}, "sysctl": {"net.ipv4.conf.all.arp_ignore": "1"}}),
+        ({}, {"interfaces": {"eth0": [LOCAL], "lo": [VIP]}, "sysctl": {"net.ipv4.conf.all.arp_ignore": "1"}}),
     ],
 )
 def test_no_rule_fires(member: dict[str, Any], machine: Any) -> None:
     assert judge(member, machine) == []
-
-
-def test_a_missing_file_may_come_with_a_file_system() -> None:
-    outcomes = [next(judge_config_tests("a", {"nginx": "No such file"}, has_storage=moves)) for moves in (True, False)]
-    assert [isinstance(outcome, NotChecked) for outcome in outcomes] == [True, False]
 
 
 NFT = "chain input {\ntype filter hook input priority 0; policy drop;\niif lo accept\nct state established accept\n"

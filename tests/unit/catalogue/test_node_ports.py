@@ -6,10 +6,10 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from module_utils.catalogue.clients import parse_client_ports
+from checkup_world import Sorted, sort_outcomes
 from module_utils.catalogue.node_ports import Ports, check_ports, list_endpoints
 from module_utils.host.client import Answer
-from module_utils.pipeline.types import Findings
+from module_utils.pipeline.clients import parse_client_ports
 
 #: Both balancers have it, as hosts of containers do.
 BRIDGE = "172.17.0.1"
@@ -20,7 +20,7 @@ PORTS: Ports = {
 }
 
 
-def judge(blocked: Collection[str], variable: object = None, ports: Ports = PORTS) -> Findings:
+def judge(blocked: Collection[str], variable: object = None, ports: Ports = PORTS) -> Sorted:
     declared = parse_client_ports(variable)
     answers = {
         host: [
@@ -31,17 +31,17 @@ def judge(blocked: Collection[str], variable: object = None, ports: Ports = PORT
         ]
         for host in ports
     }
-    return check_ports(ports, declared, answers)
+    return sort_outcomes(check_ports(ports, declared, answers))
 
 
 def test_a_node_is_asked_by_its_like_or_else_by_any_other() -> None:
     assert [list_endpoints(host, PORTS, None) for host in PORTS] == [[], PORTS["lb2"], PORTS["lb1"]]
     assert list_endpoints("app1", {"app1": [], "lb1": PORTS["lb1"]}, None) == PORTS["lb1"]
-    assert judge(["192.0.2.2"], ports={"lb2": PORTS["lb2"]}) == Findings([], [])
+    assert judge(["192.0.2.2"], ports={"lb2": PORTS["lb2"]}) == Sorted([], [], [])
 
 
 def test_a_port_that_answers_nowhere_fails_and_one_closed_address_warns() -> None:
-    assert judge([]) == Findings([], [])
+    assert judge([]) == Sorted([], [], [])
     (error,) = judge(["192.0.2.2"]).errors
     assert "lb1 does not reach port 80 of lb2 at 192.0.2.2 (no answer)" in error
     findings = judge(["198.51.100.1"])
@@ -49,11 +49,11 @@ def test_a_port_that_answers_nowhere_fails_and_one_closed_address_warns() -> Non
 
 
 def test_a_missing_answer_is_not_a_good_one() -> None:
-    assert len(check_ports(PORTS, None, {}).errors) == 2
+    assert len(sort_outcomes(check_ports(PORTS, None, {})).errors) == 2
 
 
 def test_the_variable_chooses_what_is_asked() -> None:
-    assert judge(["192.0.2.2"], []) == Findings([], [])
-    assert judge(["198.51.100.1"], ["192.0.2.1:80", "192.0.2.2:80"]) == Findings([], [])
+    assert judge(["192.0.2.2"], []) == Sorted([], [], [])
+    assert judge(["198.51.100.1"], ["192.0.2.1:80", "192.0.2.2:80"]) == Sorted([], [], [])
     assert judge(["192.0.2.1"], ["192.0.2.1:80", "192.0.2.2:80"]).errors
     assert "has none of its ports" in judge([], [443]).warnings[0]

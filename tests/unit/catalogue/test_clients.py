@@ -13,11 +13,15 @@ import subprocess
 import threading
 from collections.abc import Iterator, Sequence
 from pathlib import Path
+from typing import Any
 
 import pytest
-from module_utils.catalogue.clients import check_clients, list_endpoints, parse_client_ports
+from checkup_world import Sorted, sort_outcomes
+from module_utils.catalogue import clients
+from module_utils.catalogue.clients import list_endpoints
 from module_utils.host.client import Answer, ask_services
 from module_utils.host.listeners import Offer, build_offer, has_connections, parse_listeners, read_listeners
+from module_utils.pipeline.clients import parse_client_ports
 from module_utils.pipeline.errors import ValidationError
 
 VIP = "192.0.2.10"
@@ -37,6 +41,10 @@ tcp LISTEN 0 100              *:8009        *:* users:(("java",pid=16,fd=3))
 tcp LISTEN 0 100 [{VIP6}]:25             [::]:* users:(("master",pid=17,fd=3))
 """
 UNITS = {"10": "nginx", "11": "nginx", "13": "php8.2-fpm", "14": "mariadb", "15": "app", "16": "tomcat10"}
+
+
+def check_clients(*arguments: Any) -> Sorted:
+    return sort_outcomes(clients.check_clients(*arguments))
 
 
 def make_offers(*services: str, addresses: Sequence[str] = (VIP,)) -> dict[str, list[Offer]]:
@@ -78,7 +86,7 @@ def test_the_holder_and_one_other_node_ask_the_ports_of_the_services(
     ("errors", "error", "warning"),
     [
         ({}, "", ""),
-        ({"n1": {8404: "no answer"}}, "", f"nginx serves, but not everywhere: {VIP}:8404 answers on n2 itself"),
+        ({"n1": {8404: "no answer"}}, "", f"nginx serves only in part: {VIP}:8404 answers on n2 itself"),
         ({"n1": {80: "no answer", 8404: "no answer"}}, "but n1 gets: no answer. Check the firewall", ""),
         ({host: {80: "frozen", 8404: "frozen"} for host in ("n1", "n2")}, "frozen. Look at the service on n2", ""),
     ],
@@ -96,7 +104,7 @@ def test_a_node_with_the_vip_on_lo_is_no_witness_and_a_missing_answer_is_no_succ
     answers = answer_all(offers, n1={8009: "connection refused"})
     answers["n1"][0]["is_local"] = True
     assert not check_clients(offers, None, answers).errors
-    assert "not checked: n1 has not asked" in check_clients(offers, None, {"n2": answers["n2"]}).errors[0]
+    assert "n1 has not asked" in check_clients(offers, None, {"n2": answers["n2"]}).errors[0]
 
 
 def test_a_service_that_listens_only_elsewhere_fails_and_one_that_cannot_be_asked_is_not_verified() -> None:
@@ -124,7 +132,7 @@ def test_each_declared_port_has_to_answer() -> None:
 
 def test_a_declared_address_that_no_node_holds_is_not_passed_over() -> None:
     (warning,) = check_clients(make_offers(), parse_client_ports(["192.0.2.99:443"]), {}).warnings
-    assert "not checked: 192.0.2.99:443" in warning
+    assert "192.0.2.99:443" in warning
     assert check_clients(make_offers(), parse_client_ports(["192.0.2.99:443"]), {}).unverified == [warning]
     assert not check_clients(make_offers(), parse_client_ports(["192.0.2.99:443", 80]), {}).unverified
 
