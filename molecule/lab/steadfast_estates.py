@@ -6,8 +6,10 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import shutil
 import subprocess
+from collections.abc import Collection
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -73,13 +75,19 @@ class Estate(Example):
         (inventory,) = self.directory.glob("adopted/*/inventory.yml")
         return str(next(iter(yaml.safe_load(inventory.read_text(encoding="utf-8")))))
 
+    def read_first_run(self) -> dict[str, str]:
+        """Return the variables that adopt's command "Take the cluster over" gives with ``-e``, beside ``target``."""
+        (readme,) = self.directory.glob("adopted/*/README.md")
+        command = readme.read_text(encoding="utf-8").partition("Take the cluster over:")[2].strip().splitlines()[0]
+        return {name: value for name, value in re.findall(r"-e (\w+)=(\S+)", command) if name != "target"}
+
     def forget_adoption(self) -> None:
         """Remove what adopt has written, so that the next runs have no variables again."""
         shutil.rmtree(self.directory / "adopted", ignore_errors=True)
 
 
-def run_checkup(example: Example) -> dict[str, str]:
-    """Return each rule that fires -> its evidence, one ``HOST LOCATION TEXT`` a line.
+def run_checkup(example: Example, levels: Collection[str] = ("high", "medium", "advice")) -> dict[str, str]:
+    """Return each rule that fires -> its evidence, one ``MEMBER LOCATION TEXT`` a line.
 
     Raises AssertionError if a secret shows, or unless there is exactly one cluster.
     """
@@ -87,10 +95,12 @@ def run_checkup(example: Example) -> dict[str, str]:
     report = json.loads((example.directory / "checkup" / "report.json").read_text(encoding="utf-8"))
     if [cluster["system"] for cluster in report["clusters"]] != [example.system]:
         raise AssertionError(f"The clusters are {report['clusters']}; not checked: {report['not_checked']}")
-    return {
-        finding["rule"]: "\n".join(f"{fact['host']} {fact['location']} {fact['text']}" for fact in finding["evidence"])
-        for finding in report["findings"]
-    }
+    lines: dict[str, list[str]] = {}
+    for entry in report["findings"]:
+        if entry["level"] in levels:
+            places = [f"{place['member']} {place['location']} {place['text']}" for place in entry["places"]]
+            lines.setdefault(entry["rule"], []).extend(places)
+    return {rule: "\n".join(places) for rule, places in lines.items()}
 
 
 def check_no_secret(output: str, directory: Path) -> None:

@@ -20,9 +20,9 @@ TRUE_FINDINGS = {"keepalived": {"arp-not-repeated", "vrrp-open"}, "heartbeat": {
 FAULTS = {
     "keepalived": {
         "weight-too-small": ("check-cannot-move-vip", r"web1 /etc/keepalived/conf.d/shop.conf:16 .*too small"),
-        "vip-missing-on-backup": ("instances-disagree", r"web2 \S+:11 .*virtual_ipaddress"),
-        "password-differs": ("instances-disagree", r"shop.conf:7 .*authentication"),
-        "backup-not-listening-on-vip": ("member-not-ready", "web2 could not serve"),
+        "vip-missing-on-backup": ("instances-disagree", r"virtual_ipaddress.*web2 has .*:11\)"),
+        "password-differs": ("instances-disagree", r"authentication.*shop.conf:7"),
+        "backup-not-listening-on-vip": ("member-not-ready", "web2 .*could not serve"),
         "notify-not-executable": ("script-cannot-run", "web2 .*notify.sh is not executable"),
         "saved-firewall-drops-vrrp": ("firewall-closed", "web2 /etc/nftables.conf vrrp"),
         "not-enabled": ("no-start-at-boot", "^web1 .*$"),
@@ -66,10 +66,11 @@ def test_it_is_adopted_while_a_client_watches_and_given_back(estate: Estate) -> 
     before = read_files(estate)
     target = estate.adopt()
     verb = "migrate" if estate.system == "heartbeat" else ""
-    check_no_secret(run_verb(estate, verb, "--check", "--diff", target=target), estate.directory / "adopted")
+    first_run = {"target": target, **estate.read_first_run()}
+    check_no_secret(run_verb(estate, verb, "--check", "--diff", **first_run), estate.directory / "adopted")
     assert read_files(estate) == before
     with watch_clients(estate, "Adopt", PROBES, {"page": {"outage_ms": MOVE_MS[estate.system], "blind_ms": 5000}}):
-        assert has_changed(run_verb(estate, verb, target=target))
+        assert has_changed(run_verb(estate, verb, **first_run))
     assert not has_changed(run_verb(estate, verb, target=target))
     if estate.system == "heartbeat":
         run_verb(estate, "", "--check", target=target, heartbeat_keep_config=False, heartbeat_replace_config=True)
