@@ -17,7 +17,7 @@ from itertools import combinations
 
 from service_world import APP, DEADTIME_MS, FIRST, INTERVAL_MS, SECOND_VIP, Script, ServiceWorld
 
-from daemon.core.services.recovery import FAILURE_TIMEOUT_NS, LONGEST_RESTART_PAUSE_NS
+from daemon.core.service_recovery import FAILURE_TIMEOUT_NS, LONGEST_RESTART_PAUSE_NS
 from daemon.host.resources.services import SLOW_STATUS_NS
 from daemon.protocol.clock import MS, SECOND
 from simulator.oracle import Violation

@@ -21,7 +21,6 @@ from ..drill.profile import Profile
 from ..host.availability import PackageRequest
 from ..host.client import Endpoint
 from ..host.listeners import Offer
-from ..uninstall.plan import plan_uninstall
 from ..uninstall.types import Footprint
 from .adoption import Adoption
 from .drill import DrillQuery
@@ -39,6 +38,7 @@ from .types import (
     ValidationT,
     ValuesT,
 )
+from .uninstall import plan_uninstall
 from .verbs import Verb
 
 

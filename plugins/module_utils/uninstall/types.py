@@ -9,7 +9,6 @@ from dataclasses import dataclass
 from typing import TypedDict
 
 from ..host.directories import DirectoryNeed
-from ..pipeline.types import CommonState
 
 RETURN_NOTE = (
     "all nodes stop, so clients get no answer until the former units have loaded the data. The former files do not "
@@ -96,9 +95,12 @@ class Removal(TypedDict):
     notes: list[str]
 
 
-class UninstallState(CommonState):
+class UninstallState(TypedDict):
     """What the module cluster_uninstall reads. It takes the place of the system's state."""
 
+    running: bool
+    #: why the uninstall is refused
+    problems: list[str]
     #: whether the record has the system, with more than its data
     is_set_up: bool
     removal: Removal

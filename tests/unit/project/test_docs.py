@@ -9,6 +9,8 @@ from pathlib import Path
 
 import daemon_faults
 import pytest
+import role_docs
+import rule_docs
 
 ROOT = Path(__file__).resolve().parents[3]
 PAGES = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", *sorted((ROOT / "docs").rglob("*.md"))]
@@ -36,6 +38,10 @@ def test_no_link_is_dead(page: Path) -> None:
 
 def test_the_page_equals_the_tests() -> None:
     assert daemon_faults.PAGE.read_text(encoding="utf-8") == daemon_faults.render_page(), "run: make docs"
+
+
+def test_the_list_of_rules_is_current() -> None:
+    assert role_docs.RULES.read_text(encoding="utf-8") == rule_docs.render_page(), "run: make docs"
     assert daemon_faults.render_table().count("\n") > 40
 
 

@@ -34,6 +34,22 @@ MAY_IMPORT: dict[str, set[str]] = {
 #: These connect the packages, and may import all of them.
 TOP_LEVEL = {"local_host.py", "daemon.py", "cli", "hbctl.py", "__init__.py"}
 
+#: The packages of module_utils. Each imports only those before it.
+LAYERS = ("daemon", "host", "catalogue", "drill", "uninstall", "pipeline", "systems", "checkup")
+#: The same for the parts of a system. The types name those of the parsers, and the parsers use the types.
+SYSTEM_LAYERS = {
+    "__init__.py": 0,
+    "types.py": 1,
+    "config": 1,
+    "rules": 2,
+    "read": 3,
+    "change": 4,
+    "verbs": 5,
+    "adopt": 6,
+    "system.py": 7,
+}
+SYSTEMS = ("elasticsearch", "heartbeat", "keepalived", "pacemaker", "redis_cluster", "tomcat")
+
 LOAD = """
 import json, sys
 from ansible.plugins.loader import filter_loader, init_plugin_loader
@@ -75,6 +91,32 @@ def find_cycle(graph: Graph) -> list[Path]:
 
 def test_no_files_import_each_other(project: Path) -> None:
     assert find_cycle(build_graph(project / "plugins")) == []
+
+
+def list_pairs(project: Path) -> list[tuple[tuple[str, ...], tuple[str, ...]]]:
+    """Return the path of each file of module_utils, with that of each file that it imports."""
+    graph = build_graph(project / "plugins")
+    return [
+        (path.parts[1:], target.parts[1:]) for path in graph for target in graph[path] if "module_utils" in path.parts
+    ]
+
+
+def test_no_package_imports_one_above_it(project: Path) -> None:
+    pairs = list_pairs(project)
+    assert {path[0] for path, _target in pairs} == set(LAYERS)
+    assert [pair for pair in pairs if LAYERS.index(pair[0][0]) < LAYERS.index(pair[1][0])] == []
+    assert [
+        (path, target) for path, target in pairs if path[0] == target[0] == "systems" and path[1] != target[1]
+    ] == []
+    assert {path[:2] for path, target in pairs if target[0] == "daemon" != path[0]} == {("systems", "heartbeat")}
+
+
+@pytest.mark.parametrize("system", SYSTEMS)
+def test_each_system_has_the_same_folders_in_the_same_order(project: Path, system: str) -> None:
+    directory = project / "plugins/module_utils/systems" / system
+    assert {path.relative_to(directory).parts[0] for path in directory.rglob("*.py")} == set(SYSTEM_LAYERS)
+    pairs = [(path, target) for path, target in list_pairs(project) if path[:2] == target[:2] == ("systems", system)]
+    assert [(path, target) for path, target in pairs if SYSTEM_LAYERS[path[2]] < SYSTEM_LAYERS[target[2]]] == []
 
 
 def test_each_package_of_the_daemon_imports_only_what_it_may(project: Path) -> None:

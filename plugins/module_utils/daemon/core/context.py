@@ -39,7 +39,7 @@ from .peers.fencing import Fencing
 from .peers.foreign_daemons import ForeignDaemons
 from .peers.membership import INIT, Membership
 from .peers.silent_peers import SilentPeers
-from .services.table import OWNED, ServiceTable
+from .service_table import OWNED, ServiceTable
 
 #: The timer for the next fencing attempt.
 FENCING_TIMER = "fencing"

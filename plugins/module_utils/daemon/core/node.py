@@ -44,7 +44,7 @@ from .ownership import STAGE_LOG_CODES, State, ensure
 from .peers.address_conflicts import RESOLVED_CODE
 from .peers.fence_results import confirm_off, handle_fence_result
 from .peers.membership import ACTIVE, ANNOUNCED, DEAD, INIT, PING, UP, parse_deadtime
-from .services.recovery import RECOVERY_TIMER, Recovery
+from .service_recovery import RECOVERY_TIMER, Recovery
 from .startup import StartUp
 from .status.problems import find_problems
 from .status.snapshot import build_snapshot

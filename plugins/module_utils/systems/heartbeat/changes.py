@@ -8,7 +8,7 @@ import re
 from typing import Optional
 
 from ...daemon.config.model import Configuration, Failback, Group, KeyRing, Mcast, Medium, Ucast
-from ...daemon.core.services.table import make_service_id
+from ...daemon.core.service_table import make_service_id
 from ...daemon.protocol.labels import strip_arguments
 from .status import GroupStatus, ServiceStatus, Status, get_holders, list_active_peers, list_addresses, list_held_groups
 

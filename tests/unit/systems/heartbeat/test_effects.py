@@ -19,7 +19,7 @@ import yaml
 from heartbeat_pair import VIP, Pair
 from module_utils.daemon.config.fingerprint import hash_configuration
 from module_utils.daemon.config.load import load_directory
-from module_utils.daemon.core.services.table import make_service_id
+from module_utils.daemon.core.service_table import make_service_id
 from module_utils.host import systemd
 from module_utils.pipeline.errors import ValidationError, raise_errors
 from module_utils.pipeline.plan import Plan

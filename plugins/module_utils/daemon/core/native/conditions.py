@@ -13,7 +13,7 @@ from ...protocol.events import GroupReport, Stage
 from ..context import Context
 from ..ownership import Action, State
 from ..peers.membership import Peer
-from ..services.recovery import FAILURE_TIMEOUT_NS
+from ..service_recovery import FAILURE_TIMEOUT_NS
 from .arbitration import Candidate
 from .gossip import WireState
 from .isolation import IsolationDetector

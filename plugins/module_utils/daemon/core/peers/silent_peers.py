@@ -25,7 +25,7 @@ from typing import TYPE_CHECKING, Protocol
 from ...protocol.clock import MS, find_earliest
 from ...protocol.effects import Effect, ProbeMachines
 from ...protocol.events import HeartbeatsDropped, MachineAnswered, ServiceState
-from ..services.table import OWNED, ServiceTable
+from ..service_table import OWNED, ServiceTable
 
 if TYPE_CHECKING:
     from ...config.model import Configuration, Group

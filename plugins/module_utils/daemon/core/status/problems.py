@@ -16,13 +16,13 @@ from ...protocol.labels import strip_arguments
 from ...protocol.reasons import Problem
 from ..ownership import State
 from ..peers.membership import ACTIVE, DEAD
-from ..services.table import OWNED, PRESENT
+from ..service_table import OWNED, PRESENT
 
 if TYPE_CHECKING:
     from ...config.model import Group
     from ..context import Context
     from ..dialect import Dialect
-    from ..services.recovery import Recovery
+    from ..service_recovery import Recovery
 
 #: Silence is reported after a monitor interval, but not before so many heartbeats are missing.
 SILENT_KEEPALIVES = 3

@@ -15,7 +15,7 @@ from ..native.conditions import compute_failback_ns
 from ..ownership import State
 from ..peers.address_conflicts import Finding
 from ..peers.membership import ACTIVE, Peer
-from ..services.table import SERVING, make_service_id
+from ..service_table import SERVING, make_service_id
 
 Json = dict[str, object]
 

@@ -12,8 +12,8 @@ from collections.abc import Iterable, Mapping
 from functools import lru_cache
 from typing import TypedDict
 
-from ...config.model import Group
-from ...protocol.events import ServiceState
+from ..config.model import Group
+from ..protocol.events import ServiceState
 
 #: The daemon has started or adopted the service, and no stop has succeeded since.
 OWNED = frozenset(ServiceState) - {

@@ -7,10 +7,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ..pipeline.errors import group_by_message, raise_errors
-from ..pipeline.plan import Plan, Step
-from ..pipeline.types import Cluster
-from .types import UninstallState
+from ..uninstall.types import UninstallState
+from .errors import group_by_message, raise_errors
+from .plan import Plan, Step
+from .types import Cluster
 
 
 def plan_uninstall(system: str, cluster: Cluster[Any, Any, Any, Any, Any]) -> Plan:

@@ -16,18 +16,18 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
-from ...protocol.clock import MS, SECOND
-from ...protocol.effects import AllowStart, ForgetMissingServices, Level, Redirect, ResetMachine, StopService
-from ...protocol.events import Command, GroupReport, ServiceReport, ServiceState, Stage, Verb
-from ...protocol.labels import strip_arguments
-from ..ownership import State
-from ..peers.membership import DEAD
-from .table import OWNED, SERVING, UNSTOPPABLE
+from ..protocol.clock import MS, SECOND
+from ..protocol.effects import AllowStart, ForgetMissingServices, Level, Redirect, ResetMachine, StopService
+from ..protocol.events import Command, GroupReport, ServiceReport, ServiceState, Stage, Verb
+from ..protocol.labels import strip_arguments
+from .ownership import State
+from .peers.membership import DEAD
+from .service_table import OWNED, SERVING, UNSTOPPABLE
 
 if TYPE_CHECKING:
-    from ...config.model import Group
-    from ..context import Context
-    from ..dialect import Dialect
+    from ..config.model import Group
+    from .context import Context
+    from .dialect import Dialect
 
 RECOVERY_TIMER = "recovery"
 #: A failure of a service is forgotten after this time.
