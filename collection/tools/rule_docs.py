@@ -21,7 +21,8 @@ _HEAD = """# All rules
 The level is the usual one. A single finding can have another, and says so.
 
 The column *plan* says when a plan refuses: if the change **adds** the finding, **always**, or with **consent** only.
-An empty cell means that it only warns. All rules also run in verify and in the check-up, unless the column *facts* says otherwise.
+An empty cell means that it only warns.
+All rules also run in verify and in the check-up, unless the column *facts* says otherwise.
 """
 _REFUSALS = {"new": "adds", "always": "always", "consent": "consent", "never": ""}
 _PLACES = {"clients": " (not in the check-up)", "variables": " (only in verify)", "slow": " (not in a plan)"}
