@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Variable: __migration_goal. The decisions are in module_utils/systems/pacemaker/migration/plan.py.
+# Variable: __migration_goal. The decisions are in module_utils/systems/pacemaker/verbs/migration/plan.py.
 - name: Decide the next migration step
   steadfast.ha.pacemaker_migration_plan:
     goal: "{{ __migration_goal }}"
@@ -25,6 +25,12 @@
       {{ (pacemaker_resources | default([]) + pacemaker_web_servers | default([])) | map('dict2items')
          | map('selectattr', 'key', 'in', ['vip', 'address', 'filesystem']) | map('list') | map('items2dict') | list }}
     config_dir: "{{ heartbeat_config_dir | default(omit) }}"
+    service_name: "{{ heartbeat_service_name | default(omit) }}"
+    layout:
+      config_dir: "{{ pacemaker_config_dir | default(omit) }}"
+      cib_dir: "{{ pacemaker_cib_dir | default(omit) }}"
+      user: "{{ pacemaker_user | default(omit) }}"
+      services: "{{ pacemaker_services | default(omit) }}"
     timeout: "{{ pacemaker_operation_timeout | default(omit) }}"
   register: __migration_node
   when: __migration.decision.step != 'end'

@@ -9,7 +9,11 @@
     wait: "{{ ansible_check_mode | ternary(0, 30) }}"
     absent: "{{ pacemaker_absent_members | default([]) + operation_offline | default([]) }}"
     tolerates: [failures, maintenance, probes, takeover]
-    layout: "{{ __pacemaker_params.params.layout | default(omit) }}"
+    layout:
+      config_dir: "{{ pacemaker_config_dir | default(omit) }}"
+      cib_dir: "{{ pacemaker_cib_dir | default(omit) }}"
+      user: "{{ pacemaker_user | default(omit) }}"
+      services: "{{ pacemaker_services | default(omit) }}"
   register: operation_state
 
 - name: Show where the resources run

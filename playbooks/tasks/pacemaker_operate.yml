@@ -16,6 +16,11 @@
 
 - name: Read the state of the node
   steadfast.ha.pacemaker_info:
+    layout:
+      config_dir: "{{ pacemaker_config_dir | default(omit) }}"
+      cib_dir: "{{ pacemaker_cib_dir | default(omit) }}"
+      user: "{{ pacemaker_user | default(omit) }}"
+      services: "{{ pacemaker_services | default(omit) }}"
   register: operation_before
 
 # The first node does it. The others find it done.

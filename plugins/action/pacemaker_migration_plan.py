@@ -9,7 +9,7 @@ from typing import Any, Optional
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
-from ..module_utils.systems.pacemaker.migration.plan import FIRST_STEPS, Decision, Situation, decide_step
+from ..module_utils.systems.pacemaker.verbs.migration.plan import FIRST_STEPS, Decision, Situation, decide_step
 from ..plugin_utils.variables import to_builtin
 
 _OPTIONS = {

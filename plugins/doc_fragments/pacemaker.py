@@ -36,7 +36,7 @@ options:
         type: str
         default: haclient
       services:
-        description: Names of the systemd units. All four keys are needed.
+        description: Names of the systemd units. A key that is missing has its default.
         type: dict
         default:
           corosync: corosync.service

@@ -10,14 +10,14 @@ from typing import Any
 
 def compute_detection_time(*arguments: Any, **keywords: Any) -> object:
     """Return the milliseconds that corosync needs at most to form a membership without a lost node."""
-    from ..module_utils.systems.pacemaker.corosync import timers
+    from ..module_utils.systems.pacemaker.config.corosync import timers
 
     return timers.compute_detection_time(*arguments, **keywords)
 
 
 def compute_settling_time(*arguments: Any, **keywords: Any) -> object:
     """Return the milliseconds that Pacemaker's coordinator (DC) waits at most for its updates about a lost node."""
-    from ..module_utils.systems.pacemaker.corosync import timers
+    from ..module_utils.systems.pacemaker.config.corosync import timers
 
     return timers.compute_settling_time(*arguments, **keywords)
 

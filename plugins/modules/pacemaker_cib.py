@@ -151,10 +151,10 @@ checked_agents:
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.cib.merge import Scope
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.cib.patch import CibPatcher
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.cli import make_cli
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.layout import LAYOUT_OPTION
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.change.patch import CibPatcher
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.config.cib.merge import Scope
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.config.layout import LAYOUT_OPTION
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.read.cli import make_cli
 
 
 def main() -> None:

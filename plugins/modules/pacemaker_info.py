@@ -16,7 +16,7 @@ description:
     again, they change nothing but what RV(not_expressible) names.
   - Changes nothing. A cluster that is not running does not fail the task.
 author: the steadfast.ha authors (@steadfast-ha)
-extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.pacemaker]
+extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.facts, steadfast.ha.pacemaker]
 options:
   expected_nodes:
     description: Nodes that have to be members and online. One that is missing is a problem.
@@ -45,7 +45,9 @@ options:
     type: dict
     default: {}
   simulates_failover:
-    description: Whether to ask C(crm_simulate) if other nodes would take over the resources of this one.
+    description:
+      - Whether to ask C(crm_simulate) if other nodes would take over the resources of this one.
+      - The part V(slow) does that, too. This option also asks the fence devices of the peers.
     type: bool
     default: false
   wait:
@@ -158,7 +160,7 @@ unfenced:
   returned: always
   sample: []
 stopped_helpers:
-  description: For V(pcsd) and V(qdevice), if it was stopped by hand while the cluster runs, a warning.
+  description: For V(pcsd) and V(qdevice), if it was stopped by hand, a warning.
   type: dict
   returned: always
   sample: {}
@@ -194,7 +196,7 @@ prediction:
   description: With O(predicts), the C(errors) against the verb, its C(effects), and the C(resources) to move.
   type: dict
   returned: always
-  sample: {errors: [], effects: [], resources: []}
+  sample: {errors: [], effects: [], has_pause: false, resources: []}
 fence_failures:
   description: With O(simulates_failover), each peer that this node could not fence, and why.
   type: dict
@@ -221,6 +223,33 @@ cib:
   type: dict
   returned: always
   sample: {version: [0, 12], nodes: {"1": node1}, resources: [web]}
+pid:
+  description: The process of pacemakerd, V(0) unless Pacemaker answers.
+  type: int
+  returned: always
+  sample: 812
+version:
+  description: The version of Pacemaker. Empty without the part V(files).
+  type: str
+  returned: always
+  sample: 2.1.5
+start_programs:
+  description: For each running unit, the programs that its next start needs, and that are C(damaged) or missing.
+  type: list
+  elements: dict
+  returned: always
+files:
+  description: See C(NodeFiles) in C(plugins/module_utils/systems/pacemaker/types.py).
+  type: dict
+  returned: with the part V(files)
+slow:
+  description: See C(SlowFacts) in C(plugins/module_utils/systems/pacemaker/types.py).
+  type: dict
+  returned: with the part V(slow), while Pacemaker runs
+machine:
+  description: See C(Machine) in C(plugins/module_utils/catalogue/facts.py).
+  type: dict
+  returned: with the part V(machine)
 variables:
   description: The configuration as variables of the role. Without values of secrets.
   type: dict
@@ -245,21 +274,24 @@ not_expressible:
 """
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError, poll
+from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.machine import add_parts
+from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.reader import FACTS_OPTIONS
+from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Node
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.cib.export import Export
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.cli import make_cli
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.fence_check import check_fence_devices
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.health import (
-    KINDS,
-    check_node,
-    list_awaited_nodes,
+from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.types import select_keys
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.config.cib.export import Export
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.config.layout import (
+    LAYOUT_OPTION,
+    complete_layout,
 )
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.layout import LAYOUT_OPTION
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.predictions import predict_verb
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.serving import check_failover, get_own_name
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.state import read_state
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.types import State
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.config.nodes import get_own_name
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.read.cli import make_cli
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.read.members import list_members
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.read.state import Query, read_state
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.rules.node import KINDS
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.types import Expectation
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.verbs.predictions import predict_verb
 
 
 def main() -> None:
@@ -276,35 +308,20 @@ def main() -> None:
             "wants_fencing": {"type": "bool", "default": False},
             "export": {"type": "bool", "default": False},
             "layout": LAYOUT_OPTION,
+            **FACTS_OPTIONS,
         },
         supports_check_mode=True,
     )
     params = module.params
     cli = make_cli(module)
 
-    def read_checked_state() -> State:
-        return check_node(
-            read_state(cli, params["layout"]),
-            params["expected_nodes"],
-            params["absent"],
-            params["tolerates"],
-            wants_fencing=params["wants_fencing"],
-            expected_resources=params["expected_resources"],
-        )
-
-    def is_final(state: State) -> bool:
-        """Return whether to stop waiting: the node is healthy, was stopped by hand, or waits only for absent nodes."""
-        awaited = set(list_awaited_nodes(state))
-        return not state["problems"] or bool(state["manual_stop"] or (awaited and awaited <= set(params["absent"])))
-
+    node = Node.for_module(module.run_command, params["salt"])
+    parts = [*params["parts"], "slow"] if params["simulates_failover"] else params["parts"]
+    layout = complete_layout(params["layout"])
+    query = Query(layout, select_keys(Expectation, params), parts, params["wait"], params["simulates_failover"])
     try:
-        state = poll(read_checked_state, is_final, params["wait"], 1)
-        if params["simulates_failover"]:
-            failover = check_failover(cli, state)
-            fencing = check_fence_devices(cli, state)
-            state["problems"] += failover.errors
-            state["lost_redundancy"] += [*failover.warnings, *fencing.warnings]
-            state["fence_failures"] = fencing.failures
+        state = read_state(node, cli, query)
+        add_parts(state, node, parts, list_members(state))
         if params["predicts"] and state["quorate"]:
             state["prediction"] = predict_verb(cli, state, get_own_name(state), **params["predicts"])
         result = dict(state)
@@ -315,8 +332,8 @@ def main() -> None:
             result.update(
                 variables=export.to_variables(), secrets=export.secrets, not_expressible=export.not_expressible
             )
-    except (ValidationError, HostError) as error:
-        module.fail_json(msg=str(error))
+    except (ValidationError, HostError, OSError) as error:
+        module.fail_json(msg=node.mask(str(error)))
     else:
         module.exit_json(changed=False, **result)
 

@@ -12,6 +12,7 @@ version_added: 1.0.0
 description:
   - Internal. The playbook C(heartbeat_to_pacemaker) uses it.
 author: the steadfast.ha authors (@steadfast-ha)
+extends_documentation_fragment: steadfast.ha.pacemaker
 attributes:
   check_mode:
     description: Only reports.
@@ -30,6 +31,10 @@ options:
     description: The directory of heartbeat's files.
     type: path
     default: /etc/ha.d
+  service_name:
+    description: Name of heartbeat's systemd unit, without C(.service).
+    type: str
+    default: heartbeat
   timeout:
     description: Seconds to wait for Pacemaker.
     type: float
@@ -52,9 +57,12 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.daemon.migrate.pacemaker import convert_files
 from ansible_collections.steadfast.ha.plugins.module_utils.host.files import read_text
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.cli import make_cli
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.layout import DEFAULT_LAYOUT
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.migration.steps import (
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.config.layout import (
+    LAYOUT_OPTION,
+    complete_layout,
+)
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.read.cli import make_cli
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.verbs.migration.steps import (
     CHANGES,
     Node,
     run_migration_step,
@@ -68,6 +76,8 @@ def main() -> None:
             "step": {"type": "str", "default": ""},
             "resources": {"type": "list", "elements": "dict", "default": []},
             "config_dir": {"type": "path", "default": "/etc/ha.d"},
+            "service_name": {"type": "str", "default": "heartbeat"},
+            "layout": LAYOUT_OPTION,
             "timeout": {"type": "float", "default": 120},
         },
         supports_check_mode=True,
@@ -78,11 +88,12 @@ def main() -> None:
     resources = [*module.params["resources"], *conversion.variables.get("pacemaker_resources", ())]
     node = Node(
         make_cli(module),
-        DEFAULT_LAYOUT,
+        complete_layout(module.params["layout"]),
         directory,
         addresses=[address for entry in resources if (address := entry.get("vip", entry).get("address"))],
         directories=[entry["filesystem"]["directory"] for entry in resources if "filesystem" in entry],
         timeout_s=module.params["timeout"],
+        heartbeat_unit=f"{module.params['service_name']}.service",
     )
     try:
         report = run_migration_step(node, "" if module.check_mode and step in CHANGES else step)

@@ -110,8 +110,8 @@ nodes:
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.cli import make_cli
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.verbs import (
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.read.cli import make_cli
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.verbs.request import (
     ACTIONS,
     Outcome,
     Request,

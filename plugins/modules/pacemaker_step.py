@@ -73,11 +73,14 @@ copies:
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker import apply, pcs
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.cli import make_cli
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.corosync.parser import ParseError
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.layout import LAYOUT_OPTION
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.validate import validate_node
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.change import apply, pcs
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.change.validate import validate_node
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.config.corosync.parser import ParseError
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.config.layout import (
+    LAYOUT_OPTION,
+    complete_layout,
+)
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.read.cli import make_cli
 
 
 def _validate_config(module: AnsibleModule) -> None:
@@ -153,6 +156,7 @@ def main() -> None:
         ],
         supports_check_mode=True,
     )
+    module.params["layout"] = complete_layout(module.params["layout"])
     step = module.params["step"]
     if module.check_mode and step not in _STEPS_WITH_CHECK_MODE:
         module.exit_json(skipped=True, msg=f"The step {step} does not run in check mode.")

@@ -9,7 +9,7 @@ from functools import cache
 
 from ..module_utils.pipeline.errors import ValidationError, raise_errors, suggest
 from ..module_utils.pipeline.types import Variables
-from ..module_utils.systems.pacemaker.cib.types import CONFIGURATION_KEYS
+from ..module_utils.systems.pacemaker.config.cib.types import CONFIGURATION_KEYS
 from .variables import Option, load_options, resolve_variables
 
 

@@ -64,7 +64,7 @@ SYSTEMS: Mapping[str, Callable[[], AnySystem]] = {
     #
     "keepalived": _load_keepalived,
     "node": _load_node,
-    # PENDING     "pacemaker": _load_pacemaker,
+    "pacemaker": _load_pacemaker,
     #
     # PENDING     "redis_cluster": _load_redis_cluster,
     #

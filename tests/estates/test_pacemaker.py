@@ -18,7 +18,7 @@ PLANTED = {
     "fence-device-down": "st-web1",
     "node-without-fence-device": "web1",
     "quorum-ignored": "ignore",
-    "service-cannot-start": "web3",
+    "service-config-invalid": "web3",
     "members-differ": "authkey",
     "restart-pending": "web2",
     "no-start-at-boot": "web3",

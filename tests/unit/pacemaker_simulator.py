@@ -11,29 +11,25 @@ from __future__ import annotations
 import base64
 import copy
 import hashlib
+from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from functools import cache
 from typing import Any, Optional
 
 import jinja2
-from module_utils.pipeline.errors import raise_errors
+from checkup_world import judge_states
+from module_utils.catalogue.output import format_findings
 from module_utils.pipeline.plan import Plan
+from module_utils.pipeline.policy import list_warnings
 from module_utils.pipeline.templates import add_header, format_mark
 from module_utils.pipeline.types import Cluster, Host, HostInput, Request
-from module_utils.systems.pacemaker.cib.summary import summarize_cib
-from module_utils.systems.pacemaker.corosync.parser import index_nodes, parse_config
-from module_utils.systems.pacemaker.health import check_node
-from module_utils.systems.pacemaker.state import summarize_file
+from module_utils.systems.pacemaker.config.corosync.file import summarize_file
+from module_utils.systems.pacemaker.config.corosync.parser import index_nodes, parse_config
+from module_utils.systems.pacemaker.read.summary import summarize_cib
+from module_utils.systems.pacemaker.rules.gate import check_node
 from module_utils.systems.pacemaker.system import PACEMAKER
-from pacemaker_variables import make_bare_state, make_run
-from pipeline_run import ROOT
-
-NOTHING_PENDING = {
-    **dict.fromkeys(("missing_packages", "upgrades", "restart_reasons", "cib_changes", "cib_moves", "undeclared"), ()),
-    **dict.fromkeys(("certificate_reason", "diffs", "pcs_reason")),
-    **dict.fromkeys(("enabled_units", "active_resources", "join_moves", "new_addresses"), ()),
-    **dict.fromkeys(("environment_differs", "link_agent_differs", "boot_delay_differs"), False),
-}
+from pacemaker_variables import NOTHING_PENDING, check_files, make_bare_state, make_run
+from pipeline_run import ROOT, decide
 
 
 @cache
@@ -104,6 +100,7 @@ class Simulator:
         return {
             **state,
             "running": bool(machine.loaded),
+            "pid": int(bool(machine.loaded)),
             "manual_stop": machine.manual_stop,
             "quorate": is_quorate,
             "dc": nodes[min(online)].name if online else "",
@@ -135,7 +132,8 @@ class Simulator:
                 for name in parents:
                     parent = parent[name]
                 parent[last] = value
-            states[host] = check_node(state, absent=self.variables["absent_members"])
+            state["expectation"]["absent"] = self.variables["absent_members"]
+            states[host] = check_node(state)
         cluster = Cluster(members, params, states, inventory=self.variables.get("inventory", {}), request=self.request)
         values = PACEMAKER.compute_values(cluster)
         configs = {
@@ -145,7 +143,7 @@ class Simulator:
             for host in params
         }
         cluster = replace(cluster, values=values, configs=configs, validations=dict.fromkeys(params, NOTHING_PENDING))
-        raise_errors(PACEMAKER.check_configs(cluster).errors)
+        check_files(cluster)
         return cluster
 
     def _make_renderer(self, variables: dict[str, Any]) -> Any:
@@ -162,7 +160,7 @@ class Simulator:
         return self._plan(self.check(overrides))
 
     def _plan(self, cluster: Any) -> Plan:
-        return (PACEMAKER.verbs[self.request.verb].plan if self.request.verb else PACEMAKER.plan_change)(cluster)
+        return decide(PACEMAKER, cluster).plan
 
     def run(self, steps: Optional[int] = None) -> Plan:
         """Carry out a run, or only its first steps."""
@@ -221,3 +219,9 @@ class Simulator:
         for peer in self.list_peers(machine):
             names = {str(node_id): node.name for node_id, node in nodes.items()}
             peer.cib = {**newest, "nodes": names, "cluster_name": machine.loaded["totem.cluster_name"]}
+
+
+def judge(states: Mapping[str, Any]) -> tuple[list[str], list[str]]:
+    """Return the errors and the warnings of verify."""
+    verdict = judge_states(PACEMAKER, states)
+    return format_findings(verdict.errors), list_warnings(verdict)

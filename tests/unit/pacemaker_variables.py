@@ -5,21 +5,35 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 from pathlib import Path
 from typing import Any, Optional
 
-from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.pacemaker.cib.compose import DesiredCib, compose_cib
-from module_utils.systems.pacemaker.cib.summary import summarize_cib
-from module_utils.systems.pacemaker.layout import DEFAULT_LAYOUT
-from module_utils.systems.pacemaker.state import summarize_file
-from module_utils.systems.pacemaker.status import make_stopped_status
+from module_utils.catalogue.output import format_findings
+from module_utils.catalogue.rule import apply_rules
+from module_utils.pipeline.assessment import collect_planned_facts
+from module_utils.pipeline.errors import ValidationError, raise_errors
+from module_utils.systems.pacemaker.config.cib.compose import DesiredCib, compose_cib
+from module_utils.systems.pacemaker.config.corosync.file import summarize_file
+from module_utils.systems.pacemaker.config.layout import DEFAULT_LAYOUT, complete_layout
+from module_utils.systems.pacemaker.config.nodes import build_expectation
+from module_utils.systems.pacemaker.read.status import make_stopped_status
+from module_utils.systems.pacemaker.read.summary import summarize_cib
 from module_utils.systems.pacemaker.system import PACEMAKER
 from pipeline_run import PipelineRun, collection_errors
 
 # isort: split
 # pipeline_run has made the collection importable
 from ansible_collections.steadfast.ha.plugins.plugin_utils.pacemaker import convert_configuration
+
+NOTHING_PENDING = {
+    **dict.fromkeys(("missing_packages", "upgrades", "restart_reasons", "cib_changes", "cib_moves", "undeclared"), ()),
+    **dict.fromkeys(("certificate_reason", "diffs", "pcs_reason", "cib")),
+    "findings": (),
+    "new_password": "",
+    **dict.fromkeys(("enabled_units", "active_resources", "join_moves", "new_addresses"), ()),
+    **dict.fromkeys(("environment_differs", "link_agent_differs", "boot_delay_differs"), False),
+}
 
 
 def compose_variables(configuration: Mapping[str, Any], secrets: Any, agents: Any, existing: Any) -> DesiredCib:
@@ -34,7 +48,7 @@ def compose_variables(configuration: Mapping[str, Any], secrets: Any, agents: An
 def make_bare_state() -> dict[str, Any]:
     """Return the state of a machine without cluster software."""
     corosync = {"loaded": {}, "id": 0, "quorate": False, "links_down": [], "device": "", "is_key_loaded": True}
-    corosync["waits_for_all"] = False
+    corosync.update(waits_for_all=False, expected_votes=0)
     return {
         **make_stopped_status(),
         "cib": summarize_cib(None),
@@ -46,10 +60,39 @@ def make_bare_state() -> dict[str, Any]:
         "local": {},
         "offers": [],
         "lost_redundancy": [],
-        "start_warnings": [],
+        "start_programs": [],
+        "layout": complete_layout({}),
+        "expectation": build_expectation(),
+        "pid": 0,
+        "version": "",
+        "files": None,
+        "slow": None,
+        "problems": [],
         "host_name": "machine",
         "manual_stop": "",
     }
+
+
+def check_files(cluster: Any) -> list[str]:
+    """Return the warnings of a plan about corosync.conf, or raise its errors. The steps are not planned."""
+    results = apply_rules(PACEMAKER.rules, collect_planned_facts(PACEMAKER, cluster))
+    errors = format_findings(finding for finding in results.findings if finding.refusal == "always")
+    try:
+        warnings = PACEMAKER.check_configs(cluster)
+    except ValidationError as error:
+        errors += error.messages
+    raise_errors(errors)
+    return [*warnings, *format_findings(results.findings)]
+
+
+class PacemakerRun(PipelineRun):
+    """A run of the role pacemaker."""
+
+    def check(self) -> Any:
+        """Return the rendered cluster after ``check_files``, whose warnings go into ``warnings``."""
+        cluster = self.render()
+        self.warnings += check_files(replace(cluster, validations=dict.fromkeys(cluster.configs, NOTHING_PENDING)))
+        return cluster
 
 
 def make_run(
@@ -57,7 +100,7 @@ def make_run(
     by_host: Optional[Mapping[str, Any]] = None,
     playbook_dir: Path = Path("/nonexistent"),
     **shared: Any,
-) -> PipelineRun:
+) -> PacemakerRun:
     """Return a first run on node1, node2 and so on. Variables are given without the prefix."""
     hosts = {}
     for number in range(1, count + 1):
@@ -68,7 +111,7 @@ def make_run(
             **(by_host or {}).get(f"node{number}", {}),
         }
         hosts[f"node{number}"] = {f"pacemaker_{name}": value for name, value in variables.items()}
-    return PipelineRun(PACEMAKER, hosts, {host: make_bare_state() for host in hosts}, playbook_dir=playbook_dir)
+    return PacemakerRun(PACEMAKER, hosts, {host: make_bare_state() for host in hosts}, playbook_dir=playbook_dir)
 
 
 def render_text(count: int = 2, **variables: Any) -> str:

@@ -79,7 +79,7 @@
   register: daemon_power
   changed_when: false
 
-# Other daemons may have exited too, without a restart. See module_utils/systems/pacemaker/daemons.py.
+# Other daemons may have exited too, without a restart. See module_utils/systems/pacemaker/config/daemons.py.
 - name: Check for missing daemons
   steadfast.ha.pacemaker_info:
     wait: 30

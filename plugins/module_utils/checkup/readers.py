@@ -13,7 +13,7 @@ from ..catalogue.reader import Reader
 # PENDING from ..systems.heartbeat.read.reader import READER as HEARTBEAT
 #
 from ..systems.keepalived.read.reader import READER as KEEPALIVED
-# PENDING from ..systems.pacemaker.read.reader import READER as PACEMAKER
+from ..systems.pacemaker.read.reader import READER as PACEMAKER
 #
 # PENDING from ..systems.redis_cluster.read.reader import READER as REDIS_CLUSTER
 #
@@ -28,7 +28,7 @@ READERS: Mapping[str, Reader[Any, Any]] = {
 #
 # PENDING     "elasticsearch": ELASTICSEARCH,
 #
-# PENDING     "pacemaker": PACEMAKER,
+    "pacemaker": PACEMAKER,
 #
 # PENDING     "tomcat": TOMCAT,
 #

@@ -7,6 +7,7 @@
     name: "{{ __pacemaker_layout.services.pcsd }}"
     state: started
     enabled: true
+  when: &runs_pcsd not __pacemaker_values.by_host[inventory_hostname].is_pcsd_stopped
 
 - name: Set the password of hacluster
   steadfast.ha.pacemaker_step: &login
@@ -27,3 +28,4 @@
     pcs_hosts: "{{ __pacemaker_render.config.pcs_hosts }}"
   # pcs sends the tokens to all members, and two at once would disagree about their version.
   throttle: 1
+  when: *runs_pcsd

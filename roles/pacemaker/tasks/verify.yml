@@ -15,7 +15,7 @@
     tasks_from: verify
   vars:
     cluster_system: pacemaker
-    # Unlike a run, verify fails for past failures, and for a maintenance that is not declared.
+    # Unlike a run, verify fails for what would spoil a takeover, and for a maintenance that is not declared.
     cluster_expected:
       tolerates: "{{ __pacemaker_params.params.tolerates | default([]) }}"
       expected_resources: "{{ __pacemaker_params.params.expected_resources | default({}) }}"

@@ -12,12 +12,12 @@ from typing import Any
 import pytest
 import yaml
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.pacemaker.cib import agents, elements
-from module_utils.systems.pacemaker.cib.compose import DesiredCib
-from module_utils.systems.pacemaker.cib.existing import (
+from module_utils.systems.pacemaker.config.cib import agents, elements
+from module_utils.systems.pacemaker.config.cib.compose import DesiredCib
+from module_utils.systems.pacemaker.config.cib.existing import (
     ExistingObjects,
 )
-from module_utils.systems.pacemaker.cib.types import CONFIGURATION_KEYS
+from module_utils.systems.pacemaker.config.cib.types import CONFIGURATION_KEYS
 from pacemaker_variables import compose_variables
 
 ROOT = Path(__file__).resolve().parents[3]

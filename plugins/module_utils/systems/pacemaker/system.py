@@ -6,26 +6,45 @@ from __future__ import annotations
 
 from ...pipeline.system import System
 from ...pipeline.types import Arguments, StateQuery
-from .checks import check_configs
-from .config import BOOT_DELAY, COROSYNC_CONF, ENVIRONMENT, LINK_AGENT, LINK_FENCE_AGENT, list_secrets, render_config
-from .drill import describe_drill
-from .exposure import DANGERS, list_planned_exposures
-from .health import check_health, list_drained, list_missing, list_served_addresses
-from .packages import list_packages
-from .params import parse_params
-from .plan import plan_change
-from .predictions import PREDICTED_VERBS
-from .types import Params
-from .uninstall import describe_footprint
-from .values import compute_values
-from .verb_plans import VERBS
+from .adopt.variables import adopt_cluster, list_variables
+from .change.check import check_configs
+from .change.gates import GATES
+from .change.plan import plan_change
+from .config.layout import DEFAULT_LAYOUT, complete_layout
+from .config.packages import list_packages
+from .config.params import parse_params
+from .config.render import (
+    BOOT_DELAY,
+    COROSYNC_CONF,
+    ENVIRONMENT,
+    LINK_AGENT,
+    LINK_FENCE_AGENT,
+    list_secrets,
+    render_config,
+)
+from .config.values import compute_values
+from .read.members import (
+    describe_cluster,
+    list_drained,
+    list_members,
+    list_missing,
+    list_planned_members,
+    list_served_addresses,
+)
+from .rules.catalogue import RULES
+from .types import Config, Params, State, Validation, Values
+from .verbs.drill import describe_drill
+from .verbs.plans import VERBS
+from .verbs.predictions import PREDICTED_VERBS
+from .verbs.uninstall import describe_footprint
 
 
 def build_state_arguments(query: StateQuery[Params]) -> Arguments:
     """Return the arguments for pacemaker_info in a run. verify.yml tolerates less."""
     if query.params is None:
         # A failure that the cluster has repaired is what a drill expects. It cleans that up after the heal.
-        return {"absent": query.absent, "tolerates": ["failures"] if query.is_fault_measured else []}
+        layout = complete_layout({name: query.get_variable(query.host, f"pacemaker_{name}") for name in DEFAULT_LAYOUT})
+        return {"layout": layout, "absent": query.absent, "tolerates": ["failures"] if query.is_fault_measured else []}
     # the playbook opens the firewall of qnetd after the role, and checks the device then
     checked_later = query.get_variable(query.host, "__pacemaker_checked_later") or []
     request = query.request
@@ -35,12 +54,12 @@ def build_state_arguments(query: StateQuery[Params]) -> Arguments:
         "layout": query.params["layout"],
         "absent": query.absent,
         "wants_fencing": not query.params["configuration"]["without_fencing"],
-        # what a run cannot or must not repair is a note
+        # what a run cannot or must not repair is a warning
         "tolerates": ["failures", "maintenance", "probes", "takeover", *checked_later],
     }
 
 
-PACEMAKER = System(
+PACEMAKER: System[Params, State, Values, Config, Validation] = System(
     name="pacemaker",
     templates=(COROSYNC_CONF, ENVIRONMENT, LINK_AGENT, LINK_FENCE_AGENT, BOOT_DELAY),
     parse_params=parse_params,
@@ -48,11 +67,15 @@ PACEMAKER = System(
     compute_values=compute_values,
     render_config=render_config,
     check_configs=check_configs,
-    list_exposures=list_planned_exposures,
-    dangers=DANGERS,
     plan_change=plan_change,
     describe_footprint=describe_footprint,
-    check_health=check_health,
+    rules=RULES,
+    gates=GATES,
+    list_members=list_members,
+    list_planned_members=list_planned_members,
+    describe_cluster=describe_cluster,
+    adopt=adopt_cluster,
+    list_variables=list_variables,
     list_missing=list_missing,
     list_served=list_served_addresses,
     list_secrets=list_secrets,

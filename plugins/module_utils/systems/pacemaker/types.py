@@ -4,15 +4,23 @@
 
 from __future__ import annotations
 
-from typing import NamedTuple, Optional, TypedDict
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Any, Literal, Optional, TypedDict
 
+from ...catalogue.facts import Facts, Member
+from ...catalogue.finding import FindingData
+from ...catalogue.rule import Rule
 from ...host.listeners import Offer
 from ...host.network import AddressProbe, Interfaces
+from ...host.start_programs import StartPrograms
 from ...pipeline.templates import RenderedFile
 from ...pipeline.types import Action, Cluster, CommonParams, CommonValidation, DaemonState
-from .cib.types import Configuration, Pairs, Secrets
-from .distribution import Distribution, Packages
-from .layout import Layout
+from .config.cib.types import Configuration, Pairs, Secrets
+from .config.corosync.parser import Config as ParsedConfig
+from .config.distribution import Distribution, Packages
+from .config.layout import Layout
+from .config.status import CibSummary, Status
 
 
 class Qdevice(TypedDict, total=False):
@@ -69,136 +77,10 @@ class Params(VariableParams):
     rotates: list[str]
     #: protocol -> the ranges of ports, [first, last], that the role node opens; None if it does not manage the firewall
     open_ports: Optional[dict[str, list[list[int]]]]
-    #: the kinds of findings that the variables ask for, and that verify therefore tolerates
+    #: the kinds of findings that verify only warns of
     tolerates: list[str]
     #: each primitive and fence device that is not declared as stopped -> the address of its shortcut, or ''
     expected_resources: dict[str, str]
-
-
-class NodeStatus(TypedDict):
-    """A node, as crm_mon shows it."""
-
-    online: bool
-    standby: bool
-    maintenance: bool
-    pending: bool
-    unclean: bool
-    shutdown: bool
-    is_dc: bool
-    resources_running: int
-
-
-class ResourceStatus(TypedDict):
-    """A primitive with all its instances."""
-
-    agent: str
-    #: the group, clone or bundle that contains it, or ''
-    parent: str
-    cloned: bool
-    active: bool
-    managed: bool
-    failed: bool
-    blocked: bool
-    orphaned: bool
-    target_role: str
-    nodes: list[str]
-    #: node -> role
-    roles: dict[str, str]
-
-
-class CloneStatus(TypedDict):
-    """A clone. ``instances`` also counts those that run nowhere."""
-
-    promotable: bool
-    unique: bool
-    managed: bool
-    target_role: str
-    instances: int
-    nodes: list[str]
-    promoted: list[str]
-
-
-class Failure(TypedDict):
-    """A failed action that has not been cleaned up."""
-
-    resource: str
-    action: str
-    node: str
-    status: str
-    reason: str
-    at: str
-
-
-class Ban(TypedDict):
-    """A constraint that keeps a resource off a node."""
-
-    id: str
-    resource: str
-    node: str
-    weight: str
-    promoted_only: bool
-
-
-class FencingStatus(TypedDict):
-    """Whether fencing is enabled, its devices, and its past actions."""
-
-    enabled: bool
-    devices: list[str]
-    history: list[dict[str, str]]
-
-
-class Status(TypedDict):
-    """The cluster, as Pacemaker on one node sees it."""
-
-    running: bool
-    quorate: bool
-    #: the designated coordinator, or ''
-    dc: str
-    maintenance_mode: bool
-    symmetric: bool
-    nodes: dict[str, NodeStatus]
-    resources: dict[str, ResourceStatus]
-    clones: dict[str, CloneStatus]
-    failures: list[Failure]
-    bans: list[Ban]
-    fencing: FencingStatus
-    #: daemons of Pacemaker that do not run on this node
-    missing_daemons: list[str]
-    #: nodes that no fence device covers
-    unfenced: list[str]
-
-
-class CibSummary(TypedDict):
-    """The main facts of a CIB, without secrets. While Pacemaker is stopped, they are read from disk."""
-
-    exists: bool
-    cluster_name: str
-    #: admin_epoch and epoch
-    version: list[int]
-    checksum: str
-    #: node id -> name
-    nodes: dict[str, str]
-    #: the top-level resources
-    resources: list[str]
-    #: the addresses that resources manage
-    addresses: list[str]
-    #: constraint that a move has left -> its resource
-    moves: dict[str, str]
-    has_probes: bool
-    #: see ``cib/summary.py``
-    timers_ms: dict[str, float]
-    fence_delays_ms: dict[str, float]
-    #: of the fence devices, and of the fence levels that the role has not added by itself
-    fencing_ids: list[str]
-    may_fail_back: bool
-    #: whether sbd runs, so that a node resets itself
-    has_watchdog: bool
-    #: the property stop-all-resources
-    stops_all: bool
-    #: the resources with a monitor that is disabled
-    paused_monitors: list[str]
-    #: whether a run of the role has enabled maintenance mode, and not yet disabled it
-    in_run_maintenance: bool
 
 
 class ConfigFile(TypedDict):
@@ -224,6 +106,8 @@ class CorosyncState(TypedDict):
     #: the id of this node; 0 while it is stopped
     id: int
     quorate: bool
+    #: as corosync counts them; 0 while it is stopped
+    expected_votes: int
     #: whether wait_for_all withholds the quorum, because a node has not been seen since the start
     waits_for_all: bool
     #: [link, node id] of each peer that is not connected
@@ -263,11 +147,65 @@ class LocalResource(TypedDict):
     dead_interface: str
 
 
-class Finding(NamedTuple):
-    """Something that is wrong. ``kind`` is one of ``health.KINDS``, or 'nodes'."""
+class Expectation(TypedDict):
+    """What the caller of pacemaker_info expects. The module documents these as its options."""
 
-    kind: str
-    message: str
+    expected_nodes: list[str]
+    absent: list[str]
+    #: keys of ``rules.node.KINDS``
+    tolerates: list[str]
+    wants_fencing: bool
+    expected_resources: dict[str, str]
+
+
+class CibFacts(TypedDict):
+    """What the rules need of a CIB. It has secrets, so it stays on its node."""
+
+    #: the name of each check of a CIB -> what it has found
+    findings: dict[str, list[FindingData]]
+    #: whether fencing is off, and a resource has data that two nodes would destroy
+    has_unfenced_storage: bool
+    #: whether no-quorum-policy is ignore
+    ignores_quorum: bool
+    #: the addresses of resources that have a prefix length, with it
+    vips: list[str]
+
+
+class NodeFiles(TypedDict):
+    """The part files of a state."""
+
+    #: corosync.conf without its comments, and with a digest for each secret; '' if it cannot be parsed
+    text: str
+    key_path: str
+    #: '' if there is no key
+    key_digest: str
+    cib: Optional[CibFacts]
+    #: what corosync and crm_verify object to
+    findings: list[FindingData]
+    not_checked: list[str]
+
+
+class Failover(TypedDict):
+    """What crm_simulate expects after the loss of a node."""
+
+    #: the resources that no other node would run
+    stranded: list[str]
+    #: whether an operator has ruled out every other node
+    is_intended: bool
+    #: each ban of these resources that a move has left -> its resource
+    move_bans: dict[str, str]
+    #: why the loss could not be simulated, or ''
+    error: str
+
+
+class SlowFacts(TypedDict):
+    """The part slow of a state."""
+
+    failover: Failover
+    #: an alert, a resource or a fence device that may run here -> the files that it needs, and that this node lacks
+    missing_files: dict[str, list[str]]
+    #: peer -> the fence devices that only Pacemaker can ask. None if no fence agent was run.
+    unasked_devices: Optional[dict[str, list[str]]]
 
 
 class Prediction(TypedDict):
@@ -277,6 +215,8 @@ class Prediction(TypedDict):
     errors: list[str]
     #: what clients would notice
     effects: list[str]
+    #: whether one of these is a stop and a start elsewhere
+    has_pause: bool
     #: for a move: the groups and primitives that need a command
     resources: list[str]
 
@@ -284,17 +224,26 @@ class Prediction(TypedDict):
 class State(Status, DaemonState):  # type: ignore[misc]  # both bases declare 'running: bool'
     """The result of the module pacemaker_info."""
 
+    layout: Layout
+    expectation: Expectation
+    #: of pacemakerd; 0 unless Pacemaker answers
+    pid: int
+    #: of Pacemaker; only with the part files
+    version: str
+    files: Optional[NodeFiles]
+    slow: Optional[SlowFacts]
     cib: CibSummary
     corosync: CorosyncState
     #: by the keys of ``pacemaker_services``
     units: dict[str, UnitState]
-    #: pcsd or qdevice -> a warning, if an operator has stopped it while the cluster runs
+    #: pcsd or qdevice -> a warning, if an operator has stopped it
     stopped_helpers: dict[str, str]
     interfaces: Interfaces
     local: dict[str, LocalResource]
     offers: list[Offer]
     host_name: str
-    #: why a running daemon could not start again
+    start_programs: list[StartPrograms]
+    #: the same as sentences
     start_warnings: list[str]
     #: redundancy that an operator has given up
     lost_redundancy: list[str]
@@ -351,7 +300,9 @@ class Values(TypedDict):
     is_key_loaded: bool
     #: the names of the nodes in this run, except those that stay stopped
     present_nodes: list[str]
-    #: those of them on which pcsd was not stopped by hand
+    #: whether an operator has stopped pcsd on this host, so that the run does not start it
+    is_pcsd_stopped: bool
+    #: those of ``present_nodes`` on which pcsd was not stopped by hand
     pcs_nodes: list[str]
     #: the nodes on which pcsd runs now
     pcsd_nodes: list[str]
@@ -403,8 +354,8 @@ class Config(TypedDict):
     boot_delay: RenderedFile
     #: that of the params, with what corosync.conf decides about the fencing of a pair
     configuration: Configuration
-    #: the keys of corosync before this run
-    current_keys: dict[str, str]
+    #: whether an adopted cluster runs with these settings already, so that they work
+    is_proven: bool
     #: the addresses that resources manage before this run
     current_addresses: list[str]
     #: node id -> name, for the nodes that this run adds to a running cluster
@@ -418,6 +369,9 @@ class Config(TypedDict):
     pcs_hosts: dict[str, str]
     units: dict[str, UnitState]
     in_run_maintenance: bool
+
+
+NewPassword = Literal["", "declared", "random"]
 
 
 class Validation(CommonValidation):
@@ -439,7 +393,10 @@ class Validation(CommonValidation):
     #: why the node needs a new certificate from qnetd, and why pcs has to be set up
     certificate_reason: Optional[str]
     pcs_reason: Optional[str]
-    #: only on the coordinator
+    #: whether the password of pcs changes: to the declared one, or to a random one
+    new_password: NewPassword
+    #: Only on the coordinator, like the keys below: the CIB as it will be.
+    cib: Optional[CibFacts]
     cib_changes: list[str]
     cib_moves: list[str]
     #: what happens to resources when stopped or new nodes join
@@ -447,4 +404,36 @@ class Validation(CommonValidation):
     undeclared: list[str]
 
 
+class NodeExport(TypedDict):
+    """What adopt needs of one node."""
+
+    corosync_conf: str
+    #: the packages of the cluster and of its agents that are installed
+    packages: list[str]
+    #: the CIB; see ``Export``
+    variables: dict[str, Any]
+    notes: list[str]
+    refusal: str
+
+
 PacemakerCluster = Cluster[Params, State, Values, Config, Validation]
+
+
+@dataclass(frozen=True)
+class Files:
+    """The configuration of a member for the rules: as it is on the node, or as a run has rendered it."""
+
+    corosync: ParsedConfig
+    #: Returns where a line of corosync.conf is. Line 0 means the whole file.
+    locate: Callable[[int], str]
+    #: None if the node has no CIB; in a plan, only the coordinator has one
+    cib: Optional[CibFacts]
+    #: whether corosync.conf comes from the role's own template, so that a variable corrects it
+    has_variables: bool = False
+    #: whether a run would put this corosync.conf into effect, without proof that a cluster works with it
+    is_untried: bool = False
+
+
+PacemakerFacts = Facts[Files, State]
+PacemakerMember = Member[Files, State]
+PacemakerRule = Rule[Files, State]

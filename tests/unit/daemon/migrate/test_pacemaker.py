@@ -16,8 +16,8 @@ import yaml
 from hypothesis import given
 from hypothesis import strategies as st
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.pacemaker.cib.compose import WITHOUT_FENCING
-from module_utils.systems.pacemaker.cib.existing import (
+from module_utils.systems.pacemaker.config.cib.compose import WITHOUT_FENCING
+from module_utils.systems.pacemaker.config.cib.existing import (
     ExistingObjects,
 )
 from pacemaker_variables import compose_variables

@@ -12,13 +12,13 @@ from typing import Any, Optional
 from xml.etree.ElementTree import Element, SubElement, fromstring
 
 import pytest
-from module_utils.systems.pacemaker.cib import agents, elements
-from module_utils.systems.pacemaker.cib.compose import DesiredCib
-from module_utils.systems.pacemaker.cib.existing import (
+from module_utils.systems.pacemaker.config.cib import agents, elements
+from module_utils.systems.pacemaker.config.cib.compose import DesiredCib
+from module_utils.systems.pacemaker.config.cib.existing import (
     find_existing_objects,
 )
-from module_utils.systems.pacemaker.cib.merge import MergeResult, Scope, merge_cib
-from module_utils.systems.pacemaker.cli import Cli
+from module_utils.systems.pacemaker.config.cib.merge import MergeResult, Scope, merge_cib
+from module_utils.systems.pacemaker.read.cli import Cli
 from pacemaker_variables import compose_variables
 
 RECORDED = Path(__file__).parent / "recorded"

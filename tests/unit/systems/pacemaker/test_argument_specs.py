@@ -8,10 +8,10 @@ import typing
 from typing import Any
 
 import pytest
-from module_utils.systems.pacemaker.cib.compose import WITHOUT_FENCING
-from module_utils.systems.pacemaker.cib.schema import ACTIONS
-from module_utils.systems.pacemaker.cib.types import CONFIGURATION_KEYS, Configuration
-from module_utils.systems.pacemaker.layout import DEFAULT_LAYOUT
+from module_utils.systems.pacemaker.config.cib.compose import WITHOUT_FENCING
+from module_utils.systems.pacemaker.config.cib.schema import ACTIONS
+from module_utils.systems.pacemaker.config.cib.types import CONFIGURATION_KEYS, Configuration
+from module_utils.systems.pacemaker.config.layout import DEFAULT_LAYOUT
 from pipeline_run import load_options
 
 OPTIONS = load_options(["pacemaker"])

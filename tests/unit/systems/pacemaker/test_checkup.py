@@ -1,31 +1,34 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Each rule of the check-up fires for its fault and not for a sound pair. An adoption changes no setting."""
+"""What a check-up reads and concludes. An adoption changes no setting."""
 
 from __future__ import annotations
 
 import json
-from typing import Any
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Any, Optional
 from unittest.mock import Mock
 from xml.etree.ElementTree import fromstring
 
 import pytest
-from checkup_world import build_cluster, list_firing
-from module_utils.host.inspection import Node
+from checkup_world import judge_states
+from module_utils.catalogue.rule import apply_rules
+from module_utils.pipeline.assessment import collect_facts
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.pacemaker import uninstall, values
-from module_utils.systems.pacemaker.checkup import adopt as checkup_adopt
-from module_utils.systems.pacemaker.checkup.adopt import adopt_cluster
-from module_utils.systems.pacemaker.checkup.read import describe_member, find_missing_files
-from module_utils.systems.pacemaker.checkup.rules import RULES
-from module_utils.systems.pacemaker.cib.export import Export
-from module_utils.systems.pacemaker.cib.summary import summarize_cib
-from module_utils.systems.pacemaker.corosync.changes import compare_keys
-from module_utils.systems.pacemaker.corosync.parser import parse_config
-from module_utils.systems.pacemaker.layout import DEFAULT_LAYOUT
-from module_utils.systems.pacemaker.state import summarize_file
-from module_utils.systems.pacemaker.status import parse_status
-from pacemaker_variables import make_bare_state, make_run, render_text
+from module_utils.systems.pacemaker.adopt.variables import adopt_cluster
+from module_utils.systems.pacemaker.config import former_files, values
+from module_utils.systems.pacemaker.config.cib.export import Export
+from module_utils.systems.pacemaker.config.corosync.changes import compare_keys
+from module_utils.systems.pacemaker.config.corosync.parser import parse_config
+from module_utils.systems.pacemaker.config.layout import DEFAULT_LAYOUT
+from module_utils.systems.pacemaker.read.failover import find_missing_files
+from module_utils.systems.pacemaker.read.reader import list_export_notes
+from module_utils.systems.pacemaker.system import PACEMAKER
+from module_utils.systems.pacemaker.verbs import uninstall
+from pacemaker_variables import NOTHING_PENDING, make_run, render_text
+from pipeline_run import PipelineRun
+from rule_examples import pacemaker as examples
 
 CONF = render_text(totem={"token": 3000}).replace("    link_mode: passive\n", "")
 CIB = """<cib><configuration><crm_config><cluster_property_set id="o">
@@ -37,103 +40,111 @@ CIB = """<cib><configuration><crm_config><cluster_property_set id="o">
 </instance_attributes></primitive>
 <primitive id="web" class="systemd" type="nginx"><operations><op id="m" name="monitor" interval="10s"/></operations>
 </primitive></resources><constraints/></configuration><status/></cib>"""
-STATUS = """<r><summary><current_dc name="node1" with_quorum="true"/><cluster_options stonith-enabled="true"/></summary>
-<nodes><node name="node1" online="true"/><node name="node2" online="true"/></nodes><resources>
-<resource id="power" resource_agent="stonith:fence_apc" active="true" managed="true"><node name="node1"/></resource>
-<resource id="web" active="true" managed="true"><node name="node1"/></resource></resources></r>"""
-LOCAL = {
-    **dict.fromkeys(("address", "missing", "boot_mount", "dead_interface", "boot_triggers", "is_enabled"), ""),
-    "containers": ["web"],
-    "unit": "nginx.service",
-    "is_active": None,
-}
+
+
 FENCING = 'name="stonith-enabled" value="true"'
-DEVICE = "device {\nmodel: net\nvotes: 1\n}"
-VIP = (
-    '"ocf" provider="heartbeat" type="IPaddr2">'
-    '<instance_attributes><nvpair name="ip" value="%s"/></instance_attributes>'
-)
-FAILED = '<status><node_state uname="node2"><nvpair name="fail-count-web#start_0" value="3"/></node_state></status>'
-#: rule -> the arguments of ``build``
-FAULTS: dict[str, dict[str, Any]] = {
-    "fencing-off": {"cib": (FENCING, 'name="fencing-enabled" value="false"')},
-    "node-without-fence-device": {"cib": (";node2:2", "")},
-    "fence-device-down": {"status": ('apc" active="true"', 'apc"')},
-    "fence-wrong-plug": {"cib": ("node2:2", "node2:1")},
-    "fence-race": {"cib": ('"9"', '"0"')},
-    "unsafe-fencing": {"cib": (FENCING, 'name="startup-fencing" value="false"')},
-    "resource-conflict": {"cib": ('"systemd" type="nginx">', VIP % "10.0.1.11")},
-    "maintenance-left-on": {"status": ('"node2"', '"node2" standby="true"')},
-    "move-left-over": {"cib": ("<constraints/>", '<constraints><rsc_location id="cli-ban-web"/></constraints>')},
-    "too-many-votes-expected": {"details": {"expected_votes": 3}},
-    "two-node-quorum": {"conf": ("two_node: 1", "")},
-    "quorum-device-unusable": {"conf": ("two_node: 1", DEVICE)},
-    "quorum-ignored": {"conf": ("two_node: 1", DEVICE), "cib": (FENCING, 'name="no-quorum-policy" value="ignore"')},
-    "no-quorum": {"status": ('with_quorum="true"', "")},
-    "single-link": {"conf": ("ring1", "#")},
-    "link-down": {"corosync": {"links_down": [[1, 2]]}},
-    "short-token": {"conf": ("3000", "300")},
-    "config-not-loaded": {"conf": ("3000", "4000"), "corosync": {"loaded": parse_config(CONF).keys}},
-    "service-starts-at-boot": {"local": {"is_enabled": True}},
-    "resource-without-monitor": {"cib": ('"monitor"', '"start"')},
-    "address-without-link-monitor": {"cib": ('"systemd" type="nginx">', VIP % "10.0.1.99")},
-    "fail-counts": {"cib": ("<status/>", FAILED)},
-    "resource-unhealthy": {"local": {"is_active": True}},
-    "resource-cannot-start": {"local": {"missing": "the unit is masked"}},
-    "service-cannot-start": {"details": {"config_tests": {"nginx": "unknown directive"}}},
-    "agent-cannot-run": {"details": {"missing_files": {"power": ["the agent fence_apc"]}}},
-    "no-takeover": {"details": {"violations": {"no-takeover": [["no other node may run web", ""]]}}},
-}
 
 
-def build(**fault: Any) -> Any:
-    """Return a pair. ``conf``, ``cib`` and ``status`` replace a text; the others update a dictionary."""
-    conf, cib, status = (
-        text.replace(*fault.get(name, ("", ""))) for name, text in {"conf": CONF, "cib": CIB, "status": STATUS}.items()
-    )
-    members = []
-    for number in (1, 2):
-        state = {**make_bare_state(), **parse_status(status), "cib": summarize_cib(fromstring(cib))}
-        state["local"] = {"web": {**LOCAL, **fault.get("local", {})}}
-        state["corosync"].update(id=number, file=summarize_file(conf, ""), loaded=parse_config(conf).keys)
-        state["corosync"].update(fault.get("corosync", {}))
-        member = describe_member(Node(None), state, fromstring(cib), "/etc/corosync/corosync.conf", conf)
-        member.details.update({"expected_votes": 2, **fault.get("details", {})})
-        member.host = f"node{number}"
-        member.pid = 1
-        members.append(member)
-    return build_cluster("pacemaker", members)
+def build_states(text: str = CONF, other_text: str = "") -> dict[str, Any]:
+    """Return a pair that somebody else has built. Its second node may have another corosync.conf."""
+    texts = {"node1": text, "node2": other_text or text}
+    return {host: examples.build_state(int(host[-1]), entry, fromstring(CIB)) for host, entry in texts.items()}
+
+
+def judge_loss(cluster: Any) -> tuple[list[str], Sequence[str]]:
+    """Return the rules on which verify fails, and the hosts that must not fail."""
+    facts = collect_facts(PACEMAKER, cluster.states)
+    errors = judge_states(PACEMAKER, cluster.states).errors
+    return [finding.rule for finding in errors], judge_reserve(facts, apply_rules(PACEMAKER.rules, facts)).must_not_fail
 
 
 def test_a_sound_pair_has_no_finding_and_shows_no_secret() -> None:
-    (outcome,) = (outcome for rule in RULES for outcome in rule.check(build()))
-    assert outcome.reason.startswith("no fence agent was run")
-    assert "Zq7x" not in repr(build())
+    states = build_states(f"# password: Zq7x\n{CONF}".replace("token:", "key: Zq7x\ntoken:"))
+    for state in states.values():
+        del state["corosync"]["loaded"]["totem.key"]
+    assert judge_states(PACEMAKER, states).findings == []
+    assert "Zq7x" not in repr(states)
 
 
-@pytest.mark.parametrize("name", [rule.name for rule in RULES])
-def test_each_rule_finds_its_fault(name: str) -> None:
-    assert name in list_firing(RULES, build(**FAULTS[name]))
+@pytest.mark.parametrize(("count", "critical"), [(2, ["node1"]), (3, ["node1", "node3"]), (5, [])])
+@pytest.mark.parametrize("manual_stop", ["", "stopped by hand"])
+def test_the_verdict_with_a_stopped_member(count: int, critical: list[str], manual_stop: str, tmp_path: Path) -> None:
+    cluster = examples.build_cluster(
+        tmp_path,
+        count=count,
+        fence_devices=[{"name": "power", "agent": "fence_apc"}],
+        on_all=examples.combine(examples.LOST, examples.BOTH_LINKS),
+        on_second=examples.stop_node(manual_stop=manual_stop),
+    )
+    errors, must_not_fail = judge_loss(cluster)
+    assert must_not_fail == critical
+    assert bool(errors) != bool(manual_stop)
 
 
-def test_a_node_that_lacks_the_unit_is_no_standby() -> None:
-    assert "no-takeover" in list_firing(RULES, build(**FAULTS["resource-cannot-start"]))
+def test_the_verdict_with_a_drained_member(tmp_path: Path) -> None:
+    cluster = examples.build_cluster(tmp_path, on_all=examples.put("nodes/node2", standby=True))
+    cluster.states["node1"]["slow"]["failover"].update(stranded=["web-vip"], is_intended=True)
+    assert judge_loss(cluster) == ([], ["node1"])
+
+
+def test_a_difference_has_its_values_and_its_line() -> None:
+    states = build_states(other_text=CONF.replace("3000", "4000"))
+    (finding,) = judge_states(PACEMAKER, states).errors
+    assert finding.name == "members-differ:totem.token"
+    assert [(entry["value"], entry["location"]) for entry in finding.values] == [
+        (value, "/etc/corosync/corosync.conf:7") for value in ("3000", "4000")
+    ]
+
+
+def test_a_node_that_lacks_the_unit_is_no_standby(tmp_path: Path) -> None:
+    assert "no-takeover" in judge_loss(examples.EXAMPLES["resource-cannot-start"](tmp_path).cluster)[0]
 
 
 @pytest.mark.parametrize(("name", "is_needed"), [("identity_file", True), ("debug_file", False), ("password", False)])
 def test_a_fence_device_needs_its_files_on_each_node(name: str, is_needed: bool) -> None:
     cib = fromstring(CIB.replace('"password" value="Zq7x"', f'"{name}" value="/gone"').replace("_apc", "_gone"))
-    missing = find_missing_files(
-        Mock(return_value=(0, "", "")), {**build().members[0].details["state"], "symmetric": True}, cib
-    )
+    missing = find_missing_files(Mock(return_value=(0, "", "")), build_states()["node1"], cib)
     assert missing == {"power": [f"the {name} /gone"] * is_needed + ["the agent fence_gone"]}
 
 
-def adopt(**fault: Any) -> Any:
-    conf = CONF.replace(*fault.get("conf", ("", "")))
+def adopt(text: str = CONF, other_text: str = "", change: Optional[examples.Change] = None) -> Any:
+    states = build_states(text, other_text)
+    if change:
+        for state in states.values():
+            change(state)
     variables = Export(fromstring(CIB), is_exact=True).to_variables()
-    export = {"corosync_conf": conf, "packages": [], "variables": variables, "notes": [], "refusal": ""}
-    return adopt_cluster(build(**fault), {"node1": export, "node2": export})
+    export = {"corosync_conf": text, "packages": [], "variables": variables, "notes": [], "refusal": ""}
+    return adopt_cluster(collect_facts(PACEMAKER, states), {"node1": export, "node2": export})
+
+
+def test_members_that_differ_in_harmless_ways_pass_the_role() -> None:
+    other_text = "# by hand\n" + CONF.replace("to_logfile: no", "to_logfile: no\n debug: on")
+    adoption = adopt(CONF, other_text)
+    states = build_states(CONF, other_text)
+    hosts = {host: {**adoption.variables, **adoption.host_variables[host]} for host in states}
+    run = PipelineRun(
+        PACEMAKER, hosts, states, node_files={host: {"/etc/corosync/authkey": b"k" * 256} for host in states}
+    )
+    cib = states["node1"]["files"]["cib"]
+    decision = run.plan({host: {**NOTHING_PENDING, "cib": cib} for host in states})
+    assert {step.action for step in decision.plan.steps} == {"write corosync.conf", "reload corosync on all nodes"}
+    assert decision.health.errors == []
+    assert "pacemaker_link_monitor_enabled" in adoption.comments
+    assert adoption.variables["pacemaker_fence_devices"][0]["parameters"]["pcmk_delay_max"] == 9
+    with pytest.raises(ValidationError, match=r"totem\.token differs"):
+        adopt(CONF, CONF.replace("3000", "4000"))
+
+
+@pytest.mark.parametrize("scores", [("10", "1"), ("INFINITY", "10"), ("0", "-1"), ("5", "5")])
+def test_of_two_sets_the_one_with_the_higher_score_is_exported(scores: tuple[str, str]) -> None:
+    sets = [
+        f'<instance_attributes id="s{value}" score="{score}"><nvpair id="v{value}" name="a" value="{value}"/>'
+        "</instance_attributes>"
+        for score, value in zip(scores, ("right", "wrong"))
+    ]
+    for ordered in [sets] if scores[0] == scores[1] else [sets, sets[::-1]]:
+        export = Export(fromstring(CIB.replace("<operations>", f"{''.join(ordered)}<operations>")))
+        assert export.configuration["resources"][0]["parameters"] == {"a": "right"}
 
 
 def test_adopted_variables_render_the_same_settings() -> None:
@@ -141,10 +152,10 @@ def test_adopted_variables_render_the_same_settings() -> None:
     by_host = {
         host: {
             name.removeprefix("pacemaker_"): value
-            for name, value in {**adoption.variables, **own}.items()
+            for name, value in {**adoption.variables, **host_variables}.items()
             if name.startswith("pacemaker_")
         }
-        for host, own in adoption.host_variables.items()
+        for host, host_variables in adoption.host_variables.items()
     }
     assert compare_keys(parse_config(CONF).keys, parse_config(render_text(by_host=by_host)).keys) == {}
     assert not adoption.files
@@ -153,13 +164,15 @@ def test_adopted_variables_render_the_same_settings() -> None:
 
 def test_a_file_that_variables_cannot_say_becomes_the_template() -> None:
     edit = ("transport: knet", "secauth: on")
-    assert adopt(conf=edit).files == {"templates/corosync.conf.j2": CONF.replace(*edit)}
+    assert adopt(CONF.replace(*edit)).files == {"templates/corosync.conf.j2": CONF.replace(*edit)}
 
 
-@pytest.mark.parametrize("name", ["no-quorum", "config-not-loaded"])
-def test_a_cluster_that_a_run_would_change_is_not_adopted(name: str) -> None:
+@pytest.mark.parametrize(
+    "change", [examples.put("", quorate=False), examples.put("corosync/loaded", **{"totem.token": "4000"})]
+)
+def test_a_cluster_that_a_run_would_change_is_not_adopted(change: examples.Change) -> None:
     with pytest.raises(ValidationError):
-        adopt(**FAULTS[name])
+        adopt(change=change)
 
 
 @pytest.mark.parametrize(
@@ -182,9 +195,9 @@ def test_the_former_file_comes_back_only_if_it_still_fits(token: int, units: lis
     footprint = {**vars(uninstall.describe_footprint({}, run.parse_params("node1"), None)), "units": units}
     files = {
         "/etc/corosync/corosync.conf": run.check().configs["node1"]["corosync_conf"]["content"],
-        f"{uninstall.RECORD_DIR}/record.json": json.dumps({"systems": {"pacemaker": {"footprint": footprint}}}),
+        f"{former_files.RECORD_DIR}/record.json": json.dumps({"systems": {"pacemaker": {"footprint": footprint}}}),
     }
-    errors = uninstall.check_former_files(DEFAULT_LAYOUT, lambda path: files.get(path, CONF).encode())
+    errors = former_files.check_former_files(DEFAULT_LAYOUT, lambda path: files.get(path, CONF).encode())
     assert bool(list(errors)) == is_refused
 
 
@@ -195,9 +208,7 @@ def test_a_webhook_stays_in_the_cib_and_an_added_property_is_not_called_left_alo
     cib = CIB.replace("<constraints/>", f"<constraints/>{alert}").replace(FENCING, 'name="batch-limit" value="1"')
     export = Export(fromstring(cib), is_exact=True)
     assert "Zq7x" not in repr((export.to_variables(), export.not_expressible))
-    assert "The first run adds property stonith-enabled = true" in map(
-        checkup_adopt.describe_entry, export.not_expressible
-    )
+    assert "The first run adds property stonith-enabled = true" in list_export_notes(export)
 
 
 @pytest.mark.parametrize(
@@ -207,7 +218,8 @@ def test_a_webhook_stays_in_the_cib_and_an_added_property_is_not_called_left_alo
 def test_a_peer_proves_that_a_newer_key_file_is_loaded(
     key: str, is_old: bool, is_online: bool, is_loaded: bool
 ) -> None:
-    states = {member.host: member.details["state"] for member in build(corosync={"is_key_loaded": False}).members}
+    states = build_states()
+    states["node2"]["corosync"]["is_key_loaded"] = False
     states["node1"]["corosync"]["is_key_loaded"] = is_old
     states["node1"]["nodes"]["node2"]["online"] = is_online
     cluster = Mock(states=states, params={"node1": {"current_authkey": "a"}, "node2": {"current_authkey": key}})
@@ -215,7 +227,7 @@ def test_a_peer_proves_that_a_newer_key_file_is_loaded(
 
 
 def test_adopt_announces_the_restart_for_a_key_that_may_be_new() -> None:
-    assert "restarts corosync on all" in str(adopt(corosync={"is_key_loaded": False}).notes)
+    assert "restarts corosync on all" in str(adopt(change=examples.put("corosync", is_key_loaded=False)).notes)
 
 
 @pytest.mark.parametrize(
@@ -231,7 +243,7 @@ def test_adopt_announces_the_restart_for_a_key_that_may_be_new() -> None:
 )
 def test_a_unit_needs_its_program_its_files_and_its_user(text: str, count: int) -> None:
     cib = CIB.replace("<constraints/>", '<alerts><alert id="a" path="/gone"/></alerts>')
-    state = {**build().members[0].details["state"], "symmetric": True}
+    state = build_states()["node1"]
     missing = find_missing_files(Mock(return_value=(0, text, "")), state, fromstring(cib))
-    assert (len(missing.get("web", ())), missing["the alert a"]) == (count, ["the program /gone"])
+    assert (len(missing.get("web", ())), missing["a"]) == (count, ["the program /gone"])
     assert "Zq7x" not in str(missing)

@@ -12,18 +12,24 @@ from xml.etree.ElementTree import Element, SubElement
 
 import pytest
 import yaml
+from module_utils.catalogue.acceptance import Acceptance
+from module_utils.catalogue.output import format_findings
+from module_utils.catalogue.rule import Results, apply_rules
+from module_utils.pipeline.assessment import collect_planned_facts
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import format_steps
-from module_utils.pipeline.types import Findings
-from module_utils.systems.pacemaker import operations, validate
-from module_utils.systems.pacemaker.cib.merge import Scope
-from module_utils.systems.pacemaker.cib.patch import CibPatcher
-from module_utils.systems.pacemaker.cib.types import CONFIGURATION_KEYS
-from module_utils.systems.pacemaker.cli import Cli
-from module_utils.systems.pacemaker.serving import check_failover
+from module_utils.pipeline.policy import judge_plan
+from module_utils.systems.pacemaker.change import validate
+from module_utils.systems.pacemaker.change.patch import CibPatcher
+from module_utils.systems.pacemaker.config.cib.merge import Scope
+from module_utils.systems.pacemaker.config.cib.types import CONFIGURATION_KEYS
+from module_utils.systems.pacemaker.read.cli import Cli
+from module_utils.systems.pacemaker.read.failover import simulate_failover
 from module_utils.systems.pacemaker.system import PACEMAKER
-from pacemaker_simulator import NOTHING_PENDING, Simulator
-from pipeline_run import ROOT
+from module_utils.systems.pacemaker.verbs import operations
+from pacemaker_simulator import Simulator
+from pacemaker_variables import NOTHING_PENDING
+from pipeline_run import ROOT, decide, list_messages
 
 POWER = {"name": "power", "agent": "fence_ipmilan", "parameters": {"ip": "192.0.2.10"}}
 WEB = {"name": "web", "address": "192.0.2.100/24", "unit": "nginx"}
@@ -139,12 +145,14 @@ def test_every_variable_has_a_case() -> None:
 def describe_plan(cluster: Simulator, **validation: Any) -> str:
     try:
         plan_input = cluster.check()
-        plan = PACEMAKER.plan_change(
-            replace(plan_input, validations={host: {**NOTHING_PENDING, **validation} for host in plan_input.params})
+        decision = decide(
+            PACEMAKER,
+            replace(plan_input, validations={host: {**NOTHING_PENDING, **validation} for host in plan_input.params}),
         )
     except ValidationError as error:
         return f"refused: {error}"
-    return " ".join([*format_steps([*plan.install_steps, *plan.steps]).splitlines()[1:], *plan.warnings])
+    steps = format_steps([*decision.plan.install_steps, *decision.plan.steps])
+    return " ".join([*steps.splitlines()[1:], *list_messages(decision)])
 
 
 @pytest.mark.parametrize("variable", COROSYNC_EFFECTS)
@@ -188,7 +196,8 @@ def running_cib(new_cib: Element, programs: Cli, settle: Any, pacemaker_programs
 def describe_effect(cli: Cli, live: Element, cluster: Simulator, **variables: Any) -> str:
     """Run the validation of the CIB as the coordinator does."""
     cluster.variables.update(variables)
-    config = cluster.check().configs["db1"]
+    plan_input = cluster.check()
+    config = plan_input.configs["db1"]
     validation: Any = {**NOTHING_PENDING, "errors": [], "warnings": [], "diffs": []}
     params = config["params"]
     patcher = CibPatcher(cli, config["configuration"], params["secrets"], Scope(params["scope"]), ["db1", "db2"])
@@ -197,12 +206,16 @@ def describe_effect(cli: Cli, live: Element, cluster: Simulator, **variables: An
     except ValidationError as error:
         return f"refused: {error}"
     assert validation["cib_changes"] or config["joining_nodes"]
+    planned = replace(plan_input, validations={**plan_input.validations, "db1": validation})
+    verdict = judge_plan(
+        apply_rules(PACEMAKER.rules, collect_planned_facts(PACEMAKER, planned)), Results(), [], Acceptance()
+    )
     return "; ".join(
         [
-            *(f"refused: {error}" for error in validation["errors"]),
+            *(f"refused: {error}" for error in format_findings(verdict.errors)),
             *validation["cib_moves"],
             *validation["join_moves"],
-            *(f"warning: {warning}" for warning in validation["warnings"]),
+            *(f"warning: {warning}" for warning in (*validation["warnings"], *format_findings(verdict.warnings))),
         ]
     )
 
@@ -248,13 +261,12 @@ def test_the_address_of_another_machine_is_noticed() -> None:
     [("capacity", True), ("ping", True), ("ban", False), ("cli-ban-app", True), ("standby", False)],
 )
 def test_a_missing_failover_target_is_an_error_unless_it_is_intended(
-    cause: str, is_error: bool, running_cib: Element, programs: Cli, monkeypatch: pytest.MonkeyPatch
+    cause: str, is_error: bool, running_cib: Element, programs: Cli
 ) -> None:
     cluster = Simulator(2)
     state = cluster.read_state(cluster.machines[0])
     state["resources"]["app"] = {"nodes": ["db1"], "cloned": False, "managed": True}
-    monkeypatch.setattr(Cli, "query_cib", lambda _cli: running_cib)
-    assert check_failover(programs, state) == Findings()
+    assert simulate_failover(programs, state, running_cib)["stranded"] == []
     constraints = running_cib.find("configuration/constraints")
     db2 = running_cib.find("configuration/nodes/node[@id='2']")
     if cause == "capacity":
@@ -274,5 +286,5 @@ def test_a_missing_failover_target_is_an_error_unless_it_is_intended(
         )
         SubElement(rule, "expression", id="b", attribute="pingd", operation="not_defined")
     state["bans"] = [{"id": cause, "resource": "app", "node": "db2"}] if cause in ("ban", "cli-ban-app", "ping") else []
-    findings = check_failover(programs, state)
-    assert (len(findings.errors), len(findings.warnings)) == (is_error, not is_error)
+    failover = simulate_failover(programs, state, running_cib)
+    assert (failover["stranded"], failover["is_intended"]) == (["app"], not is_error)

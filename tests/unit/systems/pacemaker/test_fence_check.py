@@ -6,11 +6,13 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from typing import Optional
+from xml.etree.ElementTree import fromstring
 
 import pytest
-from module_utils.systems.pacemaker.cli import Cli
-from module_utils.systems.pacemaker.fence_check import FenceCheck, check_fence_devices
-from module_utils.systems.pacemaker.health import check_health
+from checkup_world import judge_states
+from module_utils.systems.pacemaker.read.cli import Cli
+from module_utils.systems.pacemaker.read.fence_check import FenceCheck, check_fence_devices
+from module_utils.systems.pacemaker.system import PACEMAKER
 from pacemaker_simulator import Simulator
 
 CIB = """<cib><configuration><resources><primitive id="power" class="stonith" type="{agent}">
@@ -26,20 +28,19 @@ def run_fence_check(
     calls = []
 
     def run(arguments: Sequence[str], stdin: Optional[str]) -> tuple[int, str, str]:
-        if arguments[0] == "cibadmin":
-            return 0, CIB.format(agent=agent, password=password, rule=rule), ""
         calls.append((arguments, stdin))
         return exit_code, "", ""
 
     cluster = Simulator(node_count)
     state = cluster.read_state(cluster.machines[0])
     state["fencing"]["enabled"] = True
-    return check_fence_devices(Cli(run, ""), state), calls
+    cib = fromstring(CIB.format(agent=agent, password=password, rule=rule))
+    return check_fence_devices(Cli(run, ""), state, cib), calls
 
 
 def test_the_agent_runs_once_and_gets_its_password_on_standard_input() -> None:
     findings, calls = run_fence_check(3, 0)
-    assert findings == ({}, [])
+    assert findings == ({}, {})
     assert calls == [(["timeout", "20", "/usr/sbin/fence_apc"], "password=secret\naction=monitor\n")]
 
 
@@ -53,13 +54,14 @@ def test_a_node_that_no_peer_can_fence_is_an_error(
     states = Simulator(node_count).check().states
     for host in failing_hosts:
         states[host]["fence_failures"] = {"db2": run_fence_check(node_count, 1)[0].failures["db2"]}
-    health = check_health(states)
-    assert (len(health.problems), len(health.warnings)) == (errors, warnings)
-    assert "db1: this node cannot fence db2: it gets no answer from power" in [*health.problems, *health.warnings][0]
+    verdict = judge_states(PACEMAKER, {host: {**state, "parts": ["runtime", "slow"]} for host, state in states.items()})
+    assert (len(verdict.errors), len(verdict.warnings)) == (errors, warnings)
+    assert (verdict.findings[0].host, verdict.findings[0].name) == ("db1", "fence-device-unreachable:db2")
+    assert "it gets no answer from power" in verdict.findings[0].text
 
 
 @pytest.mark.parametrize("device", [{"agent": "external/ipmi"}, {"password": "lrm://"}, {"rule": '<rule id="r"/>'}])
 def test_a_device_that_only_the_fencer_can_run_is_named_as_not_checked(device: dict[str, str]) -> None:
     findings, calls = run_fence_check(2, 1, **device)
     assert (list(findings.failures), calls) == ([], [])
-    assert findings.warnings == ["db1: not checked whether this node can fence db2 with power"]
+    assert findings.unasked == {"db2": ["power"]}

@@ -8,10 +8,13 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
+from checkup_world import judge_states
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import Plan
 from module_utils.systems.pacemaker.system import PACEMAKER
-from pacemaker_simulator import NOTHING_PENDING, Simulator
+from pacemaker_simulator import Simulator, judge
+from pacemaker_variables import NOTHING_PENDING
+from pipeline_run import decide, list_messages
 
 STOP_MESSAGE = "corosync.service was stopped by hand"
 UNCLEAN = {"online": False, "unclean": True, "standby": False, "maintenance": False, "pending": False}
@@ -38,9 +41,10 @@ def test_a_stopped_node_is_a_warning_unless_it_is_unclean() -> None:
     plan = cluster.plan()
     states = cluster.check().states
     assert (plan.steps, plan.expected["db1"]) == ([], {"expected_nodes": ["db1", "db2"]})
-    assert f"db3: {STOP_MESSAGE}" in set(plan.warnings) & set(PACEMAKER.check_health(states).warnings)
-    assert "db3" not in "".join(PACEMAKER.check_health(states).problems)
-    assert "db3 is unclean" in "".join(PACEMAKER.check_health(cluster.check({"nodes/db3": UNCLEAN}).states).problems)
+    assert f"db3: {STOP_MESSAGE}" in judge(states)[1][0]
+    assert judge(states)[1][0] in list_messages(decide(PACEMAKER, cluster.check()))
+    assert "db3" not in "".join(judge(states)[0])
+    assert "db3 is unclean" in "".join(judge(cluster.check({"nodes/db3": UNCLEAN}).states)[0])
 
 
 def test_a_stopped_node_gets_its_files_and_no_start() -> None:
@@ -62,20 +66,22 @@ def test_a_cluster_that_would_fence_a_stopped_node_does_not_start(count: int, ch
 def test_a_cluster_that_was_stopped_as_a_whole_serves_no_client() -> None:
     cluster = stop_nodes(2, stopped=2)
     assert plan_with_validation(cluster, cib_changes=["adds resource web"]).tasks == []
-    assert "no node runs, so no client is served" in PACEMAKER.check_health(cluster.check().states).problems
+    errors = judge_states(PACEMAKER, cluster.check().states).errors
+    assert [(finding.rule, finding.stake) for finding in errors] == [("member-stopped", "service")] * 2
 
 
 @pytest.mark.parametrize("service", ["pcsd", "qdevice"])
 def test_a_helper_that_was_stopped_alone_stays_stopped(service: str) -> None:
     cluster = Simulator(2, qdevice={"host": "10.9.9.9", "algorithm": "ffsplit", "tls": "off"})
     plan_input = cluster.check(
-        {"stopped_helpers": {service: STOP_MESSAGE}, "corosync/device": "Connected" * (service == "pcsd")}
+        {"stopped_helpers": {service: STOP_MESSAGE}, "corosync/device": "Connected" if service == "pcsd" else ""}
     )
     config = plan_input.configs["db1"]
-    health = PACEMAKER.check_health(plan_input.states)
+    assert config["values"]["is_pcsd_stopped"] == (service == "pcsd")
+    errors, warnings = judge(plan_input.states)
     assert ("qdevice" in config["change"]["services"], bool(config["pcs_hosts"])) == (
         service == "pcsd",
         service != "pcsd",
     )
-    assert f"db1: {STOP_MESSAGE}" in health.warnings
-    assert "quorum device" not in "".join(health.problems)
+    assert f"db1, db2: {STOP_MESSAGE}" in warnings[0]
+    assert "quorum device" not in "".join(errors)

@@ -10,8 +10,8 @@ from typing import Optional
 
 import pytest
 from module_utils.host.process import HostError
-from module_utils.systems.pacemaker import moves
-from module_utils.systems.pacemaker.cli import Cli
+from module_utils.systems.pacemaker.read.cli import Cli
+from module_utils.systems.pacemaker.verbs import moves
 
 RECORDED = Path(__file__).parent / "recorded"
 #: In the recorded output of crm_mon, the group runs on node2.

@@ -11,13 +11,13 @@ from xml.etree.ElementTree import Element, SubElement, fromstring
 
 import pytest
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.pacemaker import moves
-from module_utils.systems.pacemaker.cib.existing import (
+from module_utils.systems.pacemaker.config.cib.existing import (
     RUN_MAINTENANCE_ID,
 )
-from module_utils.systems.pacemaker.operations import Operation
-from module_utils.systems.pacemaker.status import parse_status
-from module_utils.systems.pacemaker.verbs import Request, plan_request
+from module_utils.systems.pacemaker.read.status import parse_status
+from module_utils.systems.pacemaker.verbs import moves
+from module_utils.systems.pacemaker.verbs.operations import Operation
+from module_utils.systems.pacemaker.verbs.request import Request, plan_request
 
 RECORDED = Path(__file__).parent / "recorded"
 

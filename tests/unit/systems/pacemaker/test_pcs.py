@@ -8,8 +8,8 @@ from typing import Any
 from unittest.mock import Mock
 
 import pytest
-from module_utils.systems.pacemaker import pcs
-from module_utils.systems.pacemaker.layout import DEFAULT_LAYOUT
+from module_utils.systems.pacemaker.change import pcs
+from module_utils.systems.pacemaker.config.layout import DEFAULT_LAYOUT
 
 
 @pytest.mark.parametrize(("running", "is_asked"), [(["a", "b"], True), (["a"], False)])
@@ -22,5 +22,5 @@ def test_a_node_without_pcsd_is_not_asked(running: list[str], is_asked: bool, mo
         "values": {"present_nodes": ["a", "b"], "pcsd_nodes": running, "reset_reason": ""},
     }
     cli = Mock(try_output=Mock(return_value="a: Online\nb: Online"))
-    assert (pcs.check_pcs_setup(cli, config) is None) == is_asked
+    assert (pcs.check_pcs_setup(cli, config, "") is None) == is_asked
     assert cli.try_output.called == is_asked

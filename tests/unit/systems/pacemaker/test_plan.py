@@ -14,14 +14,16 @@ import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.pacemaker import health, moves, operations, preconditions, state
-from module_utils.systems.pacemaker.cib import elements, fencing
-from module_utils.systems.pacemaker.cib.existing import find_unfenced_members
-from module_utils.systems.pacemaker.cib.rename import rename_nodes
-from module_utils.systems.pacemaker.cli import Cli
-from module_utils.systems.pacemaker.validate import check_certificate
-from module_utils.systems.pacemaker.verbs import Request, plan_request
-from pacemaker_simulator import Machine, Simulator
+from module_utils.systems.pacemaker.change import preconditions
+from module_utils.systems.pacemaker.change.validate import check_certificate
+from module_utils.systems.pacemaker.config.cib import elements, fencing
+from module_utils.systems.pacemaker.config.cib.existing import find_unfenced_members
+from module_utils.systems.pacemaker.config.cib.rename import rename_nodes
+from module_utils.systems.pacemaker.read import state
+from module_utils.systems.pacemaker.read.cli import Cli
+from module_utils.systems.pacemaker.verbs import moves, operations
+from module_utils.systems.pacemaker.verbs.request import Request, plan_request
+from pacemaker_simulator import Machine, Simulator, judge
 
 AUTHKEY = base64.b64encode(b"k" * 128).decode()
 VIP = {
@@ -303,8 +305,8 @@ def test_a_corosync_conf_that_cannot_be_parsed_is_always_reported() -> None:
     cluster = Simulator()
     for machine in cluster.machines:
         machine.conf += "}\n"
-    assert "corosync.conf is damaged" in health.check_health(cluster.check().states).problems[0]
-    assert "cannot be parsed" in health.check_health(cluster.check(FOREIGN).states).warnings[0]
+    assert "corosync.conf is damaged" in judge(cluster.check().states)[0][0]
+    assert "corosync.conf is damaged" in judge(cluster.check(FOREIGN).states)[1][0]
     with pytest.raises(ValidationError, match="pacemaker_replace_config"):
         cluster.plan(FOREIGN)
 
@@ -336,7 +338,7 @@ def test_every_fault_fails_the_health_check_and_none_blocks_a_change() -> None:
     for (fault, overrides), (other_fault, other_overrides) in itertools.combinations_with_replacement(
         FAULTS.items(), 2
     ):
-        errors = "\n".join(health.check_health(cluster.check({**overrides, **other_overrides}).states).problems)
+        errors = "\n".join(judge(cluster.check({**overrides, **other_overrides}).states)[0])
         assert fault in errors
         assert other_fault in errors or "unclean" in fault
         plan = cluster.plan({**overrides, **other_overrides})

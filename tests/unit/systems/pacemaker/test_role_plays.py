@@ -12,8 +12,9 @@ from typing import Any
 
 import pytest
 import yaml
-from module_utils.systems.pacemaker.layout import DEFAULT_LAYOUT
-from pacemaker_simulator import NOTHING_PENDING, Simulator
+from module_utils.systems.pacemaker.config.layout import DEFAULT_LAYOUT
+from pacemaker_simulator import Simulator
+from pacemaker_variables import NOTHING_PENDING
 from play_sandbox import FAILS, ROOT, UNREACHABLE, PlaySandbox
 
 VARIABLE_FILES = [str(ROOT / "roles/pacemaker" / name / "main.yml") for name in ("defaults", "vars")]
@@ -132,3 +133,24 @@ def test_ports_of_the_links(tmp_path: Path) -> None:
     _code, output, _calls = sandbox.play("play.yml", {}, "db1")
     assert "udp tcp 5404-5412." in output
     assert "udp tcp sctp 5404-5412 5450." in output
+
+
+def test_a_pcsd_that_was_stopped_by_hand_is_not_started(tmp_path: Path) -> None:
+    sandbox = PlaySandbox(tmp_path)
+    sandbox.write((ROOT / "roles/pacemaker/tasks/pcs.yml").read_text(), "pcs.yml")
+    play = {"hosts": "all", "gather_facts": False, "vars_files": VARIABLE_FILES, "tasks": [{"import_tasks": "pcs.yml"}]}
+    sandbox.write(yaml.safe_dump([play]), "play.yml")
+    results = make_results(Simulator(2), [])
+    results["__pacemaker_values"]["by_host"]["db2"]["is_pcsd_stopped"] = True
+    _code, output, calls = sandbox.play("play.yml", {}, "db1 db2", **results)
+    assert [call.partition(":")[0] for call in calls if "pcsd.service" in call] == ["db1"], output
+
+
+@pytest.mark.parametrize("name", ["pacemaker_operate", "pacemaker_health", "heartbeat_to_pacemaker_step"])
+def test_the_playbooks_pass_the_paths_and_units_of_the_inventory(name: str) -> None:
+    tasks = yaml.safe_load((ROOT / f"playbooks/tasks/{name}.yml").read_text())
+    modules = ("steadfast.ha.pacemaker_info", "steadfast.ha.pacemaker_migration")
+    (layout,) = [task[module]["layout"] for task in tasks for module in modules if module in task]
+    assert [
+        key for key in ("config_dir", "cib_dir", "user", "services") if f"pacemaker_{key} " not in layout[key]
+    ] == []

@@ -5,21 +5,36 @@
 from __future__ import annotations
 
 import itertools
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 from xml.etree.ElementTree import Element
 
 import pytest
+from checkup_world import judge_states, list_findings
+from module_utils.catalogue.acceptance import Acceptance
+from module_utils.catalogue.facts import Facts, Member
+from module_utils.catalogue.rule import Results, apply_rules
+from module_utils.pipeline.assessment import collect_planned_facts
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.pacemaker import rules as corosync_rules
-from module_utils.systems.pacemaker.cib import elements, fencing
-from module_utils.systems.pacemaker.cib.existing import find_existing_objects
-from module_utils.systems.pacemaker.cib.merge import Scope, merge_cib
-from module_utils.systems.pacemaker.cib.rules import RULES, Setup, check_change, find_violations
-from module_utils.systems.pacemaker.corosync.parser import parse_config
-from module_utils.systems.pacemaker.validate import check_loopback_addresses
+from module_utils.pipeline.policy import judge_plan
+from module_utils.pipeline.refusal import RefusalError
+from module_utils.systems.pacemaker.change.validate import check_loopback_addresses
+from module_utils.systems.pacemaker.config.cib import elements, fencing
+from module_utils.systems.pacemaker.config.cib.existing import find_existing_objects
+from module_utils.systems.pacemaker.config.cib.merge import Scope, merge_cib
+from module_utils.systems.pacemaker.config.cib.setup import Setup
+from module_utils.systems.pacemaker.config.corosync.parser import parse_config
+from module_utils.systems.pacemaker.read.files import describe_cib
+from module_utils.systems.pacemaker.rules import cib, corosync
+from module_utils.systems.pacemaker.rules import fencing as fencing_rules
+from module_utils.systems.pacemaker.rules.files import InCib
+from module_utils.systems.pacemaker.system import PACEMAKER
+from module_utils.systems.pacemaker.types import Files
 from pacemaker_simulator import Simulator
-from pacemaker_variables import compose_variables, make_run, render_text
+from pacemaker_variables import compose_variables, make_bare_state, make_run, render_text
+from pipeline_run import decide
+from rule_examples import pacemaker as examples
 
 
 def make_device(name: str, *nodes: str, **parameters: str) -> dict[str, Any]:
@@ -43,6 +58,24 @@ def make_setup(count: int = 2, live: Element | None = None, scope: str = "additi
     existing = find_existing_objects(live).with_members(list(config["node_names"].values()))
     desired = compose_variables(config["configuration"], {}, {}, existing)
     return Setup(merge_cib(live, desired, Scope(scope)).cib, parse_config(config["corosync_conf"]["text"]).keys)
+
+
+def apply_to(setup: Setup) -> Results:
+    """Return what the rules say of a CIB."""
+    files = Files(parse_config(""), str, describe_cib(setup))
+    facts = Facts("pacemaker", ["files"], [Member(files, host="db1")])
+    return apply_rules([rule for rule in PACEMAKER.rules if isinstance(rule.check, InCib)], facts)
+
+
+def list_rules(setup: Setup) -> list[str]:
+    return [finding.rule for finding in apply_to(setup).findings]
+
+
+def list_refused(before: Setup, after: Setup) -> list[str]:
+    return [finding.rule for finding in judge_plan(apply_to(after), apply_to(before), [], Acceptance()).errors]
+
+
+NO_CLUSTER = Setup(elements.make_empty_cib(), {})
 
 
 def list_delays(setup: Setup) -> dict[tuple[str, str], float]:
@@ -75,7 +108,7 @@ LEVELS = [{"node": "db1", "level": 2, "devices": ["power"]}, {"node": "db1", "le
 def test_exactly_one_node_survives_a_split(count: int, variables: dict[str, Any], expected: object) -> None:
     setup = make_setup(count, **variables)
     assert list_delays(setup) == expected
-    assert find_violations(setup) == []
+    assert list_rules(setup) == []
 
 
 def test_the_default_delay_is_added_and_removed_without_drift() -> None:
@@ -96,7 +129,7 @@ VIOLATIONS: list[tuple[str, int, dict[str, Any]]] = [
     ("fence-race", 2, {"fence_devices": [make_device("power", pcmk_delay_base="5s")]}),
     ("fence-race", 2, {"properties": {"priority-fencing-delay": "15s"}}),
     (
-        "watchdog-without-quorum",
+        "unsafe-fencing",
         2,
         {
             "fence_devices": [{"name": "watchdog", "agent": "fence_watchdog"}],
@@ -104,16 +137,16 @@ VIOLATIONS: list[tuple[str, int, dict[str, Any]]] = [
         },
     ),
     ("quorum-ignored", 3, {"properties": {"no-quorum-policy": "ignore"}}),
-    ("startup-fencing-disabled", 2, {"properties": {"startup-fencing": False}}),
-    ("failed-stop-ignored", 2, make_vip(operations=[{"action": "stop", "on_fail": "ignore"}])),
-    ("failed-stop-ignored", 2, {"operation_defaults": {"on-fail": "ignore"}}),
-    ("start-before-fencing", 2, {"resources": [{**DISK, "meta": {"requires": "quorum"}}]}),
-    ("start-before-fencing", 2, {"resource_defaults": {"requires": "nothing"}}),
-    ("cloned-local-filesystem", 2, {"resources": [DISK], "clones": [{"name": "all", "resource": "data"}]}),
-    ("address-used-twice", 2, make_vip(vip={"address": "192.0.2.100"})),
-    ("address-used-twice", 2, make_vip(vip={"address": "10.0.1.2"})),
-    ("unit-used-twice", 2, {"web_servers": [WEB, {**WEB, "name": "shop", "address": "192.0.2.101/24"}]}),
-    ("maintenance-mode-on", 2, {"properties": {"maintenance-mode": True}}),
+    ("unsafe-fencing", 2, {"properties": {"startup-fencing": False}}),
+    ("unsafe-fencing", 2, make_vip(operations=[{"action": "stop", "on_fail": "ignore"}])),
+    ("unsafe-fencing", 2, {"operation_defaults": {"on-fail": "ignore"}}),
+    ("unsafe-fencing", 2, {"resources": [{**DISK, "meta": {"requires": "quorum"}}]}),
+    ("unsafe-fencing", 2, {"resource_defaults": {"requires": "nothing"}}),
+    ("resource-conflict", 2, {"resources": [DISK], "clones": [{"name": "all", "resource": "data"}]}),
+    ("resource-conflict", 2, make_vip(vip={"address": "192.0.2.100"})),
+    ("resource-conflict", 2, make_vip(vip={"address": "10.0.1.2"})),
+    ("resource-conflict", 2, {"web_servers": [WEB, {**WEB, "name": "shop", "address": "192.0.2.101/24"}]}),
+    ("fence-wrong-plug", 2, {"fence_devices": [make_device("board", "db1", "db2", ip="192.0.2.1")]}),
     ("resource-without-monitor", 2, make_vip(recommended_operations=False)),
     ("resource-without-monitor", 2, make_vip(operations=[{"action": "monitor", "enabled": False}])),
     ("address-without-link-monitor", 2, {"link_monitor_enabled": False}),
@@ -123,51 +156,80 @@ VIOLATIONS: list[tuple[str, int, dict[str, Any]]] = [
 @pytest.mark.parametrize(("rule", "count", "variables"), VIOLATIONS)
 def test_a_new_danger_is_refused_and_the_rest_is_a_warning(rule: str, count: int, variables: dict[str, Any]) -> None:
     setup = make_setup(count, **variables)
-    assert [violation.rule for violation in find_violations(setup)] == [rule]
-    errors, warnings = check_change(Setup(elements.make_empty_cib(), {}), setup)
-    assert (len(errors), len(warnings)) == ((1, 0) if RULES[rule][1] else (0, 1))
+    assert list_rules(setup) == [rule]
+    is_warning = rule in ("fence-race", "address-without-link-monitor")
+    assert list_refused(NO_CLUSTER, setup) == ([] if is_warning else [rule])
     # a cluster that already breaks the rule can still be changed
-    assert check_change(setup, setup) == ([], errors + warnings)
+    assert list_refused(setup, setup) == []
 
 
 def test_a_third_node_makes_an_ignored_quorum_a_new_danger() -> None:
     before, after = (make_setup(count, properties={"no-quorum-policy": "ignore"}) for count in (2, 3))
-    assert "quorum-ignored" in check_change(before, after)[0][0]
+    assert list_refused(before, after) == ["quorum-ignored"]
 
 
-def test_consent_to_lose_data_leaves_warnings() -> None:
-    setup = make_setup(3, without_fencing="I accept that data may be lost", properties={"no-quorum-policy": "ignore"})
-    assert [violation.rule for violation in find_violations(setup)] == ["fencing-disabled", "quorum-ignored"]
-    assert check_change(Setup(elements.make_empty_cib(), {}), setup)[0] == []
+def test_doing_without_fencing_accepts_no_other_danger() -> None:
+    setup = make_setup(3, without_fencing=examples.WITHOUT_FENCING, properties={"no-quorum-policy": "ignore"})
+    assert list_rules(setup) == ["fencing-off", "quorum-ignored"]
+    assert list_refused(NO_CLUSTER, setup) == ["quorum-ignored"]
+
+
+@pytest.mark.parametrize(
+    ("variables", "levels"),
+    [
+        ({"resources": [DISK]}, {"single-link": "medium"}),
+        ({"without_fencing": examples.WITHOUT_FENCING}, {"fencing-off": "medium", "single-link": "medium"}),
+        (
+            {"without_fencing": examples.WITHOUT_FENCING, "resources": [DISK]},
+            {"fencing-off": "high", "single-link": "high"},
+        ),
+    ],
+)
+def test_a_declared_limit_is_high_only_with_storage(variables: Any, levels: dict[str, str], tmp_path: Path) -> None:
+    cluster = examples.build_cluster(tmp_path, by_host=examples.ONE_LINK, **variables)
+    assert {finding.rule: finding.level for finding in judge_states(PACEMAKER, cluster.states).findings} == levels
+
+
+def test_a_first_run_refuses_a_wrong_plug(tmp_path: Path) -> None:
+    cluster = examples.EXAMPLES["fence-wrong-plug"](tmp_path).cluster
+    bare = {host: {**make_bare_state(), "interfaces": state["interfaces"]} for host, state in cluster.states.items()}
+    with pytest.raises(RefusalError) as refusal:
+        decide(PACEMAKER, replace(cluster, states=bare))
+    assert [finding.name for finding in refusal.value.findings] == ["fence-wrong-plug:node2"]
+
+
+def test_boards_behind_one_address_differ_by_their_ports() -> None:
+    boards = [make_device(f"board{number}", f"db{number}", ip="192.0.2.1", ipport=f"623{number}") for number in (1, 2)]
+    assert list_rules(make_setup(fence_devices=boards)) == []
 
 
 def test_a_device_that_an_operator_has_disabled_covers_no_node() -> None:
     setup = make_setup(fence_devices=BOARDS)
     setup.devices[1].append(elements.make_set("meta_attributes", "board2", {"target-role": "Stopped"}))
-    assert [violation.rule for violation in find_violations(setup)] == ["node-without-fence-device"]
+    assert list_rules(setup) == ["node-without-fence-device"]
 
 
 COROSYNC_WARNINGS: dict[str, dict[str, Any]] = {
-    "two-nodes-without-tie-breaker": {"quorum": {"two_node": False}},
-    "two-nodes-without-wait-for-all": {"quorum": {"wait_for_all": False}},
-    "single-link": {"by_host": {f"node{number}": {"addresses": [f"10.0.0.{number}"]} for number in (1, 2)}},
-    "quorum-device-on-member": {"qdevice": {"host": "10.0.0.12"}},
+    "two-node-quorum:two_node": {"quorum": {"two_node": False}},
+    "two-node-quorum:wait_for_all": {"quorum": {"wait_for_all": False}},
+    "single-link": {"by_host": examples.ONE_LINK},
+    "quorum-device-on-member:node2": {"qdevice": {"host": "10.0.0.12"}},
     "short-token": {"totem": {"token": 300}},
 }
 
 
 @pytest.mark.parametrize("rule", [*COROSYNC_WARNINGS, None])
-def test_warnings_about_corosync(rule: str | None) -> None:
-    config = parse_config(render_text(2, **COROSYNC_WARNINGS.get(rule or "", {})))
-    broken_rules = [name for name, check in corosync_rules.WARNING_RULES.items() if list(check(config))]
-    assert broken_rules == ([rule] if rule else [])
+def test_warnings_about_corosync(rule: str | None, tmp_path: Path) -> None:
+    cluster = examples.build_cluster(tmp_path, **COROSYNC_WARNINGS.get(rule or "", {}))
+    findings = list_findings(PACEMAKER.rules, collect_planned_facts(PACEMAKER, cluster))
+    assert {finding.name for finding in findings} == ({rule} if rule else set())
 
 
-def test_every_rule_is_tested_and_documented(project: Path) -> None:
-    assert set(RULES) == {rule for rule, *_rest in VIOLATIONS} | {"fencing-disabled", "node-without-fence-device"}
-    assert set(corosync_rules.WARNING_RULES) == {*COROSYNC_WARNINGS, "unknown-option"}
-    page = (project / "docs/systems/pacemaker-safety.md").read_text(encoding="utf-8")
-    assert [rule for rule in (*RULES, *corosync_rules.WARNING_RULES) if f"`{rule}`" not in page] == []
+def test_every_rule_over_the_files_and_every_gate_is_documented(project: Path) -> None:
+    pages = [project / f"docs/systems/pacemaker-{name}.md" for name in ("safety", "changes")]
+    text = "".join(page.read_text(encoding="utf-8") for page in pages)
+    rules = [*fencing_rules.RULES, *cib.RULES, *corosync.RULES]
+    assert [entry.name for entry in (*rules, *PACEMAKER.gates) if f"`{entry.name}`" not in text] == []
 
 
 @pytest.mark.parametrize(("address", "count"), [("localhost", 1), ("127.0.1.1", 1), ("10.0.0.1", 0)])

@@ -12,11 +12,11 @@ from xml.etree.ElementTree import Element, fromstring
 import pytest
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.templates import add_secret_mark
-from module_utils.systems.pacemaker.cib import describe, elements
-from module_utils.systems.pacemaker.cib.export import Export
-from module_utils.systems.pacemaker.corosync.parser import parse_config
-from module_utils.systems.pacemaker.pcs import verify_password
-from module_utils.systems.pacemaker.state import summarize_file
+from module_utils.systems.pacemaker.change.pcs import verify_password
+from module_utils.systems.pacemaker.config.cib import describe, elements
+from module_utils.systems.pacemaker.config.cib.export import Export
+from module_utils.systems.pacemaker.config.corosync.file import summarize_file
+from module_utils.systems.pacemaker.config.corosync.parser import parse_config
 from pacemaker_variables import make_run, render_text
 from pipeline_run import Renderer
 
@@ -135,7 +135,7 @@ def test_a_former_value_is_not_shown_whatever_its_name(
             builder.find(cib, f"{path}/instance_attributes").append(
                 Element("nvpair", id="dsn", name="dsn", value=value)
             )
-    changes = describe.describe_changes(*map(describe.describe_objects, cibs))
+    changes = [change.message for change in describe.list_changes(*map(describe.describe_objects, cibs))]
     assert changes
     assert "pw42" not in "".join(changes) + describe.format_configuration(cibs[0], describe.find_former_values(*cibs))
 

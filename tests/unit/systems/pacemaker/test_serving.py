@@ -4,16 +4,25 @@
 
 from __future__ import annotations
 
+from pathlib import Path
 from typing import Any
 from xml.etree.ElementTree import Element
 
 import pytest
+from checkup_world import judge_states
 from module_utils.drill.profile import Effect
 from module_utils.pipeline.drill import DrillQuery
-from module_utils.systems.pacemaker import health, local
-from module_utils.systems.pacemaker.cib.elements import list_primitives
-from module_utils.systems.pacemaker.drill import describe_drill
-from pacemaker_simulator import Simulator
+from module_utils.pipeline.types import StateQuery
+from module_utils.systems.pacemaker.config.cib.elements import list_primitives
+from module_utils.systems.pacemaker.config.nodes import list_awaited_nodes
+from module_utils.systems.pacemaker.read import local
+from module_utils.systems.pacemaker.read.members import describe_cluster
+from module_utils.systems.pacemaker.rules.gate import check_node
+from module_utils.systems.pacemaker.rules.node import KINDS
+from module_utils.systems.pacemaker.system import PACEMAKER
+from module_utils.systems.pacemaker.verbs.drill import describe_drill
+from pacemaker_simulator import Simulator, judge
+from rule_examples.pacemaker import build_cluster
 
 UNIT = {"LoadState": "loaded", "ActiveState": "inactive", "UnitFileState": "disabled"}
 VARIABLES = {
@@ -52,7 +61,8 @@ def check_host(new_cib: Element, builder: Any, monkeypatch: pytest.MonkeyPatch) 
         state["nodes"]["db2"].update(facts.get("db2", {}))
         state["corosync"].update(facts.get("corosync", {}))
         state["cib"].update(facts.get("cib", {}))
-        return health.check_node({**state, **facts.get("state", {})}, **{"expected_resources": EXPECTED, **options})
+        state["expectation"].update({"expected_resources": EXPECTED, **options})
+        return check_node({**state, **facts.get("state", {})})
 
     return run
 
@@ -62,10 +72,10 @@ def check_host(new_cib: Element, builder: Any, monkeypatch: pytest.MonkeyPatch) 
     [
         ("db1", {"flags": []}, "eth0 has no carrier, so clients cannot reach web-vip"),
         ("db2", {"flags": []}, "eth0 has no carrier, so this node cannot take over web-vip"),
-        ("db2", {"unit": {"UnitFileState": "enabled"}}, "Run 'systemctl disable nginx.service'"),
+        ("db2", {"unit": {"UnitFileState": "enabled"}}, "Run: systemctl disable nginx.service"),
         ("db2", {"unit": {"ActiveState": "active"}}, "nginx.service is active on this node, but Pacemaker runs"),
         ("db1", {"unit": {"ActiveState": "failed"}}, "nginx.service is not active"),
-        ("db2", {"triggers": ["nginx.socket"]}, "Run 'systemctl disable --now nginx.socket'"),
+        ("db2", {"triggers": ["nginx.socket"]}, "Run: systemctl disable --now nginx.socket"),
         ("db2", {"has_vip": True}, "192.0.2.100 is active on this node"),
         ("db1", {"has_vip": False}, "192.0.2.100 is not active"),
         ("db2", {"unit": {"LoadState": "not-found"}}, "cannot start web-server: the unit nginx.service is not"),
@@ -102,7 +112,7 @@ def test_a_declared_resource_has_to_run(check_host: Any) -> None:
     )
     stopped_facts = {"status": {"active": False, "nodes": [], "target_role": "Stopped"}}
     assert "an operator has stopped it" in check_host("db2", stopped_facts)["problems"][0]
-    assert "web-vip is stopped" in str(health.check_health({"db2": check_host("db2", stopped_facts)}).warnings)
+    assert "web-vip is stopped" in str(judge({"db2": check_host("db2", stopped_facts)})[1])
     cluster = Simulator(1, web_servers=[{**VARIABLES["web_servers"][0], "meta": {"target-role": "Stopped"}}])
     assert cluster.check().params["db1"]["expected_resources"] == {}
 
@@ -114,20 +124,54 @@ def test_an_address_that_a_crash_has_left_is_named(check_host: Any) -> None:
 @pytest.mark.parametrize(
     ("facts", "message"),
     [
-        ({"db2": {"standby": True}}, "db2 is in standby"),
+        ({"db2": {"standby": True}}, "member-drained:db2"),
         ({"db2": {"maintenance": True}}, "db2 is in maintenance"),
         ({"status": {"managed": False}}, "is unmanaged"),
         ({"cib": {"paused_monitors": ["web-vip"]}}, "a monitor of web-vip is disabled"),
     ],
 )
 def test_redundancy_that_was_given_up_is_a_warning(facts: dict[str, Any], message: str, check_host: Any) -> None:
-    verdict = health.check_health({"db1": check_host("db1", facts)})
-    assert verdict.problems == []
-    assert message in verdict.warnings[0]
+    errors, warnings = judge({host: check_host(host, facts) for host in ("db1", "db2")})
+    assert errors == []
+    assert message in warnings[0]
 
 
-def test_one_node_is_a_warning() -> None:
-    assert "one node" in health.check_health(Simulator(1).check().states).warnings[0]
+def test_one_node_is_a_warning(tmp_path: Path) -> None:
+    states = build_cluster(tmp_path, count=1, fence_devices=[{"name": "power", "agent": "fence_apc"}]).states
+    assert "one node" in states["node1"]["lost_redundancy"][0]
+    assert [finding.rule for finding in judge_states(PACEMAKER, states).warnings] == ["one-machine"]
+
+
+@pytest.mark.parametrize(
+    ("facts", "kind"),
+    [
+        ({"state": {"maintenance_mode": True}}, "maintenance"),
+        ({"cib": {"has_probes": False}}, "probes"),
+        ({"unit": {"LoadState": "masked"}}, "takeover"),
+        ({"unit": {"UnitFileState": "enabled"}}, "takeover"),
+        ({"corosync": {"links_down": [[1, 1]]}}, "corosync"),
+    ],
+)
+def test_what_a_caller_tolerates_stops_neither_the_gate_nor_the_run(facts: Any, kind: str, check_host: Any) -> None:
+    for tolerates in ([kind], [other for other in KINDS if other != kind]):
+        state = check_host("db2", facts, tolerates=tolerates)
+        errors, warnings = judge({"db2": state})
+        is_tolerated = kind in tolerates
+        assert [bool(state["problems"]), bool(errors)] == [not is_tolerated] * 2
+        assert [bool(state["notes"]), bool(warnings)] == [is_tolerated] * 2
+
+
+def test_a_drill_uses_the_paths_and_units_of_the_inventory(check_host: Any) -> None:
+    variables = {"pacemaker_config_dir": "/opt/corosync", "pacemaker_services": {"pacemaker": "crm.service"}}
+    layout = PACEMAKER.build_state_arguments(StateQuery(None, lambda _host, name: variables.get(name), "db1", []))[
+        "layout"
+    ]
+    assert layout["config_dir"] == "/opt/corosync"
+    offer = {"name": "web-vip", "addresses": ["192.0.2.100"], "has_services": True, "listeners": {}}
+    state = check_host("db1", {"state": {"offers": [offer], "layout": layout, "missing_daemons": ["pacemaker-attrd"]}})
+    profile = describe_drill(DrillQuery({"db1": state}, {"db1": []}, "", None, lambda _host, _name: None))
+    assert (profile.units, profile.other_units) == ({"db1": "crm.service"}, ["corosync.service"])
+    assert state["problems"][0].endswith("KILL crm.service")
 
 
 def test_wait_for_all_is_named_in_place_of_its_symptoms(check_host: Any) -> None:
@@ -144,8 +188,8 @@ def test_wait_for_all_is_named_in_place_of_its_symptoms(check_host: Any) -> None
 
 def test_wait_for_all_is_not_the_cause_in_a_minority() -> None:
     overrides = {"quorate": False, "corosync/waits_for_all": True, "nodes/db3/online": False}
-    assert health.list_awaited_nodes(Simulator().check(overrides).states["db1"]) == ["db3"]
-    assert health.list_awaited_nodes(Simulator().check({**overrides, "nodes/db2/online": False}).states["db1"]) == []
+    assert list_awaited_nodes(Simulator().check(overrides).states["db1"]) == ["db3"]
+    assert list_awaited_nodes(Simulator().check({**overrides, "nodes/db2/online": False}).states["db1"]) == []
 
 
 def test_an_address_offers_the_services_of_its_group_and_of_its_colocations(new_cib: Element, builder: Any) -> None:
@@ -167,7 +211,7 @@ def test_an_address_offers_the_services_of_its_group_and_of_its_colocations(new_
 def test_a_banned_node_is_not_ready_to_take_over(check_host: Any) -> None:
     ban = {"id": "ban", "resource": "web", "node": "db2", "promoted_only": False}
     state = check_host("db1", {"status": {"parent": "web"}, "state": {"bans": [ban]}})
-    assert health.check_health({"db1": state}).summary.endswith("web-server. Constraints keep these resources off db2.")
+    assert describe_cluster({"db1": state}).endswith("web-server. Constraints keep these resources off db2.")
 
 
 @pytest.mark.parametrize("has_watchdog", [False, True])

@@ -5,22 +5,34 @@
 from __future__ import annotations
 
 import copy
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
 import pytest
+from checkup_world import judge_states
 from module_utils.host.accounts import Account
 from module_utils.host.process_table import Process
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.pacemaker import daemons
-from module_utils.systems.pacemaker.health import check_node, check_status, list_start_failures
-from module_utils.systems.pacemaker.status import make_stopped_status, parse_status
+from module_utils.systems.pacemaker.change.patch import list_start_failures
+from module_utils.systems.pacemaker.config import daemons
+from module_utils.systems.pacemaker.read.status import parse_status
+from module_utils.systems.pacemaker.rules.gate import check_node
+from module_utils.systems.pacemaker.system import PACEMAKER
+from pacemaker_variables import make_bare_state
 
 RELEASES = ("bookworm", "trixie")
 
 
-def list_problems(status: dict[str, Any], *expected: list[str], **options: bool) -> list[str]:
-    return [message for _kind, message in check_status(status, *expected, **options)]
+def list_problems(status: dict[str, Any], expected: Sequence[str] = (), **options: bool) -> list[str]:
+    """Return the problems of the gate, without their remedies. Each of them is also a finding."""
+    state = {**make_bare_state(), **status, "pid": 7}
+    state["expectation"].update(expected_nodes=list(expected), tolerates=["maintenance"], **options)
+    problems = check_node(state)["problems"]
+    findings = judge_states(PACEMAKER, {"node1": state}).findings
+    texts = [finding.text for finding in findings if any(problem.startswith(finding.text) for problem in problems)]
+    assert len(texts) == len(problems)
+    return texts
 
 
 def load_status(name: str) -> dict[str, Any]:
@@ -101,8 +113,7 @@ def change_status(path: list[str], value: Any) -> dict[str, Any]:
         (
             ["missing_daemons"],
             ["pacemaker-attrd"],
-            "pacemaker-attrd does not run, and pacemakerd will not restart it. Run "
-            "'systemctl kill --kill-whom=main --signal=KILL pacemaker.service'",
+            "pacemaker-attrd does not run, and pacemakerd will not restart it",
         ),
         (["fencing", "enabled"], True, "fencing is on, and there is no device for it"),
     ],
@@ -161,8 +172,7 @@ def test_an_intended_state_of_a_clone_is_no_problem(clone: str, changes: dict[st
 def test_fencing_that_is_declared_but_disabled_is_a_problem(release: str) -> None:
     status = load_status(f"{release}-healthy")
     assert list_problems(status, wants_fencing=True) == [
-        "fencing is switched off (stonith-enabled): a node that fails is not fenced. "
-        "Run 'pcs property set stonith-enabled=true'"
+        "fencing is switched off (stonith-enabled): a node that fails is not fenced"
     ]
     status["fencing"].update(enabled=True, devices=["power"])
     status["resources"]["power"] = {**status["resources"]["vip"], "agent": "stonith:fence_apc"}
@@ -175,6 +185,7 @@ def test_a_member_without_a_fence_device_is_a_problem() -> None:
     status["unfenced"] = ["node2", "leaving"]
     expected_message = "no fence device covers node node2: if it fails, the cluster blocks"
     assert list_problems(status, ["node1", "node2"]) == [expected_message]
+    status["nodes"]["leaving"] = status["nodes"]["node2"]
     assert len(list_problems(status)) == 2
     status["fencing"]["enabled"] = False
     assert list_problems(status) == []
@@ -218,9 +229,7 @@ def test_missing_daemons_are_found_in_the_process_list() -> None:
 
 
 def test_a_stopped_pacemaker_is_a_problem() -> None:
-    assert check_node({**make_stopped_status(), "local": {}, "manual_stop": ""})["problems"] == [
-        "pacemaker does not run here"
-    ]
+    assert check_node(make_bare_state())["problems"] == ["pacemaker does not run here"]
 
 
 def test_output_that_is_not_xml_is_refused() -> None:

@@ -11,11 +11,11 @@ import pytest
 import yaml
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.types import Host
-from module_utils.systems.pacemaker.corosync.parser import index_nodes, parse_config
+from module_utils.systems.pacemaker.config.corosync.parser import index_nodes, parse_config
 from module_utils.systems.pacemaker.system import PACEMAKER
 from pacemaker_simulator import Simulator
-from pacemaker_variables import make_bare_state, make_run, render_text
-from pipeline_run import ROOT, PipelineRun
+from pacemaker_variables import PacemakerRun, make_bare_state, make_run, render_text
+from pipeline_run import ROOT
 
 #: the file that the role wrote before it had a template
 EXPECTED = """\
@@ -152,13 +152,13 @@ def test_the_example_inventories_pass_the_rules(name: str) -> None:
     hosts = yaml.safe_load((directory / "hosts.yml").read_text())["all"]["children"]["pacemaker"]["hosts"]
     group_variables = yaml.safe_load((directory / "group_vars" / "pacemaker.yml").read_text())
     variables = {host: {**group_variables, **host_variables} for host, host_variables in hosts.items()}
-    run = PipelineRun(PACEMAKER, variables, {host: make_bare_state() for host in hosts})
+    run = PacemakerRun(PACEMAKER, variables, {host: make_bare_state() for host in hosts})
     for config in run.check().configs.values():
         assert len(index_nodes(parse_config(config["corosync_conf"]["text"]).keys)) == len(hosts)
     assert run.warnings == []
 
 
-def make_run_with_template(directory: Path, text: str, **variables: Any) -> PipelineRun:
+def make_run_with_template(directory: Path, text: str, **variables: Any) -> PacemakerRun:
     (directory / "templates").mkdir()
     (directory / "templates" / "mine.j2").write_text(text)
     return make_run(playbook_dir=directory, **{"config_template": "mine.j2", **variables})

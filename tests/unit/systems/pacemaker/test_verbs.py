@@ -13,14 +13,15 @@ from xml.etree.ElementTree import fromstring
 import pytest
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.types import Request
-from module_utils.systems.pacemaker.health import list_resources_on
-from module_utils.systems.pacemaker.predictions import predict_verb
-from module_utils.systems.pacemaker.status import parse_status
-from module_utils.systems.pacemaker.verb_plans import plan_rotate
-from pacemaker_simulator import NOTHING_PENDING, Simulator
+from module_utils.systems.pacemaker.config.nodes import list_resources_on
+from module_utils.systems.pacemaker.read.status import parse_status
+from module_utils.systems.pacemaker.verbs.plans import plan_rotate
+from module_utils.systems.pacemaker.verbs.predictions import predict_verb
+from pacemaker_simulator import Simulator
+from pacemaker_variables import NOTHING_PENDING
 
 RECORDED = Path(__file__).parent / "recorded"
-NO_OBJECTION = {"prediction": {"errors": [], "effects": [], "resources": []}}
+NO_OBJECTION = {"prediction": {"errors": [], "effects": [], "has_pause": False, "resources": []}}
 
 
 @pytest.mark.parametrize(
@@ -50,7 +51,7 @@ def test_predictions(verb: str, node: str, answers: list[str], error: str) -> No
 
 def test_a_restart_keeps_the_quorum() -> None:
     cluster = Simulator()
-    cluster.request = Request("restart")
+    cluster.request = Request(verb="restart")
     assert len(cluster.plan(NO_OBJECTION).turns) == 3
     cluster.machines[2].loaded = {}
     cluster.machines[2].manual_stop = "stopped by hand"
@@ -60,7 +61,7 @@ def test_a_restart_keeps_the_quorum() -> None:
 
 def test_the_last_node_is_not_drained() -> None:
     cluster = Simulator(2)
-    cluster.request = Request("drain", "db1")
+    cluster.request = Request(verb="drain", node="db1")
     assert not cluster.plan({**NO_OBJECTION, "nodes/db1/standby": True}).steps
     with pytest.raises(ValidationError, match="pacemaker_undrain -e ha_node=db2"):
         cluster.plan({**NO_OBJECTION, "nodes/db2/standby": True})
@@ -70,7 +71,7 @@ def test_the_last_node_is_not_drained() -> None:
 def test_an_interrupted_rotation_is_finished(steps: int) -> None:
     cluster = Simulator()
     former = cluster.machines[0].key
-    cluster.request = Request("rotate")
+    cluster.request = Request(verb="rotate")
     cluster.run(steps)
     cluster.run()
     (key,) = {machine.key for machine in cluster.machines}
@@ -81,7 +82,7 @@ def test_an_interrupted_rotation_is_finished(steps: int) -> None:
 
 def test_a_rotation_changes_only_secrets_and_asks_before_it_ends_a_login() -> None:
     simulator = Simulator()
-    simulator.request = Request("rotate")
+    simulator.request = Request(verb="rotate")
     cluster = simulator.check()
 
     def plan(**validation: object) -> Any:
@@ -89,6 +90,6 @@ def test_a_rotation_changes_only_secrets_and_asks_before_it_ends_a_login() -> No
         return plan_rotate(dataclasses.replace(cluster, validations=validations))
 
     assert not plan().consent
-    assert "only one password" in plan(pcs_reason="the password of hacluster changes").consent
+    assert "only one password" in plan(pcs_reason="why", new_password="declared").consent
     with pytest.raises(ValidationError, match="Other changes"):
         plan(cib_changes=["web is removed"])

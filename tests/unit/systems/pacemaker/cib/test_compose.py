@@ -9,14 +9,14 @@ from xml.etree.ElementTree import Element, SubElement
 
 import pytest
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.pacemaker.cib import describe, elements
-from module_utils.systems.pacemaker.cib.checks import normalize_score
-from module_utils.systems.pacemaker.cib.compose import WITHOUT_FENCING, DesiredCib
-from module_utils.systems.pacemaker.cib.existing import (
+from module_utils.systems.pacemaker.config.cib import describe, elements
+from module_utils.systems.pacemaker.config.cib.checks import normalize_score
+from module_utils.systems.pacemaker.config.cib.compose import WITHOUT_FENCING, DesiredCib
+from module_utils.systems.pacemaker.config.cib.existing import (
     ExistingObjects,
     find_existing_objects,
 )
-from module_utils.systems.pacemaker.cib.schema import is_secret, parse_duration_ms
+from module_utils.systems.pacemaker.config.cib.schema import is_secret, parse_duration_ms
 from pacemaker_variables import compose_variables
 
 BASE = {"without_fencing": WITHOUT_FENCING}

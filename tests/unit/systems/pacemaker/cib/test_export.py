@@ -8,8 +8,8 @@ from typing import Any
 from xml.etree.ElementTree import Element, fromstring
 
 import pytest
-from module_utils.systems.pacemaker.cib import elements
-from module_utils.systems.pacemaker.cib.export import Export
+from module_utils.systems.pacemaker.config.cib import elements
+from module_utils.systems.pacemaker.config.cib.export import Export
 
 SCOPES = ("additive", "full", "refuse_on_drift")
 

@@ -9,9 +9,9 @@ from xml.etree.ElementTree import Element, fromstring
 
 import pytest
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.pacemaker.cib import elements, fencing
-from module_utils.systems.pacemaker.cib.compose import WITHOUT_FENCING, DesiredCib
-from module_utils.systems.pacemaker.cib.existing import (
+from module_utils.systems.pacemaker.config.cib import elements, fencing
+from module_utils.systems.pacemaker.config.cib.compose import WITHOUT_FENCING, DesiredCib
+from module_utils.systems.pacemaker.config.cib.existing import (
     ExistingObjects,
     find_unfenced_members,
 )

@@ -12,11 +12,11 @@ from xml.etree.ElementTree import Element
 
 import pytest
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.pacemaker.cib import elements, fencing
-from module_utils.systems.pacemaker.cib.elements import LINK_FENCE_DEVICE
-from module_utils.systems.pacemaker.cib.existing import find_existing_objects, list_fencing_ids
-from module_utils.systems.pacemaker.cib.fencing import find_unfenced_nodes
-from module_utils.systems.pacemaker.cib.merge import Scope, merge_cib
+from module_utils.systems.pacemaker.config.cib import elements, fencing
+from module_utils.systems.pacemaker.config.cib.elements import LINK_FENCE_DEVICE
+from module_utils.systems.pacemaker.config.cib.existing import find_existing_objects, list_fencing_ids
+from module_utils.systems.pacemaker.config.cib.fencing import find_unfenced_nodes
+from module_utils.systems.pacemaker.config.cib.merge import Scope, merge_cib
 from pacemaker_simulator import Simulator
 from pacemaker_variables import compose_variables
 

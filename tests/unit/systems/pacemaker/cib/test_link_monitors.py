@@ -11,9 +11,9 @@ from typing import Any
 from xml.etree.ElementTree import Element, SubElement
 
 import pytest
-from module_utils.systems.pacemaker.cib import elements
-from module_utils.systems.pacemaker.cib.export import Export
-from module_utils.systems.pacemaker.cli import Cli
+from module_utils.systems.pacemaker.config.cib import elements
+from module_utils.systems.pacemaker.config.cib.export import Export
+from module_utils.systems.pacemaker.read.cli import Cli
 from pacemaker_simulator import Simulator
 
 BASE = {"without_fencing": "I accept that data may be lost", "resource_defaults": {"resource-stickiness": "INFINITY"}}

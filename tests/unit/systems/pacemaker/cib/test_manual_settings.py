@@ -8,7 +8,7 @@ from typing import Any
 from xml.etree.ElementTree import Element, SubElement
 
 import pytest
-from module_utils.systems.pacemaker.cib import elements
+from module_utils.systems.pacemaker.config.cib import elements
 
 SCOPES = ("additive", "full", "refuse_on_drift")
 MANUAL_SETTINGS = {"target-role": "Stopped", "is-managed": "false", "maintenance": "true"}

@@ -10,9 +10,9 @@ from xml.etree.ElementTree import Element, SubElement, fromstring
 
 import pytest
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.pacemaker.cib import describe, elements
-from module_utils.systems.pacemaker.cib.agents import Agent, Parameter
-from module_utils.systems.pacemaker.cib.existing import (
+from module_utils.systems.pacemaker.config.cib import describe, elements
+from module_utils.systems.pacemaker.config.cib.agents import Agent, Parameter
+from module_utils.systems.pacemaker.config.cib.existing import (
     find_existing_objects,
 )
 from pacemaker_variables import compose_variables

@@ -10,8 +10,8 @@ from typing import Any
 from xml.etree.ElementTree import Element, fromstring
 
 import pytest
-from module_utils.systems.pacemaker.cib import describe, elements
-from module_utils.systems.pacemaker.cli import Cli
+from module_utils.systems.pacemaker.config.cib import describe, elements
+from module_utils.systems.pacemaker.read.cli import Cli
 
 pytestmark = pytest.mark.usefixtures("pacemaker_programs")
 

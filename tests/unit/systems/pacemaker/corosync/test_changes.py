@@ -9,12 +9,15 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from module_utils.systems.pacemaker import daemons
-from module_utils.systems.pacemaker.corosync import qdevice, timers
-from module_utils.systems.pacemaker.corosync.changes import compare_keys, needs_restart
-from module_utils.systems.pacemaker.corosync.parser import parse_cmap, parse_config
-from module_utils.systems.pacemaker.rules import find_warnings
-from module_utils.systems.pacemaker.validate import run_corosync_test
+from checkup_world import list_findings
+from module_utils.catalogue.facts import Facts, Member
+from module_utils.systems.pacemaker.change.validate import run_corosync_test
+from module_utils.systems.pacemaker.config import daemons
+from module_utils.systems.pacemaker.config.corosync import qdevice, timers
+from module_utils.systems.pacemaker.config.corosync.changes import compare_keys, needs_restart
+from module_utils.systems.pacemaker.config.corosync.parser import parse_cmap, parse_config
+from module_utils.systems.pacemaker.system import PACEMAKER
+from module_utils.systems.pacemaker.types import Files
 from pacemaker_variables import render_text
 
 #: output of `corosync-cmapctl` 3.1.9 for render_keys(): the keys of the file, and some that corosync adds
@@ -176,8 +179,9 @@ def test_times_follow_from_the_timers() -> None:
 
 
 def list_unknown_options(text: str) -> list[tuple[int, str]]:
-    findings = find_warnings(parse_config(text))
-    return [(finding.line, finding.message) for finding in findings if "has no option" in finding.message]
+    facts = Facts("pacemaker", ["files"], [Member(Files(parse_config(text), str, None), host="db1")])
+    findings = [finding for finding in list_findings(PACEMAKER.rules, facts) if finding.rule == "unknown-option"]
+    return [(int(finding.location), f"{finding.text}. {finding.remedy}") for finding in findings]
 
 
 def test_each_misspelt_option_gets_a_warning_with_a_suggestion() -> None:

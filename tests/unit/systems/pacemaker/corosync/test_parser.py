@@ -12,8 +12,10 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from module_utils.systems.pacemaker.corosync.changes import COMPARED_SECTIONS, compare_keys
-from module_utils.systems.pacemaker.corosync.parser import (
+from module_utils.systems.pacemaker.change.validate import is_name_resolution_error, run_corosync_test
+from module_utils.systems.pacemaker.config.corosync.changes import COMPARED_SECTIONS, compare_keys
+from module_utils.systems.pacemaker.config.corosync.file import summarize_file
+from module_utils.systems.pacemaker.config.corosync.parser import (
     ParseError,
     get_declared_link,
     index_nodes,
@@ -21,8 +23,6 @@ from module_utils.systems.pacemaker.corosync.parser import (
     parse_cmap,
     parse_config,
 )
-from module_utils.systems.pacemaker.state import summarize_file
-from module_utils.systems.pacemaker.validate import is_name_resolution_error, run_corosync_test
 
 #: Starts corosync without a network and with its own /run, and prints its keys. It ends with its PID namespace.
 DUMP_KEYS = """

@@ -1,0 +1,87 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The reasons to refuse a step. ``docs/systems/pacemaker-changes.md`` explains what each protects."""
+
+from __future__ import annotations
+
+from ....catalogue.rule import Gate
+from ....pipeline import vips
+
+WRONG_UNIT_NAME = Gate(
+    "wrong-unit-name",
+    "A daemon runs under another unit name",
+    "The role would start a second one, or could not stop it",
+    "always",
+)
+START_WITHOUT_MEMBER = Gate(
+    "start-without-member",
+    "The cluster would start without a stopped member",
+    "It would fence that node, or wait for it",
+    "always",
+)
+ADDRESS_NOT_ON_NODE = Gate(
+    "address-not-on-node", "A node lacks the address of its link", "corosync does not start", "always"
+)
+NAME_OF_OTHER_NODE = Gate(
+    "name-of-other-node", "A host has the name of another node", "corosync would take it for that node", "always"
+)
+FOREIGN_CLUSTER = Gate(
+    "foreign-cluster", "A cluster runs that the role did not make", "Its corosync.conf would be replaced", "always"
+)
+OLD_MACHINE_MAY_RUN = Gate(
+    "old-machine-may-run", "A replaced machine may still run", "Its resources would start a second time", "always"
+)
+REMOVED_NODE_MAY_RUN = Gate(
+    "removed-node-may-run", "A node that is removed may still run resources", "They would start a second time", "always"
+)
+MEMBER_LEFT_OUT = Gate(
+    "member-left-out",
+    "A running member is no longer in the group",
+    "It would be stopped, and its files set aside",
+    "always",
+)
+ABSENT_MEMBER_ONLINE = Gate(
+    "absent-member-online",
+    "An absent member would miss a change of corosync",
+    "It would no longer agree with the others",
+    "always",
+)
+STEP_LOSES_QUORUM = Gate(
+    "step-loses-quorum", "The cluster would lose its quorum", "It would stop all resources", "always"
+)
+LAST_LINK_REMOVED = Gate(
+    "last-link-removed", "The only working link to a node would be removed", "That node would be fenced", "always"
+)
+DLM_NEEDS_COROSYNC = Gate(
+    "dlm-needs-corosync", "corosync would restart below DLM", "The nodes would be fenced", "always"
+)
+STARTS_OUTSIDE_CLUSTER = Gate(
+    "starts-outside-cluster", "A declared resource also starts without Pacemaker", "It would run on two nodes", "always"
+)
+VERB_WITHOUT_QUORUM = Gate("verb-without-quorum", "The node has no quorum", "No resource can move", "always")
+NO_HAND_OVER = Gate(
+    "no-hand-over",
+    "crm_simulate does not expect what the verb asks for",
+    "A resource would stop, or stay where it is",
+    "always",
+)
+
+GATES = (
+    WRONG_UNIT_NAME,
+    START_WITHOUT_MEMBER,
+    ADDRESS_NOT_ON_NODE,
+    NAME_OF_OTHER_NODE,
+    FOREIGN_CLUSTER,
+    OLD_MACHINE_MAY_RUN,
+    REMOVED_NODE_MAY_RUN,
+    MEMBER_LEFT_OUT,
+    ABSENT_MEMBER_ONLINE,
+    STEP_LOSES_QUORUM,
+    LAST_LINK_REMOVED,
+    DLM_NEEDS_COROSYNC,
+    STARTS_OUTSIDE_CLUSTER,
+    VERB_WITHOUT_QUORUM,
+    NO_HAND_OVER,
+    vips.VIP_IS_GATEWAY,
+    vips.VIP_IN_USE,
+)

@@ -1,0 +1,296 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Step plan: decides which node does what, and in which order."""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Iterator, Mapping
+from typing import TypedDict
+
+from ....pipeline.plan import Plan, Step, Turn, shorten_reasons
+from ....pipeline.refusal import require_acceptance
+from ....pipeline.vips import check_new_addresses
+from ..config.nodes import list_resources_on
+from ..read.members import describe_cluster
+from ..rules.node import KINDS
+from ..types import PacemakerCluster
+from .preconditions import ClusterChange, check_preconditions
+
+
+class Phase(enum.Enum):
+    """The phases of a run, in their order. The value is the key in ``details.hosts``."""
+
+    PREPARE = "prepare"
+    CERTIFICATE = "certificate"
+    REMOVE = "remove"
+    RESET = "reset"
+    MAINTENANCE_ON = "maintenance_on"
+    STOP = "stop"
+    WRITE = "write"
+    RELOAD = "reload"
+    START = "start"
+    ROLLING = "rolling"
+    MAINTENANCE_OFF = "maintenance_off"
+    CIB = "cib"
+    PCS = "pcs"
+
+
+#: the phases whose task file has another name
+_TASK_FILES = {Phase.REMOVE: "remove_nodes", Phase.STOP: "corosync", Phase.WRITE: "corosync", Phase.RELOAD: "corosync"}
+_PhaseStep = tuple[Phase, Step]
+
+
+class Expected(TypedDict):
+    """Arguments for pacemaker_info."""
+
+    expected_nodes: list[str]
+    tolerates: list[str]
+
+
+class Details(TypedDict):
+    """The part of the plan that the role's task files read."""
+
+    #: phase -> the hosts that have a step in it
+    hosts: dict[str, list[str]]
+    #: true when all nodes of this run have joined
+    joined: Expected
+
+
+def plan_change(cluster: PacemakerCluster) -> Plan:
+    """Return what the run does. Raises ValidationError with every precondition that fails."""
+    coordinator = next(iter(cluster.values.values()))["coordinator"]
+    restarts_all = any(config["change"]["action"] == "restart" for config in cluster.configs.values())
+    restarts = _plan_rolling_restarts(cluster, restarts_all)
+    restarts_corosync = restarts_all or any("corosync" in names for names in restarts.values())
+    change = ClusterChange(cluster, coordinator, restarts_corosync, restarts_all or _is_cold_start(cluster, restarts))
+    new_addresses = check_new_addresses(
+        "pacemaker_resources or pacemaker_web_servers",
+        cluster.validations[coordinator]["new_addresses"],
+        [state["interfaces"] for state in cluster.states.values()],
+    )
+    require_acceptance([*check_preconditions(change), *new_addresses], cluster.request.acceptance)
+
+    reload_hosts = [] if restarts_all else _select_reloading_hosts(change)
+    loses_quorum = bool(reload_hosts) and not change.has_quorum(change.keys, change.list_node_ids(only_running=True))
+    steps = [
+        *(step for host in cluster.configs for step in _plan_node(cluster, host, restarts_all)),
+        *((Phase.ROLLING, _describe_restart(cluster, host, services)) for host, services in restarts.items()),
+        *_plan_node_removals(change),
+        *((Phase.RELOAD, Step(host, "reload corosync on all nodes", "corosync.conf changes")) for host in reload_hosts),
+        *_plan_maintenance(change, is_needed=restarts_all or bool(restarts) or loses_quorum),
+    ]
+    is_cluster_stopped = cluster.values[coordinator]["stays_stopped"]
+    if not is_cluster_stopped:
+        steps += _plan_cib(change)
+    hosts = {phase: [step.node for other, step in steps if other is phase] for phase in Phase}
+    tasks = [name for name in _list_task_files(hosts) if name != Phase.CIB.value or not is_cluster_stopped]
+    has_stopped_node = any(values["stays_stopped"] for values in cluster.values.values())
+    install_steps = [
+        Step(host, f"install {', '.join(validation['missing_packages'])}", "not installed")
+        for host, validation in cluster.validations.items()
+        if validation["missing_packages"]
+    ]
+    joined = Expected(expected_nodes=change.config["values"]["present_nodes"], tolerates=list(KINDS))
+    install_tasks = ["install", "replan"] if install_steps else []
+    return Plan(
+        install_steps=install_steps,
+        install_tasks=install_tasks,
+        package_steps=install_steps,
+        package_tasks=install_tasks,
+        steps=[step for phase in Phase for other, step in steps if other is phase],
+        tasks=tasks,
+        turns=[
+            Turn(host, {host: {"services": services, "expected": joined}}, ["restart", "wait_healthy"])
+            for host, services in restarts.items()
+        ],
+        details=Details(hosts={phase.value: names for phase, names in hosts.items()}, joined=joined),
+        expected={host: {"expected_nodes": joined["expected_nodes"]} for host in cluster.configs if has_stopped_node},
+        findings=new_addresses,
+        warnings=list(_list_warnings(change)),
+        new_hosts=[
+            host
+            for host, state in cluster.states.items()
+            if not state["cib"]["exists"] or cluster.values[host]["reset_reason"]
+        ],
+        report=_report_undeclared(change, has_work=bool(tasks or install_steps)),
+    )
+
+
+def _is_cold_start(cluster: PacemakerCluster, restarts: Mapping[str, list[str]]) -> bool:
+    """Return whether no Pacemaker runs at some moment: the first one starts, or the only one restarts."""
+    running = [host for host in cluster.configs if cluster.states[host]["running"]]
+    if not running:
+        return any(config["change"]["action"] == "start" for config in cluster.configs.values())
+    return len(running) == 1 and "pacemaker" in restarts.get(running[0], ())
+
+
+def _list_task_files(hosts: Mapping[Phase, list[str]]) -> list[str]:
+    """Return the task files of the role for the phases that have hosts, in their order."""
+    phases = {phase for phase in Phase if hosts[phase]}
+    # start.yml also waits until all nodes have joined
+    if phases & {Phase.RELOAD, Phase.MAINTENANCE_OFF}:
+        phases.add(Phase.START)
+    # a node that has joined gets its attributes
+    if hosts[Phase.START]:
+        phases.add(Phase.CIB)
+    return list(dict.fromkeys(_TASK_FILES.get(phase, phase.value) for phase in Phase if phase in phases))
+
+
+def _plan_rolling_restarts(cluster: PacemakerCluster, restarts_all: bool) -> dict[str, list[str]]:
+    """Return host -> the services that restart in its turn. The DC comes last, so that there is one election."""
+    restarts = {}
+    for host in sorted(
+        cluster.configs, key=lambda host: cluster.states[host]["dc"] == cluster.params[host]["node_name"]
+    ):
+        change = cluster.configs[host]["change"]
+        validation = cluster.validations[host]
+        if cluster.values[host]["stays_stopped"]:
+            continue
+        services = []
+        if validation["upgrades"]:
+            services = change["services"]
+        elif not restarts_all and change["action"] != "start":
+            gets_certificate = validation["certificate_reason"] and cluster.states[host]["units"]["qdevice"]["pid"]
+            if change["restarts_qdevice"] or gets_certificate:
+                services.append("qdevice")
+            if validation["restart_reasons"]:
+                services.append("pacemaker")
+        if services:
+            restarts[host] = services
+    return restarts
+
+
+def _describe_restart(cluster: PacemakerCluster, host: str, services: list[str]) -> Step:
+    validation = cluster.validations[host]
+    units = cluster.params[host]["layout"]["services"]
+    reasons = [*(f"a newer {package}" for package in validation["upgrades"]), *validation["restart_reasons"]]
+    names = ", ".join(units[service].removesuffix(".service") for service in services)
+    return Step(host, f"restart {names}", shorten_reasons(reasons) or "its settings change")
+
+
+def _select_reloading_hosts(change: ClusterChange) -> list[str]:
+    """Return the hosts on which the command to reload corosync runs."""
+    hosts = [host for host, config in change.cluster.configs.items() if config["change"]["action"] == "reload"]
+    # one reload reaches a whole partition
+    return hosts[:1] if change.state["corosync"]["quorate"] else hosts
+
+
+def _plan_node(cluster: PacemakerCluster, host: str, restarts_all: bool) -> Iterator[_PhaseStep]:
+    """Yield the steps of one node, each with its phase: prepare, stop, write corosync.conf, start, set up pcs."""
+    change = cluster.configs[host]["change"]
+    validation = cluster.validations[host]
+    state = cluster.states[host]
+    if validation["link_agent_differs"]:
+        yield Phase.PREPARE, Step(host, "install the link monitor", "it is missing, or has another version")
+    if validation["boot_delay_differs"]:
+        yield Phase.PREPARE, Step(host, "set Pacemaker's delay at boot", "a fenced node must not return too early")
+    for unit in validation["enabled_units"]:
+        yield Phase.PREPARE, Step(host, f"disable {unit} at boot", "Pacemaker starts it, and it must not run twice")
+    if validation["certificate_reason"]:
+        yield Phase.CERTIFICATE, Step(host, "get a certificate from qnetd", validation["certificate_reason"])
+    if change["stops_first"]:
+        reset_reason = cluster.values[host]["reset_reason"]
+        resources = ", ".join(list_resources_on(state, state["host_name"]))
+        action = "stop, and set its files aside" if reset_reason else "stop"
+        clients = f"{resources} stops" if resources else "nothing"
+        yield Phase.RESET, Step(host, action, reset_reason or "it has missed a change", clients)
+    if restarts_all and change["action"] != "start":
+        yield Phase.STOP, Step(host, "stop corosync, all at once", "a reload cannot make this change")
+    if change["action"] != "none":
+        yield Phase.WRITE, Step(host, "write corosync.conf", shorten_reasons(change["reasons"]))
+    service_changes = list(change["service_changes"])
+    if validation["environment_differs"] and not validation["restart_reasons"]:
+        service_changes.append("the environment of pacemaker changes")
+    join_moves = cluster.validations[cluster.values[host]["coordinator"]]["join_moves"]
+    clients = "; ".join(join_moves) if join_moves and not state["quorate"] else "nothing"
+    if restarts_all or change["action"] == "start":
+        yield Phase.START, Step(host, "start", "corosync is stopped", clients)
+    elif service_changes:
+        yield Phase.START, Step(host, "set up the services", shorten_reasons(service_changes), clients)
+    if validation["pcs_reason"]:
+        user = cluster.params[host]["layout"]["user"]
+        yield Phase.PCS, Step(host, f"set up pcs, and the password of user {user}", validation["pcs_reason"])
+
+
+def _plan_node_removals(change: ClusterChange) -> Iterator[_PhaseStep]:
+    """Yield the steps that stop former members, and remove them from the CIB."""
+    reason = "it is no longer a member"
+    for node in change.config["change"]["removed_nodes"]:
+        # without consent an offline machine is left alone: it may be in another cluster by now
+        if node["host"] in change.config["params"]["removed_members"]:
+            resources = ", ".join(list_resources_on(change.state, node["name"]))
+            clients = f"{resources} moves" if resources else "nothing"
+            yield Phase.REMOVE, Step(node["host"], "stop, and set its files aside", reason, clients)
+        yield Phase.CIB, Step(change.coordinator, f"remove {node['name']} from the CIB", reason)
+
+
+def _plan_maintenance(change: ClusterChange, *, is_needed: bool) -> Iterator[_PhaseStep]:
+    """Yield the steps that enable maintenance mode for a restart, and disable it afterwards."""
+    cluster = change.cluster
+    hosts_without_reset = [host for host in cluster.configs if not cluster.values[host]["reset_reason"]]
+    # one host of each partition, if possible the coordinator
+    hosts_by_dc = {
+        cluster.states[host]["dc"] or host: host
+        for host in sorted(hosts_without_reset, key=lambda host: host == change.coordinator)
+        if is_needed and cluster.states[host]["running"] and cluster.configs[host]["change"]["action"] != "start"
+    }
+    for host in hosts_by_dc.values():
+        yield Phase.MAINTENANCE_ON, Step(host, "enable maintenance mode", "resources keep running, without failover")
+    if hosts_by_dc or any(cluster.states[host]["cib"]["in_run_maintenance"] for host in hosts_without_reset):
+        reason = "all nodes are back" if hosts_by_dc else "an interrupted run has left it on"
+        yield Phase.MAINTENANCE_OFF, Step(change.coordinator, "disable maintenance mode", reason)
+
+
+def _plan_cib(change: ClusterChange) -> Iterator[_PhaseStep]:
+    """Yield a step for each change of the CIB, and for each move of a resource that it causes."""
+    validation = change.cluster.validations[change.coordinator]
+    stops = "; ".join(f"{name} stops on {', '.join(hosts)}" for name, hosts in _find_running_twice(change))
+    clients = "see below" if validation["cib_moves"] or stops else "nothing"
+    for message in validation["cib_changes"]:
+        yield Phase.CIB, Step(change.coordinator, "change the CIB", message, clients)
+    for message in validation["cib_moves"] or ([stops] if stops and validation["cib_changes"] else []):
+        yield Phase.CIB, Step(change.coordinator, "wait for the cluster", "the CIB changes", message)
+
+
+def _find_running_twice(change: ClusterChange) -> Iterator[tuple[str, list[str]]]:
+    """Yield each new resource that is active on several hosts already, with these hosts."""
+    for name in change.config["params"]["expected_resources"]:
+        hosts = [host for host, entry in change.cluster.validations.items() if name in entry["active_resources"]]
+        if len(hosts) > 1 and name not in change.state["resources"] and not change.state["maintenance_mode"]:
+            yield name, hosts
+
+
+def _report_undeclared(change: ClusterChange, *, has_work: bool) -> str:
+    """Return a note that lists the objects of the CIB that are not declared and stay, or ''."""
+    undeclared = change.cluster.validations[change.coordinator]["undeclared"]
+    if not undeclared:
+        return ""
+    headline = "" if has_work else f"Nothing to do. {describe_cluster(change.cluster.states)}\n"
+    return f"{headline}Not declared, and left alone: {', '.join(undeclared)}."
+
+
+def _list_warnings(change: ClusterChange) -> Iterator[str]:
+    """Yield the warnings of a plan: nodes that are renamed or absent, and resources that run twice."""
+    for node in change.config["change"]["removed_nodes"]:
+        if node["host"] not in change.config["params"]["removed_members"]:
+            yield f"{node['name']} is not touched, and keeps its secrets. Run steadfast.ha.pacemaker_rotate"
+    cluster = change.cluster
+    for host, config in cluster.configs.items():
+        name = cluster.params[host]["node_name"]
+        host_name = cluster.states[host]["host_name"]
+        old_name = change.state["cib"]["nodes"].get(str(config["change"]["node_id"]), name)
+        if old_name != name and not change.config["values"]["reset_reason"]:
+            yield f"{old_name} is renamed to {name}. Check that your fence devices and agents know the new name"
+        if host_name != name:
+            yield (
+                f"{host}: the node name is {name}, but the host name is {host_name}. Some agents need both equal. "
+                "Set pacemaker_node_name, or node_manage_hostname=true"
+            )
+    for name, hosts in _find_running_twice(change):
+        yield f"{name} is active on {' and '.join(hosts)}. Pacemaker will stop it there, and start it on one node"
+    if disabled_hosts := [host for host, params in cluster.params.items() if not params["enabled"]]:
+        yield f"pacemaker_enabled is false: after a reboot, {' and '.join(disabled_hosts)} must be started by hand"
+    for host in cluster.members:
+        if change.is_cold_start and host not in cluster.params:
+            yield f"{host} is absent. The restarted cluster will fence it. Run this again when it is back"

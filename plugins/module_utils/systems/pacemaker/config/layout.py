@@ -1,0 +1,85 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Where corosync and Pacemaker have their files, and the names of their units and their user."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any, TypedDict
+
+from ....pipeline.types import select_keys
+
+
+class Layout(TypedDict):
+    """The option ``layout`` of the modules. Each key is also a variable of the role."""
+
+    config_dir: str
+    cib_dir: str
+    pcsd_dir: str
+    user: str
+    user_group: str
+    #: corosync, qdevice, pacemaker, pcsd -> the name of its unit
+    services: dict[str, str]
+
+
+#: for modules that are called without the role
+DEFAULT_LAYOUT = Layout(
+    config_dir="/etc/corosync",
+    cib_dir="/var/lib/pacemaker/cib",
+    pcsd_dir="/var/lib/pcsd",
+    user="hacluster",
+    user_group="haclient",
+    services={
+        "corosync": "corosync.service",
+        "qdevice": "corosync-qdevice.service",
+        "pacemaker": "pacemaker.service",
+        "pcsd": "pcsd.service",
+    },
+)
+#: fixed by the OCF standard
+AGENT_DIR = "/usr/lib/ocf/resource.d"
+LINK_AGENT_PATH = f"{AGENT_DIR}/steadfast/link"
+#: Pacemaker looks for fence agents only in this directory.
+FENCE_AGENT_DIR = "/usr/sbin"
+LINK_FENCE_AGENT_PATH = f"{FENCE_AGENT_DIR}/fence_steadfast_link"
+LAYOUT_OPTION = {
+    "type": "dict",
+    "apply_defaults": True,
+    "options": {
+        name: {"type": "dict" if name == "services" else "str", "default": default}
+        for name, default in DEFAULT_LAYOUT.items()
+    },
+}
+
+
+def get_config_path(layout: Layout) -> str:
+    """Return the path of corosync.conf."""
+    return f"{layout['config_dir']}/corosync.conf"
+
+
+def get_boot_delay_path(layout: Layout) -> str:
+    """Return the path of the role's drop-in for Pacemaker's unit."""
+    unit = layout["services"]["pacemaker"].removesuffix(".service")
+    return f"/etc/systemd/system/{unit}.service.d/steadfast-boot-delay.conf"
+
+
+def get_key_path(layout: Layout) -> str:
+    """Return the path of corosync's key."""
+    return f"{layout['config_dir']}/authkey"
+
+
+def get_cib_path(layout: Layout) -> str:
+    """Return the file in which Pacemaker keeps the CIB."""
+    return f"{layout['cib_dir']}/cib.xml"
+
+
+def get_pcs_tokens_path(layout: Layout) -> str:
+    """Return the file in which pcs keeps its tokens for the other nodes."""
+    return f"{layout['pcsd_dir']}/known-hosts"
+
+
+def complete_layout(values: Mapping[str, Any]) -> Layout:
+    """Return a layout with the default for each key, and for each unit, that is missing or None."""
+    chosen = {name: default if values.get(name) is None else values[name] for name, default in DEFAULT_LAYOUT.items()}
+    chosen["services"] = {**DEFAULT_LAYOUT["services"], **(values.get("services") or {})}
+    return select_keys(Layout, chosen)

@@ -1,0 +1,43 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Chooses the packages of a node, and finds those that are outdated."""
+
+from __future__ import annotations
+
+import fnmatch
+
+from ....host.availability import PackageRequest, build_request
+from ..types import Config, Params, Validation
+from .distribution import Packages
+
+
+def choose_packages(params: Params, *, has_qdevice: bool) -> Packages:
+    """Return the packages of the variables, or else those of the distribution."""
+    distribution = params["distribution"]
+    cluster = [
+        *distribution["packages"],
+        *(distribution["pcs_packages"] if params["manage_pcs"] else ()),
+        *(distribution["qdevice_packages"] if has_qdevice else ()),
+    ]
+    agents = []
+    for name in params["agent_packages"] or distribution["agent_packages"]:
+        aliases = distribution["agent_aliases"].items()
+        matches = [names for pattern, names in aliases if fnmatch.fnmatch(name, pattern) and name not in names]
+        agents += matches[0] if matches else [name]
+    return Packages(
+        cluster=params["packages"] or cluster,
+        agents=list(dict.fromkeys(agents)),
+        repositories=[params["repository"]] if params["repository"] else distribution["repositories"],
+    )
+
+
+def list_packages(_params: Params, config: Config, validation: Validation) -> list[PackageRequest]:
+    """Return what the run installs on a node."""
+    packages = config["packages"]
+    request = build_request(
+        (packages["cluster"], "pacemaker_packages"),
+        (packages["agents"], "pacemaker_agent_packages"),
+        repositories=packages["repositories"],
+        repository_variable="pacemaker_repository",
+    )
+    return [request] if validation["missing_packages"] else []

@@ -1,0 +1,99 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Reads the part files: corosync.conf, its key and the CIB, and what the programs say of them."""
+
+from __future__ import annotations
+
+import re
+from typing import Optional
+from xml.etree.ElementTree import Element
+
+from ....catalogue.finding import Finding, FindingData
+from ....catalogue.rules.members import CONFIG_INVALID
+from ....host.files import hash_file, read_text
+from ....host.inspection import Node
+from ....host.trust import describe_unsafe_files
+from ..config.cib.existing import read_properties
+from ..config.cib.schema import is_secret
+from ..config.cib.setup import Setup
+from ..config.corosync.file import hide_secret_lines
+from ..config.corosync.parser import ParseError, parse_config
+from ..config.layout import get_config_path, get_key_path
+from ..rules.catalogue import RULES
+from ..rules.fencing import list_unfenced_storage
+from ..rules.files import InCib
+from ..types import CibFacts, NodeFiles, State
+from .cli import NOT_INSTALLED, Cli
+
+#: the time, level and subsystem of a log line, and the line that follows each error
+_LOG_NOISE = re.compile(r"(?m)^(\w{3} +\d+ [\d:.]+ )?\w+ +\[\w+ *\] |Corosync Cluster Engine exiting.*")
+
+
+def extract_message(output: str) -> str:
+    """Return the output of ``corosync -t`` as one line, without the frame of its log."""
+    return " ".join(_LOG_NOISE.sub("", output).split())
+
+
+def read_files(node: Node, cli: Cli, state: State, cib: Optional[Element]) -> NodeFiles:
+    """Return the files of this node without their secrets. Raises HostError and OSError."""
+    path = get_config_path(state["layout"])
+    key_path = state["corosync"]["file"]["keys"].get("totem.keyfile", get_key_path(state["layout"]))
+    files = describe_files(node, state, read_text(path), cib)
+    files["key_path"] = key_path
+    files["key_digest"] = node.digest(hash_file(key_path))
+    if files["text"]:
+        _test_corosync_conf(node, cli, path, files)
+    if cib is not None and state["running"]:
+        for error in cli.verify_cib(cib):
+            files["findings"].append(_describe_error(node.mask(error), "crm_verify --live-check --verbose"))
+    return files
+
+
+def describe_files(node: Node, state: State, text: str, cib: Optional[Element]) -> NodeFiles:
+    """Return what the text of corosync.conf and a CIB say. ``node.mask`` knows their secrets afterwards."""
+    files = NodeFiles(text="", key_path="", key_digest="", cib=None, findings=[], not_checked=[])
+    try:
+        parse_config(text)
+        files["text"] = hide_secret_lines(text, node.hide)
+    except ParseError as error:
+        files["findings"].append(_describe_error(str(error), f"{get_config_path(state['layout'])}:{error.line}"))
+    if cib is None:
+        files["not_checked"].append("resources and fencing, because this node has no CIB")
+        return files
+    for pair in cib.findall("configuration//nvpair"):
+        if is_secret(pair.get("name", "")):
+            node.hide(pair.get("value", ""))
+    files["cib"] = describe_cib(Setup(cib, state["corosync"]["loaded"] or state["corosync"]["file"]["keys"]))
+    return files
+
+
+def describe_cib(setup: Setup) -> CibFacts:
+    """Run the checks of all rules that need the CIB, and return what may leave the node."""
+    checks = [check for rule in RULES if isinstance(rule.check, InCib) for check in rule.check.checks]
+    return CibFacts(
+        findings={check.__name__: [finding.to_data() for finding in check(setup)] for check in checks},
+        has_unfenced_storage=bool(list_unfenced_storage(setup)),
+        ignores_quorum=read_properties(setup.cib).get("no-quorum-policy") == "ignore",
+        vips=[
+            f"{primitive.address}/{prefix}"
+            for primitive in setup.primitives
+            if primitive.address and (prefix := primitive.parameters.get("cidr_netmask", "")).isdecimal()
+        ],
+    )
+
+
+def _test_corosync_conf(node: Node, cli: Cli, path: str, files: NodeFiles) -> None:
+    # In corosync 2, -t has no -c.
+    if "version '3" not in cli.try_output("corosync", "-v"):
+        files["not_checked"].append("corosync.conf was not tested, because that needs corosync 3")
+    elif reason := describe_unsafe_files([path]):
+        files["not_checked"].append(f"corosync tests its file as root, and {reason}")
+    else:
+        code, output, error_output = cli.run(["corosync", "-t", "-c", path])
+        if code not in (0, NOT_INSTALLED):
+            reason = node.mask(extract_message(output + error_output))
+            files["findings"].append(_describe_error(f"'corosync -t' does not accept it: {reason}", path))
+
+
+def _describe_error(text: str, location: str) -> FindingData:
+    return Finding("", text, location, rule=CONFIG_INVALID.name).to_data()

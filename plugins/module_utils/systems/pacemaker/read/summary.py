@@ -1,0 +1,99 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Summarizes a CIB for the state of a node, with the times (in ms) that decide how long a failover takes."""
+
+from __future__ import annotations
+
+import hashlib
+import re
+from typing import Optional
+from xml.etree.ElementTree import Element
+
+from ..config.cib.describe import format_configuration
+from ..config.cib.elements import get_id, is_move_constraint, make_empty_cib, read_pairs
+from ..config.cib.existing import is_in_run_maintenance, list_fencing_ids, read_member_names, read_properties
+from ..config.cib.fencing import WATCHDOG_TIMEOUTS, list_first_devices, read_delay_ms
+from ..config.cib.schema import parse_boolean, parse_duration_ms
+from ..config.status import CibSummary
+
+
+def summarize_cib(cib_or_none: Optional[Element]) -> CibSummary:
+    """Return version, nodes, resources, timers and main properties of a CIB, without secrets."""
+    cib = make_empty_cib() if cib_or_none is None else cib_or_none
+    properties = read_properties(cib)
+    # the order of elements and attributes differs between the live CIB and its file
+    values = sorted(re.findall(r'"[^"]*"', format_configuration(cib)))
+    return CibSummary(
+        exists=cib_or_none is not None,
+        cluster_name=properties.get("cluster-name", ""),
+        version=[] if cib_or_none is None else [int(cib.get("admin_epoch", "0")), int(cib.get("epoch", "0"))],
+        checksum=hashlib.sha256("".join(values).encode()).hexdigest(),
+        nodes=read_member_names(cib),
+        resources=list(map(get_id, cib.findall("configuration/resources/*"))),
+        addresses=[pair.get("value", "") for pair in cib.findall(".//primitive[@class='ocf']/*/nvpair[@name='ip']")],
+        moves={get_id(entry): entry.get("rsc", "") for entry in cib.iter("rsc_location") if is_move_constraint(entry)},
+        timers_ms=read_timers(cib),
+        fence_delays_ms=read_fence_delays(cib),
+        fencing_ids=list_fencing_ids(cib),
+        may_fail_back=may_fail_back(cib),
+        has_watchdog=bool(parse_boolean(properties.get("have-watchdog"))),
+        has_probes=parse_boolean(properties.get("enable-startup-probes")) is not False,
+        stops_all=bool(parse_boolean(properties.get("stop-all-resources"))),
+        paused_monitors=[
+            get_id(primitive)
+            for primitive in cib.findall("configuration/resources//primitive")
+            if any(parse_boolean(op.get("enabled")) is False for op in primitive.findall("*/op[@name='monitor']"))
+        ],
+        fail_counts=_list_fail_counts(cib),
+        in_run_maintenance=is_in_run_maintenance(cib),
+    )
+
+
+def read_timers(cib: Element) -> dict[str, float]:
+    """Return ``transition-delay``, the longest interval of a ``monitor`` of a service, and the ``watchdog`` timeout."""
+    properties = read_properties(cib)
+    monitors = [
+        operation.get("interval", "0")
+        for primitive in cib.findall("configuration/resources//primitive")
+        for operation in primitive.findall("operations/op[@name='monitor']")
+        if primitive.get("class") != "stonith"
+    ]
+    return {
+        "transition-delay": parse_duration_ms(properties.get("transition-delay", "0")) or 0,
+        "watchdog": max(parse_duration_ms(properties.get(name, "0")) or 0 for name in WATCHDOG_TIMEOUTS),
+        "monitor": max((parse_duration_ms(interval) or 0 for interval in monitors), default=0),
+    }
+
+
+def read_fence_delays(cib: Element) -> dict[str, float]:
+    """Return node -> the longest wait before it is fenced."""
+    devices = cib.findall("configuration/resources//primitive[@class='stonith']")
+    levels = cib.findall("configuration/fencing-topology/fencing-level")
+    priority_ms = parse_duration_ms(read_properties(cib).get("priority-fencing-delay", "0")) or 0
+
+    def read_longest_delay(device: Element, node: str) -> float:
+        random_ms = parse_duration_ms(read_pairs(device, "instance_attributes").get("pcmk_delay_max", "0"))
+        return max(read_delay_ms(device, node), random_ms or 0)
+
+    return {
+        node: priority_ms
+        + max((read_longest_delay(device, node) for device in list_first_devices(node, devices, levels)), default=0)
+        for node in read_member_names(cib).values()
+    }
+
+
+def may_fail_back(cib: Element) -> bool:
+    """Return whether a resource may move back to a node that returns: it prefers a node, or nothing makes it stay."""
+    prefers_node = any(entry.get("score", "-")[0] != "-" for entry in cib.iter("rsc_location"))
+    return prefers_node or all(
+        pair.get("value") == "0" for pair in cib.findall(".//nvpair[@name='resource-stickiness']")
+    )
+
+
+def _list_fail_counts(cib: Element) -> list[list[str]]:
+    return [
+        [match[1], node.get("uname", ""), pair.get("value", "")]
+        for node in cib.findall("status/node_state")
+        for pair in node.iter("nvpair")
+        if (match := re.match(r"fail-count-([^#]+)", pair.get("name", ""))) and pair.get("value", "0") != "0"
+    ]

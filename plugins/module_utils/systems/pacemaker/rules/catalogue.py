@@ -1,0 +1,31 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""All rules for Pacemaker. To add one, put it into ``RULES`` of the file with its topic."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from ....catalogue.rules import machines, members, standbys, vips
+from ....catalogue.rules.clients import CLIENTS_NOT_SERVED
+from ..types import PacemakerRule
+from . import cib, corosync, corosync_errors, exposure, fencing, local, membership, status
+
+RULES: Sequence[PacemakerRule] = (
+    CLIENTS_NOT_SERVED,
+    *membership.RULES,
+    *status.RULES,
+    *local.RULES,
+    *fencing.RULES,
+    *cib.RULES,
+    *corosync_errors.RULES,
+    *corosync.RULES,
+    *exposure.RULES,
+    vips.REAL_SERVER_ARP,
+    vips.VIPS_LEAVE_TOGETHER,
+    standbys.SERVICE_CONFIG,
+    standbys.SERVICE_PORT,
+    *members.RULES,
+    members.DECLARED_NOT_IN_USE,
+    *machines.RULES,
+)

@@ -1,0 +1,81 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the role pacemaker brings to a node, for the verb uninstall."""
+
+from __future__ import annotations
+
+from typing import Optional
+
+from ....host.directories import require_trusted
+from ....uninstall.types import Footprint, describe_stopped_services
+from ..config import layout as paths
+from ..config.units import list_declared_units
+from ..types import Config, Params
+
+_QNETD_NOTE = "qnetd is removed, too, if the role has installed it and it serves no other cluster"
+_SET_PROPERTY = ["crm_attribute", "--type=crm_config"]
+
+
+def describe_footprint(_variables: object, params: Params, _config: Optional[Config]) -> Footprint:
+    """Return the footprint."""
+    layout = params["layout"]
+    services = layout["services"]
+    cib_dir = layout["cib_dir"]
+    files = [
+        paths.get_config_path(layout),
+        paths.get_boot_delay_path(layout),
+        paths.LINK_AGENT_PATH,
+        paths.LINK_FENCE_AGENT_PATH,
+        params["environment_file"],
+    ]
+    if params["adopted"]:
+        return Footprint(
+            paths=files,
+            # only the dated copies that the role makes
+            secrets=[f"{path}.2???????T??????" for path in (paths.get_key_path(layout), cib_dir)],
+            foreign_secrets=["/var/lib/pacemaker/pengine"],
+            notes=["the cluster was adopted. It gets its former files, and goes on with its present CIB and key"],
+        )
+    return Footprint(
+        # In this order: without fencing, the resources of a lost node would start a second time.
+        before_stop=[
+            [*_SET_PROPERTY, "--name=stop-all-resources", "--update=true"],
+            [*_SET_PROPERTY, "--name=stonith-enabled", "--update=false"],
+        ],
+        units=[services["pacemaker"]],
+        # No Pacemaker may see that a node is lost.
+        last_units=[*(services[name] for name in ("qdevice", "corosync", "pcsd")), "pcsd-ruby.service"],
+        # of cluster-glue
+        package_units=["logd.service"],
+        # of the fence agent for multipath
+        idle_units=["multipathd*"],
+        addresses=[address for address in params["expected_resources"].values() if address],
+        paths=[
+            *files,
+            f"{layout['config_dir']}/qdevice/net/qnetd.crt",
+        ],
+        secrets=[
+            paths.get_key_path(layout),
+            paths.get_pcs_tokens_path(layout),
+            f"{layout['pcsd_dir']}/pcs_users.conf",
+            f"{layout['config_dir']}/qdevice/net/nssdb*",
+            # The CIB has the passwords of fence devices, and the scheduler keeps copies of it.
+            f"{cib_dir}/cib*",
+            f"{cib_dir}.2*",
+            "/var/lib/pacemaker/pengine/pe-*",
+        ],
+        package_paths=[
+            "/var/lib/heartbeat/log_daemon",
+            f"{layout['config_dir']}/*.2???????T??????",
+            *(f"/var/{kind}/{name}" for kind in ("lib", "log") for name in ("corosync", "pacemaker", "pcsd")),
+        ],
+        needs=require_trusted(pacemaker_config_dir=layout["config_dir"]),
+        users=[layout["user"]],
+        groups=[layout["user_group"]],
+        passwords=[layout["user"]] if params["manage_pcs"] else [],
+        cluster_paths=[paths.get_key_path(layout)],
+        notes=[
+            describe_stopped_services(list_declared_units(params["configuration"])),
+            *([_QNETD_NOTE] if params["qdevice"] else []),
+        ],
+    )
