@@ -61,7 +61,8 @@ def _check_names(facts: AnyFacts) -> Iterator[Finding]:
                 continue
             if local_addresses[host].isdisjoint(addresses) or any(map(is_loopback, addresses)):
                 text = f"{peer} resolves to {', '.join(addresses) or 'no address'}, where others do not reach {host}"
-                yield Finding(member.host, text, location, peer, command=f"getent ahosts {peer}")
+                # The role node may still write /etc/hosts.
+                yield Finding(member.host, text, location, peer, command=f"getent ahosts {peer}", may_come=True)
 
 
 def _check_clocks(facts: AnyFacts) -> Iterator[Finding]:
