@@ -83,7 +83,7 @@
         parameters: &power {ip: "{{ lab_networks.service.router }}", token_file: /etc/steadfast-lab.token}
         operations: &monitor [{action: monitor, interval: 30s, timeout: 20s}]
       # This device fails, because the lab has no such machine.
-      - {name: power-first, agent: fence_steadfast_lab, ports: {node1: unknown, node2: unknown, node3: unknown}, parameters: *power, operations: *monitor}
+      - {name: power-first, agent: fence_steadfast_lab, ports: {node1: none1, node2: none2, node3: none3}, parameters: *power, operations: *monitor}
     pacemaker_fence_levels:
       - {node: node1, level: 1, devices: [power-first]}
       - {node: node1, level: 2, devices: [power]}

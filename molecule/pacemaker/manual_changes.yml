@@ -11,7 +11,7 @@
       - {name: Enable maintenance mode, playbook: pacemaker_maintenance}
       - name: Declare a resource meanwhile
         with: {pacemaker_resources: [&extra {name: extra, agent: "ocf:pacemaker:Dummy"}]}
-        prints: "Note: maintenance-mode is on"
+        prints: "maintenance-mode is on: nothing fails over"
       - {name: Disable maintenance mode, playbook: pacemaker_maintenance, with: {maintenance: false}, prints: "holds [^;]*extra"}
       - {name: Move the resource, playbook: pacemaker_move, with: &first {ha_resource: extra, ha_node: node1}}
       - {name: Move the resource by hand for an hour, at: node1, shell: crm_resource --move -r extra -N node2 --lifetime PT1H; crm_resource --wait}

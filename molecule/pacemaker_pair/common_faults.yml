@@ -73,7 +73,7 @@
           playbook: pacemaker_verify
           with: *pair
           fails: true
-          prints: "node2: nginx.service starts at boot.*node2: nginx.service is active on this node, but Pacemaker runs web-server on node1"
+          prints: "node2: nginx.service is active on this node, but Pacemaker runs web-server on node1.*node2: nginx.service starts at boot"
         - {name: Stop nginx as advised, at: node2, shell: systemctl stop nginx.service}
         - {name: Let the role disable nginx, with: *pair, prints: node2 disable nginx.service at boot nothing}
         - name: Reboot the idle node, and check that the service is not restarted

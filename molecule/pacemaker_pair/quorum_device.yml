@@ -39,7 +39,7 @@
             systemctl daemon-reload
             systemctl is-failed corosync-qdevice
         - name: Run the playbook
-          prints: &warnings "node2: pcsd.service was stopped by hand.*node2: corosync-qdevice.service was stopped by hand"
+          prints: &warnings "node2: corosync-qdevice.service was stopped by hand.*node2: pcsd.service was stopped by hand"
         - {name: Verify the cluster, playbook: pacemaker_verify, prints: *warnings}
         - name: Check that both are still stopped, then start them
           at: node2
