@@ -12,7 +12,7 @@ from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 
 from ..module_utils.pipeline.types import Variables
-from ..module_utils.systems.heartbeat import zipapp
+from ..module_utils.systems.heartbeat.config import zipapp
 from ..plugin_utils.no_log import Result
 
 

@@ -75,7 +75,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.deletion import remove_if_empty
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import ENV, HostError, Run
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT, ValidationError
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.tools import Tools
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.change.tools import Tools
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.node import apply as node_apply
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.node import state as node_state
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.node.types import PlannedChange

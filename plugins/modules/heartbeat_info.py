@@ -14,7 +14,7 @@ description:
   - Asks the heartbeat daemon of a node who its peers are, who holds which group of addresses, and what is wrong.
   - Changes nothing. A daemon that does not run, or does not answer, does not fail the task.
 author: the steadfast.ha authors (@steadfast-ha)
-extends_documentation_fragment: steadfast.ha.reading
+extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.facts]
 options:
   linux_ha:
     description: Whether to read the C daemon of Linux-HA if that runs. Otherwise it is reported as a problem.
@@ -86,28 +86,34 @@ is_linux_ha:
   description: Whether the daemon is the C one of Linux-HA.
   type: bool
   returned: when the daemon answers
-is_disabled:
-  description: Whether the unit of the daemon is disabled at boot.
-  type: bool
-  returned: when the daemon answers
-  sample: false
 failback_groups:
   description: Keys of the groups that return to this node when it comes back.
   type: list
   elements: str
   returned: when the daemon answers and its ha.cf can be parsed
   sample: ["IPaddr::192.0.2.10/24/eth0"]
-program_errors:
-  description: Why the daemon could not start again.
+unusable_units:
+  description: Each unit of a service that this node could not start, to V(masked) or V(not-found).
+  type: dict
+  returned: if RV(running)
+boot_units:
+  description: The units of services that start at boot by themselves.
   type: list
   elements: str
-  returned: when the daemon answers
-service_errors:
-  description: Why this node could not start a service of a group.
+  returned: if RV(running)
+start_programs:
+  description: For the unit, the program that its next start needs, if that is C(damaged) or missing.
   type: list
-  elements: str
-  returned: when the daemon answers
-  sample: []
+  elements: dict
+  returned: if RV(running)
+files:
+  description: See C(Files) in C(plugins/module_utils/systems/heartbeat/types.py).
+  type: dict
+  returned: with the part V(files)
+machine:
+  description: See C(Machine) in C(plugins/module_utils/catalogue/facts.py).
+  type: dict
+  returned: with the part V(machine)
 manual_stop:
   description: If it was stopped or masked by hand, a warning with the command that starts it. Otherwise empty.
   type: str
@@ -175,17 +181,20 @@ status:
 
 import functools
 import os
-from collections.abc import Sequence
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.machine import add_parts
+from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.reader import FACTS_OPTIONS
 from ansible_collections.steadfast.ha.plugins.module_utils.daemon.control.client import send_request
+from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Node
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.health import Expected
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.state import (
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.read.members import list_members
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.read.state import (
     Installation,
-    ask_either_daemon,
     read_state,
 )
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.rules.node import Expected
 
 
 def main() -> None:
@@ -201,27 +210,23 @@ def main() -> None:
             "groups": {"type": "list", "elements": "str"},
             "configuration_hash": {"type": "str", "default": ""},
             "linux_ha": {"type": "bool", "default": False},
+            **FACTS_OPTIONS,
         },
         supports_check_mode=True,
     )
     arguments = module.params
     expected = Expected(arguments["absent"], arguments["groups"], arguments["configuration_hash"])
 
-    def run(command: Sequence[str]) -> tuple[int, str, str]:
-        code, output, error_output = module.run_command(list(command))
-        return code, output, error_output
-
+    node = Node.for_module(module.run_command, arguments["salt"])
+    installation = Installation(arguments["service_name"], arguments["config_dir"], arguments["linux_ha"])
     ask = functools.partial(send_request, runtime_directory=arguments["runtime_dir"], timeout_s=arguments["timeout"])
     try:
-        state = read_state(
-            run,
-            ask_either_daemon(run, ask, arguments["config_dir"]) if arguments["linux_ha"] else ask,
-            expected,
-            arguments["wait"],
-            Installation(arguments["service_name"], arguments["config_dir"]),
-        )
+        state = read_state(node, ask, expected, arguments["wait"], installation=installation, parts=arguments["parts"])
+        add_parts(state, node, arguments["parts"], list_members(state))
     except PermissionError as error:
         module.fail_json(msg=f"{error}. {NEEDS_ROOT}" if os.geteuid() else str(error))
+    except (HostError, OSError) as error:
+        module.fail_json(msg=node.mask(str(error)))
     else:
         module.exit_json(changed=False, **state)
 

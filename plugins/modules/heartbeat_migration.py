@@ -72,7 +72,7 @@ groups:
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.daemon.config.load import load_directory, read_node_name
 from ansible_collections.steadfast.ha.plugins.module_utils.daemon.control.client import send_request
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.migration.node import Node
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.change.migration.node import Node
 
 
 def run_step(node: Node, step: str, holds: list[str], lacks: list[str]) -> tuple[bool, list[str]]:

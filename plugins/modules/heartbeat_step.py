@@ -59,8 +59,8 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.daemon.control.client import send_request
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.tools import Tools
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.validate import validate_node
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.change.tools import Tools
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.change.validate import validate_node
 
 
 def _validate_files(module: AnsibleModule) -> None:

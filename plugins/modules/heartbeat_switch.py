@@ -79,7 +79,7 @@ import time
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.daemon.control.client import send_request
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat import switching
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.verbs import switching
 
 
 def main() -> None:

@@ -60,8 +60,7 @@ def _load_tomcat() -> AnySystem:
 SYSTEMS: Mapping[str, Callable[[], AnySystem]] = {
     # PENDING     "elasticsearch": _load_elasticsearch,
     #
-    # PENDING     "heartbeat": _load_heartbeat,
-    #
+    "heartbeat": _load_heartbeat,
     "keepalived": _load_keepalived,
     "node": _load_node,
     "pacemaker": _load_pacemaker,

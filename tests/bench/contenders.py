@@ -14,7 +14,7 @@ from pathlib import Path
 
 import yaml
 from module_utils.daemon.config.values import parse_time_ms
-from module_utils.systems.heartbeat.zipapp import build_zipapp, find_sources
+from module_utils.systems.heartbeat.config.zipapp import build_zipapp, find_sources
 from netns import VIP, Node
 
 ROOT = Path(__file__).resolve().parents[2]

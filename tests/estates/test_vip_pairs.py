@@ -30,10 +30,10 @@ FAULTS = {
     "heartbeat": {
         "haresources-differs": ("members-differ", "haresources"),
         "resource-script-missing": ("service-cannot-start", r"web2 /etc/ha.d/haresources:2 'shopjobs'"),
-        "standby-nginx-broken": ("service-cannot-start", "web2 nginx -t"),
+        "standby-nginx-broken": ("service-config-invalid", "web2 .*nginx would not start"),
         "authkeys-differ": ("members-differ", "authkeys"),
         "crossover-link-blocked": ("link-down", "web2 .*eth1 to web1"),
-        "timers-differ": ("members-differ", "ha.cf"),
+        "timers-differ": ("members-differ", r"deadtime.*web2 has .*ha.cf:\d"),
         "not-enabled": ("no-start-at-boot", "^web2 .*$"),
     },
 }

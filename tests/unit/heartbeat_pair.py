@@ -4,26 +4,49 @@
 
 from __future__ import annotations
 
+import dataclasses
+import tempfile
 from pathlib import Path
 from typing import Any
 
 import pytest
+from checkup_world import build_machine
+from module_utils.daemon.config.load import load_directory
+from module_utils.host.inspection import Node
+from module_utils.pipeline.assessment import Decision
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import Plan
-from module_utils.pipeline.types import Request
-from module_utils.systems.heartbeat import health, state
+from module_utils.pipeline.types import AnyCluster, Request
+from module_utils.systems.heartbeat.read import state
+from module_utils.systems.heartbeat.read.files import Places, describe_files
+from module_utils.systems.heartbeat.rules.node import Expected
 from module_utils.systems.heartbeat.system import HEARTBEAT
-from pipeline_run import NODE_OPTIONS, PipelineRun
+from pipeline_run import NODE_OPTIONS, PipelineRun, decide
 
 VIP = "192.0.2.100"
 KEY = "IPaddr::192.0.2.100"
 GROUP = {"node": "n1", "addresses": [{"ip": VIP}]}
-_LISTS = ("reasons", "missing", "metrics_reasons", "split_brain_risks", "removed_addresses", "foreign_files")
+NODE = Node(lambda _command: (1, "", ""), "salt")
+_LISTS = (
+    "errors", "findings", "reasons", "other_reasons", "missing", "boot_units", "metrics_reasons", "split_brain_risks",
+    "removed_addresses", "foreign_files", "new_addresses", "ending_services", "starting_services",
+    "restarted_services", "new_targets",
+)  # fmt: skip
 UNCHANGED = {
-    **{name: [] for name in (*_LISTS, "new_addresses", "ending_services", "starting_services", "restarted_services")},
+    **{name: [] for name in _LISTS},
     "action": "none", "former_members": {}, "configuration_hash": "2", "migration": None, "is_new": False,
-    "moving_addresses": {}, "new_targets": [],
+    "moving_addresses": {},
 }  # fmt: skip
+
+
+def read_files(config: Any, *, is_planned: bool) -> Any:
+    """Return what a node makes of its rendered files: in the step validate, or after it has got them."""
+    with tempfile.TemporaryDirectory() as directory:
+        for name, file in config["rendered"].items():
+            Path(directory, name).touch(0o600)
+            Path(directory, name).write_text(file["text"])
+        places = Places(config["config_dir"], config["rendered"] if is_planned else None)
+        return describe_files(NODE, load_directory(directory), directory, places, config["node_name"])
 
 
 class Pair:
@@ -45,8 +68,12 @@ class Pair:
         """Return the state of a node where heartbeat does not run."""
         address = {"address": f"192.0.2.1{name[1:]}", "prefix": 24, "scope": "global", "label": "eth0"}
         network = {"interfaces": {"lo": [], "eth0": [address]}, "default_interface": "eth0", "offers": []}
-        network.update(manual_stop="", timers_ms={})
-        return {"running": False, "held_here": [], "problems": ["heartbeat is not running here"], **network}
+        problem = "heartbeat is not running here"
+        return {
+            **network, "running": False, "held_here": [], "problems": [problem], "error": problem, "manual_stop": "",
+            "timers_ms": {}, "pid": 0, "unit": "heartbeat.service", "version": "", "is_linux_ha": False,
+            "is_asked": False, "files": None, "expected": {"absent": [], "groups": None, "configuration_hash": ""},
+        }  # fmt: skip
 
     def make_running(self, name: str, holder: str = "n1") -> dict[str, Any]:
         """Return the state of a member, as the module heartbeat_info reports it."""
@@ -61,7 +88,7 @@ class Pair:
             "peers": [{"name": peer, "state": "active"} for peer in self.members if peer != name], "groups": [group],
             "drained": [], "standby": [],
         }  # fmt: skip
-        return {**self.make_idle(name), **state.ask_daemon(lambda _request: status, health.Expected())}
+        return {**self.make_idle(name), **state.ask_daemon(lambda _request: status, Expected()), "pid": 7}
 
     def set_variables(self, *, by_host: dict[str, dict[str, Any]] | None = None, **variables: Any) -> None:
         """Replace all variables. Their names are without ``heartbeat_``."""
@@ -83,20 +110,37 @@ class Pair:
         """Return the text of one file."""
         return str(self.start_run().render().configs[host]["rendered"][file]["text"])
 
-    def plan(self, **request: Any) -> Plan:
-        """Return what the next run, or a verb, would do."""
-        validations = {
-            name: {**UNCHANGED, "is_running": self.states[name]["running"], **self.validations[name]}
-            for name in self.variables
-        }
+    def build_cluster(self, **request: Any) -> AnyCluster:
+        """Return what the step plan gets."""
         run = self.start_run()
         run.request = Request(**request)
-        plan = HEARTBEAT.verbs[request["verb"]].plan if request else HEARTBEAT.plan_change
-        return plan(run.check(validations))
+        cluster = run.render()
+        validations = {
+            host: {
+                **UNCHANGED,
+                "is_running": self.states[host]["running"],
+                "files": read_files(config, is_planned=True),
+                **self.validations[host],
+            }
+            for host, config in cluster.configs.items()
+        }
+        machines = {
+            host: {**build_machine(host, int(host[1:])), "interfaces": self.states[host]["interfaces"]}
+            for host in cluster.configs
+        }
+        return dataclasses.replace(cluster, validations=validations, machines=machines)
 
-    def list_steps(self) -> list[tuple[str, str, str]]:
+    def decide(self, **request: Any) -> Decision:
+        """Return what the next run, or a verb, would do and print."""
+        return decide(HEARTBEAT, self.build_cluster(**request))
+
+    def plan(self, **request: Any) -> Plan:
+        """Return only the plan of that."""
+        return self.decide(**request).plan
+
+    def list_steps(self, **request: Any) -> list[tuple[str, str, str]]:
         """Return node, step and what clients will notice."""
-        plan = self.plan()
+        plan = self.plan(**request)
         return [(step.node, step.action, step.clients) for step in (*plan.install_steps, *plan.steps)]
 
     def get_refusal(self, **request: Any) -> str:

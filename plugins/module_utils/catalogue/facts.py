@@ -16,7 +16,7 @@ from ..host.network import Interfaces
 from ..host.packet_filter import Verdict
 from ..host.start_programs import StartPrograms
 from .exposure import Exposure
-from .finding import Finding, Level
+from .finding import Finding, Level, Refusal
 
 #: files: what the configuration says. runtime: what the daemons report. machine: see ``Machine``.
 #: slow: what takes long to read, such as backups. clients: see ``Clients``. variables: what the inventory declares.
@@ -38,6 +38,7 @@ class Setting(NamedTuple):
     is_digest: bool = False
     #: of a difference
     level: Level = "high"
+    refusal: Optional[Refusal] = None
 
 
 @dataclass

@@ -10,7 +10,7 @@ from typing import Any
 from ..catalogue.reader import Reader
 # PENDING from ..systems.elasticsearch.read.reader import READER as ELASTICSEARCH
 #
-# PENDING from ..systems.heartbeat.read.reader import READER as HEARTBEAT
+from ..systems.heartbeat.read.reader import READER as HEARTBEAT
 #
 from ..systems.keepalived.read.reader import READER as KEEPALIVED
 from ..systems.pacemaker.read.reader import READER as PACEMAKER
@@ -22,7 +22,7 @@ from ..systems.pacemaker.read.reader import READER as PACEMAKER
 
 READERS: Mapping[str, Reader[Any, Any]] = {
     "keepalived": KEEPALIVED,
-# PENDING     "heartbeat": HEARTBEAT,
+    "heartbeat": HEARTBEAT,
 #
 # PENDING     "redis_cluster": REDIS_CLUSTER,
 #

@@ -102,7 +102,6 @@ heartbeat_metrics_textfile_directory: ""
 heartbeat_metrics_interval: 15
 
 # Changes of a running cluster
-heartbeat_allow_unsafe_change: false
 heartbeat_settle_timeout: 120
 
 # The ports that the role node opens

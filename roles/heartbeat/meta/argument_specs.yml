@@ -525,11 +525,6 @@ argument_specs:
         type: int
         default: 15
         description: Seconds between two updates of the metrics.
-      heartbeat_allow_unsafe_change:
-        type: bool
-        default: false
-        description: Carry out a change that interrupts the service or keeps nodes from hearing each other. All nodes are then changed at the same
-          time.
       heartbeat_settle_timeout:
         type: int
         default: 120

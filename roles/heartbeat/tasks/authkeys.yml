@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# One stage of a rotation. See plugins/module_utils/systems/heartbeat/rotation.py.
+# One stage of a rotation. See plugins/module_utils/systems/heartbeat/verbs/rotation.py.
 - name: Write authkeys
   steadfast.ha.node_files:
     files:

@@ -4,8 +4,8 @@
 
 from __future__ import annotations
 
-from module_utils.systems.heartbeat.health import Expected, find_node_problems
-from module_utils.systems.heartbeat.status import read_status
+from module_utils.systems.heartbeat.config.status import read_status
+from module_utils.systems.heartbeat.rules.node import Expected, find_node_problems
 from netns import VIP, Cluster, Node, wait_for
 
 

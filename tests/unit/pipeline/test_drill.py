@@ -12,7 +12,7 @@ from keepalived_group import WEB, Group
 from module_utils.drill.profile import Effect, Profile
 from module_utils.pipeline.drill import DrillQuery, choose_vip
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.heartbeat import drill as heartbeat
+from module_utils.systems.heartbeat.verbs import drill as heartbeat
 from module_utils.systems.keepalived.verbs import drill as keepalived
 
 VIP = "192.0.2.100"

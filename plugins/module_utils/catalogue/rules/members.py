@@ -63,7 +63,7 @@ def _check_shared(facts: AnyFacts) -> Iterator[Finding]:
         is_digest = any(setting.is_digest for setting in settings[name])
         level = min((setting.level for setting in settings[name]), key=LEVELS.index)
         shown = number_digests(entries) if is_digest else entries
-        yield Finding("", f"{name} differs", subject=name, values=shown, level=level)
+        yield Finding("", f"{name} differs", subject=name, values=shown, level=level, refusal=settings[name][0].refusal)
 
 
 def _check_versions(facts: AnyFacts) -> Iterator[Outcome]:

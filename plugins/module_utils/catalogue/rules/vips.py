@@ -28,9 +28,8 @@ def _list_vips(facts: AnyFacts) -> list[str]:
 
 
 def _may_have_other_members(facts: AnyFacts) -> bool:
-    """With multicast no file names the other members. A sound member that does not take the VIP hears one."""
-    is_lone_standby = len(facts.hosts) == 1 and any(member.can_serve for member in facts.members)
-    return not facts.absent and (facts.is_partial or is_lone_standby)
+    """A sound member that does not take the VIP hears a holder. With multicast, no file names the other members."""
+    return (facts.is_partial or len(facts.hosts) == 1) and any(member.can_serve for member in facts.members)
 
 
 def _check_holders(facts: AnyFacts) -> Iterator[Outcome]:

@@ -41,6 +41,9 @@ def parse_address(spec: str, agent: str, text: str) -> Address:
     """
     parts = spec.split("/")
     ip = _parse_ip(parts[0])
+    if len(parts) > 2 and not parts[1] and _MASK.fullmatch(parts[2]):
+        # ``ip//8/eth0`` is in the field. A number alone is no interface and no broadcast address.
+        del parts[1]
     if len(parts) > 4:
         raise Invalid(f"'{escape_word(spec)}' has too many parts: ip/mask/interface/broadcast")
     mask, nic, broadcast = _split_options(parts[1:])

@@ -26,6 +26,7 @@ _NEWER = (
     "take_used_addresses", "resource_timeout_ms", "watchdog", "fences", "serials", "monitor_interval_ms",
     "service_restarts", "reset_on_stop_failure",
 )  # fmt: skip
+NEWER_SHARED_SETTINGS = tuple(name for name in _NEWER if name not in _PER_NODE)
 
 
 def hash_configuration(configuration: Configuration) -> str:
@@ -38,17 +39,18 @@ def hash_cluster_settings(configuration: Configuration) -> str:
 
     Links, logging, clients, scheduling and the order of the node lines are left out. The ports of the links count.
     """
-    return _hash_json(_select_cluster_settings(configuration))
+    return _hash_json(select_cluster_settings(configuration))
 
 
 def hash_files(configuration: Configuration) -> dict[str, str]:
     """Return a checksum of the cluster-wide settings for each of the three files."""
-    shared = _select_cluster_settings(configuration)
+    shared = select_cluster_settings(configuration)
     parts = {"ha.cf": ("settings", "ports"), "authkeys": ("keys",), "haresources": ("groups",)}
     return {file: _hash_json({name: shared[name] for name in names}) for file, names in parts.items()}
 
 
-def _select_cluster_settings(configuration: Configuration) -> dict[str, Any]:
+def select_cluster_settings(configuration: Configuration) -> dict[str, Any]:
+    """Return what must be equal on all nodes, as JSON values: ``settings``, ``ports``, ``keys`` and ``groups``."""
     normalized = _normalize_configuration(configuration)
     settings = normalized["settings"]
     normalized["ports"] = sorted({medium["port"] for medium in settings["media"]})

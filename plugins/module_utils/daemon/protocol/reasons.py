@@ -10,6 +10,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
+#: A part of the answer to a move that may work a moment later. The role looks for it, so it is a part of the protocol.
+NO_TARGET = "no peer is able to take it"
+
 CATALOGUE: dict[str, str] = {
     # membership
     "status-own": "our status is now {status}",

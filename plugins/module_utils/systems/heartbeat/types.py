@@ -6,18 +6,19 @@ from __future__ import annotations
 
 from typing import Literal, Optional, TypedDict
 
+from ...catalogue.exposure import Exposure
+from ...catalogue.facts import Facts
+from ...catalogue.finding import FindingData
+from ...catalogue.rule import Rule
 from ...host.files import FileEntry
 from ...host.listeners import Offer
 from ...host.network import AddressProbe, Interfaces
+from ...host.start_programs import StartPrograms
 from ...pipeline.templates import RenderedFile
 from ...pipeline.types import Action, Cluster, CommonParams, CommonValidation, DaemonState, Host
-from .status import Status
+from .config.status import Status
 
 Direction = Literal["", "forward", "back"]
-#: follows the name of a unit in ``Validation.missing``
-BOOT_UNIT_SUFFIX = " must not start at boot by itself"
-#: one of ``Validation.reasons``
-NOT_LOADED = "the daemon has not loaded the configuration that is in its files"
 
 
 class Link(TypedDict, total=False):
@@ -61,7 +62,6 @@ class Params(CommonParams):
     keep_config: bool
     replace_config: bool
     migration: Direction
-    allow_unsafe_change: bool
     #: the programs in notify.d, also those to remove
     hooks: list[FileEntry]
     #: the files that hooks read
@@ -80,10 +80,72 @@ class Params(CommonParams):
     enabled: bool
 
 
+class Line(TypedDict):
+    """A setting that members compare. See ``Setting``."""
+
+    value: str
+    location: str
+    is_digest: bool
+
+
+class Files(TypedDict):
+    """What the rules know of the three files of one node, be they the present or the new ones. It has no secrets."""
+
+    directory: str
+    #: as the daemon calls itself
+    node: str
+    nodes: list[str]
+    #: each directive of ha.cf -> file and line of its first use; '' -> the file
+    lines: dict[str, str]
+    #: see ``Member.peers``
+    peers: dict[str, str]
+    deadtime_ms: int
+    initdead_ms: int
+    #: interfaces and serial ports
+    links: list[str]
+    ports: list[int]
+    #: of its ucast lines
+    targets: list[str]
+    multicast_groups: list[str]
+    #: whether it has a broadcast or a serial link
+    reaches_all: bool
+    #: only for new files: the addresses that the variables give this node for its links
+    addresses: list[str]
+    #: each interface with broadcast or multicast -> group and port
+    channels: dict[str, str]
+    #: with their prefix lengths
+    vips: list[str]
+    #: the name of each service -> file and line
+    services: dict[str, str]
+    are_services_watched: bool
+    is_network_watched: bool
+    #: the interfaces of VIPs that have neither a link nor a ping node
+    unwatched_devices: list[str]
+    has_fencing: bool
+    authkeys_mode: int
+    exposures: list[Exposure]
+    #: see ``Member.shared``
+    shared: dict[str, Line]
+    #: of the daemon's parser
+    errors: list[FindingData]
+    not_checked: list[str]
+
+
+class ExpectedData(TypedDict):
+    """See ``Expected``."""
+
+    absent: list[str]
+    groups: Optional[list[str]]
+    configuration_hash: str
+
+
 class _NodeState(DaemonState):
     """What every node reports, whether or not its daemon runs."""
 
     held_here: list[str]
+    #: why the daemon does not answer, or ''
+    error: str
+    expected: ExpectedData
 
 
 class RunningState(_NodeState, total=False):
@@ -93,16 +155,18 @@ class RunningState(_NodeState, total=False):
     state: str
     holders: dict[str, Optional[str]]
     peers: dict[str, str]
-    #: why this node could not start a service of a group
-    service_errors: list[str]
-    #: why the daemon could not start again
-    program_errors: list[str]
+    #: each unit of a service that this node could not start -> masked, or not-found
+    unusable_units: dict[str, str]
+    #: the units of services that start at boot by themselves
+    boot_units: list[str]
+    start_programs: list[StartPrograms]
+    #: Only with the part files: the services that have no script, agent or unit, and the dead links of Linux-HA.
+    missing_services: list[FindingData]
+    dead_links: list[str]
+    #: the time of the reading, if the daemon runs the configuration that is in its files
+    loaded_at: float
     #: the interfaces and serial ports in its ha.cf; missing if that cannot be parsed
     link_devices: list[str]
-    #: whether its unit is disabled at boot
-    is_disabled: bool
-    #: whether the daemon is the C one
-    is_linux_ha: bool
     #: the keys of the groups that return to this node when it comes back
     failback_groups: list[str]
     status: Status
@@ -111,6 +175,16 @@ class RunningState(_NodeState, total=False):
 class State(RunningState):
     """The result of the module heartbeat_info."""
 
+    #: 0 if no daemon has a process
+    pid: int
+    #: '' if there is none
+    unit: str
+    version: str
+    #: whether the daemon is the C one
+    is_linux_ha: bool
+    #: whether that is asked. If not, it counts as a daemon that does not answer.
+    is_asked: bool
+    files: Optional[Files]
     offers: list[Offer]
     #: keepalive, warntime and deadtime of a daemon that holds a group; otherwise empty
     timers_ms: dict[str, int]
@@ -166,6 +240,8 @@ class Values(TypedDict):
     authkeys: AuthkeysValues
     authkeys_errors: list[str]
     zipapp_sha256: str
+    #: random, and equal for all hosts of a run: with it, nodes can show that their keys are equal
+    salt: str
     #: node name -> inventory name, for hosts outside of this run whose two names differ
     other_hosts: dict[str, str]
 
@@ -212,6 +288,7 @@ class Config(TypedDict):
     service_units: list[str]
     enabled: bool
     is_stopped_by_hand: bool
+    salt: str
 
 
 class MigrationGroup(TypedDict):
@@ -260,8 +337,12 @@ class MigrationNode(TypedDict):
 class Validation(CommonValidation):
     """The result of the module heartbeat_step."""
 
+    #: None if ha.cf cannot be read
+    files: Optional[Files]
     action: Action
     reasons: list[str]
+    #: those of them that a rotation of the key does not explain
+    other_reasons: list[str]
     #: whether a daemon runs, even if it does not answer
     is_running: bool
     #: what the daemon will report when it runs the new files; '' if they have errors
@@ -300,3 +381,5 @@ class Validation(CommonValidation):
 
 HeartbeatHost = Host[Params, State, Values]
 HeartbeatCluster = Cluster[Params, State, Values, Config, Validation]
+HeartbeatFacts = Facts[Files, State]
+HeartbeatRule = Rule[Files, State]

@@ -8,7 +8,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from module_utils.systems.heartbeat.zipapp import build_zipapp, find_sources
+from module_utils.systems.heartbeat.config.zipapp import build_zipapp, find_sources
 
 
 def test_only_missing_damaged_outdated_and_exposed_files_are_compiled_again(tmp_path: Path) -> None:

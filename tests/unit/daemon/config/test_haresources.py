@@ -42,6 +42,8 @@ def parse_resource(word: str) -> Address | Service:
         ("IPaddr::10.0.0.9/24/eth0/10.0.0.255", "10.0.0.9", 24, "eth0", "10.0.0.255", "IPaddr"),
         ("IPaddr2::10.0.0.9/32/bond0.5", "10.0.0.9", 32, "bond0.5", None, "IPaddr2"),
         ("IPaddr::10.0.0.9//eth0", "10.0.0.9", None, "eth0", None, "IPaddr"),
+        ("IPaddr::10.0.0.9//8/eth0", "10.0.0.9", 8, "eth0", None, "IPaddr"),
+        ("IPaddr::10.0.0.9//8/eth0/10.255.255.255", "10.0.0.9", 8, "eth0", "10.255.255.255", "IPaddr"),
         ("IPaddr::10.0.0.9/24/eth0:3", "10.0.0.9", 24, "eth0", None, "IPaddr"),
         ("2001:db8::9/64/eth0", "2001:db8::9", 64, "eth0", None, "IPaddr"),
         ("IPaddr2::2001:db8:0::9/64", "2001:db8::9", 64, None, None, "IPaddr2"),

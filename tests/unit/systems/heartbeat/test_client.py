@@ -14,13 +14,19 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from checkup_world import judge_states
+from heartbeat_pair import Pair
 from module_utils.daemon import __version__
 from module_utils.daemon.config.ha_cf import parse_ha_cf
 from module_utils.daemon.config.model import Address, Configuration, Group, Key, KeyRing, Method
 from module_utils.host.systemd import add_revision, parse_revision
-from module_utils.systems.heartbeat import changes, health, switching, validate, zipapp
-from module_utils.systems.heartbeat.health import Expected
-from module_utils.systems.heartbeat.status import get_holders, list_active_peers, list_held_groups, read_status
+from module_utils.systems.heartbeat.change import changes, validate
+from module_utils.systems.heartbeat.config import zipapp
+from module_utils.systems.heartbeat.config.status import get_holders, list_active_peers, list_held_groups, read_status
+from module_utils.systems.heartbeat.read.state import ask_daemon
+from module_utils.systems.heartbeat.rules.node import Expected, find_node_problems
+from module_utils.systems.heartbeat.system import HEARTBEAT
+from module_utils.systems.heartbeat.verbs import switching
 
 RECORDED = Path(__file__).resolve().parent / "recorded"
 WEB = "IPaddr::10.81.244.200/24/eth0"
@@ -46,7 +52,7 @@ def test_a_recorded_answer_is_read(status: dict[str, Any]) -> None:
     assert get_holders(status) == {WEB: "node1", PAGE: "node2"}
     assert [group["key"] for group in list_held_groups(status)] == [WEB]
     assert list_active_peers(status) == ["node2"]
-    assert health.find_node_problems(status, Expected()) == []
+    assert find_node_problems(status, Expected()) == []
 
 
 def test_another_schema_is_refused(status: dict[str, Any]) -> None:
@@ -57,19 +63,21 @@ def test_another_schema_is_refused(status: dict[str, Any]) -> None:
 def test_problems_are_named_and_absent_peers_excused(status: dict[str, Any]) -> None:
     status["peers"][0]["state"] = "dead"
     status["groups"][1]["holder"] = None
-    assert health.find_node_problems(status, Expected()) == [
+    assert find_node_problems(status, Expected()) == [
         "node1 sees node2 as dead, not active",
         f"node1 knows no holder of group {PAGE}",
     ]
-    assert health.find_node_problems(status, Expected(["node2"])) == [f"node1 knows no holder of group {PAGE}"]
+    assert find_node_problems(status, Expected(["node2"])) == [f"node1 knows no holder of group {PAGE}"]
 
 
 def list_cluster_problems(*statuses: dict[str, Any]) -> list[str]:
-    """Return the problems of a cluster whose nodes each report no problem."""
+    """Return what the rules say of who holds what."""
     states = {
-        status["node"]: {"running": True, "status": status, "problems": [], "manual_stop": ""} for status in statuses
+        status["node"]: {**Pair.make_idle("n1"), **ask_daemon(lambda _request, s=status: s, Expected()), "pid": 7}
+        for status in statuses
     }
-    return list(health.check_health(states).problems)
+    rules = ("two-holders", "no-holder", "running-configs-differ")
+    return [finding.text for finding in judge_states(HEARTBEAT, states).errors if finding.rule in rules]
 
 
 def test_a_healthy_pair_has_no_disagreement(status: dict[str, Any], peer_status: dict[str, Any]) -> None:

@@ -16,16 +16,18 @@ from typing import Any
 
 import pytest
 import yaml
+from checkup_world import judge_states
 from heartbeat_pair import VIP, Pair
 from module_utils.daemon.config.fingerprint import hash_configuration
 from module_utils.daemon.config.load import load_directory
 from module_utils.daemon.core.service_table import make_service_id
 from module_utils.host import systemd
-from module_utils.pipeline.errors import ValidationError, raise_errors
-from module_utils.pipeline.plan import Plan
-from module_utils.systems.heartbeat import health, support, validate
+from module_utils.pipeline.errors import ValidationError
+from module_utils.pipeline.types import AnyCluster
+from module_utils.systems.heartbeat.change import support, validate
+from module_utils.systems.heartbeat.rules.node import Expected, find_node_problems
 from module_utils.systems.heartbeat.system import HEARTBEAT
-from pipeline_run import ROOT
+from pipeline_run import ROOT, list_messages
 
 WEB = {"node": "n1", "addresses": [{"ip": VIP}], "services": ["nginx"]}
 RUNNING = {"vip_groups": [WEB], "key": "first-secret", "pings": ["192.0.2.1"]}
@@ -64,7 +66,6 @@ EFFECTS: dict[str, list[tuple[Any, ...]]] = {
     "ha_cf_extra": [("debug 1", RELOAD)],
     "keep_config": [(True, NOTHING)],
     "replace_config": [(True, NOTHING)],
-    "allow_unsafe_change": [(True, f"n1 restart, all at once: {VIP} interrupted", {"unit_extra": "Nice=1"})],
     "config_dir": [("./other", "^refused: .*Copy them first")],
     "unit_dir": [("./other", "^refused: .*is running, but this role did not install it")],
     "service_name": [("other", "^refused: .*runs outside of other.service", {"classic_tools": "absent"})],
@@ -166,7 +167,7 @@ class ServingPair(Pair):
         for state in self.states.values():
             if state["running"]:
                 state["status"]["peers"] = [{"name": host, "state": "dead"}]
-                state["problems"] = health.find_node_problems(state["status"], health.Expected())
+                state["problems"] = find_node_problems(state["status"], Expected())
 
     def _validate(self, host: str, config: Any) -> Any:
         self.current = self.units[host]
@@ -187,14 +188,11 @@ class ServingPair(Pair):
             self._replace_node(monkeypatch)
             return validate.validate_node(run, ask, config, is_installed=True)
 
-    def plan(self) -> Plan:
-        """Return what the next run would do. Raises ValidationError."""
-        cluster = self.start_run().render()
+    def build_cluster(self, **request: Any) -> AnyCluster:
+        """Return what the step plan gets, with the role's own validation."""
+        cluster = super().build_cluster(**request)
         validations = {host: self._validate(host, config) for host, config in cluster.configs.items()}
-        cluster = replace(cluster, validations=validations)
-        raise_errors(HEARTBEAT.check_configs(cluster).errors)
-        raise_errors([error for validation in validations.values() for error in validation["errors"]])
-        return HEARTBEAT.plan_change(cluster)
+        return replace(cluster, validations=validations)
 
     def describe_plan(self) -> str:
         """Return each step with what clients will notice, or the refusal."""
@@ -248,24 +246,21 @@ def test_a_node_that_has_failed_is_started_and_gets_its_group(tmp_path: Path) ->
     pair = ServingPair(tmp_path, vip_groups=[{**WEB, "node": "n2"}])
     pair.stop("n2")
     assert pair.describe_plan() == f"n2 start: {VIP} moves to n2"
-    assert "n1 sees n2 as dead, not active" in health.check_health(pair.states).problems
+    assert {"peer-not-heard", "member-stopped"} <= {error.rule for error in judge_states(HEARTBEAT, pair.states).errors}
 
 
 @pytest.mark.needs_root
 def test_a_node_that_was_stopped_by_hand_gets_only_its_files(tmp_path: Path) -> None:
     pair = ServingPair(tmp_path, vip_groups=[{**WEB, "node": "n2"}])
     pair.stop("n2", STOP)
-    verdict = health.check_health(pair.states)
-    assert (pair.describe_plan(), pair.plan().warnings, verdict.problems) == ("", [f"n2: {STOP}"], [])
-    assert f"n2: {STOP}" in verdict.warnings
+    verdict = judge_states(HEARTBEAT, pair.states)
+    assert (pair.describe_plan(), verdict.errors) == ("", [])
+    assert STOP in "".join(list_messages(pair.decide()))
+    assert ("n2", STOP) in [(finding.host, finding.text) for finding in verdict.warnings]
     pair.change(deadtime="9")
     assert pair.describe_plan() == "n1 reload: nothing; n2 write: nothing"
     assert (pair.plan().turns[-1].tasks, pair.plan().expected["n1"]) == (["apply", "load"], {"absent": ["n2"]})
     pair.change(unit_extra="Nice=1")
     assert "no other node is ready to take over" in pair.describe_plan()
     pair.stop("n1", STOP)
-    assert health.check_health(pair.states).problems == [
-        "no node runs, so no client is served",
-        f"n1: {STOP}",
-        f"n2: {STOP}",
-    ]
+    assert {error.rule for error in judge_states(HEARTBEAT, pair.states).errors} == {"member-stopped"}

@@ -4,8 +4,10 @@
 
 from __future__ import annotations
 
+from checkup_world import judge_states
 from heartbeat_pair import KEY, Pair
-from module_utils.systems.heartbeat.health import Expected, check_health, find_node_problems
+from module_utils.systems.heartbeat.rules.node import Expected, find_node_problems
+from module_utils.systems.heartbeat.system import HEARTBEAT
 
 
 def test_a_drill_goes_on_and_verify_names_the_cause() -> None:
@@ -17,4 +19,5 @@ def test_a_drill_goes_on_and_verify_names_the_cause() -> None:
     status["problems"] = [{"code": "machine-alive", "group": KEY, "node": "n1", "why": "n1 still answers"}]
     assert find_node_problems(status, Expected(["n1"])) == []
     assert find_node_problems(status, Expected())
-    assert check_health({"n2": state}).problems == [f"group {KEY} is held by none of the nodes asked: n1 still answers"]
+    texts = [finding.text for finding in judge_states(HEARTBEAT, {"n2": state}).errors if finding.rule == "no-holder"]
+    assert f"group {KEY} is held by none of the nodes asked: n1 still answers" in texts

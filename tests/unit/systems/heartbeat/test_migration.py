@@ -18,11 +18,12 @@ from module_utils.daemon.config.model import Configuration
 from module_utils.pipeline.errors import ValidationError, raise_errors
 from module_utils.pipeline.plan import Plan
 from module_utils.pipeline.types import Cluster
-from module_utils.systems.heartbeat.migration import compatibility, linux_ha
-from module_utils.systems.heartbeat.migration import node as node_module
-from module_utils.systems.heartbeat.migration.node import LINUX_HA, OURS, Node, View
-from module_utils.systems.heartbeat.migration.plan import is_migration, plan_migration
-from module_utils.systems.heartbeat.migration.validate import add_migration
+from module_utils.systems.heartbeat.change.migration import compatibility
+from module_utils.systems.heartbeat.change.migration import node as node_module
+from module_utils.systems.heartbeat.change.migration.node import LINUX_HA, OURS, Node, View
+from module_utils.systems.heartbeat.change.migration.plan import is_migration, plan_migration
+from module_utils.systems.heartbeat.change.migration.validate import add_migration
+from module_utils.systems.heartbeat.read import linux_ha
 
 ROLE = Path(__file__).resolve().parents[4] / "roles/heartbeat"
 VIP = "192.0.2.100"
@@ -56,7 +57,7 @@ class Pair:
         assert loaded.configuration, loaded.errors()
         return loaded.configuration
 
-    def cluster(self, direction: str, *, is_unsafe: bool = False) -> Cluster:
+    def cluster(self, direction: str) -> Cluster:
         base = {"errors": self.errors, "metrics_reasons": []}
         status = {"schema_version": 1, "configuration_hash": hash_configuration(self.configuration())}
         validations = {}
@@ -71,7 +72,7 @@ class Pair:
                 base, lambda _command: (0, "", ""), lambda _request: status, config, self.unit
             )
         raise_errors(error for validation in validations.values() for error in validation["errors"])
-        params = {"migration": direction, "allow_unsafe_change": is_unsafe}
+        params = {"migration": direction}
         return Cluster(list(validations), dict.fromkeys(validations, params), validations=validations)
 
     def plan(self, direction: str = "forward") -> Plan:
@@ -182,11 +183,10 @@ def test_a_daemon_that_stays_down_at_boot_is_not_enabled_unasked(pair: Pair) -> 
 
 def test_files_that_the_daemon_has_not_read_are_refused(pair: Pair) -> None:
     (pair.directory / "register").touch()
-    assert pair.plan().steps
+    assert pair.plan().findings == []
     os.utime(pair.directory / "register", (1, 1))
-    with pytest.raises(ValidationError, match="changed after"):
-        pair.plan()
-    assert plan_migration(pair.cluster("forward", is_unsafe=True)).steps
+    assert {(finding.rule, finding.refusal) for finding in pair.plan().findings} == {("files-not-loaded", "consent")}
+    assert pair.plan().steps
 
 
 def test_a_new_daemon_that_does_not_work_can_be_taken_back(pair: Pair, monkeypatch: pytest.MonkeyPatch) -> None:

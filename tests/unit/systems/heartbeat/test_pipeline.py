@@ -11,11 +11,14 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from checkup_world import judge_states
 from heartbeat_pair import GROUP, KEY, VIP, Pair
 from module_utils.host import network
-from module_utils.pipeline.plan import Plan, describe_health_before
-from module_utils.systems.heartbeat import health, state
-from module_utils.systems.heartbeat.health import Expected, check_health
+from module_utils.host.inspection import Node
+from module_utils.systems.heartbeat.read import state
+from module_utils.systems.heartbeat.rules.node import Expected, find_node_problems
+from module_utils.systems.heartbeat.system import HEARTBEAT
+from pipeline_run import consent, list_messages
 
 RESTART = {"action": "restart", "reasons": ["x"]}
 
@@ -27,23 +30,26 @@ def test_a_cluster_that_is_as_wanted_needs_nothing() -> None:
 
 def test_a_vip_that_another_machine_has_too_is_not_healthy() -> None:
     status: Any = {**Pair().states["n1"]["status"], "duplicates": [{"at": "n2", "why": f"{VIP} is also on n2"}]}
-    assert health.find_node_problems(status, Expected()) == [f"{VIP} is also on n2"]
-    assert health.find_node_problems(status, Expected(absent=["n2"])) == []
-    assert health.find_node_problems(status, Expected(groups=[KEY])) == []
+    assert find_node_problems(status, Expected()) == [f"{VIP} is also on n2"]
+    assert find_node_problems(status, Expected(absent=["n2"])) == []
+    assert find_node_problems(status, Expected(groups=[KEY])) == []
 
 
 def test_verify_fails_on_each_problem_that_the_daemon_reports() -> None:
-    problems = [{"why": "eth0 is dead", "node": "n2"}, {"why": "web also runs here", "node": "n1"}]
+    problems = [
+        {"code": "link-dead", "group": "", "why": "eth0 is dead", "node": "n2"},
+        {"code": "of-a-newer-daemon", "group": KEY, "why": "web also runs here", "node": "n1"},
+    ]
     status = {**Pair().states["n1"]["status"], "problems": problems}
-    assert health.find_node_problems(status, Expected()) == ["eth0 is dead", "web also runs here"]
-    assert health.find_node_problems(status, Expected(absent=["n2"])) == ["web also runs here"]
-    assert health.find_node_problems(status, Expected(groups=[KEY])) == []
+    assert find_node_problems(status, Expected()) == ["eth0 is dead", "web also runs here"]
+    assert find_node_problems(status, Expected(absent=["n2"])) == ["web also runs here"]
+    assert find_node_problems(status, Expected(groups=[KEY])) == []
 
 
 def test_a_rolling_change_does_not_go_on_after_a_node_whose_service_is_dead() -> None:
     status = Pair().states["n1"]["status"]
     status["groups"][0]["services"] = [{"name": "web", "state": "stopped"}, {"name": "db", "state": "running"}]
-    assert health.find_node_problems(status, Expected(groups=[KEY])) == [f"n1 holds group {KEY}, but web is stopped"]
+    assert find_node_problems(status, Expected(groups=[KEY])) == [f"n1 holds group {KEY}, but web is stopped"]
 
 
 def test_the_holder_is_not_restarted_when_its_group_has_failed_on_the_other_node() -> None:
@@ -105,10 +111,11 @@ def test_new_files_give_a_group_that_has_failed_another_try() -> None:
 def test_a_pause_is_a_warning_and_a_masked_service_a_problem() -> None:
     pair = Pair()
     pair.states["n1"]["status"]["monitoring_paused"] = True
-    pair.states["n2"]["service_errors"] = ["nginx is masked"]
-    verdict = health.check_health(pair.states)
-    assert verdict.problems == ["n2: nginx is masked"]
-    assert "hbctl resume" in "".join(set(verdict.warnings) & set(pair.plan().warnings))
+    pair.states["n2"]["unusable_units"] = {"nginx": "masked"}
+    verdict = judge_states(HEARTBEAT, pair.states)
+    assert [(error.host, error.text) for error in verdict.errors] == [("n2", "nginx is masked")]
+    assert "hbctl resume" in [warning.command for warning in verdict.warnings]
+    assert "hbctl resume" in "".join(list_messages(pair.decide()))
 
 
 def test_a_new_node_starts_when_all_others_know_it() -> None:
@@ -139,18 +146,20 @@ def test_a_former_member_is_stopped_before_the_others_forget_it() -> None:
 def test_nodes_that_would_not_hear_each_other_are_not_changed_in_turn() -> None:
     pair = Pair()
     pair.validations["n1"] = {"action": "reload", "split_brain_risks": ["the cluster signs with key 1"]}
-    assert "heartbeat_allow_unsafe_change=true" in pair.get_refusal()
-    pair.set_variables(allow_unsafe_change="yes")
-    assert pair.plan().tasks == ["apply", "load"]
+    assert "split-during-change" in pair.get_refusal()
+    assert pair.plan(acceptance=consent("split-during-change")).tasks == ["apply", "load"]
 
 
 def test_the_only_node_that_serves_is_not_restarted() -> None:
     pair = Pair()
     pair.validations["n1"] = RESTART
     pair.states["n2"] = pair.make_idle("n2")
-    assert pair.get_refusal().startswith(f"n1 holds {KEY} and has to restart (x), but no other node is ready")
-    pair.set_variables(allow_unsafe_change=True)
-    assert pair.list_steps()[0] == ("n1", "restart, all at once", f"{VIP} interrupted")
+    assert f"{KEY} and has to restart (x), but no other node is ready" in pair.get_refusal()
+    assert pair.list_steps(acceptance=consent("restart-without-standby"))[0] == (
+        "n1",
+        "restart",
+        f"{VIP} interrupted",
+    )
 
 
 def test_a_member_that_is_down_stays_in_the_configuration() -> None:
@@ -228,7 +237,7 @@ def test_a_wrong_variable_is_refused(variables: dict[str, Any], error: str) -> N
 
 
 def test_all_addresses_can_be_removed_on_purpose() -> None:
-    assert Pair(vip_groups=[], allow_unsafe_change=True).plan().tasks == []
+    assert Pair(vip_groups=[]).plan(acceptance=consent("removes-all-vips")).tasks == []
 
 
 @pytest.mark.parametrize(
@@ -250,16 +259,15 @@ def test_a_password_that_cannot_be_written_is_not_quoted() -> None:
 
 def test_a_run_ends_with_who_holds_what() -> None:
     states: Any = Pair(3).states
-    assert health.check_health(states).summary == f"n1 holds {VIP}; n2, n3 are ready to take over."
+    assert HEARTBEAT.describe_cluster(states) == f"n1 holds {VIP}; n2, n3 are ready to take over."
 
 
-def test_the_firewall_is_suspected_only_if_the_silent_node_runs() -> None:
+def test_a_silent_node_that_does_not_run_is_named_as_stopped() -> None:
     pair = Pair()
-    states: Any = pair.states
-    states["n1"]["status"]["peers"][0]["state"] = "dead"
-    assert "firewalls" in str(health.check_health(states).problems)
-    states["n2"] = pair.make_idle("n2")
-    assert "firewalls" not in str(health.check_health(states).problems)
+    pair.states["n1"]["status"]["peers"][0]["state"] = "dead"
+    assert "member-stopped" not in [error.rule for error in judge_states(HEARTBEAT, pair.states).errors]
+    pair.states["n2"] = pair.make_idle("n2")
+    assert {"member-stopped", "peer-not-heard"} <= {error.rule for error in judge_states(HEARTBEAT, pair.states).errors}
 
 
 def test_a_state_is_read_until_it_is_healthy() -> None:
@@ -276,10 +284,10 @@ def test_a_state_is_read_until_it_is_healthy() -> None:
     def run(_command: Any) -> tuple[int, str, str]:
         return 0, "", ""
 
-    assert state.read_state(run, ask, Expected())["problems"] == ["no daemon listens"]
-    settled = state.read_state(run, ask, Expected(configuration_hash="2"), wait_s=60)
+    assert state.read_state(Node(run), ask, Expected())["problems"] == ["no daemon listens"]
+    settled = state.read_state(Node(run), ask, Expected(configuration_hash="2"), wait_s=60)
     assert (settled["running"], settled["problems"]) == (True, [])
-    assert state.read_state(run, ask, Expected(configuration_hash="3"))["problems"]
+    assert state.read_state(Node(run), ask, Expected(configuration_hash="3"))["problems"]
 
 
 @pytest.mark.parametrize(("failback_in_ms", "remaining"), [(5000, None), (90000, 90000)])
@@ -288,13 +296,13 @@ def test_a_failback_is_waited_for_if_it_is_due_in_time(failback_in_ms: int, rema
     answers = iter(
         [{**healthy, "groups": [{**group, "failback_in_ms": failback_in_ms} for group in healthy["groups"]]}]
     )
-    read = state.read_state(lambda _command: (0, "", ""), lambda _request: next(answers, healthy), Expected(), 60)
+    read = state.read_state(Node(lambda _command: (0, "", "")), lambda _request: next(answers, healthy), Expected(), 60)
     assert read["status"]["groups"][0].get("failback_in_ms") == remaining
 
 
 def test_a_running_linux_ha_is_left_to_the_migration() -> None:
     pair = Pair(replace_config=True)
-    pair.states["n2"] = {**pair.make_idle("n2"), "problems": [state.LINUX_HA_RUNS]}
+    pair.states["n2"] = {**pair.make_idle("n2"), "is_linux_ha": True}
     assert "steadfast.ha.heartbeat_migrate" in pair.get_refusal()
 
 
@@ -326,16 +334,18 @@ def test_the_address_of_another_machine_is_noticed(monkeypatch: pytest.MonkeyPat
     pair = Pair()
     # another machine, a member, and an address behind the router
     pair.validations["n1"]["new_addresses"] = network.probe_addresses(run, ["192.0.2.7", "192.0.2.12", "2001:db8::1"])
-    (warning,) = pair.plan().warnings
-    assert "another machine (02:01) answers at 192.0.2.7" in warning
+    (warning,) = [finding for finding in pair.decide().verdict.warnings if finding.rule == "vip-in-use"]
+    assert "another machine (02:01) answers at 192.0.2.7" in warning.text
     pair.validations["n1"]["new_addresses"] = network.probe_addresses(run, ["192.0.2.1"])
     assert "is the default gateway" in pair.get_refusal()
 
 
 def test_a_bare_host_is_called_new_and_a_stopped_one_is_not() -> None:
-    states: Any = {
-        **Pair().states,
-        "n3": {"running": False, "problems": ["heartbeat does not run. Start it"], "manual_stop": ""},
-    }
-    assert describe_health_before("heartbeat", check_health, states, Plan(new_hosts=["n3"])) == "n3 is new."
-    assert "n3: heartbeat does not run" in describe_health_before("heartbeat", check_health, states, Plan())
+    pair = Pair()
+    pair.members.append("n3")
+    pair.states["n3"] = pair.make_idle("n3")
+    pair.set_variables()
+    pair.validations["n3"] = {"action": "start", "is_new": True}
+    assert (pair.decide().new_hosts, pair.decide().health.errors) == (["n3"], [])
+    pair.validations["n3"]["is_new"] = False
+    assert [(error.host, error.rule) for error in pair.decide().health.errors] == [("n3", "member-stopped")]

@@ -8,8 +8,8 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
-from module_utils.systems.heartbeat.program import check_program
-from module_utils.systems.heartbeat.zipapp import build_zipapp, find_sources
+from module_utils.systems.heartbeat.config.zipapp import build_zipapp, find_sources
+from module_utils.systems.heartbeat.read.program import find_damaged_program
 
 DAMAGES: dict[str, Callable[[Path], object]] = {
     "removed": Path.unlink,
@@ -24,14 +24,13 @@ def test_a_damaged_program_is_named(tmp_path: Path, damage: str) -> None:
     path = tmp_path / "heartbeat.pyz"
     path.write_bytes(build_zipapp(find_sources()).content)
     command = ["/usr/bin/python3", str(path), "run", "--config-dir", "/etc/ha.d"]
-    assert check_program(command) == []
+    assert find_damaged_program(command) == []
     DAMAGES[damage](path)
-    (error,) = check_program(command)
-    assert str(path) in error
+    assert find_damaged_program(command) == [str(path)]
 
 
 @pytest.mark.parametrize(
     "command", [[], ["/usr/lib/heartbeat/heartbeat", "-f"], ["/usr/bin/nice", "/usr/local/sbin/hbctl", "run"]]
 )
 def test_another_way_to_start_is_no_damage(command: list[str]) -> None:
-    assert check_program(command) == []
+    assert find_damaged_program(command) == []

@@ -10,14 +10,15 @@ from typing import Any
 
 import pytest
 from heartbeat_pair import GROUP, Pair
-from module_utils.systems.heartbeat.rules import check_configs
+from pipeline_run import list_messages
 
 HA_CF = "node n1 n2\nbcast eth0\n"
 ON_N2 = "{{% if inventory_hostname == 'n2' %}}\n{}\n{{% else %}}\n{}\n{{% endif %}}\n"
 VARIABLES = {"ha.cf": "config_template", "authkeys": "authkeys_template", "haresources": "haresources_template"}
 
 WITH_SERVICE = [{**GROUP, "services": ["nginx"]}]
-ETH0, ETH1 = ({"type": "bcast", "device": device} for device in ("eth0", "eth1"))
+ETH0 = {"type": "bcast", "device": "eth0"}
+ETH1 = {"type": "bcast", "device": "eth1"}
 ON_ETH0 = [{"node": "n1", "addresses": [{"ip": "192.0.2.100", "prefix": 24, "device": "eth0"}]}]
 
 
@@ -36,19 +37,19 @@ def make_pair(directory: Path, file: str, text: str, **variables: Any) -> Pair:
         (
             "ha.cf",
             HA_CF + ON_N2.format("deadtime 9", "deadtime 8"),
-            r"n2: ha.cf:3 .*n1, which does not have 'deadtime 9'",
+            r"^deadtime differs: n1 has 8000 ms .*n2 has 9000 ms \(ha.cf:3 [^;]*$",
         ),
-        ("ha.cf", HA_CF + ON_N2.format("", "deadtime 8"), "n2: ha.cf .*n1, which also has 'deadtime 8'"),
-        ("ha.cf", ON_N2.format("udpport 700", "udpport 694") + HA_CF, "n2: ha.cf:1 .*differs"),
+        ("ha.cf", HA_CF + ON_N2.format("", "deadtime 8"), "n1 has 8000 ms .ha.cf:3 .*n2 has 30000 ms"),
+        ("ha.cf", ON_N2.format("udpport 700", "udpport 694") + HA_CF, "udpport differs: .*n2 has 700 .ha.cf:1 "),
         ("ha.cf", "node n1 n2\nucast eth0 192.0.2.12\n", "^n2: ha.cf:2 .*no link leads to n1"),
         ("ha.cf", "node n1 n2\nmcast eth0 225.0.0.{{ inventory_hostname[1] }} 694 1 0\n", "n1: ha.cf:2 .*no link"),
-        ("haresources", "\n{{ inventory_hostname }} 192.0.2.100\n", "n2: haresources:2 .*differs from the file of n1"),
+        ("haresources", "\n{{ inventory_hostname }} 192.0.2.100\n", "n2 has variant 2 .haresources:2 "),
         ("haresources", "n3 192.0.2.100\n", r"n1, n2: haresources:1 \(rendered from mine\)"),
         ("haresources", "# nothing\n", r"haresources \(rendered from mine\) is empty"),
         (
             "authkeys",
             "auth 1\n1 sha1 s3cr-{{ inventory_hostname }}\n",
-            "n1: authkeys:2 .*n2 does not have the same key",
+            "authkeys differs: n1 has variant 1 .authkeys:2 ",
         ),
         ("authkeys", "auth 2\n1 sha1 s3cr-s3cr\n", "n1, n2: authkeys:1 "),
     ],
@@ -61,18 +62,17 @@ def test_a_wrong_template_is_refused(tmp_path: Path, file: str, text: str, error
 
 def test_a_plain_file_needs_no_links_from_the_variables(tmp_path: Path) -> None:
     text = "node n1 n2\nucast eth0 192.0.2.11\nucast eth0 192.0.2.12\nlogfile /var/log/ha/log\n"
-    run = make_pair(tmp_path, "ha.cf", text, links=[{"device": "eth9"}]).start_run()
-    config = run.check().configs["n2"]
+    pair = make_pair(tmp_path, "ha.cf", text, links=[{"device": "eth9"}])
+    config = pair.build_cluster().configs["n2"]
     assert config["rendered"]["ha.cf"]["content"] == f"# Ansible managed: role steadfast.ha.heartbeat\n{text}"
     assert "\nReadWritePaths=-/var/log/ha\n" in config["daemon_files"][0]["content"]
-    assert run.warnings == []
+    assert pair.decide().verdict.errors == []
 
 
 @pytest.mark.parametrize("target", ["198.51.100.7", "peer.example.com"])
 def test_a_link_to_an_unknown_address_is_not_checked(tmp_path: Path, target: str) -> None:
-    run = make_pair(tmp_path, "ha.cf", f"node n1 n2\nucast eth0 {target}\n").start_run()
-    run.check()
-    assert run.warnings[0].startswith("n1: ha.cf:2 (rendered from mine): not checked whether a link leads to n2")
+    decision = make_pair(tmp_path, "ha.cf", f"node n1 n2\nucast eth0 {target}\n").decide()
+    assert "ha.cf:2 (rendered from mine): whether a link leads to n2" in "".join(list_messages(decision))
 
 
 def test_a_port_that_the_firewall_does_not_open_is_refused(tmp_path: Path) -> None:
@@ -83,19 +83,20 @@ def test_a_port_that_the_firewall_does_not_open_is_refused(tmp_path: Path) -> No
 
 
 @pytest.mark.parametrize(
-    ("variables", "warning"),
+    ("variables", "rules"),
     [
-        ({}, ""),
-        ({"vip_groups": WITH_SERVICE}, "one link and no fence device"),
-        ({"vip_groups": WITH_SERVICE, "links": [ETH0, ETH1]}, ""),
-        ({"vip_groups": WITH_SERVICE, "links": [ETH0, ETH1], "service_recovery_enabled": False}, "is not restarted"),
-        ({"vip_groups": ON_ETH0, "links": [ETH1]}, "no link and no ping node is on eth0"),
-        ({"vip_groups": ON_ETH0, "links": [ETH1], "pings": ["192.0.2.1"]}, ""),
+        ({}, ["single-link"]),
+        ({"vip_groups": WITH_SERVICE, "links": [ETH0, ETH1]}, []),
+        (
+            {"vip_groups": WITH_SERVICE, "links": [ETH0, ETH1], "service_recovery_enabled": False},
+            ["service-not-checked"],
+        ),
+        ({"vip_groups": ON_ETH0, "links": [ETH1]}, ["client-network-not-checked", "single-link"]),
+        ({"vip_groups": ON_ETH0, "links": [ETH1], "pings": ["192.0.2.1"]}, ["single-link"]),
     ],
 )
-def test_a_risk_is_named(variables: dict[str, Any], warning: str) -> None:
+def test_a_risk_is_named(variables: dict[str, Any], rules: list[str]) -> None:
     pair = Pair(**variables)
     for state in pair.states.values():
         state["interfaces"]["eth1"] = []
-    warnings = check_configs(pair.start_run().render()).warnings
-    assert [warning in message for message in warnings] == [True] * bool(warning)
+    assert sorted({finding.rule for finding in pair.decide().verdict.findings if finding.level == "medium"}) == rules

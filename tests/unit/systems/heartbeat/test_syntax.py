@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from heartbeat_pair import Pair
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.heartbeat import links, params, syntax
+from module_utils.systems.heartbeat.config import links, params, syntax
 
 
 def make_node(*lines: str) -> dict[str, Any]:

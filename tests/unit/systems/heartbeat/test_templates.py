@@ -58,13 +58,13 @@ def make_state(number: int) -> dict[str, Any]:
         device: [{"address": address, "label": label} for address, label in entries]
         for device, entries in addresses.items()
     }
-    return {"running": False, "problems": [], "manual_stop": "", "interfaces": interfaces, "default_interface": "ens3"}
+    return {**Pair.make_idle("n1"), "interfaces": interfaces, "default_interface": "ens3"}
 
 
 def write_files(directory: Path, hosts: dict[str, dict[str, Any]]) -> None:
     """Write the files of each host into a directory of its name."""
     states = {host: make_state(number) for number, host in enumerate(hosts, 1)}
-    for host, config in PipelineRun(HEARTBEAT, hosts, states).check().configs.items():
+    for host, config in PipelineRun(HEARTBEAT, hosts, states).render().configs.items():
         (directory / host).mkdir()
         for entry in (*config["daemon_files"], *config["support_files"], config["metrics_unit"]):
             if "content" in entry:
@@ -83,7 +83,7 @@ def write_tutorial(directory: Path, name: str) -> None:
     group = inventory["all"]["children"]["heartbeat"]
     # The tutorial has a second network, but no link over it.
     common = {**group["vars"], "heartbeat_cluster_network_enabled": False}
-    write_files(directory, {host: {**common, **(own or {})} for host, own in group["hosts"].items()})
+    write_files(directory, {host: {**common, **(variables or {})} for host, variables in group["hosts"].items()})
 
 
 def test_the_files_of_a_pair(tmp_path: Path) -> None:

@@ -10,7 +10,8 @@ from collections.abc import Sequence
 from pathlib import Path
 
 import pytest
-from module_utils.systems.heartbeat.tool_files import (
+from module_utils.systems.heartbeat.change.tools import Tools
+from module_utils.systems.heartbeat.config.tool_files import (
     CL_STATUS,
     DIVERTED,
     FILLED_IN,
@@ -18,7 +19,6 @@ from module_utils.systems.heartbeat.tool_files import (
     MARK,
     get_original_path,
 )
-from module_utils.systems.heartbeat.tools import Tools
 
 from daemon.cli.tool import _MODULES
 from daemon.cli.tools.retired import REPLACEMENTS
@@ -90,10 +90,10 @@ def test_the_files_of_the_package_come_back_also_after_an_interrupted_run(root: 
 
 def test_files_and_diversions_of_the_operator_stay(root: Path) -> None:
     write_file(root, "/var/lib/dpkg/diversions", f"{CL_STATUS}\n{CL_STATUS}.real\n:\n")
-    own = {CL_STATUS, INIT_SCRIPT, DIVERTED[1]}
-    for path in (*own, get_original_path(DIVERTED[1])):
+    present = {CL_STATUS, INIT_SCRIPT, DIVERTED[1]}
+    for path in (*present, get_original_path(DIVERTED[1])):
         write_file(root, path, f"own {path}")
-    assert set(make_tools(root, "present").list_pending()) == {*DIVERTED, *FILLED_IN} - own
+    assert set(make_tools(root, "present").list_pending()) == {*DIVERTED, *FILLED_IN} - present
     assert make_tools(root, "absent").list_pending() == []
 
 

@@ -12,8 +12,8 @@ from typing import Any
 import pytest
 from module_utils.host import systemd
 from module_utils.host.systemd import add_revision, parse_revision
-from module_utils.systems.heartbeat.config import MARK
-from module_utils.systems.heartbeat.validate import check_moved_files, validate_node
+from module_utils.systems.heartbeat.change.validate import check_moved_files, validate_node
+from module_utils.systems.heartbeat.config.render import MARK
 
 HA_CF = "node n1 n2\nbcast lo\nkeepalive 1\ndeadtime 5\n"
 AUTHKEYS = "auth 1\n1 sha256 secretx\n"
@@ -35,7 +35,7 @@ class Node:
             "revision": parse_revision(unit), "zipapp_path": f"{directory}/pyz", "zipapp_sha256": "",
             "python": "python3", "user": "root", "group": "root", "enabled": True, "tools": {"state": "absent"},
             "is_stopped_by_hand": False,
-            "migration": "", "metrics_unit": {"path": [metrics_path], "state": "absent"},
+            "migration": "", "salt": "", "metrics_unit": {"path": [metrics_path], "state": "absent"},
             "daemon_files": [
                 {"path": [f"{directory}/unit.service"], "content": unit},
                 {"path": [f"{directory}/nodeinfo"], "content": "n1\n"},
@@ -80,7 +80,8 @@ class Node:
 
     def list_errors(self, *, is_installed: bool = True) -> list[str]:
         validation = self.validate(is_installed=is_installed)
-        return [*validation["errors"], *(unmet["message"] for unmet in validation["unmet"])]
+        invalid = [f"{error['location']}: {error['text']}" for error in validation["files"]["errors"]]
+        return [*invalid, *validation["errors"], *(unmet["message"] for unmet in validation["unmet"])]
 
 
 @pytest.fixture

@@ -8,10 +8,11 @@ import itertools
 from collections.abc import Iterator
 
 import pytest
+from checkup_world import judge_states
 from heartbeat_pair import KEY, VIP, Pair
 from module_utils.daemon.config.authkeys import parse_authkeys
-from module_utils.systems.heartbeat.health import check_health
-from module_utils.systems.heartbeat.rotation import list_stages
+from module_utils.systems.heartbeat.system import HEARTBEAT
+from module_utils.systems.heartbeat.verbs.rotation import list_stages
 
 
 @pytest.mark.parametrize(("verb", "node"), [("drain", "n1"), ("restart", ""), ("move", "n2")])
@@ -25,7 +26,9 @@ def test_a_drained_node_cannot_take_over(verb: str, node: str) -> None:
 def test_verify_and_the_main_playbook_know_of_a_drain() -> None:
     pair = Pair()
     pair.states["n2"]["status"]["drained"] = ["n2"]
-    assert "heartbeat_undrain -e ha_node=n2" in check_health(pair.states).warnings[0]
+    verdict = judge_states(HEARTBEAT, pair.states)
+    assert verdict.errors == []
+    assert "heartbeat_undrain -e ha_node=n2" in "".join(finding.remedy for finding in verdict.warnings)
     pair.validations["n1"] = {"action": "restart"}
     assert "no other node is ready" in pair.get_refusal()
 
@@ -47,7 +50,7 @@ def test_a_move_is_refused_before_a_failback() -> None:
 @pytest.mark.parametrize("verb", ["restart", "rotate"])
 def test_other_changes_come_first(verb: str) -> None:
     pair = Pair()
-    pair.validations["n2"] = {"reasons": ["/etc/ha.d/ha.cf differs"]}
+    pair.validations["n2"] = dict.fromkeys(("reasons", "other_reasons"), ("/etc/ha.d/ha.cf differs",))
     assert "n2: /etc/ha.d/ha.cf differs" in pair.get_refusal(verb=verb)
 
 
@@ -58,7 +61,7 @@ def test_the_new_key_is_from_the_inventory_or_generated() -> None:
     assert not pair.plan(verb="rotate").steps
     for key in ("the-following-secret", ""):
         pair.set_variables(key=key)
-        (text,) = {str(own["text"]) for own in pair.plan(verb="rotate").turns[-1].hosts.values()}
+        (text,) = {str(turn["text"]) for turn in pair.plan(verb="rotate").turns[-1].hosts.values()}
         assert "the-former-secret" not in text
         assert f"1 sha256 {key}" in text
 

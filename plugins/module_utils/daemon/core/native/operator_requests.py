@@ -15,7 +15,7 @@ from ...protocol.clock import MS, SECOND
 from ...protocol.effects import Level
 from ...protocol.events import Command, ServiceState, Verb
 from ...protocol.labels import strip_arguments
-from ...protocol.reasons import format_reason
+from ...protocol.reasons import NO_TARGET, format_reason
 from ..commands import Request, Requests, format_unknown_group, resolve_scope
 from ..context import Context
 from ..ownership import State
@@ -301,5 +301,5 @@ class OperatorRequests:
 def _explain_no_target(others: tuple[Candidate, ...]) -> str:
     failed = [candidate.name for candidate in others if candidate.entry.state is WireState.FAILED]
     if failed:
-        return f"no peer is able to take it: it has failed on {failed[0]}. Fix the cause, then run there: hbctl cleanup"
-    return "no peer is able to take it; hbctl status says why"
+        return f"{NO_TARGET}: it has failed on {failed[0]}. Fix the cause, then run there: hbctl cleanup"
+    return f"{NO_TARGET}; hbctl status says why"

@@ -1,0 +1,175 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Compares the old and the new configuration of a node: risks of a split brain, and effects on its services."""
+
+from __future__ import annotations
+
+import re
+from typing import Optional
+
+from ....daemon.config.model import Configuration, Failback, Group, KeyRing, Mcast, Medium, Ucast
+from ....daemon.core.service_table import make_service_id
+from ....daemon.protocol.labels import strip_arguments
+from ..config.status import (
+    GroupStatus,
+    ServiceStatus,
+    Status,
+    get_holders,
+    list_active_peers,
+    list_addresses,
+    list_held_groups,
+)
+
+
+def find_split_brain_risks(old: Configuration, new: Configuration, status: Optional[Status] = None) -> list[str]:
+    """Return why nodes with the old and with the new configuration would not understand each other.
+
+    During a rolling change, both configurations run. If they cannot talk, each side takes the other for dead, and both
+    take the addresses. ``status`` is the answer of the running daemon.
+    """
+    risks = [*_check_keys(old.keyring, new.keyring), *_check_links(old, new)]
+    # A daemon of version 0.1 identifies a group by the first word of its line.
+    if status is not None and "differences" not in status:
+        risks += _check_group_keys(old, new)
+    return risks
+
+
+def list_new_targets(old: Configuration, new: Configuration) -> list[str]:
+    """Return the IP addresses that a node will send to, if these are its only links and none of them is in use now."""
+    targets = [medium.address for medium in new.settings.media if isinstance(medium, Ucast)]
+    present = [medium.address for medium in old.settings.media if isinstance(medium, Ucast)]
+    has_other_link = len(targets) < len(new.settings.media) or new.settings.serials or set(targets) & set(present)
+    return [] if has_other_link or not all(re.fullmatch(r"[\d.]+|.*:.*", target) for target in targets) else targets
+
+
+def find_moving_addresses(
+    new: Configuration, status: Status, running: Optional[Configuration] = None
+) -> dict[str, str]:
+    """Return each address of this node that the new configuration puts elsewhere -> that node or interface.
+
+    An address that returns, because the run clears a failure of its group here, has this node.
+    ``running`` is what the daemon runs now, if that is known.
+    """
+    held = [entry.split() for group in list_held_groups(status) for entry in group["addresses"]]
+    devices = {words[0].partition("/")[0]: words[-1] if "dev" in words else "" for words in held}
+    moving = dict.fromkeys(_list_returning_addresses(new, status), status["node"])
+    for group in new.groups:
+        holder = get_holders(status).get(group.key) or status["node"]
+        stays = new.settings.auto_failback is Failback.OFF or _was_moved_by_hand(group, status, running)
+        node = holder if stays else group.preferred
+        for address in group.addresses():
+            if address.bare_ip() not in devices:
+                continue
+            if node != status["node"]:
+                moving[address.bare_ip()] = node
+            elif address.device and devices[address.bare_ip()] not in ("", address.device):
+                moving[address.bare_ip()] = address.device
+    return moving
+
+
+def _list_returning_addresses(new: Configuration, status: Status) -> list[str]:
+    if new.settings.auto_failback is Failback.OFF:
+        return []
+    failed = {group["key"] for group in status["groups"] if group["state"] == "failed" and group.get("holder")}
+    groups = [group for group in new.groups if group.key in failed and group.preferred == status["node"]]
+    return [address.bare_ip() for group in groups for address in group.addresses()]
+
+
+def _was_moved_by_hand(group: Group, status: Status, running: Optional[Configuration]) -> bool:
+    """Return whether a group is away from its preferred node although it could fail back. A reload keeps it there."""
+    if running is None or running.settings.auto_failback is Failback.OFF:
+        return False
+    has_same_preferred = any((old.key, old.preferred) == (group.key, group.preferred) for old in running.groups)
+    has_problem = any(entry["group"] == group.key for entry in status.get("problems", ()))
+    return has_same_preferred and not has_problem and group.preferred in list_active_peers(status)
+
+
+def _check_keys(old: KeyRing, new: KeyRing) -> list[str]:
+    risks = []
+    old_key = old.signing_key()
+    new_key = new.signing_key()
+    if new.key(old.active) != old_key:
+        risks.append(
+            f"the cluster signs with key {old.active} ({old_key.method.value}), which the new authkeys does not "
+            "contain: replace it with steadfast.ha.heartbeat_rotate"
+        )
+    if old.key(new.active) != new_key:
+        risks.append(
+            f"the new authkeys signs with key {new.active} ({new_key.method.value}), which the cluster does "
+            "not know yet: change the key with steadfast.ha.heartbeat_rotate"
+        )
+    return risks
+
+
+def _check_links(old: Configuration, new: Configuration) -> list[str]:
+    common_links = set(map(_identify_link, old.settings.media)) & set(map(_identify_link, new.settings.media))
+    if common_links or set(old.settings.serials) & set(new.settings.serials):
+        return []
+    return [
+        "no link stays as it is (kind, device, port or group): add the new link beside the old one in a first run "
+        "and remove the old one in a second"
+    ]
+
+
+def _identify_link(medium: Medium) -> tuple[str, bool, str, int, str]:
+    """Return what must be equal at both ends of a link: kind, IP version, device, port and multicast group."""
+    is_ipv6 = isinstance(medium, Ucast) and ":" in medium.address
+    return type(medium).__name__, is_ipv6, medium.device, medium.port, medium.group if isinstance(medium, Mcast) else ""
+
+
+def _check_group_keys(old: Configuration, new: Configuration) -> list[str]:
+    old_keys = {address.ip: group.key for group in old.groups for address in group.addresses()}
+    return [
+        f"the daemons of version 0.1 that run now would not see that {old_keys[address.ip]} and {group.key} are the "
+        "same address: upgrade them first with this line as it was, and change the line in a second run"
+        for group in new.groups
+        for address in group.addresses()
+        if old_keys.get(address.ip, group.key) != group.key
+    ]
+
+
+def find_ending_services(new: Configuration, status: Status) -> list[str]:
+    """Return the services that run here, and that no group will have. They are named without their arguments."""
+    names = {make_service_id(strip_arguments(service.label())) for group in new.groups for service in group.services()}
+    running = [service["name"] for group in list_held_groups(status) for service in group.get("services", ())]
+    return list(dict.fromkeys(name for name in map(strip_arguments, running) if make_service_id(name) not in names))
+
+
+def find_starting_services(new: Configuration, status: Status) -> list[str]:
+    """Return the services that the groups of this node get, and that no group has now."""
+    known = {
+        make_service_id(strip_arguments(service["name"]))
+        for group in status["groups"]
+        for service in group.get("services", ())
+    }
+    # A daemon of version 0.2.0 does not report its services.
+    held = [group for group in list_held_groups(status) if "services" in group]
+    staying = [group for group in new.groups if any(_is_same_group(group, old) for old in held)]
+    names = [strip_arguments(service.label()) for group in staying for service in group.services()]
+    return list(dict.fromkeys(name for name in names if make_service_id(name) not in known))
+
+
+def find_restarted_services(new: Configuration, status: Status, *, is_restart: bool) -> list[str]:
+    """Return the services that are stopped here and started again, here or on another node.
+
+    ``is_restart``: the daemon restarts, so all its groups move.
+    """
+    held = list_held_groups(status)
+    ending = find_ending_services(new, status)
+    staying = [] if is_restart else [group for group in new.groups if any(_is_same_group(group, old) for old in held)]
+    labels = [service.label() for group in staying for service in group.services()]
+    stopped = [
+        strip_arguments(service["name"])
+        for group in held
+        for service in group.get("services", ())
+        if not any(_has_label(service, label) for label in labels)
+    ]
+    return list(dict.fromkeys(name for name in stopped if name not in ending))
+
+
+def _is_same_group(new: Group, old: GroupStatus) -> bool:
+    return new.key == old["key"] or any(address.bare_ip() in list_addresses(old) for address in new.addresses())
+
+
+def _has_label(service: ServiceStatus, label: str) -> bool:
+    return service["name"] == strip_arguments(label) and service["id"] == make_service_id(label)

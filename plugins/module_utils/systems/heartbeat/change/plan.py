@@ -1,0 +1,269 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Step plan: decides which node does what, and in which order."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import TypedDict
+
+from ....catalogue.finding import Finding
+from ....daemon.config.haresources import parse_haresources
+from ....pipeline import vips
+from ....pipeline.errors import group_by_message
+from ....pipeline.plan import Plan, Step, Turn, shorten_reasons
+from ....pipeline.refusal import RefusalError
+from ..config.render import HARESOURCES, describe_foreign_files
+from ..read.members import describe_group, list_drained
+from ..types import FormerMember, HeartbeatCluster
+from .migration.plan import is_migration, plan_migration
+
+
+class Details(TypedDict):
+    """What the task files read from the plan."""
+
+    former_members: list[FormerMember]
+
+
+class ExpectedArguments(TypedDict):
+    """Arguments of the module heartbeat_info."""
+
+    absent: list[str]
+    groups: list[str]
+    configuration_hash: str
+
+
+class TurnArguments(TypedDict):
+    """What the task files of a turn read."""
+
+    expected: ExpectedArguments
+
+
+def plan_change(cluster: HeartbeatCluster) -> Plan:
+    """Return what the run does. Raises ValidationError with every reason against it."""
+    if is_migration(cluster):
+        return plan_migration(cluster)
+    validations = cluster.validations
+    new_addresses = vips.check_new_addresses(
+        _name_vip_source(cluster),
+        [probe for validation in validations.values() for probe in validation["new_addresses"]],
+        [state["interfaces"] for state in cluster.states.values()],
+    )
+    splits = _check_splits(cluster)
+    findings = [*new_addresses, *(splits or _check_takeover(cluster)), *_check_not_emptied(cluster)]
+    if errors := _check_foreign_files(cluster):
+        raise RefusalError(findings, cluster.request.acceptance, errors)
+    is_all_at_once = bool(splits) or not any(validation["is_running"] for validation in validations.values())
+    actions = {host: validation["action"] for host, validation in validations.items()}
+    order = vips.order_nodes(cluster.members, actions, _get_held(cluster))
+    # If a new service does not start, its group moves to a node that still has the files that work.
+    order.sort(key=lambda host: not (actions[host] == "reload" and validations[host]["starting_services"]))
+    former_members = _find_former_members(cluster)
+    install_steps = [
+        Step(
+            host,
+            "install support files",
+            shorten_reasons(validation["missing"]),
+            _describe_disabled(validation["boot_units"]),
+        )
+        for host, validation in validations.items()
+        if validation["missing"]
+    ]
+    removal_steps = [
+        Step(name, "stop heartbeat", vips.FORMER_MEMBER, _describe_effect(_list_held_by(cluster, name), []))
+        for name in (member["name"] for member in former_members)
+    ]
+    metrics_steps = [
+        Step(host, "change metrics", shorten_reasons(validation["metrics_reasons"]))
+        for host, validation in validations.items()
+        if validation["metrics_reasons"]
+    ]
+    stopped = [state["node"] for state in cluster.states.values() if state["manual_stop"]]
+    tasks = ["remove_members"] if former_members else []
+    if order:
+        tasks += ["apply", "load"] if is_all_at_once else ["rolling"]
+    if metrics_steps:
+        tasks.append("metrics")
+    return Plan(
+        install_steps=install_steps,
+        install_tasks=["install"] if install_steps else [],
+        steps=[*removal_steps, *(_describe_step(cluster, host, is_all_at_once) for host in order), *metrics_steps],
+        tasks=tasks,
+        turns=[] if is_all_at_once else [_build_turn(cluster, host) for host in order],
+        details=Details(former_members=former_members),
+        findings=findings,
+        expected={host: {"absent": [*_list_absent(cluster, host), *stopped]} for host in validations if stopped},
+        new_hosts=[host for host, validation in validations.items() if validation["is_new"]],
+    )
+
+
+def _describe_disabled(units: list[str]) -> str:
+    """Return what clients notice when the cluster takes over services that started at boot."""
+    return f"{', '.join(units)} is disabled, and will run only on the holder" if units else "nothing"
+
+
+def _check_foreign_files(cluster: HeartbeatCluster) -> list[str]:
+    return group_by_message(
+        {
+            host: [describe_foreign_files(validation["foreign_files"])]
+            for host, validation in cluster.validations.items()
+            if validation["foreign_files"] and not cluster.params[host]["replace_config"]
+        }
+    )
+
+
+def _name_vip_source(cluster: HeartbeatCluster) -> str:
+    """Return where the user has written the VIPs."""
+    rendered = next(iter(cluster.configs.values()))["rendered"]
+    if not rendered:
+        return "haresources"
+    template = rendered["haresources"]["template"]
+    return "heartbeat_vip_groups" if template == HARESOURCES.name else f"haresources (rendered from {template})"
+
+
+def _get_held(cluster: HeartbeatCluster) -> vips.Held:
+    return {host: state["held_here"] for host, state in cluster.states.items()}
+
+
+def _check_splits(cluster: HeartbeatCluster) -> list[Finding]:
+    """Return the changes that would give two holders for a time, if the nodes took turns."""
+    validations = cluster.validations
+    risks = dict.fromkeys(risk for validation in validations.values() for risk in validation["split_brain_risks"])
+    risks.update(dict.fromkeys(_find_lost_peers(cluster) if len(validations) > 1 else ()))
+    if not risks:
+        return []
+    text = (
+        "While this change goes through the nodes one at a time, they do not hear each other, and two take the "
+        f"same address: {'; '.join(risks)}"
+    )
+    remedy = "If you accept this, all nodes change at once, with a short interruption"
+    return [vips.SPLIT_DURING_CHANGE.refuse("", text, remedy)]
+
+
+def _check_takeover(cluster: HeartbeatCluster) -> list[Finding]:
+    validations = cluster.validations
+    # A node on which a group has failed cannot take it, unless this run changes that node first.
+    ready = [
+        host
+        for host, state in cluster.states.items()
+        if state.get("state") == "active"
+        and host not in list_drained(cluster.states)
+        and (
+            validations[host]["action"] != "none"
+            or all(group["state"] != "failed" for group in state["status"]["groups"])
+        )
+    ]
+    restarts = {host: entry["reasons"] for host, entry in validations.items() if entry["action"] == "restart"}
+    return vips.check_takeover(restarts, _get_held(cluster), ready)
+
+
+def _check_not_emptied(cluster: HeartbeatCluster) -> list[Finding]:
+    texts = [config["rendered"]["haresources"]["text"] for config in cluster.configs.values() if config["rendered"]]
+    if texts and not any(parse_haresources(text, ()).groups for text in texts):
+        return vips.check_not_emptied(_name_vip_source(cluster), _get_held(cluster))
+    return []
+
+
+def _find_lost_peers(cluster: HeartbeatCluster) -> Iterator[str]:
+    """Yield the new names and addresses by which the nodes would not find each other."""
+    interfaces = [entries for state in cluster.states.values() for entries in state["interfaces"].values()]
+    addresses = {entry["address"] for entries in interfaces for entry in entries}
+    for host, state in cluster.states.items():
+        name = cluster.params[host]["node_name"].lower()
+        targets = cluster.validations[host]["new_targets"]
+        if state["running"] and cluster.configs[host]["rendered"] and state["node"] != name:
+            yield f"the others do not know {state['node']} by its new name {name}"
+        if targets and addresses.isdisjoint(targets):
+            yield f"{host} would send only to {', '.join(targets)}, which no member has"
+
+
+def _find_former_members(cluster: HeartbeatCluster) -> list[FormerMember]:
+    """Return the nodes that a daemon knows, and that the new configuration does not have."""
+    states: dict[str, str] = {}
+    for validation in cluster.validations.values():
+        for name, state in validation["former_members"].items():
+            states[name] = "active" if "active" in (state, states.get(name)) else state
+    hosts = next(iter(cluster.values.values()))["other_hosts"]
+    return [{"name": name, "state": state, "host": hosts.get(name, name)} for name, state in states.items()]
+
+
+def _list_absent(cluster: HeartbeatCluster, host: str) -> list[str]:
+    """Return the node names of the members that are declared as absent."""
+    other_names = {other: name for name, other in cluster.values[host]["other_hosts"].items()}
+    return [other_names.get(member, member).lower() for member in cluster.params[host]["absent_members"]]
+
+
+def _build_turn(cluster: HeartbeatCluster, host: str) -> Turn:
+    """Return the turn of one host. It does not wait for new nodes and groups: they start when all nodes know them."""
+    validation = cluster.validations[host]
+    if validation["action"] == "write":
+        return Turn(host, {host: {}}, ["apply", "load"])
+    not_running = [
+        cluster.params[other]["node_name"] for other, entry in cluster.validations.items() if not entry["is_running"]
+    ]
+    holders = [pair for state in cluster.states.values() for pair in state.get("holders", {}).items()]
+    expected = ExpectedArguments(
+        absent=[*_list_absent(cluster, host), *not_running],
+        groups=sorted({key for key, holder in holders if holder}),
+        configuration_hash=validation["configuration_hash"],
+    )
+    # A reload moves nothing, and needs no hand-over.
+    restarts = validation["action"] == "restart" and cluster.states[host]["running"]
+    hand_over = ["hand_over"] if restarts and not _is_alone(cluster, host) else []
+    groups = cluster.states[host]["status"]["groups"] if validation["action"] == "reload" else []
+    forget = ["forget_failures"] if any(group["state"] == "failed" for group in groups) else []
+    return Turn(host, {host: TurnArguments(expected=expected)}, [*hand_over, "apply", "load", *forget, "wait_healthy"])
+
+
+def _is_alone(cluster: HeartbeatCluster, host: str) -> bool:
+    """Return whether a holder has to restart while no other node can take over."""
+    return any(finding.host == host for finding in _check_takeover(cluster))
+
+
+def _list_held_by(cluster: HeartbeatCluster, node_name: str) -> list[str]:
+    """Return the addresses that a node holds, according to any daemon."""
+    groups = [group for state in cluster.states.values() if state["running"] for group in state["status"]["groups"]]
+    return list(
+        dict.fromkeys(name for group in groups if group["holder"] == node_name for name in describe_group(group))
+    )
+
+
+def _describe_effect(
+    moved: Sequence[str], removed: Sequence[str], how: str = "handed over", restarted: Sequence[str] = ()
+) -> str:
+    """Return what clients will notice."""
+    remaining = [name for name in moved if name not in removed]
+    parts = [f"{', '.join(names)} {effect}" for names, effect in ((remaining, how), (removed, "ends")) if names]
+    return "; ".join([*parts, *(f"restart of {name}" for name in restarted)]) or "nothing"
+
+
+def _list_moves(cluster: HeartbeatCluster, host: str) -> list[str]:
+    """Return what a reload of this node sends away, or what fails back to it when it starts."""
+    validation = cluster.validations[host]
+    name = cluster.params[host]["node_name"].lower()
+    if validation["action"] == "start":
+        moves = [move for entry in cluster.validations.values() for move in entry["moving_addresses"].items()]
+        return [f"{address} moves to {name}" for address, target in moves if target == name]
+    down = {
+        cluster.params[other]["node_name"].lower()
+        for other, entry in cluster.validations.items()
+        if not entry["is_running"]
+    }
+    down.update(_list_absent(cluster, host))
+    moves = list(validation["moving_addresses"].items()) if validation["action"] == "reload" else []
+    return [f"{address} moves to {target}" for address, target in moves if target not in down]
+
+
+def _describe_step(cluster: HeartbeatCluster, host: str, is_all_at_once: bool) -> Step:
+    state = cluster.states[host]
+    validation = cluster.validations[host]
+    action = validation["action"]
+    moved = _list_held_by(cluster, state["node"]) if action == "restart" and state["running"] else []
+    removed = [*validation["removed_addresses"], *validation["ending_services"]]
+    how = "interrupted" if is_all_at_once or _is_alone(cluster, host) else "handed over"
+    clients = _describe_effect(moved, removed, how, validation["restarted_services"])
+    starts = [f"start of {name}, and a failover if that fails" for name in validation["starting_services"]]
+    if effects := [*starts, *_list_moves(cluster, host)]:
+        clients = "; ".join([clients, *effects] if clients != "nothing" else effects)
+    title = f"{action}, all at once" if is_all_at_once and action in ("reload", "restart") else action
+    return Step(host, title, shorten_reasons(validation["reasons"]), clients)

@@ -1,0 +1,28 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""All rules for heartbeat: ours, and the C daemon. To add one, put it into ``RULES`` of the file with its topic."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from ....catalogue.rules import machines, members, vips
+from ....catalogue.rules.clients import CLIENTS_NOT_SERVED
+from ....catalogue.rules.exposures import build_rules
+from ....catalogue.rules.standbys import SERVICE_CONFIG, SERVICE_PORT
+from ..types import HeartbeatRule
+from . import files, runtime
+from .exposure import DANGERS
+
+RULES: Sequence[HeartbeatRule] = (
+    CLIENTS_NOT_SERVED,
+    *vips.RULES,
+    *runtime.RULES,
+    *files.RULES,
+    SERVICE_CONFIG,
+    SERVICE_PORT,
+    *build_rules(DANGERS),
+    *members.RULES,
+    members.DECLARED_NOT_IN_USE,
+    *machines.RULES,
+)

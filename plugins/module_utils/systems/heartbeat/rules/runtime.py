@@ -1,0 +1,255 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Rules for what the running daemons report: each group has one holder, and another node could take it."""
+
+from __future__ import annotations
+
+import functools
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from ....catalogue.differences import number_digests
+from ....catalogue.finding import Finding, NotChecked, Outcome, Value
+from ....catalogue.rule import Rule
+from ..config.status import Status, get_holders, list_held_groups
+from ..types import HeartbeatFacts, HeartbeatRule
+from .node import Expected, judge_node, list_machine_alive_problems
+
+_SOURCE = "hbctl status, or cl_status(1)"
+
+
+def _list_statuses(facts: HeartbeatFacts) -> dict[str, Status]:
+    return {host: state["status"] for host, state in facts.runtimes.items() if state["running"]}
+
+
+def _select_reports(rule: str, facts: HeartbeatFacts) -> Iterator[Finding]:
+    """Yield what the daemons report for one rule. A node that was stopped by hand is not expected."""
+    stopped = [state["node"] for state in facts.runtimes.values() if state["manual_stop"]]
+    for host, status in _list_statuses(facts).items():
+        given = facts.runtimes[host]["expected"]
+        expected = Expected([*given["absent"], *stopped], given["groups"], given["configuration_hash"])
+        yield from (finding for finding in judge_node(host, status, expected) if finding.rule == rule)
+
+
+def _list_keys(statuses: Sequence[Status]) -> list[str]:
+    return list(dict.fromkeys(key for status in statuses for key in get_holders(status)))
+
+
+def _list_holders(statuses: Sequence[Status], key: str) -> list[str]:
+    return [status["node"] for status in statuses if any(group["key"] == key for group in list_held_groups(status))]
+
+
+def _check_two_holders(facts: HeartbeatFacts) -> Iterator[Finding]:
+    yield from _select_reports("two-holders", facts)
+    statuses = list(_list_statuses(facts).values())
+    for key in _list_keys(statuses):
+        holders = _list_holders(statuses, key)
+        if len(holders) > 1:
+            yield Finding("", f"group {key} is held by {len(holders)} nodes at once: {', '.join(holders)}", subject=key)
+        views = [
+            Value(member=status["node"], value=get_holders(status)[key] or "", location="")
+            for status in statuses
+            if key in get_holders(status)
+        ]
+        if len({view["value"] for view in views}) > 1:
+            yield Finding("", f"the nodes disagree about the holder of group {key}", subject=key, values=views)
+
+
+def _check_no_holder(facts: HeartbeatFacts) -> Iterator[Finding]:
+    """The holder may be a node that was not asked."""
+    yield from _select_reports("no-holder", facts)
+    statuses = list(_list_statuses(facts).values())
+    asked = [status["node"] for status in statuses]
+    for key in _list_keys(statuses):
+        named = [get_holders(status).get(key) for status in statuses]
+        if not _list_holders(statuses, key) and all(holder is None or holder in asked for holder in named):
+            causes = [entry["why"] for status in statuses for entry in list_machine_alive_problems(status, key)]
+            yield Finding("", ": ".join([f"group {key} is held by none of the nodes asked", *causes[:1]]), subject=key)
+
+
+def _check_services(facts: HeartbeatFacts) -> Iterator[Outcome]:
+    yield from _select_reports("service-down", facts)
+    for host, state in facts.runtimes.items():
+        groups = state["status"]["groups"] if state["running"] else []
+        if state["is_linux_ha"] and any(group.get("services") for group in groups):
+            yield NotChecked("Linux-HA does not report whether a service runs", host)
+
+
+def _check_readiness(facts: HeartbeatFacts) -> Iterator[Finding]:
+    yield from _select_reports("member-not-ready", facts)
+    for member in facts.running:
+        if member.runtime and not member.runtime["running"]:
+            yield Finding(member.host, member.runtime["error"], command="journalctl -e -u heartbeat")
+
+
+def _check_links(facts: HeartbeatFacts) -> Iterator[Finding]:
+    yield from _select_reports("link-down", facts)
+    for host, state in facts.runtimes.items():
+        for link in state.get("dead_links", ()):
+            yield Finding(host, f"the link {link} is dead", command="cl_status hblinkstatus")
+
+
+def _check_configurations(facts: HeartbeatFacts) -> Iterator[Finding]:
+    yield from _select_reports("running-configs-differ", facts)
+    values = [
+        Value(member=host, value=status["cluster_hash"], location="") for host, status in _list_statuses(facts).items()
+    ]
+    if len({value["value"] for value in values}) > 1:
+        yield Finding("", "the nodes run different configurations", values=number_digests(values))
+
+
+def _check_startable(facts: HeartbeatFacts) -> Iterator[Finding]:
+    yield from _select_reports("service-cannot-start", facts)
+    for host, state in facts.runtimes.items():
+        for name, load_state in state.get("unusable_units", {}).items():
+            if load_state == "masked":
+                yield Finding(host, f"{name} is masked", subject=name, command=f"systemctl unmask {name}")
+            else:
+                yield Finding(host, f"{name} is not installed", subject=name)
+        for data in state.get("missing_services", ()):
+            yield replace(Finding(**data), host=host)
+
+
+def _check_boot_units(facts: HeartbeatFacts) -> Iterator[Finding]:
+    for host, state in facts.runtimes.items():
+        for unit in state.get("boot_units", ()):
+            text = f"{unit} starts at boot, so after a reboot its service runs on two nodes"
+            yield Finding(host, text, subject=unit, command=f"systemctl disable {unit}")
+
+
+def _check_pauses(facts: HeartbeatFacts) -> Iterator[Finding]:
+    """A pause holds on all nodes."""
+    if paused := [host for host, status in _list_statuses(facts).items() if status.get("monitoring_paused")]:
+        yield Finding(paused[0], "monitoring is paused", command="hbctl resume", is_intended=True)
+
+
+RULES: Sequence[HeartbeatRule] = (
+    Rule(
+        "two-holders",
+        "high",
+        "service",
+        needs=["runtime"],
+        check=_check_two_holders,
+        title="Two nodes run the same services",
+        consequence="Both write, and their data drifts apart",
+        remedy="If this lasts, stop heartbeat on one of them. Then repair the links",
+        source=_SOURCE,
+        is_transient=True,
+    ),
+    Rule(
+        "no-holder",
+        "high",
+        "service",
+        needs=["runtime"],
+        check=_check_no_holder,
+        title="A group has no holder",
+        consequence="Its clients are not served",
+        remedy="See 'hbctl status' on each node",
+        source=_SOURCE,
+        is_transient=True,
+    ),
+    Rule(
+        "service-down",
+        "high",
+        "service",
+        needs=["runtime"],
+        check=_check_services,
+        title="A service does not run on its holder",
+        consequence="Its clients are not served",
+        remedy="Read the log of the service there",
+        source=_SOURCE,
+        is_transient=True,
+    ),
+    Rule(
+        "address-conflict",
+        "high",
+        "service",
+        needs=["runtime"],
+        check=functools.partial(_select_reports, "address-conflict"),
+        title="Another machine has a VIP, too",
+        consequence="Some clients reach the wrong machine",
+        remedy="Remove the address there",
+        source="RFC 5227",
+        is_transient=True,
+    ),
+    Rule(
+        "peer-not-heard",
+        "high",
+        "failover",
+        needs=["runtime"],
+        check=functools.partial(_select_reports, "peer-not-heard"),
+        title="A member does not hear another one",
+        consequence="No group can move there. If both run, both may take the groups",
+        remedy="If heartbeat runs there, check the cables, and that firewalls let its UDP port (694) through",
+        source=_SOURCE,
+        is_transient=True,
+    ),
+    Rule(
+        "member-not-ready",
+        "high",
+        "failover",
+        needs=["runtime"],
+        check=_check_readiness,
+        title="A member could not serve now",
+        consequence="A failover finds no place",
+        remedy="See 'hbctl status' there",
+        source=_SOURCE,
+        is_transient=True,
+    ),
+    Rule(
+        "link-down",
+        "high",
+        "failover",
+        needs=["runtime"],
+        check=_check_links,
+        title="A link between members is dead",
+        consequence="With the loss of the last link, both nodes take the groups",
+        remedy="Check the cable, the address in ha.cf, and the firewall",
+        source=_SOURCE,
+        is_transient=True,
+    ),
+    Rule(
+        "running-configs-differ",
+        "high",
+        "failover",
+        needs=["runtime"],
+        check=_check_configurations,
+        title="The daemons run different configurations",
+        consequence="They disagree in a failover",
+        remedy="Make the files equal, and reload each node",
+        source=_SOURCE,
+    ),
+    Rule(
+        "service-cannot-start",
+        "high",
+        "failover",
+        needs=["runtime"],
+        check=_check_startable,
+        title="A node could not start a service",
+        consequence="The takeover fails, and no node serves",
+        remedy="Install the service there, or correct its name",
+        source="haresources(5)",
+    ),
+    Rule(
+        "service-starts-at-boot",
+        "high",
+        "failover",
+        needs=["runtime"],
+        check=_check_boot_units,
+        title="A service of the cluster also starts at boot",
+        consequence="After a reboot, it runs on two nodes",
+        remedy="Disable its unit",
+        source="the FAQ of Linux-HA",
+    ),
+    Rule(
+        "monitoring-paused",
+        "medium",
+        "failover",
+        needs=["runtime"],
+        check=_check_pauses,
+        title="Monitoring is paused",
+        consequence="A dead service is not restarted",
+        remedy="End the pause when your work is done. A node that gets a group still starts its services",
+        source=_SOURCE,
+    ),
+)

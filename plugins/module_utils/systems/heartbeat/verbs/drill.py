@@ -1,0 +1,88 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a drill has to know about a heartbeat cluster."""
+
+from __future__ import annotations
+
+from ....drill.profile import NO_OUTAGE, REACTION_MS, Bound, Effect, Profile
+from ....pipeline.drill import DrillQuery, choose_vip, format_timer
+from ....pipeline.errors import ValidationError
+from ..config.status import list_addresses
+from ..rules.files import STORAGE
+from ..types import State
+
+#: No timer says how long a service needs to stop and to start. This is what each one gets, in milliseconds.
+_SERVICE_MS = 1500
+#: Linux-HA starts and stops each address by shell scripts, and waits for its peer's timers of one second.
+_LINUX_HA_MS = 4000
+_LINUX_HA_ADDRESS_MS = 1500
+#: the default of ``heartbeat_monitor_interval``, for a daemon that is too old to report it
+_MONITOR_MS = 2000
+#: agents and units that write to storage which both nodes can reach
+
+
+def describe_drill(query: DrillQuery[State]) -> Profile:
+    """Return the profile of one group. Raises ValidationError."""
+    service = choose_vip({node: state["offers"] for node, state in query.states.items()}, query)
+    state = query.states[service.holder]
+    if not state["timers_ms"]:
+        raise ValidationError(f"The daemon on {service.holder} does not report its timers. Upgrade it")
+    groups = state["status"]["groups"]
+    names = [
+        entry["name"]
+        for group in groups
+        if group["key"] == service.offer["name"]
+        for entry in group.get("services", ())
+    ]
+    services_ms = _SERVICE_MS * len(names)
+    restart = f"{', '.join(names)} must start on the other node" if names else ""
+    move = Bound(REACTION_MS + services_ms, restart) if names else NO_OUTAGE
+    is_linux_ha = any(node_state.get("is_linux_ha") for node_state in query.states.values())
+    if is_linux_ha:
+        scripts_ms = _LINUX_HA_MS + _LINUX_HA_ADDRESS_MS * len(service.offer["addresses"])
+        move = Bound(scripts_ms + services_ms, "Linux-HA stops the whole group before its peer starts it")
+    deadtime_ms = state["timers_ms"]["deadtime"]
+    keepalive_ms = state["timers_ms"]["keepalive"]
+    silence = Bound(
+        deadtime_ms + move.outage_ms,
+        ", and ".join(filter(None, [format_timer("heartbeat_deadtime", deadtime_ms), restart])),
+    )
+    bounds = {
+        Effect.STOP: move,
+        Effect.RETURN: move,
+        Effect.CRASH: silence,
+        Effect.SILENCE: silence,
+        Effect.REJOIN: Bound(
+            2 * keepalive_ms + move.outage_ms,
+            ", and ".join(filter(None, [format_timer("heartbeat_keepalive", keepalive_ms), restart])),
+        ),
+    }
+    if names and not is_linux_ha:
+        monitor_ms = state["timers_ms"].get("monitor_interval", _MONITOR_MS)
+        cause = f"{format_timer('heartbeat_monitor_interval', monitor_ms)}, and two checks must fail"
+        bounds[Effect.SERVICE] = Bound(2 * monitor_ms + move.outage_ms, cause)
+    storage = [
+        entry["name"] for group in groups for entry in group.get("services", ()) if STORAGE.search(entry["name"])
+    ]
+    return Profile(
+        summary=service.summary,
+        holder=service.holder,
+        standbys=[node for node in query.states if node != service.holder],
+        units={
+            node: f"{query.get_variable(node, 'heartbeat_service_name') or 'heartbeat'}.service"
+            for node in query.states
+        },
+        log_reader="any" if is_linux_ha else "key-value",
+        probes=service.probes,
+        optional_probes=service.optional_probes,
+        bounds={service.holder: bounds},
+        vips=[address for group in groups for address in list_addresses(group)],
+        managed_units={
+            entry["name"]: next(iter(list_addresses(group)), "")
+            for group in groups
+            for entry in group.get("services", ())
+        },
+        cleanup_command="" if is_linux_ha else "hbctl cleanup",
+        data_risk=f"without fencing, {storage[0]} then runs on two nodes" if storage else "",
+        warning=f"A node that is cut off and not fenced goes on running {', '.join(names)}." if names else "",
+    )

@@ -1,0 +1,179 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Plans drain, undrain, move, restart and rotate."""
+
+from __future__ import annotations
+
+import math
+
+from ....pipeline import vip_verbs
+from ....pipeline.errors import ValidationError, raise_errors, suggest
+from ....pipeline.plan import Plan, Step, Turn
+from ....pipeline.verbs import Verb
+from ....pipeline.vip_verbs import REQUESTED, Nodes, describe_move
+from ..config.status import GroupStatus, get_peer_states, list_active_peers, list_addresses
+from ..read.members import describe_group, list_drained, list_served
+from ..types import HeartbeatCluster, State
+from .rotation import list_stages
+
+_SYSTEM = "heartbeat"
+
+
+def plan_drain(cluster: HeartbeatCluster) -> Plan:
+    """Hand over, and only then drain: a group that fails on its new node can still come back.
+
+    Raises ValidationError, as all plans here do.
+    """
+    nodes = _read_nodes(cluster)
+    host = cluster.request.node
+    nodes.require_running(host)
+    outcome = vip_verbs.describe_drained(_SYSTEM, host)
+    if host in nodes.drained and not nodes.held[host]:
+        return _build_plan(cluster, [], [], outcome)
+    raise_errors(
+        f"{other} has an older daemon, or speaks the protocol of Linux-HA. Neither knows a drain. "
+        f"Upgrade with steadfast.ha.heartbeat, or run on {host}: systemctl disable --now heartbeat"
+        for other, state in cluster.states.items()
+        if state["running"] and "drained" not in state["status"]
+    )
+    nodes.require_successor(host)
+    step = Step(host, "drain", REQUESTED, describe_move(nodes.held[host]))
+    return _build_plan(cluster, [step], [Turn(host, {host: {"is_drained": True}}, ["hand_over", "drain"])], outcome)
+
+
+def plan_undrain(cluster: HeartbeatCluster) -> Plan:
+    """Let the node take groups again."""
+    nodes = _read_nodes(cluster)
+    host = cluster.request.node
+    nodes.require_running(host)
+    outcome = f"{host} is not drained."
+    if host not in nodes.drained:
+        return _build_plan(cluster, [], [], outcome)
+    step = Step(host, "undrain", REQUESTED, describe_move(_list_returning(cluster.states[host]), host))
+    return _build_plan(cluster, [step], [Turn(host, {host: {"is_drained": False}}, ["drain"])], outcome)
+
+
+def plan_move(cluster: HeartbeatCluster) -> Plan:
+    """Let the target ask for the groups. The node that hands one over does not take it back by a failback."""
+    nodes = _read_nodes(cluster)
+    host = cluster.request.node
+    nodes.require_running(host)
+    state = cluster.states[host]
+    groups = _select_groups(state, cluster.request.resource)
+    outcome = f"{host} serves {', '.join(name for group in groups for name in describe_group(group))}."
+    raise_errors(
+        f"{key} is about to fail back to {other}. Wait for that and run this again, or drain {other}"
+        for other in nodes.ready
+        for key in _list_awaited(cluster.states[other])
+        if other != host and any(group["key"] == key for group in groups)
+    )
+    moving = [name for group in groups if group["key"] not in state["held_here"] for name in describe_group(group)]
+    if not moving:
+        return _build_plan(cluster, [], [], outcome)
+    nodes.require_ready(host)
+    turn = Turn(host, {host: {"group": groups[0]["key"] if cluster.request.resource else "all"}}, ["take_over"])
+    return _build_plan(cluster, [Step(host, "take over", REQUESTED, describe_move(moving, host))], [turn], outcome)
+
+
+def plan_restart(cluster: HeartbeatCluster) -> Plan:
+    """Restart one daemon at a time, after it has handed over."""
+    nodes = _read_nodes(cluster)
+    expected = _build_expected(cluster)
+    order = nodes.order_restarts(cluster.request.node)
+    vip_verbs.require_no_pending_changes(_SYSTEM, {host: cluster.validations[host]["reasons"] for host in order})
+    steps = nodes.describe_restarts({host: _list_returning(cluster.states[host]) for host in order})
+    turns = []
+    for host in order:
+        turns.append(Turn(host, {host: {}}, ["hand_over", "restart"]))
+        # On all nodes, because only the holder knows that a failback is still to come.
+        turns.append(
+            Turn(host, {other: {"expected": arguments} for other, arguments in expected.items()}, ["wait_healthy"])
+        )
+    return _build_plan(cluster, steps, turns, f"heartbeat was restarted on {', '.join(order)}.")
+
+
+def plan_rotate(cluster: HeartbeatCluster) -> Plan:
+    """Change to ``heartbeat_key``, or to the key that the step values has generated."""
+    vip_verbs.select_node_secrets(cluster.request, ["key"])
+    vip_verbs.require_cluster(_SYSTEM, cluster.states)
+    vip_verbs.require_all_members(_SYSTEM, cluster.members, cluster.states)
+    if any(params["keep_config"] or params["has_foreign_authkeys"] for params in cluster.params.values()):
+        raise ValidationError(
+            "This role does not write authkeys here. Change it on all nodes, and run 'hbctl reload' on each. "
+            "Or let the role write the files: see heartbeat_replace_config"
+        )
+    # A run may have stopped between its last write and its last reload.
+    pending = {host: validation["other_reasons"] for host, validation in cluster.validations.items()}
+    present = {host: params["present_authkeys"] for host, params in cluster.params.items()}
+    wanted = {host: config["rendered"]["authkeys"]["content"] for host, config in cluster.configs.items()}
+    vip_verbs.require_no_pending_changes(_SYSTEM, pending)
+    if present == wanted and not any(validation["reasons"] for validation in cluster.validations.values()):
+        return _build_plan(cluster, [], [], "The inventory has no new key. Change heartbeat_key first.")
+    stages = list_stages(present, wanted)
+    keepalive_ms = max(state["timers_ms"].get("keepalive", 1) for state in cluster.states.values())
+    wait_s = math.ceil(2 * keepalive_ms / 1000)
+    turns = [
+        Turn(
+            f"the step '{title}'", {host: {"text": text, "wait": wait_s} for host, text in files.items()}, ["authkeys"]
+        )
+        for title, files in stages.items()
+    ]
+    steps = [Step(", ".join(wanted), title, "the key changes") for title in stages]
+    return _build_plan(cluster, steps, turns, "All nodes use the new key.")
+
+
+def _read_nodes(cluster: HeartbeatCluster) -> Nodes:
+    states = cluster.states
+    vip_verbs.require_cluster(_SYSTEM, states)
+    drained = list_drained(states)
+    ready = [host for host, state in states.items() if host not in drained and _can_serve(state)]
+    return Nodes(_SYSTEM, states, {host: list_served(state) for host, state in states.items()}, ready, drained)
+
+
+def _can_serve(state: State) -> bool:
+    if state.get("state") != "active" or state.get("service_errors"):
+        return False
+    status = state["status"]
+    return bool(list_active_peers(status)) and all(group["state"] != "failed" for group in status["groups"])
+
+
+def _build_plan(cluster: HeartbeatCluster, steps: list[Step], turns: list[Turn], outcome: str) -> Plan:
+    tasks = ["rolling"] if turns else []
+    return Plan(steps=steps, tasks=tasks, turns=turns, expected=_build_expected(cluster), outcome=outcome)
+
+
+def _build_expected(cluster: HeartbeatCluster) -> dict[str, dict[str, list[str]]]:
+    """Return arguments for heartbeat_info on each running host. No verb starts a node, so none waits for one."""
+    statuses = {host: state["status"] for host, state in cluster.states.items() if state["running"]}
+    running = {status["node"] for status in statuses.values()}
+    return {host: {"absent": sorted(get_peer_states(status).keys() - running)} for host, status in statuses.items()}
+
+
+def _select_groups(state: State, resource: str) -> list[GroupStatus]:
+    """Return the group with this address or key, or all groups."""
+    groups = state["status"]["groups"]
+    by_name = {name: group for group in groups for name in (*list_addresses(group), group["key"])}
+    if resource and resource not in by_name:
+        raise ValidationError(f"ha_resource: unknown group {suggest(resource, by_name)}")
+    return [by_name[resource]] if resource else groups
+
+
+def _list_returning(state: State) -> list[str]:
+    """Return the addresses that go to a node when it comes back."""
+    groups = [group for group in state["status"]["groups"] if group["key"] in state.get("failback_groups", ())]
+    return [name for group in groups for name in describe_group(group)]
+
+
+def _list_awaited(state: State) -> list[str]:
+    """Return the keys of the groups that have yet to fail back to a node. The classic dialect does not tell."""
+    keys = state.get("failback_groups", [])
+    return [key for key in keys if key not in (*state["held_here"], *state["status"].get("standby", keys))]
+
+
+VERBS = {
+    "drain": Verb(plan_drain),
+    "undrain": Verb(plan_undrain),
+    "move": Verb(plan_move),
+    "restart": Verb(plan_restart, needs="validate"),
+    "rotate": Verb(plan_rotate, needs="validate"),
+}
