@@ -136,7 +136,7 @@
             scenario_addresses: {node1: [localhost, "{{ hostvars.node1.lab_addresses.service }}"]}
             # The firewall is not the subject here. The refusal comes before it is changed.
             node_manage_firewall: false
-            node_allow_unsafe_change: true
+            ha_accept: [removes-openings]
           fails: true
           prints: "localhost is (127.0.0.1|::1) on this node, so corosync would stay alone"
         - {name: Disable fencing, with: &unfenced {<<: *pair, pacemaker_without_fencing: I accept that data may be lost}}

@@ -19,8 +19,6 @@
       scenario_addresses:
         node1: ["{{ hostvars.node1.lab_addresses.service }}"]
         node2: ["{{ hostvars.node2.lab_addresses.service }}"]
-      # Ansible does not come over that cable.
-      node_allow_unsafe_change: true
       pacemaker_fence_devices:
         - {name: board-node1, agent: fence_steadfast_lab, nodes: [node1], parameters: "{{ fence_parameters }}"}
         - {name: board-node2, agent: fence_steadfast_lab, nodes: [node2], parameters: "{{ fence_parameters }}"}
@@ -65,6 +63,6 @@
             if on node1 stonith_admin --fence node2 --timeout 20; then exit 1; fi
             on node1 stonith_admin --cleanup --history '*'
         - {name: Verify without the real device, playbook: pacemaker_verify, with: *pair, fails: true, prints: no fence device covers node node2}
-        - {name: Declare the cluster of the inventory, with: {pacemaker_scope: full, node_allow_unsafe_change: true}}
+        - {name: Declare the cluster of the inventory, with: {pacemaker_scope: full}}
         - {name: Check that the device is gone, at: node1, shell: "if cibadmin --query | grep steadfast-link-fence; then exit 1; fi"}
         - {name: Clean up, playbook: pacemaker_cleanup}

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Any, Literal, Optional, TypedDict
+from typing import Literal, Optional, TypedDict
 
 from ...catalogue.facts import Facts, Member
 from ...catalogue.finding import FindingData
@@ -14,6 +14,7 @@ from ...catalogue.rule import Rule
 from ...host.listeners import Offer
 from ...host.network import AddressProbe, Interfaces
 from ...host.start_programs import StartPrograms
+from ...pipeline.adoption import Value
 from ...pipeline.templates import RenderedFile
 from ...pipeline.types import Action, Cluster, CommonParams, CommonValidation, DaemonState
 from .config.cib.types import Configuration, Pairs, Secrets
@@ -411,7 +412,7 @@ class NodeExport(TypedDict):
     #: the packages of the cluster and of its agents that are installed
     packages: list[str]
     #: the CIB; see ``Export``
-    variables: dict[str, Any]
+    variables: dict[str, Value]
     notes: list[str]
     refusal: str
 

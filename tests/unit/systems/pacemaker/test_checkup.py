@@ -105,7 +105,8 @@ def test_a_node_that_lacks_the_unit_is_no_standby(tmp_path: Path) -> None:
 def test_a_fence_device_needs_its_files_on_each_node(name: str, is_needed: bool) -> None:
     cib = fromstring(CIB.replace('"password" value="Zq7x"', f'"{name}" value="/gone"').replace("_apc", "_gone"))
     missing = find_missing_files(Mock(return_value=(0, "", "")), build_states()["node1"], cib)
-    assert missing == {"power": [f"the {name} /gone"] * is_needed + ["the agent fence_gone"]}
+    files = [f"the {name} /gone"] if is_needed else []
+    assert missing == {"power": [*files, "the agent fence_gone"]}
 
 
 def adopt(text: str = CONF, other_text: str = "", change: Optional[examples.Change] = None) -> Any:

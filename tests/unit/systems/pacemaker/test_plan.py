@@ -156,7 +156,8 @@ def test_a_run_recovers_from_every_outage() -> None:
         for machine, outage in zip(cluster.machines, outages):
             machine.loaded = machine.loaded if outage == "runs" else {}
             machine.conf, machine.key = ("", "") if outage == "bare" else (machine.conf, machine.key)
-            machine.addresses = [address + "0" * (outage == "moved") for address in machine.addresses]
+            if outage == "moved":
+                machine.addresses = [f"{address}0" for address in machine.addresses]
         cluster.run()
         assert cluster.plan().tasks == [], outages
         assert [(machine.node_id, machine.cib["resources"]) for machine in cluster.machines] == [

@@ -43,7 +43,9 @@ def check_host(new_cib: Element, builder: Any, monkeypatch: pytest.MonkeyPatch) 
     def run(host: str, facts: dict[str, Any], **options: Any) -> dict[str, Any]:
         cluster = Simulator(2)
         state = cluster.read_state(cluster.machines[host == "db2"])
-        addresses = ["192.0.2.1", *["192.0.2.100"] * facts.get("has_vip", host == "db1")]
+        addresses = ["192.0.2.1"]
+        if facts.get("has_vip", host == "db1"):
+            addresses.append("192.0.2.100")
         link = {"ifname": "eth0", "flags": facts.get("flags", ["LOWER_UP"])}
         link["addr_info"] = [{"local": address, "prefixlen": 24} for address in addresses]
         unit = {**UNIT, "ActiveState": "active" if host == "db1" else "inactive", **facts.get("unit", {})}

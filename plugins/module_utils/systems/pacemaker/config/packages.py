@@ -14,11 +14,11 @@ from .distribution import Packages
 def choose_packages(params: Params, *, has_qdevice: bool) -> Packages:
     """Return the packages of the variables, or else those of the distribution."""
     distribution = params["distribution"]
-    cluster = [
-        *distribution["packages"],
-        *(distribution["pcs_packages"] if params["manage_pcs"] else ()),
-        *(distribution["qdevice_packages"] if has_qdevice else ()),
-    ]
+    cluster = list(distribution["packages"])
+    if params["manage_pcs"]:
+        cluster += distribution["pcs_packages"]
+    if has_qdevice:
+        cluster += distribution["qdevice_packages"]
     agents = []
     for name in params["agent_packages"] or distribution["agent_packages"]:
         aliases = distribution["agent_aliases"].items()

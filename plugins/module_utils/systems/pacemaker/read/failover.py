@@ -82,5 +82,7 @@ def find_missing_files(run: Run, state: State, cib: Element) -> dict[str, list[s
         agent = primitive.agent.removeprefix("stonith:")
         if agent.startswith("fence_") and not shutil.which(agent, path="/usr/sbin:/sbin"):
             names.append(f"the agent {agent}")
-        missing[primitive.name] = [*names, *(list_unit_needs(run, primitive.unit) if primitive.unit else ())]
+        if primitive.unit:
+            names += list_unit_needs(run, primitive.unit)
+        missing[primitive.name] = names
     return {owner: names for owner, names in missing.items() if names}

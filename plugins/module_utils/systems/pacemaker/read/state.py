@@ -123,8 +123,8 @@ def _read_runtime(cli: Cli, query: Query) -> tuple[State, Optional[Element]]:
     # It may run under another unit name than the declared one.
     other_pids = [process.pid for process in processes if process.is_root and process.name == "pacemakerd"]
     pid = systemd.get_main_pid(units["pacemaker"]) or min(other_pids, default=0)
-    state: State = {  # type: ignore[typeddict-item]  # add_parts sets the optional keys
-        **status,
+    state: State = {
+        **status,  # type: ignore[typeddict-item]  # add_parts sets the optional keys
         "layout": layout,
         "expectation": query.expectation,
         "pid": pid if status["running"] else 0,

@@ -108,4 +108,6 @@ def _find_address(state: State, member: LocalResource) -> str:
     """Return an address in the group of a resource, or else the only one of the cluster, or ''."""
     addresses = {local["address"]: local["containers"] for local in state["local"].values() if local["address"]}
     grouped = [address for address, containers in addresses.items() if set(containers) & set(member["containers"])]
-    return next(iter(grouped or (addresses if len(addresses) == 1 else ())), "")
+    if grouped:
+        return grouped[0]
+    return next(iter(addresses)) if len(addresses) == 1 else ""

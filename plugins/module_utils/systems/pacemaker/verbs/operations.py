@@ -161,5 +161,9 @@ def plan_cleanup(node: str, resource: str, status: Status) -> Operation:
     ]
     if not failures:
         return Operation()
-    filters = (*(("--resource", resource) if resource else ()), *(("--node", node) if node else ()))
+    filters = []
+    if resource:
+        filters += ["--resource", resource]
+    if node:
+        filters += ["--node", node]
     return Operation([("crm_resource", "--cleanup", *filters)], f"failed actions cleaned up: {len(failures)}", failures)

@@ -60,9 +60,9 @@ class FakeCluster:
                 **dict.fromkeys(("pacemaker", "corosync"), "active" if node in self.pacemaker else "inactive"),
             },
             has_files=node in self.files,
-            addresses=["192.0.2.1"] * (node == "alpha" and node in self.mounted),
-            mounts=["/srv"] * (node in self.mounted),
-            problems=["a node is offline"] * (fault == "problem" and step.startswith("check")),
+            addresses=["192.0.2.1"] if node == "alpha" and node in self.mounted else [],
+            mounts=["/srv"] if node in self.mounted else [],
+            problems=["a node is offline"] if fault == "problem" and step.startswith("check") else [],
             is_in_maintenance=self.is_in_maintenance,
             error=error,
         )

@@ -30,7 +30,9 @@ def can_fence_without_link(devices: Sequence[FenceDevice], link_address: str, in
         for name, entries in interfaces.items()
         if name != "lo" and any(entry.get("scope") == "global" for entry in entries)
     }
-    link_networks = next((own for own in networks.values() if link_address in [str(entry.ip) for entry in own]), [])
+    link_networks = next(
+        (entries for entries in networks.values() if link_address in [str(entry.ip) for entry in entries]), []
+    )
 
     def is_on_link(device: FenceDevice) -> bool:
         parameters = device.get("parameters") or {}

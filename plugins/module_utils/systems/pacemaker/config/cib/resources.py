@@ -147,7 +147,9 @@ def _build_primitive(path: str, entry: Primitive, expansion: Expansion, inputs: 
     parameters = {**convert_parameters(f"{path}.parameters", declared, name), **inputs.secrets.get(name, {})}
     agent = inputs.agents.get(expansion.agent)
     if agent is not None:
-        implied = [*(_FENCER_PARAMETERS if agent.is_fence_agent else ()), *inputs.kept_secrets.get(name, ())]
+        implied = list(inputs.kept_secrets.get(name, ()))
+        if agent.is_fence_agent:
+            implied += _FENCER_PARAMETERS
         check_parameters(f"{path}.parameters", agent, parameters, implied)
     return append_children(
         primitive,
