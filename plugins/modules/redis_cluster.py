@@ -206,25 +206,30 @@ from dataclasses import asdict
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.types import select_keys
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.arguments import (
-    CONNECTION_OPTIONS,
-    build_credentials,
-    parse_desired_topology,
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.change.topology.execute import (
+    ExecutionError,
+    Executor,
 )
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.topology.desired import (
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.change.topology.migrate import (
+    Pace,
+    Progress,
+)
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.change.topology.planner import (
+    plan_goal,
+)
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.change.topology.reconcile import (
+    Outcome,
+    reconcile,
+)
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.config.desired import (
     REPAIRS,
     DesiredTopology,
     find_design_warnings,
 )
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.topology.execute import (
-    ExecutionError,
-    Executor,
-)
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.topology.migrate import Pace, Progress
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.topology.planner import plan_goal
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.topology.reconcile import (
-    Outcome,
-    reconcile,
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.read.arguments import (
+    CONNECTION_OPTIONS,
+    build_credentials,
+    parse_desired_topology,
 )
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.types import Goal
 

@@ -216,12 +216,12 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.limits import limit_time
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError, poll
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT, ValidationError
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.arguments import (
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.read.arguments import (
     CONNECTION_OPTIONS,
     NODES_OPTION,
 )
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.state import read_state
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.topology.checks import SPREAD_ADVICE
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.read.state import read_state
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.rules.checks import SPREAD_ADVICE
 
 POLL_SECONDS = 0.5
 #: in addition to the option wait. A server can name any number of members.

@@ -46,12 +46,14 @@ from typing import Optional
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster import apply
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.instance import change
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.instance.local import LocalInstance
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.instance.sandbox import ConfigRejected
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.resp import CommandError
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.validate import validate_node
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.change import apply
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.change.instance import change
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.change.instance.sandbox import (
+    ConfigRejected,
+)
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.change.validate import validate_node
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.read.local import LocalInstance
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.read.resp import CommandError
 
 
 def apply_planned_action(module: AnsibleModule, local: LocalInstance) -> None:

@@ -80,13 +80,15 @@ present:
 import contextlib
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.arguments import (
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.change.instance.snapshot import (
+    serve_snapshot,
+)
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.read.arguments import (
     CONNECTION_OPTIONS,
     build_credentials,
 )
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.instance.snapshot import serve_snapshot
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.resp import CommandError
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.topology.transfer import (
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.read.resp import CommandError
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.read.transfer import (
     TargetCluster,
     TransferError,
 )

@@ -65,7 +65,7 @@ SYSTEMS: Mapping[str, Callable[[], AnySystem]] = {
     "node": _load_node,
     "pacemaker": _load_pacemaker,
     #
-    # PENDING     "redis_cluster": _load_redis_cluster,
+    "redis_cluster": _load_redis_cluster,
     #
     # PENDING     "tomcat": _load_tomcat,
     #

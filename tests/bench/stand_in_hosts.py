@@ -15,9 +15,9 @@ from module_utils.catalogue.facts import Member
 from module_utils.host.inspection import Node
 from module_utils.systems.keepalived.config.parser import parse_config
 from module_utils.systems.keepalived.read.reader import describe_member
-from module_utils.systems.redis_cluster.checkup.read import DEFAULTS
-from module_utils.systems.redis_cluster.state import create_stopped_instance
-from module_utils.systems.redis_cluster.topology.reconcile import create_empty_preview
+from module_utils.systems.redis_cluster.change.topology.reconcile import create_empty_preview
+from module_utils.systems.redis_cluster.read.reader import DEFAULTS
+from module_utils.systems.redis_cluster.read.state import create_stopped_instance
 
 #: name -> address
 Hosts = dict[str, str]

@@ -8,8 +8,8 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from module_utils.systems.redis_cluster.parser import Config, parse_config
-from module_utils.systems.redis_cluster.state import create_stopped_instance
+from module_utils.systems.redis_cluster.config.parser import Config, parse_config
+from module_utils.systems.redis_cluster.read.state import create_stopped_instance
 from module_utils.systems.redis_cluster.system import REDIS_CLUSTER
 from pipeline_run import PipelineRun
 

@@ -15,7 +15,7 @@ from ..systems.heartbeat.read.reader import READER as HEARTBEAT
 from ..systems.keepalived.read.reader import READER as KEEPALIVED
 from ..systems.pacemaker.read.reader import READER as PACEMAKER
 #
-# PENDING from ..systems.redis_cluster.read.reader import READER as REDIS_CLUSTER
+from ..systems.redis_cluster.read.reader import READER as REDIS_CLUSTER
 #
 # PENDING from ..systems.tomcat.read.reader import READER as TOMCAT
 #
@@ -24,7 +24,7 @@ READERS: Mapping[str, Reader[Any, Any]] = {
     "keepalived": KEEPALIVED,
     "heartbeat": HEARTBEAT,
 #
-# PENDING     "redis_cluster": REDIS_CLUSTER,
+    "redis_cluster": REDIS_CLUSTER,
 #
 # PENDING     "elasticsearch": ELASTICSEARCH,
 #

@@ -20,26 +20,26 @@ from typing import Any, Optional
 
 import pytest
 from module_utils.pipeline.errors import ValidationError, raise_errors
-from module_utils.systems.redis_cluster.instance import guard
-from module_utils.systems.redis_cluster.instance.data import (
+from module_utils.systems.redis_cluster.change.instance.data import (
     back_up_data_files,
     prepare_files,
     read_running_data,
     read_stopped_data,
 )
-from module_utils.systems.redis_cluster.instance.snapshot import LoadError, serve_files
-from module_utils.systems.redis_cluster.parser import Config, parse_config
-from module_utils.systems.redis_cluster.resp import Client, CommandError, Credentials, Unreachable
-from module_utils.systems.redis_cluster.starts import DataHolder, plan_starts
-from module_utils.systems.redis_cluster.topology.desired import DesiredTopology, build_desired_topology
-from module_utils.systems.redis_cluster.topology.discovery import build_topology, read_views
-from module_utils.systems.redis_cluster.topology.execute import Executor
-from module_utils.systems.redis_cluster.topology.migrate import Pace, Progress
-from module_utils.systems.redis_cluster.topology.model import Topology
-from module_utils.systems.redis_cluster.topology.planner import Plan, plan_present
-from module_utils.systems.redis_cluster.topology.reconcile import Outcome, reconcile
-from module_utils.systems.redis_cluster.topology.report import build_report
-from module_utils.systems.redis_cluster.topology.takeover import take_over
+from module_utils.systems.redis_cluster.change.instance.snapshot import LoadError, serve_files
+from module_utils.systems.redis_cluster.change.starts import DataHolder, plan_starts
+from module_utils.systems.redis_cluster.change.topology.execute import Executor
+from module_utils.systems.redis_cluster.change.topology.migrate import Pace, Progress
+from module_utils.systems.redis_cluster.change.topology.planner import Plan, plan_present
+from module_utils.systems.redis_cluster.change.topology.reconcile import Outcome, reconcile
+from module_utils.systems.redis_cluster.change.topology.takeover import take_over
+from module_utils.systems.redis_cluster.config import guard
+from module_utils.systems.redis_cluster.config.desired import DesiredTopology, build_desired_topology
+from module_utils.systems.redis_cluster.config.parser import Config, parse_config
+from module_utils.systems.redis_cluster.read.discovery import build_topology, read_views
+from module_utils.systems.redis_cluster.read.report import build_report
+from module_utils.systems.redis_cluster.read.resp import Client, CommandError, Credentials, Unreachable
+from module_utils.systems.redis_cluster.rules.model import Topology
 
 # One program under several names: Debian's redis-tools brings it along without the service.
 PROGRAM = os.environ.get("REDIS_SERVER", "/usr/bin/redis-check-rdb")

@@ -11,10 +11,10 @@ from typing import Any
 
 import pytest
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.redis_cluster.resp import CommandError, Credentials
-from module_utils.systems.redis_cluster.topology.discovery import read_view
-from module_utils.systems.redis_cluster.topology.reconcile import read_settled_topology
-from module_utils.systems.redis_cluster.topology.report import check_writes
+from module_utils.systems.redis_cluster.change.topology.reconcile import read_settled_topology
+from module_utils.systems.redis_cluster.read.discovery import read_view
+from module_utils.systems.redis_cluster.read.report import check_writes
+from module_utils.systems.redis_cluster.read.resp import CommandError, Credentials
 
 from drill.probe.run_directory import RunDirectory
 from drill.probe.samples import read_recording_file

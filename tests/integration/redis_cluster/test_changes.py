@@ -24,17 +24,17 @@ import role_docs
 from module_utils.host.files import write_atomically
 from module_utils.host.process import HostError, poll
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.redis_cluster.acl import hash_password
-from module_utils.systems.redis_cluster.apply import apply_action
-from module_utils.systems.redis_cluster.effects import describe_effects
-from module_utils.systems.redis_cluster.instance.change import retire_instance, save_snapshot
-from module_utils.systems.redis_cluster.instance.local import LocalInstance
-from module_utils.systems.redis_cluster.instance.tls import switch_tls
-from module_utils.systems.redis_cluster.resp import Client, Credentials
-from module_utils.systems.redis_cluster.state import read_state
+from module_utils.systems.redis_cluster.change.apply import apply_action
+from module_utils.systems.redis_cluster.change.effects import describe_effects
+from module_utils.systems.redis_cluster.change.instance.change import retire_instance, save_snapshot
+from module_utils.systems.redis_cluster.change.instance.tls import switch_tls
+from module_utils.systems.redis_cluster.change.validate import validate_node
+from module_utils.systems.redis_cluster.config.acl import hash_password
+from module_utils.systems.redis_cluster.config.unit import parse_service
+from module_utils.systems.redis_cluster.read.local import LocalInstance
+from module_utils.systems.redis_cluster.read.resp import Client, Credentials
+from module_utils.systems.redis_cluster.read.state import read_state
 from module_utils.systems.redis_cluster.types import Layout
-from module_utils.systems.redis_cluster.unit import parse_service
-from module_utils.systems.redis_cluster.validate import validate_node
 
 sys.path.insert(0, str(Path(__file__).parents[2] / "unit"))
 

@@ -15,11 +15,11 @@ import pytest
 from module_utils.host.accounts import ROOT
 from module_utils.host.paths import open_regular_file
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.redis_cluster.instance.change import save_snapshot
-from module_utils.systems.redis_cluster.instance.data import read_stopped_data
-from module_utils.systems.redis_cluster.instance.snapshot import serve_files
-from module_utils.systems.redis_cluster.parser import parse_config
-from module_utils.systems.redis_cluster.topology.slots import compute_slot
+from module_utils.systems.redis_cluster.change.instance.change import save_snapshot
+from module_utils.systems.redis_cluster.change.instance.data import read_stopped_data
+from module_utils.systems.redis_cluster.change.instance.snapshot import serve_files
+from module_utils.systems.redis_cluster.config.parser import parse_config
+from module_utils.systems.redis_cluster.config.slots import compute_slot
 
 from .filled_cluster import KEYS, Cluster
 from .test_losses import list_keys, stop_all

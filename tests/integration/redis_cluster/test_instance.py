@@ -11,13 +11,13 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from module_utils.systems.redis_cluster.acl import hash_password
-from module_utils.systems.redis_cluster.instance import sandbox
-from module_utils.systems.redis_cluster.instance.compare import InstanceFiles
-from module_utils.systems.redis_cluster.instance.sandbox import ConfigRejected, run_test_server
-from module_utils.systems.redis_cluster.instance.snapshot import serve_snapshot
-from module_utils.systems.redis_cluster.parser import parse_config
-from module_utils.systems.redis_cluster.topology.transfer import TransferError
+from module_utils.systems.redis_cluster.change.instance import sandbox
+from module_utils.systems.redis_cluster.change.instance.compare import InstanceFiles
+from module_utils.systems.redis_cluster.change.instance.sandbox import ConfigRejected, run_test_server
+from module_utils.systems.redis_cluster.change.instance.snapshot import serve_snapshot
+from module_utils.systems.redis_cluster.config.acl import hash_password
+from module_utils.systems.redis_cluster.config.parser import parse_config
+from module_utils.systems.redis_cluster.read.transfer import TransferError
 
 PROGRAM = "/usr/bin/redis-check-rdb"
 SECRET = "correct horse battery"

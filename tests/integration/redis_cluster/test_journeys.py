@@ -23,21 +23,21 @@ from unittest import mock
 
 import pytest
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.redis_cluster.resp import Client, CommandError, Unreachable
-from module_utils.systems.redis_cluster.topology.checks import (
+from module_utils.systems.redis_cluster.change.topology.execute import ExecutionError
+from module_utils.systems.redis_cluster.change.topology.migrate import Pace
+from module_utils.systems.redis_cluster.change.topology.planner import plan_present
+from module_utils.systems.redis_cluster.change.topology.reconcile import reconcile
+from module_utils.systems.redis_cluster.change.topology.steps import Move
+from module_utils.systems.redis_cluster.config.desired import DesiredTopology, build_desired_topology
+from module_utils.systems.redis_cluster.config.slots import compute_slot, parse_ranges
+from module_utils.systems.redis_cluster.read.resp import Client, CommandError, Unreachable
+from module_utils.systems.redis_cluster.rules.checks import (
     find_bus_problems,
     find_disagreements,
     find_down_members,
     find_unsynced_replicas,
 )
-from module_utils.systems.redis_cluster.topology.desired import DesiredTopology, build_desired_topology
-from module_utils.systems.redis_cluster.topology.execute import ExecutionError
-from module_utils.systems.redis_cluster.topology.migrate import Pace
-from module_utils.systems.redis_cluster.topology.model import Member, Topology
-from module_utils.systems.redis_cluster.topology.planner import plan_present
-from module_utils.systems.redis_cluster.topology.reconcile import reconcile
-from module_utils.systems.redis_cluster.topology.slots import compute_slot, parse_ranges
-from module_utils.systems.redis_cluster.topology.steps import Move
+from module_utils.systems.redis_cluster.rules.model import Member, Topology
 
 LIBRARY = "#!lua name=greetings\nredis.register_function('hello', function() return 'hi' end)"
 CHANGING = {"MIGRATE", "RESTORE", "FLUSHALL", "LOAD", "MEET", "ADDSLOTS", "DELSLOTS", "SETSLOT", "REPLICATE"}

@@ -18,18 +18,18 @@ from unittest import mock
 
 import pytest
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.redis_cluster import state
-from module_utils.systems.redis_cluster.instance.aof import has_damaged_aof
-from module_utils.systems.redis_cluster.instance.snapshot import serve_snapshot
-from module_utils.systems.redis_cluster.resp import Client
-from module_utils.systems.redis_cluster.topology.builder import Plan
-from module_utils.systems.redis_cluster.topology.execute import ExecutionError
-from module_utils.systems.redis_cluster.topology.planner import plan_failover, plan_present, plan_spread
-from module_utils.systems.redis_cluster.topology.reconcile import preview_changes, reconcile
-from module_utils.systems.redis_cluster.topology.report import build_report, check_writes, find_key_in_slots
-from module_utils.systems.redis_cluster.topology.slots import compute_slot
-from module_utils.systems.redis_cluster.topology.steps import BackUp
-from module_utils.systems.redis_cluster.topology.takeover import take_over
+from module_utils.systems.redis_cluster.change.instance.snapshot import serve_snapshot
+from module_utils.systems.redis_cluster.change.topology.builder import Plan
+from module_utils.systems.redis_cluster.change.topology.execute import ExecutionError
+from module_utils.systems.redis_cluster.change.topology.planner import plan_failover, plan_present, plan_spread
+from module_utils.systems.redis_cluster.change.topology.reconcile import preview_changes, reconcile
+from module_utils.systems.redis_cluster.change.topology.steps import BackUp
+from module_utils.systems.redis_cluster.change.topology.takeover import take_over
+from module_utils.systems.redis_cluster.config.slots import compute_slot
+from module_utils.systems.redis_cluster.read import state
+from module_utils.systems.redis_cluster.read.aof import has_damaged_aof
+from module_utils.systems.redis_cluster.read.report import build_report, check_writes, find_key_in_slots
+from module_utils.systems.redis_cluster.read.resp import Client
 
 from .filled_cluster import KEYS, Cluster
 

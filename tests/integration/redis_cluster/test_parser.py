@@ -15,10 +15,10 @@ from typing import Optional
 
 import pytest
 from module_utils.host.accounts import ROOT
-from module_utils.systems.redis_cluster.acl import hash_password, parse_acl
-from module_utils.systems.redis_cluster.instance.reader import ConfigReader
-from module_utils.systems.redis_cluster.parser import parse_config
-from module_utils.systems.redis_cluster.resp import Client, CommandError, Credentials, Unreachable
+from module_utils.systems.redis_cluster.config.acl import hash_password, parse_acl
+from module_utils.systems.redis_cluster.config.parser import parse_config
+from module_utils.systems.redis_cluster.read.config_reader import ConfigReader
+from module_utils.systems.redis_cluster.read.resp import Client, CommandError, Credentials, Unreachable
 
 PROGRAM = "/usr/bin/redis-check-rdb"
 #: Directives that take any text, so that CONFIG GET returns what the server has read.

@@ -13,9 +13,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from module_utils.systems.redis_cluster.topology.desired import build_desired_topology
-from module_utils.systems.redis_cluster.topology.planner import plan_failover
-from module_utils.systems.redis_cluster.topology.reconcile import read_settled_topology
+from module_utils.systems.redis_cluster.change.topology.planner import plan_failover
+from module_utils.systems.redis_cluster.change.topology.reconcile import read_settled_topology
+from module_utils.systems.redis_cluster.config.desired import build_desired_topology
 
 from drill.analysis.timeline import analyse_samples
 from drill.analysis.writes import WriteSummary, compare_writes

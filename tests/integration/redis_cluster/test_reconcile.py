@@ -10,12 +10,12 @@ from typing import Any
 
 import pytest
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.redis_cluster.resp import CommandError, Credentials
-from module_utils.systems.redis_cluster.topology.execute import ExecutionError
-from module_utils.systems.redis_cluster.topology.migrate import Pace
-from module_utils.systems.redis_cluster.topology.planner import plan_failover, plan_present, plan_spread
-from module_utils.systems.redis_cluster.topology.reconcile import read_settled_topology, reconcile
-from module_utils.systems.redis_cluster.topology.report import build_report, check_writes
+from module_utils.systems.redis_cluster.change.topology.execute import ExecutionError
+from module_utils.systems.redis_cluster.change.topology.migrate import Pace
+from module_utils.systems.redis_cluster.change.topology.planner import plan_failover, plan_present, plan_spread
+from module_utils.systems.redis_cluster.change.topology.reconcile import read_settled_topology, reconcile
+from module_utils.systems.redis_cluster.read.report import build_report, check_writes
+from module_utils.systems.redis_cluster.read.resp import CommandError, Credentials
 
 Six = Any
 

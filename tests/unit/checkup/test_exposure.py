@@ -12,8 +12,8 @@ from module_utils.catalogue.facts import Member
 from module_utils.catalogue.rule import Evidence, NotChecked
 from module_utils.catalogue.rules.exposures import judge_exposures
 from module_utils.checkup.readers import CHECKUPS
-from module_utils.systems.redis_cluster.exposure import list_running_exposures
-from module_utils.systems.redis_cluster.parser import Config
+from module_utils.systems.redis_cluster.config.parser import Config
+from module_utils.systems.redis_cluster.rules.exposure import list_running_exposures
 
 RULESET = "table inet mine {\n\tchain input {\n\t\ttype filter hook input priority 0;\n\t\t%s\n\t}\n}\n"
 

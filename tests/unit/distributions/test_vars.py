@@ -10,7 +10,7 @@ import pytest
 import yaml
 from first_examples import make_facts, make_run
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.redis_cluster.validate import check_version
+from module_utils.systems.redis_cluster.change.validate import check_version
 from pipeline_run import ROOT, collection_errors
 
 # isort: split

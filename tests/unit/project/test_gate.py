@@ -15,7 +15,7 @@ from changes import list_stages, read_groups
 from gate import Gate
 from results import LOG, Result, add_result, find_commit, read_results, run_git
 
-REDIS = "plugins/module_utils/systems/redis_cluster/plan.py"
+REDIS = "plugins/module_utils/systems/redis_cluster/change/plan.py"
 PART = "molecule/redis_cluster/test_long_list.py::test_tls"
 
 

@@ -23,12 +23,13 @@ from module_utils.host.accounts import find_account
 from module_utils.host.process import poll
 from module_utils.systems.elasticsearch import api, apply, keystore, local
 from module_utils.systems.elasticsearch.checkup import read as elasticsearch
-from module_utils.systems.redis_cluster import resp
-from module_utils.systems.redis_cluster.checkup import read as redis
-from module_utils.systems.redis_cluster.instance import guard, own_dir, snapshot
-from module_utils.systems.redis_cluster.instance.found import FoundInstance
-from module_utils.systems.redis_cluster.instance.local import LocalInstance
-from module_utils.systems.redis_cluster.parser import parse_config
+from module_utils.systems.redis_cluster.change.instance import separate_dir, snapshot
+from module_utils.systems.redis_cluster.config import guard
+from module_utils.systems.redis_cluster.config.parser import parse_config
+from module_utils.systems.redis_cluster.read import reader as redis
+from module_utils.systems.redis_cluster.read import resp
+from module_utils.systems.redis_cluster.read.found import FoundInstance
+from module_utils.systems.redis_cluster.read.local import LocalInstance
 
 pytestmark = pytest.mark.needs_root
 
@@ -146,7 +147,7 @@ def test_a_member_that_the_cluster_has_lost_gets_no_password(start: Start, port:
 
 def test_an_adopted_redis_does_not_get_a_directory_of_root(root: Path) -> None:
     instance = FoundInstance(parse_config(f"dir {root}"), 7000, "", account=find_account("daemon"))
-    assert own_dir.choose_dir(instance) == f"{root}/steadfast-7000"
+    assert separate_dir.choose_dir(instance) == f"{root}/steadfast-7000"
 
 
 def test_an_endless_reply_of_redis_is_cut_off(start: Start, port: int) -> None:

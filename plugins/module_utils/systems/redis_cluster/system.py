@@ -8,16 +8,17 @@ from ...host.availability import PackageRequest, build_request
 from ...pipeline.system import System
 from ...pipeline.types import Arguments, StateQuery
 from ...pipeline.verbs import Verb
-from . import backup, config, handover, verbs
-from .drill import describe_drill
-from .exposure import DANGERS, list_planned_exposures
-from .health import check_health, find_stopped_members, list_drained, list_served
-from .params import parse_params
-from .plan import plan_change
-from .rules import check_configs
+from .change.plan import plan_change
+from .config import render
+from .config.hosts import check_health, find_stopped_members, list_drained, list_served
+from .config.params import parse_params
+from .config.requirements import check_configs
+from .config.values import compute_values
+from .rules.exposure import DANGERS, list_planned_exposures
 from .types import Layout, NodeConfig, Params, State, Validation, Values
-from .uninstall import describe_footprint
-from .values import compute_values
+from .verbs import backup, handover, plans
+from .verbs.drill import describe_drill
+from .verbs.uninstall import describe_footprint
 
 
 def build_state_arguments(query: StateQuery[Params]) -> Arguments:
@@ -53,11 +54,11 @@ def list_packages(params: Params, node: NodeConfig, validation: Validation) -> l
 
 REDIS_CLUSTER: System[Params, State, Values, NodeConfig, Validation] = System(
     name="redis_cluster",
-    templates=[config.CONFIG, config.ACL, config.UNIT, config.TMPFILES],
+    templates=[render.CONFIG, render.ACL, render.UNIT, render.TMPFILES],
     parse_params=parse_params,
     build_state_arguments=build_state_arguments,
     compute_values=compute_values,
-    render_config=config.render_config,
+    render_config=render.render_config,
     check_configs=check_configs,
     list_exposures=list_planned_exposures,
     dangers=DANGERS,
@@ -65,14 +66,14 @@ REDIS_CLUSTER: System[Params, State, Values, NodeConfig, Validation] = System(
     describe_footprint=describe_footprint,
     check_health=check_health,
     list_served=list_served,
-    list_secrets=config.list_secrets,
+    list_secrets=render.list_secrets,
     describe_drill=describe_drill,
     verbs={
         "drain": Verb(handover.plan_drain, "validate"),
         "undrain": Verb(handover.plan_undrain, "validate"),
         "move": Verb(handover.plan_move, "validate"),
-        "restart": Verb(verbs.plan_restart, "validate"),
-        "rotate": Verb(verbs.plan_rotate, "validate"),
+        "restart": Verb(plans.plan_restart, "validate"),
+        "rotate": Verb(plans.plan_rotate, "validate"),
         "backup": Verb(backup.plan_backup, "render"),
         "restore": Verb(backup.plan_restore, "render"),
     },

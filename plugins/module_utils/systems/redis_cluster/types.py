@@ -11,7 +11,7 @@ from ...host.packages import OsFamily
 from ...host.process_unit import ProcessUnit
 from ...pipeline.templates import RenderedFile
 from ...pipeline.types import Action, Cluster, CommonParams, CommonState, CommonValidation
-from .memory import MemoryState
+from .config.memory import MemoryState
 
 #: What a run does. The empty string is the main playbook or a verb; the others are fix, spread and rebalance.
 Operation = Literal["", "present", "spread", "balanced"]

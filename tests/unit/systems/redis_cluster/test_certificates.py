@@ -11,7 +11,7 @@ from unittest import mock
 
 import pytest
 from module_utils.host.certificates import check_expiry
-from module_utils.systems.redis_cluster import validate
+from module_utils.systems.redis_cluster.change import validate
 from redis_world import TLS, render_node
 
 OPENSSL = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=test".split()

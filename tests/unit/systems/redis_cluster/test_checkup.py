@@ -16,16 +16,16 @@ from module_utils.catalogue.facts import Member
 from module_utils.catalogue.rule import FoundCluster, NotChecked
 from module_utils.host.accounts import find_account
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.redis_cluster.acl import hash_password
-from module_utils.systems.redis_cluster.checkup.adopt import adopt_cluster
-from module_utils.systems.redis_cluster.checkup.read import DEFAULTS, find_unsaved, list_written
-from module_utils.systems.redis_cluster.checkup.rules import RULES
-from module_utils.systems.redis_cluster.client_files import read_client_file
-from module_utils.systems.redis_cluster.instance.adoption import find_obstacles
-from module_utils.systems.redis_cluster.instance.compare import ServerSettings
-from module_utils.systems.redis_cluster.instance.found import FoundInstance, parse_command_line
-from module_utils.systems.redis_cluster.instance.from_files import complete_settings
-from module_utils.systems.redis_cluster.parser import parse_config
+from module_utils.systems.redis_cluster.adopt.variables import adopt_cluster
+from module_utils.systems.redis_cluster.change.instance.adoption import find_obstacles
+from module_utils.systems.redis_cluster.change.instance.compare import ServerSettings
+from module_utils.systems.redis_cluster.config.acl import hash_password
+from module_utils.systems.redis_cluster.config.parser import parse_config
+from module_utils.systems.redis_cluster.read.client_files import read_client_file
+from module_utils.systems.redis_cluster.read.found import FoundInstance, parse_command_line
+from module_utils.systems.redis_cluster.read.from_files import complete_settings
+from module_utils.systems.redis_cluster.read.reader import DEFAULTS, find_unsaved, list_written
+from module_utils.systems.redis_cluster.rules.catalogue import RULES
 
 NODES = """\
 a 192.0.2.11:7000@17000 master - 0 0 1 connected 0-5460

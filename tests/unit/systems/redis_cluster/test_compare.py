@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import pytest
 from module_utils.host.systemd import add_revision
-from module_utils.systems.redis_cluster.instance.compare import (
+from module_utils.systems.redis_cluster.change.instance.compare import (
     InstanceFiles,
     RunningInstance,
     ServerSettings,

@@ -10,9 +10,9 @@ from typing import Any
 import pytest
 import role_docs
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.redis_cluster import memory
-from module_utils.systems.redis_cluster.params import check_password_strength
-from module_utils.systems.redis_cluster.topology.desired import REPAIRS
+from module_utils.systems.redis_cluster.config import memory
+from module_utils.systems.redis_cluster.config.desired import REPAIRS
+from module_utils.systems.redis_cluster.config.params import check_password_strength
 from redis_world import PASSWORD, TLS, make_run, make_state, render_node
 
 OPTIONS = role_docs.read_entry_points(role_docs.ROOT / "roles" / "redis_cluster")["main"]["options"]

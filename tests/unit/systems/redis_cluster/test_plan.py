@@ -12,12 +12,12 @@ from unittest import mock
 import pytest
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import Plan
-from module_utils.systems.redis_cluster.health import check_health
-from module_utils.systems.redis_cluster.instance.data import describe_member
-from module_utils.systems.redis_cluster.keys import format_keys
-from module_utils.systems.redis_cluster.plan import plan_change
-from module_utils.systems.redis_cluster.state import create_stopped_instance
-from module_utils.systems.redis_cluster.topology.reconcile import create_empty_preview
+from module_utils.systems.redis_cluster.change.instance.data import describe_member
+from module_utils.systems.redis_cluster.change.plan import plan_change
+from module_utils.systems.redis_cluster.change.topology.reconcile import create_empty_preview
+from module_utils.systems.redis_cluster.config.hosts import check_health
+from module_utils.systems.redis_cluster.config.keys import format_keys
+from module_utils.systems.redis_cluster.read.state import create_stopped_instance
 from redis_world import HOSTS, PORTS, make_run, make_state
 
 RESTART = {"action": "restart"}

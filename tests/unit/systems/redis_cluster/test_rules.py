@@ -10,11 +10,11 @@ from typing import Any
 import pytest
 from module_utils.host.accounts import ROOT
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.redis_cluster.instance.reader import ConfigReader
-from module_utils.systems.redis_cluster.instance.validate import check_bind
-from module_utils.systems.redis_cluster.parser import parse_config
-from module_utils.systems.redis_cluster.rules import check_instance
-from module_utils.systems.redis_cluster.validate import diff_instance_files
+from module_utils.systems.redis_cluster.change.instance.validate import check_bind
+from module_utils.systems.redis_cluster.change.validate import diff_instance_files
+from module_utils.systems.redis_cluster.config.parser import parse_config
+from module_utils.systems.redis_cluster.config.requirements import check_instance
+from module_utils.systems.redis_cluster.read.config_reader import ConfigReader
 from redis_world import TEMPLATES, make_run, render_node
 
 PASSWORD = "correct-horse-battery"

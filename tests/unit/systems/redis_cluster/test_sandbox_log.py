@@ -5,8 +5,8 @@
 from __future__ import annotations
 
 import pytest
-from module_utils.systems.redis_cluster.instance.sandbox import _parse_log
-from module_utils.systems.redis_cluster.parser import parse_config
+from module_utils.systems.redis_cluster.change.instance.sandbox import _parse_log
+from module_utils.systems.redis_cluster.config.parser import parse_config
 
 LOGS = {
     "7": "Reading the configuration file, at line 1\n>>> 'masterath s3cr3t'\nBad directive",

@@ -10,11 +10,11 @@ from typing import Any
 from unittest import mock
 
 import pytest
-from module_utils.systems.redis_cluster.instance import data
-from module_utils.systems.redis_cluster.instance.data import describe_member
-from module_utils.systems.redis_cluster.instance.snapshot import LoadError
-from module_utils.systems.redis_cluster.keys import MAX_LISTED_KEYS, format_keys
-from module_utils.systems.redis_cluster.starts import DataHolder, plan_starts
+from module_utils.systems.redis_cluster.change.instance import data
+from module_utils.systems.redis_cluster.change.instance.data import describe_member
+from module_utils.systems.redis_cluster.change.instance.snapshot import LoadError
+from module_utils.systems.redis_cluster.change.starts import DataHolder, plan_starts
+from module_utils.systems.redis_cluster.config.keys import MAX_LISTED_KEYS, format_keys
 
 LONG_RUNNING = {"is_stopped": False, "uptime": 900}
 

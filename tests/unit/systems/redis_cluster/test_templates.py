@@ -7,9 +7,9 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from module_utils.systems.redis_cluster.acl import hash_password
-from module_utils.systems.redis_cluster.parser import parse_config
-from module_utils.systems.redis_cluster.unit import parse_service
+from module_utils.systems.redis_cluster.config.acl import hash_password
+from module_utils.systems.redis_cluster.config.parser import parse_config
+from module_utils.systems.redis_cluster.config.unit import parse_service
 from redis_world import PASSWORD, TLS, render_config, render_node
 
 ODD_PASSWORD = 'a "quoted" \\ pässword {{ x }} <&\'>'

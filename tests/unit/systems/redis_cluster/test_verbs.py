@@ -12,10 +12,10 @@ import pytest
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import Plan
 from module_utils.pipeline.types import Request
-from module_utils.systems.redis_cluster.acl import parse_acl
-from module_utils.systems.redis_cluster.state import create_stopped_instance
+from module_utils.systems.redis_cluster.change.topology.reconcile import create_empty_preview
+from module_utils.systems.redis_cluster.config.acl import parse_acl
+from module_utils.systems.redis_cluster.read.state import create_stopped_instance
 from module_utils.systems.redis_cluster.system import REDIS_CLUSTER
-from module_utils.systems.redis_cluster.topology.reconcile import create_empty_preview
 from redis_world import HOSTS, PORTS, make_run, make_state
 
 OLD = "the former password"

@@ -14,9 +14,9 @@ import pytest
 from module_utils.host import systemd
 from module_utils.host.accounts import find_account
 from module_utils.host.process import HostError
-from module_utils.systems.redis_cluster.instance import adoption
-from module_utils.systems.redis_cluster.instance.found import FoundInstance
-from module_utils.systems.redis_cluster.parser import parse_config
+from module_utils.systems.redis_cluster.change.instance import adoption
+from module_utils.systems.redis_cluster.config.parser import parse_config
+from module_utils.systems.redis_cluster.read.found import FoundInstance
 from module_utils.uninstall import apply, record
 from module_utils.uninstall.removal import Uninstall
 from module_utils.uninstall.types import Footprint

@@ -10,13 +10,8 @@ from dataclasses import dataclass, field
 from typing import Any
 
 import pytest
-from module_utils.systems.redis_cluster.replies import NodeLine, parse_nodes
-from module_utils.systems.redis_cluster.topology.desired import DesiredTopology, Instance, build_desired_topology
-from module_utils.systems.redis_cluster.topology.discovery import build_topology
-from module_utils.systems.redis_cluster.topology.model import Topology, View
-from module_utils.systems.redis_cluster.topology.planner import Plan, plan_present
-from module_utils.systems.redis_cluster.topology.slots import SLOTS, format_ranges
-from module_utils.systems.redis_cluster.topology.steps import (
+from module_utils.systems.redis_cluster.change.topology.planner import Plan, plan_present
+from module_utils.systems.redis_cluster.change.topology.steps import (
     AcceptLoss,
     Announce,
     Assign,
@@ -32,6 +27,11 @@ from module_utils.systems.redis_cluster.topology.steps import (
     Reset,
     Step,
 )
+from module_utils.systems.redis_cluster.config.desired import DesiredTopology, Instance, build_desired_topology
+from module_utils.systems.redis_cluster.config.replies import NodeLine, parse_nodes
+from module_utils.systems.redis_cluster.config.slots import SLOTS, format_ranges
+from module_utils.systems.redis_cluster.read.discovery import build_topology
+from module_utils.systems.redis_cluster.rules.model import Topology, View
 
 MAX_ROUNDS = 6
 

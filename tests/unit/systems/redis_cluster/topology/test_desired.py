@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.redis_cluster.topology.desired import build_desired_topology, find_design_warnings
-from module_utils.systems.redis_cluster.topology.placement import (
+from module_utils.systems.redis_cluster.config.desired import build_desired_topology, find_design_warnings
+from module_utils.systems.redis_cluster.config.placement import (
     Place,
     assign_replicas,
     choose_masters,

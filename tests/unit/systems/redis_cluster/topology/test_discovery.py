@@ -13,24 +13,24 @@ from typing import Any
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from module_utils.systems.redis_cluster.replies import parse_fields, parse_nodes
-from module_utils.systems.redis_cluster.resp import Client, CommandError, Credentials, Unreachable
-from module_utils.systems.redis_cluster.topology.checks import (
+from module_utils.systems.redis_cluster.config.replies import parse_fields, parse_nodes
+from module_utils.systems.redis_cluster.config.slots import (
+    SLOTS,
+    divide_slots,
+    format_ranges,
+    group_ranges,
+    parse_ranges,
+)
+from module_utils.systems.redis_cluster.read.discovery import build_topology
+from module_utils.systems.redis_cluster.read.report import find_key_in_slots
+from module_utils.systems.redis_cluster.read.resp import Client, CommandError, Credentials, Unreachable
+from module_utils.systems.redis_cluster.rules.checks import (
     find_majority_machine,
     find_majority_risk,
     find_problems,
     find_warnings,
     list_shards,
     order_restarts,
-)
-from module_utils.systems.redis_cluster.topology.discovery import build_topology
-from module_utils.systems.redis_cluster.topology.report import find_key_in_slots
-from module_utils.systems.redis_cluster.topology.slots import (
-    SLOTS,
-    divide_slots,
-    format_ranges,
-    group_ranges,
-    parse_ranges,
 )
 
 ONE = "07c37dfeb235213a872192d90877d0cd55635b91"

@@ -8,11 +8,17 @@ from collections.abc import Sequence
 from typing import Any, Optional
 
 import pytest
-from module_utils.systems.redis_cluster.resp import CommandError, Credentials
-from module_utils.systems.redis_cluster.topology.desired import DesiredTopology, Instance
-from module_utils.systems.redis_cluster.topology.migrate import MIGRATE_SECONDS, MoveEndpoint, Pace, Progress, move_slot
-from module_utils.systems.redis_cluster.topology.model import View
-from module_utils.systems.redis_cluster.topology.reconcile import find_connection_errors
+from module_utils.systems.redis_cluster.change.topology.migrate import (
+    MIGRATE_SECONDS,
+    MoveEndpoint,
+    Pace,
+    Progress,
+    move_slot,
+)
+from module_utils.systems.redis_cluster.change.topology.reconcile import find_connection_errors
+from module_utils.systems.redis_cluster.config.desired import DesiredTopology, Instance
+from module_utils.systems.redis_cluster.read.resp import CommandError, Credentials
+from module_utils.systems.redis_cluster.rules.model import View
 
 SETSLOT_NODE = ("CLUSTER", "SETSLOT", 7, "NODE", "b")
 

@@ -12,10 +12,10 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.redis_cluster.topology.desired import DesiredTopology, build_desired_topology
-from module_utils.systems.redis_cluster.topology.planner import plan_present
-from module_utils.systems.redis_cluster.topology.slots import SLOTS
-from module_utils.systems.redis_cluster.topology.steps import Move, Replicate
+from module_utils.systems.redis_cluster.change.topology.planner import plan_present
+from module_utils.systems.redis_cluster.change.topology.steps import Move, Replicate
+from module_utils.systems.redis_cluster.config.desired import DesiredTopology, build_desired_topology
+from module_utils.systems.redis_cluster.config.slots import SLOTS
 
 Declare = Callable[..., DesiredTopology]
 FakeCluster = Any

@@ -10,10 +10,10 @@ from typing import Any
 
 import pytest
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.redis_cluster.topology.desired import DesiredTopology
-from module_utils.systems.redis_cluster.topology.planner import plan_failover, plan_present, plan_spread
-from module_utils.systems.redis_cluster.topology.slots import SLOTS
-from module_utils.systems.redis_cluster.topology.steps import Move, Promote, Replicate
+from module_utils.systems.redis_cluster.change.topology.planner import plan_failover, plan_present, plan_spread
+from module_utils.systems.redis_cluster.change.topology.steps import Move, Promote, Replicate
+from module_utils.systems.redis_cluster.config.desired import DesiredTopology
+from module_utils.systems.redis_cluster.config.slots import SLOTS
 
 Declare = Callable[..., DesiredTopology]
 FakeCluster = Any

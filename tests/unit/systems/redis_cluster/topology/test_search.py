@@ -14,12 +14,12 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.redis_cluster.topology.checks import find_problems
-from module_utils.systems.redis_cluster.topology.desired import REPAIRS
-from module_utils.systems.redis_cluster.topology.discovery import build_topology
-from module_utils.systems.redis_cluster.topology.planner import plan_failover, plan_present
-from module_utils.systems.redis_cluster.topology.slots import SLOTS
-from module_utils.systems.redis_cluster.topology.steps import BackUp, CopyFunctions, Meet, Move, Replicate, Reset
+from module_utils.systems.redis_cluster.change.topology.planner import plan_failover, plan_present
+from module_utils.systems.redis_cluster.change.topology.steps import BackUp, CopyFunctions, Meet, Move, Replicate, Reset
+from module_utils.systems.redis_cluster.config.desired import REPAIRS
+from module_utils.systems.redis_cluster.config.slots import SLOTS
+from module_utils.systems.redis_cluster.read.discovery import build_topology
+from module_utils.systems.redis_cluster.rules.checks import find_problems
 
 SHARDS = [(0, 3), (2, 5), (4, 1)]
 SUBSETS = [

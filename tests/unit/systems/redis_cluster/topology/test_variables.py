@@ -11,9 +11,9 @@ from typing import Any
 import pytest
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.node.prerequisites.members import plan_firewall
-from module_utils.systems.redis_cluster.arguments import parse_desired_topology
-from module_utils.systems.redis_cluster.effects import describe_step_effect
-from module_utils.systems.redis_cluster.topology.planner import plan_present
+from module_utils.systems.redis_cluster.change.effects import describe_step_effect
+from module_utils.systems.redis_cluster.change.topology.planner import plan_present
+from module_utils.systems.redis_cluster.read.arguments import parse_desired_topology
 from redis_variables import FIREWALL, INSTALLATION, KERNEL, SUPPORT_FILES, TOPOLOGY
 from redis_world import HOSTS, make_run, render_node
 

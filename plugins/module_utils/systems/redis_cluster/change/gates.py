@@ -1,0 +1,260 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Refuses changes that would lose keys or lock clients out. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from ....pipeline.errors import ValidationError, group_by_message
+from ....pipeline.plan import shorten_reasons
+from ....pipeline.types import Action
+from ..config.hosts import advise_undrain, check_foreign, describe_stopped_by_hand, list_cluster_problems, list_foreign
+from ..config.params import get_client_port
+from ..types import InstanceState, InstanceValidation, Params, Preview, RedisCluster
+from .instance.data import describe_member
+from .instance.formats import can_read_format, get_server_format
+from .starts import DataHolder, StartPlan, plan_starts
+
+
+@dataclass(frozen=True)
+class PlannedInstance:
+    """One instance, with its present state and the change that it needs."""
+
+    host: str
+    port: int
+    state: InstanceState
+    validation: InstanceValidation
+    #: the server that it will run, such as 'valkey 8.0.1'
+    server: str
+
+    @property
+    def name(self) -> str:
+        """The name of the instance, as HOST:PORT."""
+        return f"{self.host}:{self.port}"
+
+    @property
+    def action(self) -> Action:
+        """The action that the instance needs: none, start, reload or restart."""
+        return self.validation["action"]
+
+    @property
+    def reason(self) -> str:
+        """The reasons for the action, shortened for the plan."""
+        return shorten_reasons(self.validation["reasons"])
+
+    @property
+    def starts_with_data(self) -> bool:
+        """Whether the run starts the instance with the data or the node id of an earlier start."""
+        return self.action == "start" and bool(self.validation["id"] or self.validation["data_format"])
+
+
+def list_instances(cluster: RedisCluster) -> list[PlannedInstance]:
+    """Return the instances whose files this run manages."""
+    return [
+        PlannedInstance(host, int(port), cluster.states[host]["instances"][port], instance, validation["server"])
+        for host, validation in cluster.validations.items()
+        for port, instance in validation["instances"].items()
+    ]
+
+
+def require_cluster(cluster: RedisCluster, *, allows_standalone: bool = False) -> None:
+    """Raise ValidationError unless there is something for a verb to work on."""
+    if errors := check_foreign(cluster):
+        if cluster.request.verb != "backup":
+            raise ValidationError(*errors)
+    elif not any(params["stored_password"] or not params["password_enabled"] for params in cluster.params.values()):
+        raise ValidationError("Redis is not set up on these nodes. Run steadfast.ha.redis_cluster first")
+    if not any(state["running"] for state in cluster.states.values()):
+        raise ValidationError("No instance runs. Run steadfast.ha.redis_cluster first")
+    if cluster.shared_params["mode"] != "cluster" and not allows_standalone:
+        raise ValidationError(f"redis_cluster_mode is standalone, but {cluster.request.verb} is for a cluster")
+
+
+def has_failover(params: Params) -> bool:
+    """Return whether a replica can take over from a master."""
+    return params["mode"] == "cluster" and params["replicas"] > 0
+
+
+def has_members_down(cluster: RedisCluster) -> bool:
+    """Return whether the run goes on without an absent member, or an instance that was stopped by hand."""
+    coordinator = cluster.values[cluster.shared_params["host"]]["coordinator"]
+    return any(node["is_down"] for node in cluster.values[coordinator]["connection"]["nodes"])
+
+
+def needs_snapshot(cluster: RedisCluster, instance: PlannedInstance) -> bool:
+    """Return whether a master restarts while neither its disk nor a replica would keep its keys."""
+    state = instance.state
+    if instance.action not in ("start", "restart") or not (state["is_master"] and instance.validation["is_volatile"]):
+        return False
+    return instance.action == "start" or not (has_failover(cluster.shared_params) and state["replicas"])
+
+
+def find_clones(cluster: RedisCluster, instances: Sequence[PlannedInstance]) -> dict[str, str]:
+    """Return each instance that would start with the node id of another one -> the name of that original.
+
+    A copy that already runs is left to the repair of the topology.
+    """
+
+    def rank_original(instance: PlannedInstance) -> tuple[bool, bool]:
+        has_moved = instance.validation["known_address"] != cluster.params[instance.host]["address"]
+        return has_moved, instance.action == "start"
+
+    originals: dict[str, str] = {}
+    for instance in sorted(instances, key=rank_original):
+        originals.setdefault(instance.validation["id"], instance.name)
+    return {
+        instance.name: originals[node_id]
+        for instance in instances
+        if (node_id := instance.validation["id"]) and instance.action == "start" and originals[node_id] != instance.name
+    }
+
+
+def check_starts(cluster: RedisCluster, instances: Sequence[PlannedInstance]) -> StartPlan:
+    """Compare the keys of all instances, and return what has to be done so that no start loses keys."""
+    clones = find_clones(cluster, instances)
+    holders = []
+    for instance in instances:
+        if data := instance.validation["data"]:
+            params = cluster.params[instance.host]
+            is_stopped = data["is_stopped"]
+            holders.append(
+                DataHolder(
+                    instance.name,
+                    f"{params['address']}:{get_client_port(params, instance.port)}",
+                    # A copy starts empty, with a new identity.
+                    describe_member(()) if instance.name in clones else data,
+                    is_changed=not is_stopped and instance.action != "none",
+                    lacks_aof=is_stopped and not instance.validation["has_aof"],
+                )
+            )
+    return plan_starts(holders, cluster.shared_params["allowed_repairs"])
+
+
+def check_change(
+    cluster: RedisCluster, instances: Sequence[PlannedInstance], preview: Preview, starts: StartPlan
+) -> list[str]:
+    """Return every reason against the change."""
+    params = cluster.shared_params
+    clones = find_clones(cluster, instances)
+    by_instance = {}
+    for instance in instances:
+        unsafe = [] if params["allow_unsafe_change"] else list(_find_unsafe_changes(cluster, instance))
+        by_instance[instance.name] = list(_find_blocking_errors(params, instance, clones.get(instance.name, ""))) or [
+            f"{message}. To accept this, run once with -e redis_cluster_allow_unsafe_change=true" for message in unsafe
+        ]
+    errors = [*group_by_message(by_instance), *_check_tls_ports(cluster), *starts.errors]
+    if list_foreign(cluster.states) and not any(instance.starts_with_data for instance in instances):
+        errors += [
+            f"The role takes over only a healthy cluster that is as declared: {text}"
+            for text in preview["cluster_problems"] or preview["steps"]
+        ]
+    is_loss_planned = "lose_data" in params["allowed_repairs"] and bool(starts.backed_up - starts.overwritten)
+    # The preview also sees replicas on hosts outside of this run. Their keys cannot be counted or copied.
+    errors += [
+        f"{instance.name} would start empty or with an old snapshot, and its replica would copy that and lose its "
+        f"keys. First run redis_cluster_fix on the other members, with {instance.host} in redis_cluster_absent_members "
+        "and redis_cluster_allowed_repairs: [takeover]"
+        for instance in instances
+        if not starts.errors and instance.name not in starts.deferred
+        if instance.name in preview["awaited_masters"] and not is_loss_planned
+        if instance.action == "start" and (instance.name in clones or not instance.validation["has_aof"])
+    ]
+    states = cluster.states.values()
+    is_running = any(state["running"] for state in states)
+    stopped = [f"{host}:{port}" for host, values in cluster.values.items() for port in values["left_stopped"]]
+    if any(instance.validation["tls_switch"] for instance in instances):
+        errors += _check_tls_switch_is_complete(cluster, instances)
+    elif stopped and preview["errors"] and all(instance.action != "start" for instance in instances):
+        errors += [describe_stopped_by_hand(name) for name in stopped]
+        errors += preview["errors"] if is_running else ["No instance runs, so clients are not served"]
+    elif is_running and not list_cluster_problems(cluster.states):
+        # In an outage the cluster may look different after the starts, so the repair decides then.
+        errors += preview["errors"]
+    return errors
+
+
+def _find_blocking_errors(params: Params, instance: PlannedInstance, original: str) -> Iterator[str]:
+    """Yield the errors of an instance that redis_cluster_allow_unsafe_change cannot override.
+
+    ``original`` is the instance whose nodes.conf it has a copy of, or ''.
+    """
+    current = instance.state["server"]
+    data_format = instance.validation["data_format"] or get_server_format(current)
+    if instance.action in ("start", "restart") and not can_read_format(instance.server, data_format):
+        yield (
+            f"{instance.server} can neither load nor replicate the data of {current or 'this instance'} (RDB "
+            f"format {data_format}). Set redis_cluster_flavour and the version back. To undo an upgrade, see "
+            "'Roll back' in docs/systems/redis_cluster.md"
+        )
+    if original and "reset_copy" not in params["allowed_repairs"]:
+        yield (
+            f"its nodes.conf is a copy of that of {original}, so both would have one identity. "
+            "To set its data aside and start it empty, add reset_copy to redis_cluster_allowed_repairs"
+        )
+    if params["state"] and (instance.action == "restart" or instance.validation["tls_switch"]):
+        yield f"the variables ask for a restart ({instance.reason}). Run the playbook redis_cluster instead"
+
+
+def _find_unsafe_changes(cluster: RedisCluster, instance: PlannedInstance) -> Iterator[str]:
+    """Yield the changes of an instance that lose keys or interrupt clients, and so need consent."""
+    params = cluster.shared_params
+    state = instance.state
+    switch = instance.validation["tls_switch"]
+    yield from instance.validation["unsafe"]
+    if switch and switch["locked_out"]:
+        yield (
+            f"the change of TLS would lock out the clients at {', '.join(switch['locked_out'])}. To give them time to "
+            "move, offer both: set redis_cluster_tls_port_offset and redis_cluster_keep_clear_port=true"
+        )
+    if instance.action in ("start", "restart") and state["is_master"]:
+        fails_over = instance.action == "restart" and has_failover(params)
+        if not fails_over and instance.validation["is_volatile"]:
+            yield (
+                "it has to restart without a failover, but has no AOF and saves no snapshot. The run would take a "
+                f"snapshot of its {state['key_count']} keys first. Writes after that snapshot are lost"
+            )
+        elif fails_over and state["slots"] and not state["replicas"] and has_members_down(cluster):
+            yield "it has to restart, but no replica can take over. Bring the absent or stopped instances back first"
+        elif fails_over and (host := _find_drained_successor(cluster, state)):
+            yield f"it has to restart, but its replica on {host} is drained. {advise_undrain(host)}"
+
+
+def _find_drained_successor(cluster: RedisCluster, master: InstanceState) -> str:
+    """Return the host of a replica if all replicas of this master are drained, or else ''."""
+    replicas = [
+        (host, instance["is_drained"])
+        for host, state in cluster.states.items()
+        for instance in state["instances"].values()
+        if instance["shard_id"] == master["id"] and not instance["is_master"]
+    ]
+    return replicas[0][0] if replicas and all(is_drained for _host, is_drained in replicas) else ""
+
+
+def _check_tls_ports(cluster: RedisCluster) -> list[str]:
+    """Return an error for each TLS port that is in use and that the firewall would close.
+
+    The role node opens the ports of the variables before the instances change, and closes all others.
+    """
+    return [
+        f"{host}: TLS runs on port {instance['tls_port']}, which the firewall would close before the switch. Keep "
+        "redis_cluster_tls_port_offset as it was. To move TLS to another port, keep this one open "
+        "yourself and set redis_cluster_allow_unsafe_change=true"
+        for host, params in cluster.params.items()
+        for port, instance in cluster.states[host]["instances"].items()
+        if instance["tls_port"] not in (0, int(port), int(port) + params["tls_port_offset"])
+        and not params["allow_unsafe_change"]
+    ]
+
+
+def _check_tls_switch_is_complete(cluster: RedisCluster, instances: Sequence[PlannedInstance]) -> list[str]:
+    """Return an error if running members are outside of this run, and so would miss the change of TLS."""
+    reports = [state["cluster"] for state in cluster.states.values() if state["cluster"]]
+    members = max((report["reachable_count"] for report in reports), default=0)
+    if members <= sum(instance.state["running"] for instance in instances):
+        return []
+    return [
+        "A change of TLS would cut off running members of the cluster that are not in this run, or that are to "
+        "leave. Remove them in a run before, or declare them"
+    ]

@@ -1,0 +1,128 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Starts a temporary server for a snapshot or an AOF, so that its keys and functions can be read."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import subprocess
+import tempfile
+import time
+from collections.abc import Callable, Iterator, Sequence
+from typing import IO
+
+from .....host.accounts import Account, find_account
+from .....host.copies import copy_file
+from .....host.deletion import remove_tree
+from .....host.files import MAX_TEXT_BYTES, write_atomically
+from .....host.ownership import give_tree
+from .....host.paths import UnsafePathError
+from .....host.process import PATH
+from .....host.trust import describe_unsafe_files
+from ...config.parser import parse_config
+from ...read.resp import Client, CommandError, Credentials, Unreachable
+from ...read.transfer import TransferError
+
+#: a minute for each gigabyte or so
+LOADING_SECONDS = 600.0
+
+
+class LoadError(TransferError):
+    """The server has ended, or still loads. ``log`` has all its output."""
+
+    def __init__(self, log: str) -> None:
+        last_lines = [row.strip() for row in log.splitlines() if row.strip()][-3:]
+        super().__init__("the data cannot be read: " + " / ".join(last_lines))
+        self.log = log
+
+
+def get_scratch_dir() -> str:
+    """Return where copies of the data are made. /tmp may be in memory."""
+    return os.environ.get("TMPDIR", "/var/tmp")  # noqa: S108 - for mkstemp and mkdtemp
+
+
+@contextlib.contextmanager
+def make_server_dir(parent: str | None = None) -> Iterator[str]:
+    """Yield a temporary directory for ``run_server``."""
+    directory = tempfile.mkdtemp(prefix="steadfast-redis-", dir=parent)
+    try:
+        yield directory
+    finally:
+        remove_tree(directory)
+
+
+def check_program(account: Account, binary: str, config: str = "") -> None:
+    """Raise UnsafePathError if root would run a server, or load a module, that another user can change."""
+    modules = [path for line in parse_config(config).find_all("loadmodule") for path in line.arguments[:1]]
+    if account.uid == 0 and (reason := describe_unsafe_files([binary, *modules])):
+        raise UnsafePathError(f"{binary} is not run as root: {reason}. Change its owner or mode")
+
+
+@contextlib.contextmanager
+def run_server(
+    account: Account, command: Sequence[str], config: str, directory: str, log: IO[bytes]
+) -> Iterator[subprocess.Popen[bytes]]:
+    """Give the directory to an account, and run the server there. Do not use its paths afterwards. Raises OSError."""
+    binary, *options = command
+    check_program(account, binary, config)
+    write_atomically(f"{directory}/test.conf", config.encode("utf-8", "surrogateescape"), 0o600)
+    give_tree(directory, account.uid)
+    # The program may be the account's own, so it gets neither root's environment nor its terminal.
+    with subprocess.Popen(  # noqa: S603 - see check_program
+        [binary, f"{directory}/test.conf", *options],
+        stdin=subprocess.DEVNULL,
+        stdout=log,
+        stderr=log,
+        cwd=directory,
+        env={"PATH": PATH},
+        start_new_session=True,
+        user=account.uid,
+        group=account.gid,
+        extra_groups=account.groups,
+    ) as process:
+        try:
+            yield process
+        finally:
+            process.kill()
+
+
+def read_log(log: IO[bytes]) -> str:
+    """Return what a server of ``run_server`` has written."""
+    log.seek(0)
+    return log.read(MAX_TEXT_BYTES).decode(errors="replace")
+
+
+def serve_snapshot(binary: str, user: str, file: str) -> contextlib.AbstractContextManager[Client]:
+    """Serve a snapshot on a Unix socket in a temporary directory. Raises TransferError."""
+    return serve_files(binary, user, lambda directory: copy_file(file, f"{directory}/dump.rdb"))
+
+
+@contextlib.contextmanager
+def serve_files(binary: str, user: str, copy_files: Callable[[str], object], config: str = "") -> Iterator[Client]:
+    """Serve the files that ``copy_files`` puts into a temporary directory. Raises TransferError, OSError.
+
+    ``config`` has more lines of redis.conf.
+    """
+    account = find_account(user)
+    with make_server_dir(get_scratch_dir()) as directory, tempfile.TemporaryFile() as log:
+        copy_files(directory)
+        command = [binary, "--port", "0", "--unixsocket", f"{directory}/socket", "--unixsocketperm", "700"]
+        command += ["--dir", directory, "--save", "", "--daemonize", "no"]
+        with run_server(account, command, config, directory, log) as process:
+            client = _wait_until_loaded(process, f"{directory}/socket", Credentials(account=account))
+            if client is None:
+                raise LoadError(read_log(log))
+            with client:
+                yield client
+
+
+def _wait_until_loaded(process: subprocess.Popen[bytes], path: str, credentials: Credentials) -> Client | None:
+    """Return a connection as soon as the data is loaded."""
+    deadline = time.monotonic() + LOADING_SECONDS
+    while time.monotonic() < deadline and process.poll() is None:
+        with contextlib.suppress(CommandError, Unreachable), Client(path=path, credentials=credentials) as redis:
+            redis.call("DBSIZE")
+            return Client(path=path, credentials=credentials)
+        time.sleep(0.02)
+    return None

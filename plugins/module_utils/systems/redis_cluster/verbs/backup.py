@@ -1,0 +1,81 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Plans the verbs backup and restore. Pure."""
+
+from __future__ import annotations
+
+from typing import TypedDict
+
+from ....pipeline.errors import ValidationError
+from ....pipeline.plan import Plan, Step
+from ..change.gates import require_cluster
+from ..change.plan import build_expected
+from ..config.slots import SLOTS
+from ..types import RedisCluster
+
+
+class BackupShard(TypedDict):
+    """An entry of shards.json."""
+
+    master: str
+    slots: int
+    ranges: str
+
+
+def plan_backup(cluster: RedisCluster) -> Plan:
+    """Fetch a snapshot of each master. The cluster does not have to be healthy: then it needs its backup most."""
+    directory = _get_directory(cluster)
+    shards = _list_shards(cluster)
+    snapshots = {
+        host: [int(port) for port, instance in state["instances"].items() if instance["slots"]]
+        for host, state in cluster.states.items()
+    }
+    files = [f"{host}-{port}.rdb" for host, ports in snapshots.items() for port in ports]
+    return Plan(
+        steps=[Step(shard["master"], "take a snapshot", f"backup to {directory}") for shard in shards],
+        tasks=["fetch_snapshots"],
+        details={"directory": directory, "shards": shards, "snapshots": snapshots, "files": files},
+        expected=build_expected(cluster),
+        outcome=f"Backup complete. To restore it, run steadfast.ha.redis_cluster_restore -e ha_backup={directory}",
+    )
+
+
+def plan_restore(cluster: RedisCluster) -> Plan:
+    """Copy the keys of a backup into the running cluster."""
+    directory = _get_directory(cluster)
+    shards = _list_shards(cluster)
+    params = cluster.shared_params
+    replaces = params["restore_replaces"]
+    clients = "missing keys appear" + ("; keys get their former values" if replaces else "")
+    return Plan(
+        steps=[Step("cluster", "copy keys", f"from {path}", clients) for path in params["backup_files"]],
+        tasks=["copy_snapshots"],
+        details={"coordinator": cluster.values[params["host"]]["coordinator"], "files": params["backup_files"]},
+        expected=build_expected(cluster),
+        consent="Each key of the backup loses the value that it has in the cluster now" if replaces else "",
+        outcome=f"The {len(shards)} shards have the keys of {directory}."
+        + ("" if replaces else " Keys that were there have kept their values."),
+    )
+
+
+def _get_directory(cluster: RedisCluster) -> str:
+    if not cluster.shared_params["backup_dir"]:
+        raise ValidationError("ha_backup is missing. Name a directory on the controller: -e ha_backup=DIRECTORY")
+    return cluster.shared_params["backup_dir"]
+
+
+def _list_shards(cluster: RedisCluster) -> list[BackupShard]:
+    """Raises ValidationError unless all slots are served."""
+    require_cluster(cluster)
+    shards = [
+        BackupShard(master=f"{host}:{port}", slots=instance["slots"], ranges=instance["ranges"])
+        for host, state in cluster.states.items()
+        for port, instance in state["instances"].items()
+        if instance["slots"]
+    ]
+    served = sum(shard["slots"] for shard in shards)
+    if served != SLOTS:
+        raise ValidationError(
+            f"The running masters have {served} slots, not {SLOTS}. Run the playbook redis_cluster_fix first"
+        )
+    return shards

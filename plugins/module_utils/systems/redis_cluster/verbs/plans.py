@@ -1,0 +1,123 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Plans the verbs restart and rotate. Pure. Both are the plan of the main playbook, for one kind of change."""
+
+from __future__ import annotations
+
+import copy
+import re
+from collections.abc import Collection
+from dataclasses import replace
+
+from ....pipeline.errors import ValidationError, group_by_message, raise_errors
+from ....pipeline.plan import Plan, Step
+from ..change.gates import has_failover, list_instances, require_cluster
+from ..change.plan import plan_change
+from ..config.acl import parse_acl
+from ..config.passwords import ADVISE_REVOKE, SWITCH, list_rotated
+from ..types import RedisCluster
+
+#: secret -> a pattern for the lines of the files, and for the reasons of an action, that come from its rotation
+_CHANGES = {
+    "password": r"(masterauth|user default|users change|its files differ)\b",
+    "certificate": r"(tls-[\w-]*-file|the certificate changes|its files differ)\b",
+}
+_ADVICE = "Run steadfast.ha.redis_cluster first"
+
+
+def plan_restart(cluster: RedisCluster) -> Plan:
+    """Restart the running instances one at a time, replicas first."""
+    require_cluster(cluster)
+    if not has_failover(cluster.shared_params):
+        raise ValidationError("No replica can take over, so clients would not be served. Raise redis_cluster_replicas")
+    _refuse_other_changes(cluster, ())
+    cluster = replace(cluster, validations=copy.deepcopy(cluster.validations))
+    names = []
+    for instance in list_instances(cluster):
+        if instance.state["running"] and instance.action == "none" and cluster.request.node in ("", instance.host):
+            instance.validation.update({"action": "restart", "reasons": ["you asked for it"]})
+            names.append(instance.name)
+    return replace(_plan_without_removals(cluster), outcome=f"Restarted: {', '.join(names) or 'no instance'}.")
+
+
+def plan_rotate(cluster: RedisCluster) -> Plan:
+    """Load renewed certificates, bring a new password into use, or revoke the former one."""
+    require_cluster(cluster, allows_standalone=True)
+    names = list_rotated(cluster.request)
+    if "certificate" in names and not cluster.shared_params["tls_enabled"]:
+        raise ValidationError("ha_secrets: there is no certificate, because redis_cluster_tls_enabled is false")
+    _refuse_other_changes(cluster, names)
+    plan = _plan_without_removals(cluster)
+    if "password" not in names:
+        return replace(plan, outcome="The running instances use the certificate files that are on their nodes.")
+    raise_errors(
+        f"{host} is absent, and would keep its passwords. Bring it back, or remove it from the cluster"
+        for host in cluster.members
+        if host not in cluster.params
+    )
+    rotation = cluster.values[cluster.shared_params["host"]]["rotation"]
+    if writers := [host for host, params in cluster.params.items() if params["stored_rotation"] != rotation]:
+        step = Step(
+            ", ".join(writers), "save the valid passwords" if rotation else "delete the former password", "rotate"
+        )
+        plan = replace(plan, steps=[step, *plan.steps], tasks=["write_rotation", *plan.tasks])
+    return _plan_revoke(cluster, plan) if cluster.request.revoke else _plan_new_password(cluster, plan)
+
+
+def _plan_new_password(cluster: RedisCluster, plan: Plan) -> Plan:
+    params = cluster.shared_params
+    values = cluster.values[params["host"]]
+    if not values["rotation"]:
+        warning = "redis_cluster_password is in use already. Put a new value into the inventory, and run again"
+        return replace(plan, warnings=[*plan.warnings, warning], outcome="The password was not changed.")
+    acls = [parse_acl(own["acl"]["text"]) for config in cluster.configs.values() for own in config["instances"]]
+    if not all(acl.accepts("default", password) for acl in acls for password in values["rotation"]):
+        raise ValidationError(
+            "redis_cluster_acl_template would lock clients out. Give the user default computed.other_passwords, too"
+        )
+    is_last = values["password"] == values["rotation"][-1]
+    clients = "users other than default may reconnect"
+    reason = "replicas log in with the new password" if is_last else "accept the new password, too"
+    steps = [replace(step, reason=reason, clients=clients) if step.action == "reload" else step for step in plan.steps]
+    if not is_last:
+        steps.append(Step("all", "use the new password", "for replicas, and in the password file", clients))
+        return replace(plan, steps=steps, next_phase=SWITCH, ends_with_health=False)
+    if not steps:
+        warning = "An earlier run has rotated the password. To generate another one, revoke the former one first"
+        plan = replace(plan, warnings=[*plan.warnings, warning])
+    outcome = f"The new password is in {params['config_dir']}/password on each node. The former one is still valid."
+    return replace(plan, steps=steps, outcome=f"{outcome} {ADVISE_REVOKE}")
+
+
+def _plan_revoke(cluster: RedisCluster, plan: Plan) -> Plan:
+    if any("masterauth changes" in instance.validation["reasons"] for instance in list_instances(cluster)):
+        raise ValidationError("ha_revoke: not all replicas use the new password yet. Run without ha_revoke first")
+    if cluster.shared_params["former_passwords"]:
+        raise ValidationError("ha_revoke: redis_cluster_former_passwords would stay valid. Remove that variable")
+    return replace(plan, outcome="Only the present password is valid. Clients that are logged in stay connected.")
+
+
+def _refuse_other_changes(cluster: RedisCluster, secrets: Collection[str]) -> None:
+    """Raise ValidationError if the run would also apply the inventory. It may start what an interruption has left."""
+    errors = {}
+    has_starts = any(instance.action == "start" for instance in list_instances(cluster))
+    for host, validation in cluster.validations.items():
+        reasons = [
+            text for own in validation["instances"].values() if own["action"] != "start" for text in own["reasons"]
+        ]
+        lines = re.findall(r"(?m)^[-+]([^-+#\s].*)", "\n".join(validation["diffs"]))
+        reasons, lines = (
+            [text for text in texts if not any(re.match(_CHANGES[name], text) for name in secrets)]
+            for texts in (reasons, lines)
+        )
+        reasons += ["its files differ"] if lines or validation["support_files"] else []
+        reasons += [] if has_starts else validation["preview"]["steps"]
+        errors[host] = [f"another change is pending: {reason}. {_ADVICE}" for reason in reasons[:1]]
+    raise_errors(group_by_message(errors))
+
+
+def _plan_without_removals(cluster: RedisCluster) -> Plan:
+    plan = plan_change(cluster)
+    if "retire" in plan.tasks or plan.package_steps:
+        raise ValidationError(f"The inventory has other instances or another server than the nodes. {_ADVICE}")
+    return plan
