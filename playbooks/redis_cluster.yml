@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # Builds or changes the Redis or Valkey cluster of the inventory group "redis_cluster". It also adds, removes and replaces
-# instances. If slots have to move for that, it needs -e redis_cluster_allow_data_move=true.
+# instances. If slots have to move for that, it needs -e ha_accept=data-move.
 # A second run reports changed=0 and moves nothing, also after a failover.
 - name: Redis cluster
   hosts: "{{ __target_found }}"

@@ -5,7 +5,7 @@
 # Completes interrupted moves of slots, joins lost members, and gives every master its replicas again. A repair that can
 # lose data is refused, unless it is allowed:
 #   ansible-playbook steadfast.ha.redis_cluster_fix
-#   ansible-playbook steadfast.ha.redis_cluster_fix -e '{"redis_cluster_allowed_repairs": ["takeover"]}'
+#   ansible-playbook steadfast.ha.redis_cluster_fix -e '{"redis_cluster_allowed_repairs": ["takeover"]}' -e ha_accept=repair-loses-data
 - name: Repair the cluster
   hosts: "{{ __target_found }}"
   vars:

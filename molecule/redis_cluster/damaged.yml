@@ -46,7 +46,6 @@
   hosts: redis_cluster
   gather_facts: false
   tasks:
-    # A play's variables do not count as consent.
     - name: Repair the cluster
       ansible.builtin.include_role:
         name: steadfast.ha.redis_cluster

@@ -27,7 +27,7 @@
         - {refusal: accepts neither redis_cluster_password, password: "{{ 'a wrong one' | hash('sha256') }}"}
         - {refusal: redis_cluster_password has 6 characters, password: jijiji}
         - {refusal: port 7005 of .* is used by another program, instances: [{port: 7000}, {port: 7001}, {port: 7005}]}
-        - {refusal: "move [0-9]+ slots.*redis_cluster_allow_data_move", instances: [{port: 7000}, {port: 7001}, {port: 7003}]}
+        - {refusal: "move [0-9]+ slots.*data-move", instances: [{port: 7000}, {port: 7001}, {port: 7003}]}
         - {refusal: a cluster needs at least 3, instances: [{port: 7000}]}
         - {refusal: "the instances may grow to .* MB together", maxmemory: 4000gb}
         - {refusal: the server refuses the configuration, config: {slowlog-max-len: many}}

@@ -56,7 +56,6 @@
   hosts: node1,node2
   gather_facts: false
   tasks:
-    # A play's variables do not count as consent.
     - name: Repair the cluster
       ansible.builtin.include_role:
         name: steadfast.ha.redis_cluster

@@ -14,7 +14,8 @@
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster
   vars:
     scenario_is_grown: true
-    redis_cluster_allow_data_move: true
+    # One of the three machines then has two of the four masters.
+    ha_accept: [data-move, "masters-on-one-machine:4-masters"]
 
 - name: Shrink without consent
   hosts: redis_cluster
@@ -23,7 +24,7 @@
     - name: Expect a refusal
       ansible.builtin.include_tasks: ../lab/tasks/expect_refusal.yml
       vars:
-        step: {refusal: "7002 is a member but is not declared.*redis_cluster_allow_data_move"}
+        step: {refusal: "7002 is a member but is not declared.*member-removal"}
 
 # One instance leaves by name. The other one is only missing from the inventory.
 - name: Shrink to three again
@@ -31,7 +32,7 @@
   vars:
     redis_cluster_instances: "{{ [{'port': 7000}, {'port': 7001}] + ([{'port': 7002}] if inventory_hostname == 'node1' else []) }}"
     redis_cluster_leaving: ["node1:7002"]
-    redis_cluster_allow_data_move: true
+    ha_accept: [data-move, member-removal]
 
 - name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml

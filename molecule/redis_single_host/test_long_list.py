@@ -13,7 +13,7 @@ CLI = "REDISCLI_AUTH=$(cat /etc/steadfast-redis/password) redis-cli"
 
 
 def test_an_instance_without_persistence_keeps_its_keys_over_a_planned_restart(cluster: Cluster) -> None:
-    cluster.play("volatile.yml")
+    cluster.play("volatile.yml", accept=["no-persistence", "restart-loses-writes"])
 
 
 @pytest.mark.spoils_cluster

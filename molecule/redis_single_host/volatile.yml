@@ -25,7 +25,6 @@
         name: steadfast.ha.redis_cluster
       vars:
         redis_cluster_config: {tcp-backlog: 300}
-        redis_cluster_allow_unsafe_change: true
 
     - name: Check the key and the backup, and that the next start loads no old keys
       ansible.builtin.shell: |

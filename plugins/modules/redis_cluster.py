@@ -225,11 +225,11 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster
     REPAIRS,
     DesiredTopology,
     find_design_warnings,
+    parse_desired_topology,
 )
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.read.arguments import (
     CONNECTION_OPTIONS,
     build_credentials,
-    parse_desired_topology,
 )
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.types import Goal
 
@@ -254,11 +254,13 @@ def change_cluster(module: AnsibleModule, desired: DesiredTopology, goal: Goal) 
     except ValidationError as error:
         errors = error.messages
         message = "\n".join(error.messages)
-        message += f"\nDone before: {'; '.join(executor.done)}" if executor.done else ""
+        if executor.done:
+            message += f"\nDone before: {'; '.join(executor.done)}"
     except (ExecutionError, OSError, ValueError) as error:
         errors = [str(error)]
         message = f"{error}. Done before: {'; '.join(executor.done) or 'nothing'}"
-        message += ". Run it again to go on." if executor.done or progress.moved else ""
+        if executor.done or progress.moved:
+            message += ". Run it again to go on."
     touched = bool(executor.done or progress.moved)
     module.fail_json(msg=message, errors=errors, touched=touched, plan=[], done=executor.done)
     raise AssertionError("fail_json does not return")
@@ -292,10 +294,9 @@ def main() -> None:
     goal = select_keys(Goal, module.params)
     try:
         desired = parse_desired_topology(module.params, goal)
-        if goal["state"] == "declared":
-            outcome = Outcome(warnings=find_design_warnings(desired))
-        else:
-            outcome = change_cluster(module, desired, goal)
+        outcome = Outcome() if goal["state"] == "declared" else change_cluster(module, desired, goal)
+        if goal["state"] not in ("spread", "failover"):
+            outcome.warnings = [*find_design_warnings(desired), *outcome.warnings]
     except (ValidationError, OSError) as error:
         errors = error.messages if isinstance(error, ValidationError) else [str(error)]
         module.fail_json(msg="\n".join(errors), errors=errors, touched=False, plan=[], done=[])

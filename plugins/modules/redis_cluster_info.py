@@ -24,7 +24,7 @@ attributes:
   diff_mode:
     description: Not supported.
     support: none
-extends_documentation_fragment: steadfast.ha.redis_cluster
+extends_documentation_fragment: [steadfast.ha.redis_cluster, steadfast.ha.facts]
 options:
   nodes:
     required: false
@@ -32,6 +32,11 @@ options:
     description: Instances of this node that have to run. Without it and O(nodes), all that it finds.
     type: list
     elements: int
+  places:
+    description: For the rules. Port to C(machine) and C(may_be_master), as the inventory declares them.
+    type: dict
+    default: {}
+    version_added: 2.0.0
   service_name:
     description: The units of the instances are C(SERVICE_NAME@PORT.service).
     type: str
@@ -119,9 +124,15 @@ problems_of_reachable:
 instance_warnings:
   description:
     - Processes that look like an instance, and were not checked.
-    - With O(write_test), users that an operator has locked out, and each AOF that a full disk has damaged.
+    - With O(write_test), findings about instances that serve, such as an AOF that a full disk has damaged.
   type: list
   elements: str
+  returned: always
+  sample: []
+findings:
+  description: For the rules. The problems of the cluster, each with the name of its rule.
+  type: list
+  elements: dict
   returned: always
   sample: []
 memory:
@@ -213,6 +224,9 @@ cluster:
 """
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.machine import add_parts
+from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.reader import FACTS_OPTIONS
+from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Node
 from ansible_collections.steadfast.ha.plugins.module_utils.host.limits import limit_time
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError, poll
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT, ValidationError
@@ -220,8 +234,11 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster
     CONNECTION_OPTIONS,
     NODES_OPTION,
 )
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.read.state import read_state
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.rules.checks import SPREAD_ADVICE
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.read.members import list_members
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.read.state import (
+    is_settled,
+    read_state,
+)
 
 POLL_SECONDS = 0.5
 #: in addition to the option wait. A server can name any number of members.
@@ -238,12 +255,14 @@ def main() -> None:
             "unit_dir": {"type": "path", "default": "/etc/systemd/system"},
             "runtime_dir": {"type": "path", "default": "/run/steadfast-redis"},
             "ports": {"type": "list", "elements": "int"},
+            "places": {"type": "dict", "default": {}},
             "absent": {"type": "list", "elements": "str", "default": []},
             "write_test": {"type": "bool", "default": False},
             "wait": {"type": "float", "default": 0},
             "check_majority": {"type": "bool", "default": True},
             "brief": {"type": "bool", "default": False},
             "fail_on_problems": {"type": "bool", "default": False},
+            **FACTS_OPTIONS,
         },
         mutually_exclusive=[("password", "password_file")],
         supports_check_mode=True,
@@ -253,12 +272,12 @@ def main() -> None:
     try:
         with limit_time(params["wait"] + LIMIT_SECONDS, "reading the cluster does not end. Check CLUSTER NODES"):
             state = poll(
-                lambda: read_state(module.run_command, params),
-                # Masters do not spread by themselves.
-                lambda state: all(SPREAD_ADVICE in problem for problem in state["problems"]),
+                lambda: read_state(Node.for_module(module.run_command, params["salt"]), params),
+                lambda state: is_settled(state, params),
                 params["wait"],
                 POLL_SECONDS,
             )
+        add_parts(state, Node.for_module(module.run_command, params["salt"]), params["parts"], list_members(state))
     except PermissionError as error:
         module.fail_json(msg=f"{error}. {NEEDS_ROOT}")
     except (ValidationError, ValueError, HostError, OSError) as error:

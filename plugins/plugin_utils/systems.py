@@ -64,7 +64,6 @@ SYSTEMS: Mapping[str, Callable[[], AnySystem]] = {
     "keepalived": _load_keepalived,
     "node": _load_node,
     "pacemaker": _load_pacemaker,
-    #
     "redis_cluster": _load_redis_cluster,
     #
     # PENDING     "tomcat": _load_tomcat,

@@ -16,8 +16,8 @@ from module_utils.host.inspection import Node
 from module_utils.systems.keepalived.config.parser import parse_config
 from module_utils.systems.keepalived.read.reader import describe_member
 from module_utils.systems.redis_cluster.change.topology.reconcile import create_empty_preview
-from module_utils.systems.redis_cluster.read.reader import DEFAULTS
-from module_utils.systems.redis_cluster.read.state import create_stopped_instance
+from module_utils.systems.redis_cluster.config.directives import DEFAULTS
+from module_utils.systems.redis_cluster.read.instance import create_stopped_instance
 
 #: name -> address
 Hosts = dict[str, str]
@@ -47,10 +47,7 @@ def build_redis(hosts: Hosts) -> StandIns:
         "shards": [{"master": f"{host}:7000", "replicas": [f"{host}:7001"], "slots": 1} for host in hosts],
         "masters_by_machine": dict.fromkeys(hosts, 1), "created": True,
     }  # fmt: skip
-    change = {
-        "action": "restart", "reasons": ["a change"], "unsafe": [], "is_volatile": False, "known_address": "",
-        "data_format": 0, "has_aof": False, "tls_switch": None, "data": None,
-    }  # fmt: skip
+    change = {**redis_world.UNCHANGED, "action": "restart", "reasons": ["a change"]}
     for host, address in hosts.items():
         instances = {
             port: {

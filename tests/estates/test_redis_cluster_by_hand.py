@@ -47,7 +47,7 @@ def test_a_backup_has_the_keys_of_each_shard(estate: Estate) -> None:
 def test_a_drill_starts_the_process_again(estate: Estate) -> None:
     drill = ("steadfast.ha.drill", "-e", "ha_system=redis_cluster target=db1 drill_confirm=yes")
     assert "share their data files" in estate.run_playbook(*drill)[1]
-    assert "PASS" in estate.check_playbook(*drill, "-e", "drill_allow_data_loss=yes")
+    assert "PASS" in estate.check_playbook(*drill, "-e", "ha_accept=drill-destroys-data")
 
 
 def adopt(estate: Estate, options: str) -> str:

@@ -104,8 +104,7 @@ LEAVING = {
         {
             "redis_cluster_leaving": ["db3:7000", "db3:7001"],
             "redis_cluster_replicas": 0,
-            "redis_cluster_allow_data_move": True,
-            "redis_cluster_allow_unsafe_change": True,
+            "ha_accept": ["data-move", "masters-on-one-machine"],
             "redis_cluster_anti_affinity": "preferred",
         },
         "/etc/steadfast-redis/password",

@@ -95,7 +95,7 @@ def redis() -> Iterator[Example]:
     """Bare machines, and an inventory that does not set node_manage_firewall."""
     variables = {
         "redis_cluster_replicas": 0,
-        "redis_cluster_allow_data_move": True,
+        "ha_accept": ["data-move", "masters-on-one-machine"],
         "redis_cluster_anti_affinity": "preferred",
     }
     example = Example("redis_cluster", purpose="bus", variables=variables)

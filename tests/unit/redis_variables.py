@@ -8,14 +8,14 @@ tests/integration/redis_cluster/test_changes.py changes the others on a real ser
 from __future__ import annotations
 
 THREE_PORTS = [{"port": 7000}, {"port": 7001}, {"port": 7002}]
-MOVE = {"allow_data_move": True}
+MOVE = {"accept": ["data-move"]}
 #: variable, the change of a cluster of six instances, and a pattern for the plan ("step: effect") or the refusal
 TOPOLOGY = [
     ("group", {"group": "other"}, "refused.*other"),
     ("members", {"members": ["n1", "n2"]}, "refused.*n3"),
     ("absent_members", {"absent_members": ["n3"]}, "refused.*n3"),
-    ("instances", {"instances": THREE_PORTS}, "refused.*move .*redis_cluster_allow_data_move"),
-    ("allow_data_move", {"instances": THREE_PORTS, **MOVE}, "make .*: reads from it fail.*move .*: redirects"),
+    ("instances", {"instances": THREE_PORTS}, "refused.*move .*data-move"),
+    ("instances", {"instances": THREE_PORTS, **MOVE}, "make .*: reads from it fail.*move .*: redirects"),
     ("leaving", {"leaving": ["n1:7001"]}, "refused.*needs at least 3"),
     ("failed_nodes", {"failed_nodes": ["192.0.2.1:7001"]}, "refused.*declared as a node and as leaving"),
     ("replicas", {"replicas": 0, **MOVE}, "reset .*: it stops serving reads.*move .*: redirects"),
@@ -54,7 +54,6 @@ KERNEL = [("sysctl", {"net.core.somaxconn": 8192}), ("manage_selinux", False)]
 #: variable -> why a change of it alone changes nothing on a node
 WITHOUT_EFFECT = {
     "allowed_repairs": "consent for steps that the plan names",
-    "allow_unsafe_change": "consent for steps that the plan names",
     "replace_config": "consent for steps that the plan names",
     "move_batch": "the pace of a move that another variable asks for",
     "move_pause": "the pace of a move that another variable asks for",

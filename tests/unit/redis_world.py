@@ -4,19 +4,29 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import dataclasses
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+from module_utils.pipeline.assessment import Decision
+from module_utils.pipeline.plan import Plan
+from module_utils.pipeline.types import Request
+from module_utils.systems.redis_cluster.change.topology.reconcile import create_empty_preview
 from module_utils.systems.redis_cluster.config.parser import Config, parse_config
-from module_utils.systems.redis_cluster.read.state import create_stopped_instance
+from module_utils.systems.redis_cluster.read.instance import create_stopped_instance
 from module_utils.systems.redis_cluster.system import REDIS_CLUSTER
-from pipeline_run import PipelineRun
+from pipeline_run import PipelineRun, consent, decide
 
 HOSTS = ["n1", "n2", "n3"]
 PORTS = ["7000", "7001"]
 PASSWORD = "correct horse battery"
 TLS = {"tls_enabled": True, "tls_cert_file": "/c", "tls_key_file": "/k", "tls_ca_file": "/a"}
+#: the validation of an instance that has nothing to do
+UNCHANGED = {
+    "action": "none", "reasons": [], "changes": [], "unsafe": [], "files": None, "is_volatile": False, "id": "",
+    "known_address": "", "data_format": 0, "has_aof": False, "tls_switch": None, "data": None,
+}  # fmt: skip
 TEMPLATES = Path(__file__).resolve().parents[2] / "roles" / "redis_cluster" / "templates"
 
 
@@ -29,6 +39,10 @@ def make_state(**changes: Any) -> dict[str, Any]:
         "other_instances": {},
         "cluster": None,
         "problems_of_reachable": [],
+        "findings": [],
+        "findings_of_reachable": [],
+        "checks_majority": True,
+        "not_checked": [],
         "instance_warnings": [],
         "memory": {"bytes": 2**31, "source": "test"},
         "os_family": "Debian",
@@ -42,6 +56,7 @@ def make_run(
     n2: Mapping[str, Any] | None = None,
     absent_n3: Mapping[str, Any] | None = None,
     stored: Mapping[str, str] | None = None,
+    accept: Sequence[str] = (),
     **variables: Any,
 ) -> PipelineRun:
     """Return a run. Variables are given without ``redis_cluster_``.
@@ -62,12 +77,37 @@ def make_run(
         groups={"redis_cluster": HOSTS},
         node_files={host: {"/etc/steadfast-redis/password": text.encode()} for host, text in (stored or {}).items()},
         inventory={"n3": absent_n3 or {}},
+        request=Request(consent(*accept)),
     )
+
+
+def make_validation(**changes: Any) -> dict[str, Any]:
+    """Return the validation of a node that has nothing to do."""
+    return {
+        "errors": [], "findings": [], "unmet": [], "warnings": [], "is_pending": False, "diffs": [],
+        "is_installed": True, "server": "redis 7.0.15", "support_files": [], "disables_package_unit": False,
+        "writes_password": False, "instances": {}, "preview": create_empty_preview(), **changes,
+    }  # fmt: skip
+
+
+def decide_files(run: PipelineRun) -> Decision:
+    """Return what the plan says about the rendered files. Raises ValidationError."""
+    return run.plan({host: make_validation() for host in run.hosts})
+
+
+def check_run(run: PipelineRun) -> Any:
+    """Return the rendered cluster. Raises ValidationError for what ``ha_accept`` cannot pass."""
+    cluster = run.render()
+    validations = {host: make_validation() for host in run.hosts}
+    system = dataclasses.replace(REDIS_CLUSTER, plan_change=lambda _cluster: Plan())
+    request = Request(consent(*(rule.name for rule in system.rules)))
+    decide(system, dataclasses.replace(cluster, validations=validations, request=request))
+    return cluster
 
 
 def render_node(**variables: Any) -> Any:
     """Return the config of n1, after the rules have passed it."""
-    return make_run(**variables).check().configs["n1"]
+    return check_run(make_run(**variables)).configs["n1"]
 
 
 def render_config(**variables: Any) -> Config:

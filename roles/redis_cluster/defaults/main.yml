@@ -88,10 +88,8 @@ redis_cluster_unit_template: steadfast-redis@.service.j2
 redis_cluster_tmpfiles_template: tmpfiles.conf.j2
 
 # Changes
-redis_cluster_allow_data_move: false
 redis_cluster_move_batch: 100
 redis_cluster_move_pause: 0
-redis_cluster_allow_unsafe_change: false
 redis_cluster_replace_config: false
 redis_cluster_settle_timeout: 60
 

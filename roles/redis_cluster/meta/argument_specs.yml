@@ -71,7 +71,7 @@ argument_specs:
         elements: str
         description:
           - Instances that are to leave, as C(HOST:PORT) with inventory names. Their slots are moved away, which needs
-            O(redis_cluster_allow_data_move). Then the others forget them, and they are stopped. Their data directories stay.
+            C(data-move) in C(ha_accept). Then the others forget them, and they are stopped. Their data directories stay.
           - Use it to empty a host before you take it out of the group. A single instance can simply be removed from O(redis_cluster_instances).
       redis_cluster_failed_nodes:
         type: list
@@ -115,7 +115,7 @@ argument_specs:
             V(remove) drains and removes members that are not in the inventory.
             V(lose_data) gives up the keys that the plan names, and keeps a copy of those that it can reach.
             V(takeover) promotes a replica without a vote, when most masters are down or when it has more keys than its master.
-            Give these two with C(-e); they are refused in the inventory.
+            These two also need C(-e ha_accept=repair-loses-data).
             V(reset_copy) empties an instance that has a copy of the C(nodes.conf) of another one. V(merge_keys) copies keys into the
             cluster from an instance that has lost its C(nodes.conf), or that comes back with keys that the cluster lacks.
       redis_cluster_cluster_network_enabled:
@@ -390,12 +390,6 @@ argument_specs:
         type: str
         default: tmpfiles.conf.j2
         description: Template of O(redis_cluster_tmpfiles_path).
-      redis_cluster_allow_data_move:
-        type: bool
-        default: false
-        description:
-          - Consent to move slots with their keys, and to remove running members that are no longer in the inventory.
-          - Without it, such a run is refused. Give it with C(-e) for one run.
       redis_cluster_move_batch:
         type: int
         default: 100
@@ -404,15 +398,11 @@ argument_specs:
         type: int
         default: 0
         description: Milliseconds between such steps.
-      redis_cluster_allow_unsafe_change:
-        type: bool
-        default: false
-        description: Carry out a change that interrupts clients or loses keys, and restart instances although the cluster is not healthy?
       redis_cluster_replace_config:
         type: bool
         default: false
         description:
-          - Take over the declared instances that this role did not make, and accept a short password. C(steadfast.ha.adopt) sets it.
+          - Take over the declared instances that this role did not make, and accept a short password. C(steadfast.ha.adopt) gives it to the first run.
       redis_cluster_settle_timeout:
         type: int
         default: 60

@@ -13,4 +13,4 @@
     nodes: "{{ __redis_cluster_nodes_in_turn }}"
   register: __redis_cluster_failback
   when: __redis_cluster_failover is changed  # noqa: no-handler - it has to happen within this turn
-  failed_when: __redis_cluster_failback is failed and not redis_cluster_allow_unsafe_change | bool
+  failed_when: __redis_cluster_failback is failed and cluster_turn.needs_failover | bool

@@ -11,4 +11,4 @@
     nodes: "{{ __redis_cluster_nodes_in_turn }}"
   register: __redis_cluster_failover
   # Not ignore_errors: a template there switches any_errors_fatal off, whatever its value.
-  failed_when: __redis_cluster_failover is failed and not redis_cluster_allow_unsafe_change | bool
+  failed_when: __redis_cluster_failover is failed and cluster_turn.needs_failover | bool

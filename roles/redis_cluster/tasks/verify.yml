@@ -14,6 +14,7 @@
 - name: Read the state of the node
   steadfast.ha.cluster_state:
     system: redis_cluster
+    parts: [runtime]
     expected: {write_test: false}
   register: __redis_cluster_state
 

@@ -36,9 +36,10 @@ from module_utils.systems.redis_cluster.change.topology.takeover import take_ove
 from module_utils.systems.redis_cluster.config import guard
 from module_utils.systems.redis_cluster.config.desired import DesiredTopology, build_desired_topology
 from module_utils.systems.redis_cluster.config.parser import Config, parse_config
-from module_utils.systems.redis_cluster.read.discovery import build_topology, read_views
+from module_utils.systems.redis_cluster.read.discovery import read_views
 from module_utils.systems.redis_cluster.read.report import build_report
 from module_utils.systems.redis_cluster.read.resp import Client, CommandError, Credentials, Unreachable
+from module_utils.systems.redis_cluster.rules.merge import build_topology
 from module_utils.systems.redis_cluster.rules.model import Topology
 
 # One program under several names: Debian's redis-tools brings it along without the service.

@@ -22,6 +22,7 @@ from unittest import mock
 import pytest
 import role_docs
 from module_utils.host.files import write_atomically
+from module_utils.host.inspection import Node
 from module_utils.host.process import HostError, poll
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.redis_cluster.change.apply import apply_action
@@ -39,7 +40,7 @@ from module_utils.systems.redis_cluster.types import Layout
 sys.path.insert(0, str(Path(__file__).parents[2] / "unit"))
 
 from redis_variables import FIREWALL, INSTALLATION, KERNEL, SUPPORT_FILES, TOPOLOGY, WITHOUT_EFFECT
-from redis_world import PASSWORD, TEMPLATES, make_run
+from redis_world import PASSWORD, TEMPLATES, check_run, make_run
 
 pytestmark = pytest.mark.needs_root
 
@@ -110,7 +111,7 @@ class Machine:
         run.hosts = {"n1": run.hosts["n1"]}
         run.states = {"n1": run.states["n1"]}
         run.inventory = {"n2": {"address": "192.0.2.2"}, "n3": {"address": "192.0.2.3"}}
-        return {**run.check().configs["n1"], "is_coordinator": False}
+        return {**check_run(run).configs["n1"], "is_coordinator": False}
 
     def change(self, **changes: Any) -> str:
         """Do what the role does. Return the action, or 'refused: why'."""
@@ -120,9 +121,15 @@ class Machine:
             return f"refused: {error}"
         validation = validate_node(self.run, config)
         instance = validation["instances"][str(self.port)]
-        if errors := [*validation["errors"], *validation["unmet"], *instance["unsafe"]]:
+        invalid = [
+            f"{entry['location']}: {entry['text']}"
+            for entry in instance["files"]["findings"]
+            if entry["rule"] == "config-invalid"
+        ]
+        unsafe = [f"{entry['text']}. {entry['remedy']}" for entry in instance["unsafe"]]
+        if errors := [*validation["errors"], *validation["unmet"], *invalid, *unsafe]:
             return f"refused: {errors}"
-        self.effects = describe_effects(instance["reasons"])
+        self.effects = describe_effects(instance["changes"])
         self.warnings = validation["warnings"]
         if instance["action"] == "start":
             apply_action(self.run, config, self.port, "start")
@@ -371,7 +378,7 @@ def test_verify_names_users_that_cannot_log_in(machine: Machine) -> None:
         "write_test": True,
         "check_majority": False,
     }
-    state = read_state(machine.run, arguments)
+    state = read_state(Node(machine.run), arguments)
     assert "cannot log in as other with a declared password" in state["problems"][0]
     assert "cannot log in as off: it was switched off by hand" in state["instance_warnings"][0]
 
@@ -408,7 +415,13 @@ def test_an_instance_that_was_stopped_by_hand_gets_its_files_and_stays_stopped(m
         assert validate_node(machine.run, config)["instances"][str(machine.port)]["action"] == action
         apply_action(machine.run, config, machine.port, "reload")
     assert (machine.process, machine.local.written.config.get("cluster-node-timeout")) == (None, "3000")
-    arguments: Any = {**machine.layout, "nodes": [], "service_users": ["nobody"], "write_test": False}
+    arguments: Any = {
+        **machine.layout,
+        "nodes": [],
+        "service_users": ["nobody"],
+        "write_test": False,
+        "check_majority": False,
+    }
     with mock.patch.object(LocalInstance, "is_stopped_by_hand", return_value=True):
-        assert read_state(machine.run, {**arguments, "ports": [machine.port]})["problems"] == []
-        assert "stopped by hand" in read_state(machine.run, {**arguments, "ports": None})["problems"][0]
+        assert read_state(Node(machine.run), {**arguments, "ports": [machine.port]})["problems"] == []
+        assert "stopped by hand" in read_state(Node(machine.run), {**arguments, "ports": None})["problems"][0]

@@ -17,6 +17,7 @@ from typing import Any
 from unittest import mock
 
 import pytest
+from module_utils.host.inspection import Node
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.redis_cluster.change.instance.snapshot import serve_snapshot
 from module_utils.systems.redis_cluster.change.topology.builder import Plan
@@ -298,7 +299,7 @@ def test_a_full_disk_is_named_beside_other_problems_and_in_a_failover(servers: A
         "service_name": "none", "unit_dir": "/nonexistent", "runtime_dir": "/nonexistent",
     }  # fmt: skip
     pattern = f"holds 2 of 3 masters.*{master.name} does not take a write: MISCONF"
-    servers.wait_until(lambda: re.search(pattern, str(state.read_state(mock.Mock(), arguments)["problems"])))
+    servers.wait_until(lambda: re.search(pattern, str(state.read_state(Node(mock.Mock()), arguments)["problems"])))
 
     # As a replica it ends at the first write that it cannot save.
     call = Client.call
@@ -367,7 +368,7 @@ def test_the_test_write_goes_to_the_announced_address(servers: Any, cluster: Clu
     servers.ask(master.address, "CONFIG", "SET", "cluster-announce-port", 9)
     servers.wait_until(lambda: all(":9@" in servers.ask(address, "CLUSTER", "NODES") for address in cluster.addresses))
     (error,) = check_writes(servers.topology(cluster.desired), servers.credentials)
-    assert error.startswith(f"clients cannot reach {master.name} at the address that it announces")
+    assert error.text.startswith(f"clients cannot reach {master.name} at the address that it announces")
 
 
 @slow

@@ -13,9 +13,6 @@ import pytest
 
 ROOT = Path(__file__).resolve().parents[3]
 CONSENTS = [
-    ("redis_cluster", "check_consent", {"redis_cluster_allowed_repairs": ["lose_data"]}),
-    ("redis_cluster", "check_consent", {"redis_cluster_allowed_repairs": ["takeover"]}),
-    ("redis_cluster", "check_restart_consent", {"redis_cluster_allow_unsafe_change": "true"}),
     ("tomcat", "check_consent", {"tomcat_allow_data_loss": "true"}),
 ]
 

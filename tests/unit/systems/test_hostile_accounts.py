@@ -107,12 +107,16 @@ def start(root: Path, port: int, monkeypatch: pytest.MonkeyPatch) -> Iterator[St
         process.wait()
 
 
+def read_redis_members(node: checkup_node.Node) -> list[Any]:
+    return [member for state in redis.find_states(node) for member in redis.list_members(state)]
+
+
 def test_a_fake_redis_gets_no_password_from_a_closed_directory(root: Path, start: Start) -> None:
     (root / "closed").mkdir(mode=0o700)
     (root / "closed/redis.conf").write_text("requirepass horse\n")
     home = start("redis", f"{root}/closed/redis.conf")
     node = checkup_node.Node(run)
-    members = redis.read_members(node)
+    members = read_redis_members(node)
     assert "horse" not in (home / "log").read_text()
     assert members == []
     assert "Permission denied" in str(node.not_checked)
@@ -122,14 +126,14 @@ def test_a_fake_redis_neither_replaces_nor_joins_a_member(start: Start, port: in
     nodes = f"a 127.0.0.1:{port} myself,master - 0 0 1 connected 0-9\nb 192.0.2.1:1 master - 0 0 2 connected\n"
     for uid in (0, USER.pw_uid):
         (start("redis", uid=uid) / "nodes").write_text(nodes)
-    assert [len(group) for group in _group_by_keys(redis.read_members(checkup_node.Node(run)))] == [1, 1]
+    assert [len(group) for group in _group_by_keys(read_redis_members(checkup_node.Node(run)))] == [1, 1]
 
 
 def test_a_member_of_another_user_joins_if_the_cluster_has_a_link_to_it(start: Start, port: int) -> None:
     lines = [f"{number} 127.0.0.{number}:{port} {{}}master - 0 0 1 connected\n" for number in (1, 2)]
     (start("redis") / "nodes").write_text("".join(lines).format("myself,", ""))
     (start("redis", uid=0) / "nodes").write_text("".join(lines).format("", "myself,"))
-    assert [len(group) for group in _group_by_keys(redis.read_members(checkup_node.Node(run)))] == [2]
+    assert [len(group) for group in _group_by_keys(read_redis_members(checkup_node.Node(run)))] == [2]
 
 
 def test_a_user_at_the_port_of_a_stopped_redis_gets_no_password(start: Start, port: int) -> None:

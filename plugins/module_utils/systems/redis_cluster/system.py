@@ -8,13 +8,18 @@ from ...host.availability import PackageRequest, build_request
 from ...pipeline.system import System
 from ...pipeline.types import Arguments, StateQuery
 from ...pipeline.verbs import Verb
+from .adopt.variables import adopt_cluster
+from .change.check import check_configs
 from .change.plan import plan_change
+from .change.planned import list_planned_members
+from .change.refusals import GATES
 from .config import render
-from .config.hosts import check_health, find_stopped_members, list_drained, list_served
+from .config.facts import Place
+from .config.hosts import describe_cluster, find_stopped_members, list_drained, list_served
 from .config.params import parse_params
-from .config.requirements import check_configs
 from .config.values import compute_values
-from .rules.exposure import DANGERS, list_planned_exposures
+from .read.members import list_members
+from .rules.catalogue import RULES
 from .types import Layout, NodeConfig, Params, State, Validation, Values
 from .verbs import backup, handover, plans
 from .verbs.drill import describe_drill
@@ -23,21 +28,34 @@ from .verbs.uninstall import describe_footprint
 
 def build_state_arguments(query: StateQuery[Params]) -> Arguments:
     """Return the arguments of redis_cluster_info. A drill has no params, and reads all instances of a node."""
+    # Runs and drills do not move masters after a failover. So only verify fails for a machine with most of them.
+    common = {"absent": list(query.absent), "check_majority": False}
     if query.params is None:
         layout = {name: query.get_variable(query.host, f"redis_cluster_{name}") for name in Layout.__annotations__}
         user = query.get_variable(query.host, "redis_cluster_service_user")
         options = {**layout, "service_users": [user] if user else None}
-        return {"absent": list(query.absent), **{name: value for name, value in options.items() if value}}
+        return {**common, **{name: value for name, value in options.items() if value}}
     ports = [instance["port"] for instance in query.params["instances"]]
     return {
-        "absent": list(query.absent),
+        **common,
         "ports": ports,
+        "places": _list_places(query.params),
         "write_test": True,
         # The controller keeps the state of each host. All instances in each would fill its memory.
         "brief": True,
         "service_users": [query.params["service_user"]],
         **query.params["layout"],
     }
+
+
+def _list_places(params: Params) -> dict[str, Place]:
+    places = {}
+    for instance in params["instances"]:
+        machine = str(instance.get("machine") or params["machine"])
+        places[str(instance["port"])] = Place(
+            machine="" if machine == params["host"] else machine, may_be_master=instance.get("role") != "replica"
+        )
+    return places
 
 
 def list_packages(params: Params, node: NodeConfig, validation: Validation) -> list[PackageRequest]:
@@ -60,11 +78,14 @@ REDIS_CLUSTER: System[Params, State, Values, NodeConfig, Validation] = System(
     compute_values=compute_values,
     render_config=render.render_config,
     check_configs=check_configs,
-    list_exposures=list_planned_exposures,
-    dangers=DANGERS,
     plan_change=plan_change,
     describe_footprint=describe_footprint,
-    check_health=check_health,
+    rules=RULES,
+    gates=GATES,
+    list_members=list_members,
+    list_planned_members=list_planned_members,
+    describe_cluster=describe_cluster,
+    adopt=adopt_cluster,
     list_served=list_served,
     list_secrets=render.list_secrets,
     describe_drill=describe_drill,

@@ -6,11 +6,14 @@ from __future__ import annotations
 
 from typing import Literal, Optional, TypedDict
 
+from ...catalogue.finding import FindingData
 from ...host.files import FileEntry
 from ...host.packages import OsFamily
 from ...host.process_unit import ProcessUnit
+from ...host.start_programs import StartPrograms
 from ...pipeline.templates import RenderedFile
 from ...pipeline.types import Action, Cluster, CommonParams, CommonState, CommonValidation
+from .config.facts import ClusterReport, Files, Gossip, KnownMember, Place
 from .config.memory import MemoryState
 
 #: What a run does. The empty string is the main playbook or a verb; the others are fix, spread and rebalance.
@@ -83,8 +86,7 @@ class Params(CommonParams):
     machine: str
     address: str
     allowed_repairs: list[str]
-    allow_data_move: bool
-    allow_unsafe_change: bool
+    sysctl: dict[str, str]
     replace_config: bool
     flavour: str
     packages: list[str]
@@ -114,6 +116,9 @@ class Params(CommonParams):
     tls_ca_file: str
     tls_port_offset: int
     keep_clear_port: bool
+    #: why ``password`` is easy to guess; and whether the cluster exists without the role's password file
+    password_errors: list[str]
+    is_existing: bool
     warnings: list[str]
 
 
@@ -167,54 +172,6 @@ class Goal(TypedDict):
     leaving: list[str]
 
 
-class Shard(TypedDict):
-    """A master with its replicas and slots."""
-
-    master: str
-    replicas: list[str]
-    slots: int
-    ranges: str
-
-
-class _DeclaredNode(TypedDict):
-    host: str
-    port: int
-    machine: str
-    reachable: bool
-
-
-class NodeReport(_DeclaredNode, total=False):
-    """One instance of a cluster. The keys of this class are missing if no member knows the instance."""
-
-    id: str
-    role: str
-    master: str
-    slots: int
-    link: str
-    lag_bytes: int
-    flags: list[str]
-    software: str
-    version: str
-    used_memory: int
-    maxmemory: int
-
-
-class ClusterReport(TypedDict):
-    """The whole cluster, as one node sees it. The module redis_cluster_info documents the keys."""
-
-    created: bool
-    state: str
-    slots_covered: int
-    reachable_count: int
-    problems: list[str]
-    warnings: list[str]
-    majority_machine: str
-    masters_by_machine: dict[str, int]
-    shards: list[Shard]
-    restart_order: list[str]
-    nodes: dict[str, NodeReport]
-
-
 class InstanceState(TypedDict):
     """One instance of a node."""
 
@@ -257,6 +214,29 @@ class InstanceState(TypedDict):
     is_stranger: bool
     #: in all its databases
     key_count: int
+    #: 0 if it is stopped
+    pid: int
+    #: why it does not run, and how to start it; '' for a member that was stopped by hand
+    stop_reason: str
+    #: each ADDRESS:PORT under which the other members may know it
+    addresses: list[str]
+    place: Place
+    #: as it knows them: the members of its shard, those that have failed, and the number of masters with slots
+    shard: list[KnownMember]
+    failed: list[KnownMember]
+    masters: int
+    is_cluster_ok: bool
+    #: what its node has judged, and what it could not judge
+    findings: list[FindingData]
+    not_checked: list[str]
+    #: the part files; None if it has none yet
+    files: Optional[Files]
+    start_programs: list[StartPrograms]
+    #: the part slow: the cron jobs and timers that may copy its data
+    backup_jobs: list[str]
+    #: Only in a check-up, in which no node asks another: ``Member.keys``, and what the controller compares.
+    keys: list[str]
+    gossip: Optional[Gossip]
 
 
 class State(CommonState):
@@ -269,6 +249,13 @@ class State(CommonState):
     cluster: Optional[ClusterReport]
     #: the problems of the cluster that remain if the members that do not answer count as down
     problems_of_reachable: list[str]
+    #: the findings behind these two lists. Their subject is the member as this node names it.
+    findings: list[FindingData]
+    findings_of_reachable: list[FindingData]
+    #: False in runs that leave the masters where a failover or an operator has put them
+    checks_majority: bool
+    #: the processes that look like an instance, and were left out
+    not_checked: list[str]
     #: a warning for each user that an operator has switched off or deleted
     instance_warnings: list[str]
     memory: MemoryState
@@ -399,8 +386,12 @@ class InstanceValidation(TypedDict):
 
     action: Action
     reasons: list[str]
-    #: what speaks against the change, unless ``redis_cluster_allow_unsafe_change`` is set
-    unsafe: list[str]
+    #: the directives, the settings of the unit, and the keys of ``effects.OTHER_CHANGES`` that change
+    changes: list[str]
+    #: what gates object to
+    unsafe: list[FindingData]
+    #: with those that they include; None if the node has not read them
+    files: Optional[Files]
     #: with the new files it keeps no data over a restart
     is_volatile: bool
     #: its id and its address in nodes.conf, or ''
@@ -418,6 +409,13 @@ class Preview(TypedDict):
     """The steps that the module redis_cluster would take now."""
 
     steps: list[str]
+    #: each step that clients notice -> what they notice
+    effects: dict[str, str]
+    #: the steps that move slots, and the running members that are removed although they are not named as leaving
+    moves: list[str]
+    removed: list[str]
+    #: a sentence if one machine has more masters than its share, and than the cluster can lose; or ''
+    majority: str
     errors: list[str]
     warnings: list[str]
     #: what an earlier change has left half done

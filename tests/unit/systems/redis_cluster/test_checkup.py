@@ -5,118 +5,162 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Callable
+import re
 from pathlib import Path
 from typing import Any
 from unittest.mock import Mock
 
 import pytest
-from checkup_world import build_cluster, list_firing
-from module_utils.catalogue.facts import Member
-from module_utils.catalogue.rule import FoundCluster, NotChecked
+from checkup_world import judge_states, list_findings
+from module_utils.catalogue.facts import Facts
+from module_utils.catalogue.output import format_evidence
+from module_utils.catalogue.rule import apply_rules
+from module_utils.checkup.reserve import judge_reserve
 from module_utils.host.accounts import find_account
+from module_utils.pipeline.assessment import collect_facts
 from module_utils.pipeline.errors import ValidationError
+from module_utils.pipeline.refusal import RefusalError
+from module_utils.pipeline.types import Request
 from module_utils.systems.redis_cluster.adopt.variables import adopt_cluster
-from module_utils.systems.redis_cluster.change.instance.adoption import find_obstacles
-from module_utils.systems.redis_cluster.change.instance.compare import ServerSettings
 from module_utils.systems.redis_cluster.config.acl import hash_password
+from module_utils.systems.redis_cluster.config.directives import DEFAULTS
+from module_utils.systems.redis_cluster.config.instance import ServerSettings
 from module_utils.systems.redis_cluster.config.parser import parse_config
 from module_utils.systems.redis_cluster.read.client_files import read_client_file
+from module_utils.systems.redis_cluster.read.former import find_obstacles
 from module_utils.systems.redis_cluster.read.found import FoundInstance, parse_command_line
 from module_utils.systems.redis_cluster.read.from_files import complete_settings
-from module_utils.systems.redis_cluster.read.reader import DEFAULTS, find_unsaved, list_written
+from module_utils.systems.redis_cluster.read.reader import list_changed_settings
+from module_utils.systems.redis_cluster.read.resp import CommandError
+from module_utils.systems.redis_cluster.read.settings import find_unsaved, list_written
 from module_utils.systems.redis_cluster.rules.catalogue import RULES
+from module_utils.systems.redis_cluster.system import REDIS_CLUSTER
+from pipeline_run import consent
+from redis_servers import NODES, Servers
+from redis_world import decide_files, make_run
+from rule_examples.redis_cluster import EXAMPLES, THREE_PORTS, build_four_masters
 
-NODES = """\
-a 192.0.2.11:7000@17000 master - 0 0 1 connected 0-5460
-b 192.0.2.12:7000@17000 master - 0 0 2 connected 5461-10922
-c 192.0.2.13:7000@17000 master - 0 0 3 connected 10923-16383
-d 192.0.2.12:7001@17001 slave a 0 0 1 connected
-e 192.0.2.13:7001@17001 slave b 0 0 2 connected
-f 192.0.2.11:7001@17001 slave c 0 0 3 connected
-"""
-
-
-def build(old: str = "", new: str = "", **changes: Any) -> FoundCluster[Any]:
-    """Return the cluster with a replacement in CLUSTER NODES. ``changes`` are for the details of all members."""
-    nodes = NODES.replace(old, new)
-    members = []
-    for node_id, address, flags, *_rest in map(str.split, nodes.splitlines()):
-        details: dict[str, Any] = {
-            "nodes": nodes.replace(f"{address} ", f"{address} myself,"),
-            "info": {"cluster_state": "ok", "master_link_status": "up"},
-            "settings": {**DEFAULTS, "appendonly": "yes", "maxmemory": "1gb"},
-            "locations": {}, "unsaved": {}, "login_error": "", "early_start": "", "is_in_memory": False,
-            "start_errors": [], "start_doubts": [],
-            "shared_file": "", "node_memory": 4 << 30, "backup_jobs": ["/etc/cron.d/redis"],
-        }  # fmt: skip
-        details.update({key: {**details[key], **own} if isinstance(own, dict) else own for key, own in changes.items()})
-        if "fail" not in flags.split(","):
-            members.append(
-                Member(
-                    details,
-                    [node_id],
-                    instance=address[-4:],
-                    host=f"db{address[9]}",
-                    pid=1,
-                    units=["redis.service"],
-                    version="7.0.15",
-                )
-            )
-    return build_cluster("redis_cluster", members)
+#: n2:7001 has taken over from n1:7000
+FAILED_OVER = NODES.replace("master - 0 0 1 connected 0-5460", "slave n2:7001 0 0 1 connected").replace(
+    "slave n1:7000 0 0 1 connected", "master - 0 0 4 connected 0-5460"
+)
+WITH_FAILED = f"{NODES}gone 192.0.2.19:7001@17001 slave,fail n1:7000 0 0 1 disconnected\n"
 
 
-def change(edit: Callable[[FoundCluster[Any]], object]) -> FoundCluster[Any]:
-    edit(cluster := build())
-    return cluster
+def survey(servers: Servers) -> Facts[Any, Any]:
+    return collect_facts(REDIS_CLUSTER, servers.survey())
 
 
-FIRING = {
-    "masters-on-one-machine": build("12:7000@17000", "11:7002@17002"),
-    "replica-beside-master": build("12:7001@17001", "11:7002@17002"),
-    "no-replica": build("slave b", "slave a"),
-    "replica-link-down": build(info={"master_link_status": "down"}),
-    "failover-off": build("slave a", "slave,nofailover a"),
-    "cluster-inconsistent": build("0-5460", "0-5460 [7->-b]"),
-    "failed-member": build("f 192", "g 192.0.2.19:7001@17001 slave,fail a 0 0 1 disconnected\nf 192"),
-    "no-persistence": build(settings={"appendonly": "no", "save": ""}),
-    "restarts-without-data": build(early_start="starts at boot"),
-    "masterauth-wrong": build(login_error="masterauth is not set"),
-    "next-start-fails": build(start_errors=[["redis.conf:1", "logfile: /log does not exist"]]),
-    "saves-fail": build(info={"rdb_last_bgsave_status": "err"}),
-    "memory-unlimited": build(node_memory=2 << 30),
-    "data-files-shared": build(shared_file="/data/dump.rdb"),
-    "no-backup": build(backup_jobs=[]),
-    "settings-not-saved": build(unsaved={"appendonly": "differs"}),
-    "replica-smaller": change(lambda cluster: cluster.members[3].details["settings"].update(maxmemory="8mb")),
-    "overcommit-off": change(lambda cluster: cluster.machines["db1"]["sysctl"].update({"vm.overcommit_memory": "0"})),
-    "writes-without-replica": change(lambda cluster: setattr(cluster.members[0], "is_serving", True)),
-    "writes-need-all-replicas": build(settings={"min-replicas-to-write": "1"}),
-}
+def list_faults(facts: Facts[Any, Any]) -> list[str]:
+    return list(dict.fromkeys(finding.rule for finding in list_findings(RULES, facts) if finding.level != "advice"))
 
 
-def test_each_rule_has_an_example_and_a_sound_cluster_has_no_finding() -> None:
-    assert set(FIRING) == {rule.name for rule in RULES}
-    assert list_firing(RULES, build()) == []
+def list_critical(facts: Facts[Any, Any]) -> list[str]:
+    return list(judge_reserve(facts, apply_rules(RULES, facts)).must_not_fail)
 
 
-@pytest.mark.parametrize("rule", FIRING)
-def test_an_example_fires_only_its_rule(rule: str) -> None:
-    assert list_firing(RULES, FIRING[rule]) == [rule]
+@pytest.mark.parametrize(
+    ("nodes", "rules", "critical"),
+    [
+        (NODES, [], []),
+        (FAILED_OVER, ["masters-on-one-machine"], ["n2"]),
+        (NODES.replace("slave n3:7000", "slave n1:7000"), ["no-replica"], ["n3"]),
+        (NODES.replace("slave n1:7000", "slave,nofailover n1:7000"), ["member-drained", "failover-off"], ["n1"]),
+        (NODES.replace("0-5460", "0-5460 [7->-b]"), ["cluster-inconsistent"], ["n1", "n2", "n3"]),
+        (WITH_FAILED, ["member-unknown", "failed-member"], []),
+    ],
+)
+def test_a_checkup_judges_the_topology_without_asking_other_nodes(nodes: str, rules: Any, critical: Any) -> None:
+    facts = survey(Servers(nodes))
+    assert list_faults(facts) == rules
+    assert list_critical(facts) == critical
+
+
+def test_four_masters_on_three_machines_get_the_same_answer() -> None:
+    run = make_run(instances=THREE_PORTS)
+    with pytest.raises(RefusalError) as refusal:
+        decide_files(run)
+    servers = build_four_masters()
+    for errors in (refusal.value.findings, judge_states(REDIS_CLUSTER, servers.read().states).errors):
+        assert [(finding.name, finding.level) for finding in errors] == [("masters-on-one-machine:4-masters", "high")]
+    assert list_critical(survey(servers)) == ["n1"]
+    run.request = Request(consent("masters-on-one-machine:4-masters"))
+    decide_files(run)
+
+
+def test_only_verify_fails_for_masters_that_a_failover_has_moved() -> None:
+    servers = Servers(FAILED_OVER)
+    (error,) = judge_states(REDIS_CLUSTER, servers.read().states).errors
+    assert (error.name, error.host) == ("masters-on-one-machine:n2", "n2")
+    assert "CLUSTER FAILOVER to n" in error.remedy
+    assert judge_states(REDIS_CLUSTER, servers.read(check_majority=False).states).errors == []
+
+
+def test_a_declared_single_machine_is_medium() -> None:
+    servers = Servers(machine="rack", anti_affinity="preferred")
+    planned = decide_files(make_run(machine="rack", anti_affinity="preferred")).verdict
+    for verdict in (planned, judge_states(REDIS_CLUSTER, servers.read().states)):
+        levels = {finding.rule: finding.level for finding in verdict.findings if finding.level != "advice"}
+        assert levels == {"masters-on-one-machine": "medium", "replica-beside-master": "medium"}
+
+
+@pytest.mark.parametrize(
+    ("by_hand", "errors"),
+    [(True, set()), (False, {"member-stopped", "member-unreachable", "no-replica", "replicas-missing"})],
+)
+def test_a_stopped_replica_makes_the_host_of_its_master_critical(by_hand: bool, errors: set[str]) -> None:
+    servers = Servers()
+    servers["n2:7001"].stop(by_hand=by_hand)
+    assert list_critical(survey(servers)) == ["n1"]
+    verdict = judge_states(REDIS_CLUSTER, servers.read().states)
+    assert {finding.rule for finding in verdict.errors} == errors
+    assert [finding.member for finding in verdict.findings if finding.rule == "member-stopped"] == ["n2:7001"]
+
+
+def test_a_difference_has_its_values_with_file_and_line() -> None:
+    servers = Servers(
+        n2={"instances": [{"port": 7000}, {"port": 7001, "config": {"cluster-allow-reads-when-down": True}}]}
+    )
+    servers["n3:7000"].values["cluster-node-timeout"] = "15000"
+    texts = [format_evidence(entry) for entry in list_findings(RULES, survey(servers)) if entry.values]
+    assert "n3:7000 has 15000 (CONFIG GET cluster-node-timeout), the 5 others have 5000" in texts[0]
+    assert re.search(r"n2:7001 has yes \(/etc/steadfast-redis/7001.conf:\d+\), the 5 others have no", texts[1])
+
+
+def test_a_replica_says_whose_it_is() -> None:
+    assert [member.role for member in survey(Servers()).members[:2]] == [
+        "master of 5461 slots",
+        "replica of 192.0.2.3:7000",
+    ]
+
+
+def test_an_aof_that_was_switched_off_by_hand_fails_verify() -> None:
+    servers = Servers()
+    servers["n1:7000"].values["appendonly"] = "no"
+    states = servers.read().states
+    assert [finding.name for finding in judge_states(REDIS_CLUSTER, states).errors] == ["settings-not-saved:appendonly"]
+    assert "Do not restart it" in states["n1"]["problems"][0]
 
 
 def test_two_hosts_on_one_physical_machine_count_as_one() -> None:
-    cluster = change(lambda cluster: cluster.machines["db2"].update(physical_id="db1"))
-    assert list_firing(RULES, cluster) == ["masters-on-one-machine", "replica-beside-master"]
+    facts = survey(Servers())
+    facts.machines["n2"]["physical_id"] = "n1"
+    assert list_faults(facts) == ["masters-on-one-machine", "replica-beside-master", "one-machine"]
 
 
 @pytest.mark.parametrize("silent", [[0], [3], range(6)])
-def test_an_instance_that_cannot_be_asked_gives_no_finding(silent: list[int]) -> None:
-    cluster = change(lambda cluster: [cluster.members[index].details.update(nodes="", settings={}) for index in silent])
-    assert list_firing(RULES, cluster) == []
-    assert NotChecked(f"{cluster.members[silent[0]].label} cannot be asked") in [
-        own for rule in RULES for own in rule.check(cluster)
-    ]
+def test_an_instance_whose_password_is_not_known_gives_no_finding(silent: list[int]) -> None:
+    servers = Servers()
+    for index in silent:
+        vars(list(servers.by_name.values())[index]).update(error=CommandError("NOAUTH"), is_foreign=True, pid=9)
+    facts = survey(servers)
+    assert list_faults(facts) == []
+    gaps = [gap.reason for gap in apply_rules(RULES, facts).not_checked if gap.hides_service]
+    assert gaps == [f"{facts.members[index].label} cannot be asked" for index in silent]
+
+
+def build(nodes: str = NODES) -> Facts[Any, Any]:
+    return survey(Servers(nodes))
 
 
 @pytest.mark.parametrize(
@@ -135,7 +179,7 @@ def test_an_instance_that_cannot_be_asked_gives_no_finding(silent: list[int]) ->
 )
 def test_running_values_are_compared_with_the_file(line: str, name: str, running: str, differs: bool) -> None:
     unsaved = find_unsaved(list_written(parse_config(line)), {name: running})
-    assert list(unsaved) == [name] * differs
+    assert list(unsaved) == ([name] if differs else [])
     assert "hidden" not in str(unsaved)
 
 
@@ -159,13 +203,13 @@ def test_what_cannot_be_taken_over_is_named(tmp_path: Path, line: str, unit: str
     for name in "ab":
         (tmp_path / name).mkdir()
     configs = (parse_config(lines.replace("/data", str(tmp_path))) for lines in (f"dir /data/a\n{line}", "dir /data/b"))
-    own, other = (FoundInstance(config, 7000, unit, account=find_account(os.getuid())) for config in configs)
-    own.neighbours = [other]
-    (obstacle,) = find_obstacles(Mock(), own, ServerSettings({}, {"appendonly": "no"}, ["user default"]))
+    instance, other = (FoundInstance(config, 7000, unit, account=find_account(os.getuid())) for config in configs)
+    instance.neighbours = [other]
+    (obstacle,) = find_obstacles(Mock(), instance, ServerSettings({}, {"appendonly": "no"}, ["user default"]))
     assert text in obstacle
 
 
-def build_exports(cluster: FoundCluster[Any], password: str = "hidden") -> dict[str, Any]:
+def build_exports(cluster: Facts[Any, Any], password: str = "hidden") -> dict[str, Any]:
     values = {**DEFAULTS, "bind": "*", "protected-mode": "no", "appendfsync": "no", "dir": "/data/a", "save": ""}
     export = {
         "obstacles": [],
@@ -183,34 +227,35 @@ def build_exports(cluster: FoundCluster[Any], password: str = "hidden") -> dict[
 
 
 def test_an_adoption_declares_what_runs_and_has_no_secret() -> None:
-    adoption = adopt_cluster(build(unsaved={"user shop": "it is in no file"}), build_exports(build()))
+    adoption = adopt_cluster(build(), build_exports(build()))
     assert adoption.variables["redis_cluster_config"] == {
-        "rename-command": ["{{ vault_redis_cluster_directive }}"],
-        "hz": "20",
+        "rename-command": ["{{ vault_redis_cluster_rename_command_keys }}"],
+        "hz": 20,
         "shutdown-on-sigterm": "save",
     }
-    assert adoption.host_variables["db2"] == {"redis_cluster_address": "192.0.2.12"}
+    assert adoption.host_variables["n2"] == {"redis_cluster_address": "192.0.2.2"}
     assert "~cart:* +get" in str(adoption.variables["redis_cluster_users"])
     assert "logfile /log is not kept" in str(adoption.notes)
     assert "hidden" not in str((adoption.variables, adoption.notes))
 
 
 @pytest.mark.parametrize(
-    ("cluster", "password", "text"),
+    ("read", "password", "text"),
     [
-        (build(), "", "the user default"),
-        (FIRING["next-start-fails"], "a", "no way back"),
-        (FIRING["failed-member"], "a", "192.0.2.19"),
+        (build, "", "the user default"),
+        (lambda: collect_facts(REDIS_CLUSTER, EXAMPLES["next-start-fails"](Path()).cluster.states), "a", "no way back"),
+        (lambda: build(WITH_FAILED), "a", "192.0.2.19"),
     ],
 )
-def test_an_adoption_is_refused(cluster: FoundCluster[Any], password: str, text: str) -> None:
+def test_an_adoption_is_refused(read: Any, password: str, text: str) -> None:
+    cluster = read()
     with pytest.raises(ValidationError, match=text):
         adopt_cluster(cluster, build_exports(cluster, password))
 
 
 def test_a_cluster_without_a_password_keeps_its_clients() -> None:
     exports = build_exports(build(), "")
-    exports["db1:7000"].update(users=["user default on nopass ~* +@all"], binary="/home/ann/redis-server", unit={})
+    exports["n1:7000"].update(users=["user default on nopass ~* +@all"], binary="/home/ann/redis-server", unit={})
     variables = adopt_cluster(build(), exports).variables
     assert variables["redis_cluster_password_enabled"] is False
     assert variables["redis_cluster_unit_extra"] == "ProtectHome=false"
@@ -226,15 +271,46 @@ def test_without_config_and_acl_the_files_count() -> None:
 
 def test_an_adoption_names_the_consent_for_a_socket_and_the_lost_unit_settings() -> None:
     exports = build_exports(build())
-    exports["db1:7000"]["values"]["unixsocket"] = "/run/a"
-    exports["db1:7000"]["unit_settings"] = ["User", "Nice", "ExecStartPost"]
+    exports["n1:7000"]["values"]["unixsocket"] = "/run/a"
+    exports["n1:7000"]["unit_settings"] = ["User", "Nice", "ExecStartPost"]
     notes = str(adopt_cluster(build(), exports).notes)
-    assert "-e redis_cluster_allow_unsafe_change=true" in notes
+    assert "socket-removed" in notes
     assert "ExecStartPost, Nice" in notes
 
 
 def test_a_refusal_names_the_values_that_differ() -> None:
     exports = build_exports(build())
-    exports["db1:7001"] = {**exports["db1:7001"], "user": "ann"}
+    exports["n1:7001"] = {**exports["n1:7001"], "user": "ann"}
     with pytest.raises(ValidationError, match="'ann' and 'redis'"):
         adopt_cluster(build(), exports)
+
+
+def test_only_what_the_owner_has_changed_in_a_unit_is_listed() -> None:
+    package = "[Service]\nUMask=007\nPrivateTmp=true\n"
+    assert list_changed_settings(package, package) == []
+    assert list_changed_settings(f"{package}# drop-in\nUMask=077\nNice=1", package) == ["UMask", "Nice"]
+
+
+def test_what_is_adopted_reads_well_and_passes_the_role() -> None:
+    facts = build()
+    exports = build_exports(facts, "a long password, 1234")
+    for label, export in exports.items():
+        priority = "slave-priority" if label.startswith("n1") else "replica-priority"
+        values = {**export["values"], "maxmemory": str(512 << 20), "replica-priority": "50", "appendonly": "yes"}
+        values["cluster-node-timeout"] = "15000" if label == "n2:7001" else "5000"
+        exports[label] = {**export, "values": values, "config": f"maxmemory 512mb\n{priority} 50\ntcp-backlog 511"}
+    adoption = adopt_cluster(facts, exports)
+    variables = {name.removeprefix("redis_cluster_"): value for name, value in adoption.variables.items()}
+    assert variables["instances"] == [{"port": 7000}, {"port": 7001}]
+    assert variables["config"] == {"replica-priority": 50}
+    assert (variables["maxmemory"], variables["node_timeout"]) == ("512mb", 5000)
+    assert {"binary", "service_user", "masters", "replace_config"}.isdisjoint(variables)
+    assert "redis_cluster_protected_mode" in adoption.comments
+    assert list(adoption.secrets) == ["vault_redis_cluster_password", "vault_redis_cluster_shop_password_hash"]
+    verdict = decide_files(make_run(**{**variables, "password": "a long password, 1234", "users": []})).verdict
+    assert {finding.level for finding in verdict.findings} == {"advice"}
+
+
+def test_an_adoption_accepts_the_shape_that_it_declares() -> None:
+    facts = survey(build_four_masters())
+    assert list(adopt_cluster(facts, build_exports(facts)).accepted) == ["masters-on-one-machine:4-masters"]

@@ -6,19 +6,15 @@ from __future__ import annotations
 
 import pytest
 from module_utils.host.systemd import add_revision
-from module_utils.systems.redis_cluster.change.instance.compare import (
-    InstanceFiles,
-    RunningInstance,
-    ServerSettings,
-    compare_instance,
-)
+from module_utils.systems.redis_cluster.change.instance.compare import compare_instance
+from module_utils.systems.redis_cluster.config.instance import InstanceFiles, RunningInstance, ServerSettings
 
 UNIT = add_revision("[Service]\nExecStart=/usr/bin/redis-server /etc/redis/%i.conf\n")
 
 
-@pytest.mark.parametrize(("line", "reasons"), [("Nice=7", ["Nice changes"]), ("# a remark", [])])
+@pytest.mark.parametrize(("line", "reasons"), [("Nice=7", ["Nice"]), ("# a remark", [])])
 def test_an_instance_that_was_started_with_an_edited_unit_restarts(line: str, reasons: list[str]) -> None:
     settings = ServerSettings({"redis_build_id": "1", "redis_version": "7.0.15"}, {}, [])
     started = InstanceFiles(unit_text=f"{UNIT}{line}\n")
     running = RunningInstance(settings, started, [], has_new_certificate=False, has_new_include=False)
-    assert compare_instance(InstanceFiles(unit_text=UNIT), settings, running).restart_reasons == reasons
+    assert compare_instance(InstanceFiles(unit_text=UNIT), settings, running).restart_changes == reasons

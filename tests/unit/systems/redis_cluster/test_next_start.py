@@ -14,7 +14,8 @@ from module_utils.host.accounts import ROOT
 from module_utils.systems.redis_cluster.config.acl import hash_password
 from module_utils.systems.redis_cluster.config.parser import parse_config
 from module_utils.systems.redis_cluster.config.replies import parse_nodes
-from module_utils.systems.redis_cluster.read import reader
+from module_utils.systems.redis_cluster.read import next_start, reader, settings
+from module_utils.systems.redis_cluster.rules.files import describe_users
 
 
 def test_disabled_instances_of_a_template_are_asked_for(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -35,10 +36,10 @@ def test_an_instance_without_a_login_is_known_by_its_open_file(tmp_path: Path) -
     [("hidden 5", 1), ("maxmemory 1gb # a", 1), ("maxmemory 1GiB", 1), ("maxmemory 1GB", 0), ("user a on", 0)],
 )
 def test_lines_that_came_after_the_start_are_judged(line: str, count: int) -> None:
-    errors = list(reader.find_bad_lines(parse_config(line, "/a"), ["/a"], {"maxmemory": "0"}))
+    errors = list(next_start.find_bad_lines(parse_config(line, "/a"), ["/a"], {"maxmemory": "0"}))
     assert len(errors) == count
     assert "hidden" not in str(errors)
-    assert not any(reader.find_bad_lines(parse_config(line, "/a"), [], {}))
+    assert not any(next_start.find_bad_lines(parse_config(line, "/a"), [], {}))
 
 
 @pytest.mark.parametrize(
@@ -47,31 +48,31 @@ def test_lines_that_came_after_the_start_are_judged(line: str, count: int) -> No
 )
 def test_a_start_needs_its_paths(line: str, count: int, tmp_path: Path) -> None:
     config = parse_config(line.replace("@", str(tmp_path))).extend({"dir": "/"})
-    assert len(list(reader.find_bad_paths(config, os.getpid()))) == count
+    assert len(list(next_start.find_bad_paths(config, os.getpid()))) == count
 
 
 def test_users_are_compared_with_the_files_and_between_members() -> None:
     config = parse_config("user a on >b +get")
     users = ["user default on nopass", f"user a on #{hash_password('b')}"]
-    assert not reader.find_unsaved_users(config, "", users)
-    assert set(reader.find_unsaved_users(config, "user c", ["user a on", "user d"])) == {"user a", "user c", "user d"}
-    assert reader.describe_users(users[:1], "7").items() - reader.describe_users(users, "7").items()
+    assert not settings.find_unsaved_users(config, "", users)
+    assert set(settings.find_unsaved_users(config, "user c", ["user a on", "user d"])) == {"user:a", "user:c", "user:d"}
+    assert describe_users(users[:1], str, "7").items() - describe_users(users, str, "7").items()
 
 
 @pytest.mark.parametrize(
     "text", ["user a on\nuser a off", "user a on\naclfile /b", "rename-command a b\nrename-command A c"]
 )
 def test_lines_that_exclude_each_other_are_found(text: str) -> None:
-    assert len(list(reader.find_bad_lines(parse_config(text, "/a"), ["/a"], {"aclfile": ""}))) == 1
+    assert len(list(next_start.find_bad_lines(parse_config(text, "/a"), ["/a"], {"aclfile": ""}))) == 1
 
 
 def test_a_start_needs_to_write_its_state(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     path = tmp_path / "nodes.conf"
-    assert "another id" in next(reader.find_bad_state(str(path), "/none", os.getpid())).message
+    assert "another id" in next(next_start.find_bad_state(str(path), "/none", os.getpid())).message
     path.touch(0o644)
-    assert not any(reader.find_bad_state(str(path), "/none", os.getpid()))
-    monkeypatch.setattr(f"{reader.find_bad_state.__module__}.read_text", lambda _path: "Uid:\t54321")
-    assert "may not write" in next(reader.find_bad_state(str(path), "/none", os.getpid())).message
+    assert not any(next_start.find_bad_state(str(path), "/none", os.getpid()))
+    monkeypatch.setattr(f"{next_start.find_bad_state.__module__}.read_text", lambda _path: "Uid:\t54321")
+    assert "may not write" in next(next_start.find_bad_state(str(path), "/none", os.getpid())).message
 
 
 def test_a_saved_member_without_a_plain_port_has_its_tls_port() -> None:

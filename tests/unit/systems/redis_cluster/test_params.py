@@ -13,7 +13,7 @@ from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.redis_cluster.config import memory
 from module_utils.systems.redis_cluster.config.desired import REPAIRS
 from module_utils.systems.redis_cluster.config.params import check_password_strength
-from redis_world import PASSWORD, TLS, make_run, make_state, render_node
+from redis_world import PASSWORD, TLS, check_run, make_run, make_state, render_node
 
 OPTIONS = role_docs.read_entry_points(role_docs.ROOT / "roles" / "redis_cluster")["main"]["options"]
 
@@ -90,7 +90,7 @@ def test_no_value_that_ansible_accepts_ends_in_a_traceback() -> None:
             run = make_run(mode="standalone")
             run.hosts = {"n1": {**run.hosts["n1"], name: value}}
             with contextlib.suppress(ValidationError):
-                run.check()
+                check_run(run)
 
 
 def test_a_number_as_password_gets_a_warning() -> None:

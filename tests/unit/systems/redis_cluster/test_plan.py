@@ -10,28 +10,32 @@ from typing import Any
 from unittest import mock
 
 import pytest
+from checkup_world import judge_states
+from module_utils.catalogue.acceptance import Acceptance
+from module_utils.catalogue.finding import Finding
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import Plan
+from module_utils.pipeline.refusal import RefusalError, require_acceptance
+from module_utils.pipeline.types import Request
 from module_utils.systems.redis_cluster.change.instance.data import describe_member
 from module_utils.systems.redis_cluster.change.plan import plan_change
+from module_utils.systems.redis_cluster.change.refusals import GATES, LIMIT_TOO_LOW
 from module_utils.systems.redis_cluster.change.topology.reconcile import create_empty_preview
-from module_utils.systems.redis_cluster.config.hosts import check_health
 from module_utils.systems.redis_cluster.config.keys import format_keys
-from module_utils.systems.redis_cluster.read.state import create_stopped_instance
-from redis_world import HOSTS, PORTS, make_run, make_state
+from module_utils.systems.redis_cluster.read.instance import create_stopped_instance
+from module_utils.systems.redis_cluster.read.resp import Credentials
+from module_utils.systems.redis_cluster.system import REDIS_CLUSTER
+from redis_servers import Servers
+from redis_world import HOSTS, PORTS, UNCHANGED, make_run, make_state
 
 RESTART = {"action": "restart"}
-UNSAFE = {"allow_unsafe_change": True}
+MOVE = {"accept": ["data-move"]}
 RUNNING = {**create_stopped_instance(), "running": True, "stopped": False, "server": "redis 7.0.15", "replicas": 1}
-UNCHANGED = {
-    "action": "none", "reasons": [], "unsafe": [], "is_volatile": False, "known_address": "", "data_format": 0,
-    "has_aof": False, "tls_switch": None, "data": None,
-}  # fmt: skip
 
 
 @functools.cache
 def render_cluster() -> Any:
-    return make_run().check()
+    return make_run().render()
 
 
 def make_plan(
@@ -42,6 +46,8 @@ def make_plan(
     problems: Any = (),
     node: Any = (),
     data: Any = (),
+    accept: Any = (),
+    is_extra: bool = True,
     **params: Any,
 ) -> Plan:
     """Return the plan for three machines with a master at 7000.
@@ -71,11 +77,29 @@ def make_plan(
             "disables_package_unit": False, "writes_password": False, "is_pending": False,
             "preview": {**create_empty_preview(), **dict(preview)},
         }  # fmt: skip
+        states[host]["findings"] = [Finding("", text, rule="cluster-down").to_data() for text in problems]
         states[host].update(node)
         validations[host].update(node)
     cluster = render_cluster()
     params_by_host = {host: {**host_params, **params} for host, host_params in cluster.params.items()}
-    return plan_change(dataclasses.replace(cluster, params=params_by_host, states=states, validations=validations))
+    values = {
+        host: {**entry, "goal": {**entry["goal"], "allow_data_move": "data-move" in accept}}
+        for host, entry in cluster.values.items()
+    }
+    request = Request(Acceptance(accept, is_extra))
+    plan = plan_change(
+        dataclasses.replace(
+            cluster, params=params_by_host, states=states, values=values, validations=validations, request=request
+        )
+    )
+    require_acceptance(plan.findings, request.acceptance)
+    return plan
+
+
+def list_refusals(*arguments: Any, **keywords: Any) -> set[str]:
+    with pytest.raises(RefusalError) as refusal:
+        make_plan(*arguments, **keywords)
+    return {finding.rule for finding in refusal.value.findings}
 
 
 def test_only_a_healthy_cluster_without_a_change_has_no_tasks() -> None:
@@ -127,12 +151,12 @@ def test_a_replaced_machine_gets_its_share_of_masters() -> None:
     [
         ({"id": "member", "peers": ["x"]}, {}, True),
         ({"id": "member", "peers": ["x"]}, {"state": "present"}, False),
-        ({"id": "of another cluster", "peers": ["x"]}, {"allow_data_move": True}, False),
-        ({"id": ""}, {"allow_data_move": True}, False),
+        ({"id": "of another cluster", "peers": ["x"]}, MOVE, False),
+        ({"id": ""}, MOVE, False),
         ({"id": ""}, {"leaving_ports": [7002]}, True),
-        ({"id": "reset"}, {"allow_data_move": True}, True),
+        ({"id": "reset"}, MOVE, True),
         ({"id": "reset"}, {}, False),
-        ({"id": "lost", "key_count": 1}, {"allow_data_move": True}, False),
+        ({"id": "lost", "key_count": 1}, MOVE, False),
     ],
 )
 def test_only_former_members_are_stopped(instance: Any, params: Any, is_stopped: bool) -> None:
@@ -153,23 +177,47 @@ def test_only_former_members_are_stopped(instance: Any, params: Any, is_stopped:
 )
 def test_a_server_that_cannot_read_the_data_is_refused(server: str, target: str) -> None:
     with pytest.raises(ValidationError, match="neither load nor replicate"):
-        make_plan({**RESTART, "server": server}, target, **UNSAFE)
+        make_plan({**RESTART, "server": server}, target, accept=[gate.name for gate in GATES])
 
 
 @pytest.mark.parametrize(
-    ("instance_changes", "params", "consent"),
+    ("instance_changes", "params", "gate"),
     [
-        ({"unsafe": ["x"]}, {}, UNSAFE),
-        ({"tls_switch": {"locked_out": ["192.0.2.9"], "closed_ports": ["7000"]}}, {}, UNSAFE),
-        ({"tls_port": 8000}, {}, UNSAFE),
-        ({**RESTART, "is_volatile": True}, {"replicas": 0}, UNSAFE),
-        ({"action": "start", "id": "same"}, {}, {"allowed_repairs": ["reset_copy"]}),
+        ({"unsafe": [LIMIT_TOO_LOW.refuse("", "x", "").to_data()]}, {}, "limit-too-low"),
+        ({"tls_switch": {"locked_out": ["192.0.2.9"], "closed_ports": ["7000"]}}, {}, "tls-locks-out"),
+        ({"tls_port": 8000}, {}, "tls-port-closed"),
+        ({**RESTART, "is_volatile": True}, {"replicas": 0}, "restart-loses-writes"),
+        ({}, {"preview": {"steps": ["move slot 1"], "moves": ["move slot 1"]}}, "data-move"),
+        ({}, {"preview": {"steps": ["forget x"], "removed": ["x"]}}, "member-removal"),
+        (RESTART, {"allowed_repairs": ["lose_data"]}, "repair-loses-data"),
+        (RESTART, {"allowed_repairs": ["takeover"]}, "repair-loses-data"),
     ],
 )
-def test_a_refusal_names_the_variable_that_allows_the_change(instance_changes: Any, params: Any, consent: Any) -> None:
-    with pytest.raises(ValidationError, match=f"redis_cluster_{next(iter(consent))}"):
-        make_plan(instance_changes, **params)
-    make_plan(instance_changes, **params, **consent)
+def test_each_risk_is_accepted_only_by_its_own_name(instance_changes: Any, params: Any, gate: str) -> None:
+    others = [entry.name for entry in GATES if entry.name != gate]
+    assert list_refusals(instance_changes, **params, accept=others) == {gate}
+    make_plan(instance_changes, **params, accept=[gate])
+    if gate not in ("tls-port-closed", "data-move", "member-removal"):
+        assert list_refusals(instance_changes, **params, accept=[gate], is_extra=False) == {gate}
+
+
+def test_a_copied_node_id_needs_its_repair() -> None:
+    assert list_refusals({"action": "start", "id": "same"}) == {"start-with-copied-id"}
+    make_plan({"action": "start", "id": "same"}, allowed_repairs=["reset_copy"])
+
+
+def test_a_move_of_slots_does_not_keep_a_run_from_ending_an_outage() -> None:
+    make_plan({"action": "start"}, preview={"steps": ["move slot 1"], "moves": ["move slot 1"]}, problems=["down"])
+
+
+@pytest.mark.parametrize(
+    ("arguments", "is_forced"),
+    [({"problems": ["down"]}, True), ({"problems": ["down"], "is_extra": False}, False), ({}, False)],
+)
+def test_only_an_unhealthy_cluster_restarts_without_the_health_gate(arguments: Any, is_forced: bool) -> None:
+    plan = make_plan(RESTART, accept=["restart-while-unhealthy"], **arguments)
+    assert ("wait_unchecked" in plan.turns[0].tasks) == is_forced
+    assert plan.details["tolerates_failed_repair"] == is_forced
 
 
 @pytest.mark.parametrize("empty", [{"id": ""}, {"data_format": 0}, {"data_format": 10}])
@@ -201,69 +249,71 @@ def test_a_replica_with_better_data_takes_over_before_its_master_starts() -> Non
     instance_changes = {"action": "start", "has_aof": True}
     with pytest.raises(ValidationError, match=r"n1:7000 cannot load its data.*lose 305 of its 305 keys.*\[takeover\]"):
         make_plan(instance_changes, data=data)
-    result = make_plan(instance_changes, data=data, allowed_repairs=["takeover"])
+    result = make_plan(instance_changes, data=data, allowed_repairs=["takeover"], accept=["repair-loses-data:takeover"])
     details: Any = result.details
-    assert result.tasks[:5] == ["check_consent", "copy_data", "apply", "take_over", "change_topology"]
+    assert result.tasks[:4] == ["copy_data", "apply", "take_over", "change_topology"]
     assert (details["backed_up"]["n1"], details["promoted"]["n2"]) == ([7000], [7001])
     assert (details["actions"]["n1"], details["deferred_actions"]["n1"]) == ({"7001": "start"}, {"7000": "start"})
     assert details["preparations"]["n1"]["7000"] == ["remove_data"]
-    steps = make_plan(instance_changes, data=data, allowed_repairs=["lose_data"]).steps
+    steps = make_plan(instance_changes, data=data, allowed_repairs=["lose_data"], accept=["repair-loses-data"]).steps
     assert ("n2:7001", "discard 305 keys, keep a copy") in [(step.node, step.action) for step in steps]
 
 
 @pytest.mark.parametrize(
     ("action", "reason", "effect"),
     [
-        ("reload", "users change", "a removed password"),
-        ("reload", "tls-auth-clients changes", "need a certificate"),
-        ("reload", "hz changes", "not known for hz"),
-        ("restart", "bind changes", "an address that is removed stops answering"),
+        ("reload", "users", "a removed password"),
+        ("reload", "tls-auth-clients", "need a certificate"),
+        ("reload", "hz", "not known for hz"),
+        ("restart", "bind", "an address that is removed stops answering"),
     ],
 )
 def test_the_plan_names_the_effect_on_clients(action: str, reason: str, effect: str) -> None:
-    steps = make_plan({"action": action, "reasons": [reason]}).steps
+    steps = make_plan({"action": action, "reasons": [reason], "changes": [reason]}).steps
     assert [effect in step.clients for step in steps if step.reason == reason] == [True] * 6
 
 
-def test_consent_that_is_not_needed_gets_a_warning() -> None:
-    assert "redis_cluster_allow_data_move is set, but" in make_plan(allow_data_move=True).warnings[0]
-    assert make_plan(allow_data_move=True, preview={"steps": ["move slot 1"]}).warnings == []
+def test_a_repair_that_is_not_needed_gets_a_warning() -> None:
+    assert "redis_cluster_allowed_repairs is set, but" in make_plan(allowed_repairs=["remove"]).warnings[0]
+    assert make_plan(allowed_repairs=["remove"], preview={"steps": ["move slot 1"]}).warnings == []
 
 
-def make_report(address: str = "192.0.2.1", node_id: str = "a", *, reachable: bool = True, **changes: object) -> object:
-    """Return the report of a node that knows one instance, by its address."""
-    nodes = {f"{address}:7000": {"id": node_id, "host": address, "reachable": reachable}}
-    return {"created": True, "problems": [], "warnings": [], "nodes": nodes, "reachable_count": 1, **changes}
+def list_errors(states: Any) -> list[tuple[str, str]]:
+    return [(finding.rule, finding.member) for finding in judge_states(REDIS_CLUSTER, states).errors]
 
 
-@pytest.mark.parametrize("address", ["192.0.2.1", "2001:db8::1"])
-def test_warnings_have_the_names_of_the_inventory(address: str) -> None:
-    states = make_run().states
-    states["n1"]["instances"]["7000"].update(id="a")
-    states["n2"].update(cluster=make_report(address, warnings=[f"{address}:7000: on {address}, not {address}0"]))
-    assert check_health(states).warnings == [f"n1:7000: on n1, not {address}0"]
+def read_by_addresses(servers: Servers) -> Any:
+    """Return the states of nodes that know no inventory."""
+    for server in servers.by_name.values():
+        server.read_peer_credentials = Credentials
+    return servers.read(nodes=[]).states
+
+
+def test_a_finding_is_listed_once_and_has_the_name_of_the_inventory() -> None:
+    servers = Servers()
+    servers["n1:7001"].info["master_link_status"] = "down"
+    assert list_errors(read_by_addresses(servers)) == [
+        ("replica-link-down", "n1:7001"),
+        ("replicas-missing", "n3:7000"),
+        ("no-replica", "n3:7000"),
+    ]
 
 
 def test_an_instance_outside_the_cluster_does_not_count_its_slots() -> None:
-    states = make_run().states
-    states["n1"].update(cluster=make_report(created=False, problems=["no master serves 16384 slots"]))
-    assert check_health(states).problems == ["no master serves 16384 slots"]
-    states["n2"].update(cluster=make_report("192.0.2.2", "b"))
-    assert check_health(states).problems == ["192.0.2.1:7000 is not in the cluster"]
-
-
-def test_a_problem_of_the_cluster_is_listed_once() -> None:
-    report = make_report(problems=["shared"], warnings=["no replicas"])
-    states: Any = {host: make_state(problems=["own", "shared"], cluster=report) for host in HOSTS}
-    assert check_health(states).warnings == ["no replicas"]
-    assert check_health(states).problems == ["n1: own", "n2: own", "n3: own", "shared"]
+    servers = Servers()
+    servers["n1:7000"].nodes = "n1:7000 192.0.2.1:7000@17000 master - 0 0 0 connected"
+    states = read_by_addresses(servers)
+    assert "no master serves 16384 slots" in str(states["n1"]["problems"])
+    findings = judge_states(REDIS_CLUSTER, states).errors
+    assert ("member-not-joined", "n1:7000") in list_errors(states)
+    assert "16384" not in str(findings)
 
 
 def stop_by_hand(**variables: Any) -> Any:
     """Return the cluster in which n2:7001 was stopped by hand."""
     run = make_run(**variables)
     run.states["n2"]["instances"]["7001"].update(is_stopped_by_hand=True, id="stopped")
-    return run.check()
+    return run.render()
 
 
 def test_an_instance_that_was_stopped_by_hand_counts_as_down_until_the_operator_starts_it() -> None:
@@ -276,31 +326,40 @@ def test_an_instance_that_was_stopped_by_hand_counts_as_down_until_the_operator_
 
 def test_a_master_is_not_restarted_while_its_replica_is_stopped_by_hand() -> None:
     with mock.patch.dict(globals(), render_cluster=stop_by_hand):
-        assert "n2:7001 was stopped by hand and stays stopped" in make_plan().warnings[0]
-        with pytest.raises(ValidationError, match=r"no replica can take over.*allow_unsafe_change"):
-            make_plan({**RESTART, "replicas": 0})
+        assert list_refusals({**RESTART, "replicas": 0}) == {"restart-without-replica"}
+        turns = make_plan({**RESTART, "replicas": 0}, accept=["restart-without-replica"]).turns
+        assert [host["needs_failover"] for turn in turns for host in turn.hosts.values()] == [True] * 3 + [False] * 3
         with pytest.raises(ValidationError, match=r"(?s)n2:7001 was stopped by hand.*no copy"):
             make_plan(preview={"errors": ["no copy"]}, problems=["down"])
 
 
 @pytest.mark.parametrize(
-    ("silent_id", "remaining_problems", "problems"),
-    [("stopped", [], []), ("crashed", [], ["refused"]), ("stopped", ["no master"], ["no master"])],
+    ("by_hand", "crashed", "rules"),
+    [
+        ("n2:7001", "", set()),
+        ("n2:7001", "n3:7001", {"member-stopped", "member-unreachable", "replicas-missing"}),
+        ("n2:7000", "", {"cluster-down"}),
+    ],
 )
-def test_a_stop_by_hand_is_a_warning_while_clients_are_served(
-    silent_id: str, remaining_problems: Any, problems: Any
-) -> None:
-    states = stop_by_hand().states
-    report = make_report(node_id=silent_id, reachable=False, problems=["refused"])
-    states["n1"].update(cluster=report, problems=["refused"], problems_of_reachable=remaining_problems)
-    health = check_health(states)
-    first, *others = health.problems if problems else health.warnings
-    assert first.startswith("n2:7001 was stopped by hand")
-    assert (others, bool(health.problems)) == (problems, bool(problems))
+def test_a_stop_by_hand_is_a_warning_while_clients_are_served(by_hand: str, crashed: str, rules: set[str]) -> None:
+    servers = Servers()
+    servers[by_hand].stop(by_hand=True)
+    if crashed:
+        servers[crashed].stop()
+    servers.set_nodes(
+        "7000@17000 master - 0 0 2",
+        "7000@17000 master,fail - 0 0 2" if by_hand == "n2:7000" else "7000@17000 master - 0 0 2",
+    )
+    verdict = judge_states(REDIS_CLUSTER, read_by_addresses(servers))
+    assert {finding.rule for finding in verdict.errors} == rules
+    assert f"member-stopped:{by_hand}" in [finding.name for finding in verdict.warnings]
 
 
 def test_a_cluster_that_was_stopped_by_hand_is_not_healthy() -> None:
-    assert "was stopped by hand" in check_health(stop_by_hand().states).problems[0]
+    servers = Servers()
+    for server in servers.by_name.values():
+        server.stop(by_hand=True)
+    assert ("member-stopped", "n1:7000") in list_errors(read_by_addresses(servers))
 
 
 @pytest.mark.parametrize("action", ["restart", "start"])
@@ -308,23 +367,20 @@ def test_a_restart_without_persistence_counts_and_copies_the_keys(action: str) -
     instance_changes = {"action": action, "is_volatile": True, "key_count": 42}
     with pytest.raises(ValidationError, match="42 keys"):
         make_plan(instance_changes, replicas=0)
-    result = make_plan(instance_changes, replicas=0, **UNSAFE)
-    assert result.tasks[0] == "check_restart_consent"
+    result = make_plan(instance_changes, replicas=0, accept=["restart-loses-writes"])
     assert [step.node for step in result.steps if "42 keys" in step.action] == [f"{host}:7000" for host in HOSTS]
     if action == "restart":
         assert result.turns[-1].tasks[:2] == ["snapshot_before_restart", "restart"]
         assert "snapshot_before_restart" not in make_plan(instance_changes).turns[-1].tasks
     else:
-        assert result.tasks[1:3] == ["copy_data", "apply"]
+        assert result.tasks[:2] == ["copy_data", "apply"]
 
 
-def test_the_source_of_lose_data_is_checked_before_any_change() -> None:
-    assert make_plan(RESTART, allowed_repairs=["lose_data"]).tasks[0] == "check_consent"
-    assert make_plan(RESTART, allowed_repairs=["takeover"]).tasks[0] == "check_consent"
+def test_a_run_without_a_change_needs_no_consent_to_a_repair() -> None:
     assert make_plan(allowed_repairs=["lose_data"]).tasks == []
 
 
-def test_a_run_that_spreads_the_masters_does_not_advise_to_spread_them() -> None:
-    preview = {"steps": ["fail over"], "warnings": ["n1 holds 2 of 3 masters (run steadfast.ha.redis_cluster_spread)"]}
-    assert make_plan(preview=preview).warnings == preview["warnings"]
-    assert make_plan(preview=preview, state="spread").warnings == ["n1 holds 2 of 3 masters"]
+def test_a_plan_warns_of_a_machine_with_most_masters() -> None:
+    plan = make_plan(preview={"majority": "n1 holds 2 of 3 masters"})
+    assert [finding.rule for finding in plan.findings] == ["masters-on-one-machine"]
+    assert plan.tasks == []

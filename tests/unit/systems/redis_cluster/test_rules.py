@@ -4,18 +4,22 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 from typing import Any
 
 import pytest
 from module_utils.host.accounts import ROOT
 from module_utils.pipeline.errors import ValidationError
+from module_utils.pipeline.types import Request
+from module_utils.systems.redis_cluster.change.check import check_instance
 from module_utils.systems.redis_cluster.change.instance.validate import check_bind
+from module_utils.systems.redis_cluster.change.planned import describe_rendered
 from module_utils.systems.redis_cluster.change.validate import diff_instance_files
 from module_utils.systems.redis_cluster.config.parser import parse_config
-from module_utils.systems.redis_cluster.config.requirements import check_instance
 from module_utils.systems.redis_cluster.read.config_reader import ConfigReader
-from redis_world import TEMPLATES, make_run, render_node
+from pipeline_run import consent, list_messages
+from redis_world import TEMPLATES, decide_files, make_run, render_node
 
 PASSWORD = "correct-horse-battery"
 MINIMAL = """\
@@ -44,17 +48,20 @@ def list_errors(**variables: Any) -> list[str]:
     return error_info.value.messages
 
 
+def list_warnings(**variables: Any) -> list[str]:
+    """Return what the plan prints about the files. The advice is the last."""
+    return list_messages(decide_files(make_run(**variables)))
+
+
 def test_any_layout_that_the_server_reads_is_accepted(tmp_path: Path) -> None:
-    run = make_run(**use_template(tmp_path, "config", MINIMAL))
-    run.check()
-    assert "cluster-allow-replica-migration no" in run.warnings[0]
+    warnings = list_warnings(**use_template(tmp_path, "config", MINIMAL))
+    assert "replica-migration-on" in warnings[-1]
 
 
 def test_save_points_below_an_include_get_a_warning(tmp_path: Path) -> None:
-    run = make_run(**use_template(tmp_path, "config", MINIMAL + "save 1 1\ninclude /x\nsave 2 2\nsave 3 3"))
-    run.check()
-    assert "7000.conf:13 " in run.warnings[0]
-    assert "only the last save line" in run.warnings[0]
+    warnings = list_warnings(**use_template(tmp_path, "config", MINIMAL + "save 1 1\ninclude /x\nsave 2 2\nsave 3 3"))
+    assert "7000.conf:13 " in warnings[0]
+    assert "only the last save line" in warnings[0]
 
 
 @pytest.mark.parametrize("index", range(8))
@@ -87,7 +94,7 @@ def test_a_missing_directive_is_refused(tmp_path: Path, index: int) -> None:
 )
 def test_a_wrong_line_is_refused_with_its_number(tmp_path: Path, line: str, message: str) -> None:
     error = list_errors(**use_template(tmp_path, "config", MINIMAL + line))[0]
-    assert error.startswith("n2: 7000.conf:10 (rendered from")
+    assert re.match(r"n2(:7000)?: 7000.conf:10 \(rendered from", error)
     assert message in error
 
 
@@ -107,19 +114,17 @@ def test_an_announcement_that_misleads_clients_is_refused(tmp_path: Path, line: 
 
 @pytest.mark.parametrize(("offset", "count"), [(0, 0), (1000, 2)])
 def test_a_forwarded_port_is_not_checked(tmp_path: Path, offset: int, count: int) -> None:
-    run = make_run(
+    warnings = list_warnings(
         **use_template(tmp_path, "config", f"{MINIMAL}cluster-announce-port {{{{ computed.port + {offset} }}}}")
     )
-    run.check()
-    assert sum("not checked: cluster-announce-port" in warning for warning in run.warnings) == count
+    assert sum("not checked: cluster-announce-port" in warning for warning in warnings) == count
 
 
 @pytest.mark.parametrize("line", ["cluster-node-timeout 500", "cluster-require-full-coverage no"])
 def test_members_that_differ_get_a_warning(tmp_path: Path, line: str) -> None:
     text = f"{MINIMAL}{{% if inventory_hostname == 'n2' %}}{line}{{% endif %}}"
-    run = make_run(**use_template(tmp_path, "config", text))
-    run.check()
-    assert any(warning.startswith("n2: 7000.conf:10 ") and "on n1:7000" in warning for warning in run.warnings)
+    warnings = list_warnings(**use_template(tmp_path, "config", text))
+    assert any(f"n2:7000 and n2:7001 have {line.split()[1]} (7000.conf:10 " in warning for warning in warnings)
 
 
 @pytest.mark.parametrize(
@@ -158,7 +163,7 @@ def test_a_template_without_an_aof_needs_a_delay_before_the_restart(tmp_path: Pa
 )
 def test_a_wrong_acl_file_is_refused(tmp_path: Path, text: str, line: str, message: str) -> None:
     error = list_errors(**use_template(tmp_path, "acl", text))[0]
-    assert error.startswith(f"n2: 7000.acl{line} (rendered from")
+    assert re.match(rf"n2(:7000)?: 7000.acl{line} \(rendered from", error)
     assert message in error
 
 
@@ -196,6 +201,8 @@ def test_the_node_checks_included_files(tmp_path: Path, included: str, message: 
     (tmp_path / "more.conf").write_text(included.replace("DIRECTORY", str(tmp_path)))
     node = render_node(**use_template(tmp_path, "config", f"{MINIMAL}include {tmp_path}/*.conf"))
     errors = check_instance(node, node["instances"][0], ConfigReader(ROOT, is_from_root=True).read_include)
+    files = describe_rendered(node, node["instances"][0], ConfigReader(ROOT, is_from_root=True).read_include)
+    errors += [f"{finding['location']}: {finding['text']}" for finding in files["findings"]]
     assert len(errors) == bool(message)
     assert all(error.startswith(f"{tmp_path}/more.conf:2 (included by") and message in error for error in errors)
 
@@ -212,20 +219,20 @@ def test_a_diff_shows_no_secret_of_a_template(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("variables", "warning"),
+    ("variables", "rules"),
     [
-        ({"appendonly": False, "save_points": []}, "a power failure loses all keys"),
-        ({"maxmemory": "0"}, "can grow until it is killed"),
-        ({"config": {"cluster-replica-no-failover": True}}, "does not replace a dead master"),
-        ({"config": {"min-replicas-to-write": 1}}, "writes fail after a failover"),
-        ({"n2": {"maxmemory_policy": "allkeys-lru"}}, "maxmemory-policy is allkeys-lru, but noeviction on n1"),
-        ({}, ""),
+        ({"appendonly": False, "save_points": []}, {"no-persistence"}),
+        ({"maxmemory": "0"}, {"memory-unlimited"}),
+        ({"n2": {"config": {"cluster-replica-no-failover": True}}}, {"failover-off"}),
+        ({"config": {"min-replicas-to-write": 1}}, {"writes-need-all-replicas"}),
+        ({"n2": {"maxmemory_policy": "allkeys-lru"}}, {"members-differ"}),
+        ({}, set()),
     ],
 )
-def test_a_risky_setting_gets_a_warning(variables: Any, warning: str) -> None:
+def test_a_risky_setting_is_named(variables: Any, rules: set[str]) -> None:
     run = make_run(**variables)
-    run.check()
-    assert warning in run.warnings[0] if warning else not run.warnings
+    run.request = Request(consent("no-persistence"))
+    assert {finding.rule for finding in decide_files(run).verdict.findings if finding.level != "advice"} == rules
 
 
 def test_a_member_with_a_loopback_address_is_refused() -> None:

@@ -144,5 +144,7 @@ def test_a_rollback_without_the_directory_of_a_master_needs_consent_before_any_s
 
 def test_advice_keeps_the_repairs_that_are_allowed_already() -> None:
     holders = [make_holder("m", []), make_holder("r", [1])]
-    assert plan_starts(holders, ["start_stopped"]).errors[0].endswith("with -e, and keep start_stopped in the list")
-    assert plan_starts(holders, []).errors[0].endswith("with -e")
+    assert (
+        plan_starts(holders, ["start_stopped"]).errors[0].endswith("repair-loses-data. Keep start_stopped in the list")
+    )
+    assert plan_starts(holders, []).errors[0].endswith("-e ha_accept=repair-loses-data")

@@ -9,22 +9,23 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from module_utils.catalogue.acceptance import Acceptance
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import Plan
+from module_utils.pipeline.refusal import require_acceptance
 from module_utils.pipeline.types import Request
-from module_utils.systems.redis_cluster.change.topology.reconcile import create_empty_preview
 from module_utils.systems.redis_cluster.config.acl import parse_acl
-from module_utils.systems.redis_cluster.read.state import create_stopped_instance
+from module_utils.systems.redis_cluster.read.instance import create_stopped_instance
 from module_utils.systems.redis_cluster.system import REDIS_CLUSTER
-from redis_world import HOSTS, PORTS, make_run, make_state
+from redis_world import HOSTS, PORTS, UNCHANGED, make_run, make_state, make_validation
 
 OLD = "the former password"
 NEW = "quite another password"
 RUNNING = {**create_stopped_instance(), "running": True, "stopped": False, "is_linked": True, "server": "redis 7.0.15"}
-UNCHANGED = {
-    "action": "none", "reasons": [], "unsafe": [], "is_volatile": False, "id": "", "known_address": "",
-    "data_format": 0, "has_aof": False, "tls_switch": None, "data": None,
-}  # fmt: skip
+
+
+def ask(*arguments: Any, **keywords: Any) -> Request:
+    return Request(Acceptance(), *arguments, **keywords)
 
 
 def make_cluster(
@@ -36,44 +37,48 @@ def make_cluster(
     files = {host: {"/etc/steadfast-redis/password": text.encode()} for host, text in zip(HOSTS, stored)}
     files["n1"]["/etc/steadfast-redis/rotation"] = "".join(f"{line}\n" for line in rotation).encode()
     for number, host in enumerate(HOSTS):
-        own = {**RUNNING, "is_drained": host == drained, "starts_drained": host == drained}
-        master = {**own, "id": host, "shard_id": host, "is_master": True, "slots": 5461 + (not number), "replicas": 1}
-        replica = {**own, "id": f"replica-{host}", "shard_id": HOSTS[number - 1]}
+        common = {**RUNNING, "is_drained": host == drained, "starts_drained": host == drained}
+        master = {
+            **common,
+            "id": host,
+            "shard_id": host,
+            "is_master": True,
+            "slots": 5461 + (not number),
+            "replicas": 1,
+        }
+        replica = {**common, "id": f"replica-{host}", "shard_id": HOSTS[number - 1]}
         states[host] = make_state(running=True, instances={"7000": master, "7001": replica})
-        validations[host] = {
-            "instances": {port: dict(UNCHANGED) for port in PORTS}, "server": "redis 7.0.15", "is_installed": True,
-            "support_files": [], "disables_package_unit": False, "writes_password": False, "is_pending": False,
-            "preview": create_empty_preview(), "diffs": [],
-        }  # fmt: skip
-    return dataclasses.replace(make_run(**variables), states=states, node_files=files, request=request).check(
-        validations
-    )
+        validations[host] = make_validation(instances={port: dict(UNCHANGED) for port in PORTS})
+    run = dataclasses.replace(make_run(**variables), states=states, node_files=files, request=request)
+    return dataclasses.replace(run.render(), validations=validations)
 
 
 def plan(cluster: Any) -> Plan:
-    return REDIS_CLUSTER.verbs[cluster.request.verb].plan(cluster)
+    result = REDIS_CLUSTER.verbs[cluster.request.verb].plan(cluster)
+    require_acceptance(result.findings, cluster.request.acceptance)
+    return result
 
 
 @pytest.mark.parametrize("verb", ["drain", "undrain", "move", "restart", "rotate", "backup"])
 def test_bare_nodes_are_refused(verb: str) -> None:
     with pytest.raises(ValidationError, match="not set up"):
-        plan(dataclasses.replace(make_run(), request=Request(verb, "n1", backup="/b")).check())
+        plan(dataclasses.replace(make_run(), request=ask(verb, "n1", backup="/b")).render())
 
 
 @pytest.mark.parametrize(
     ("asked", "arguments", "message"),
     [
-        (Request("move", "n1"), {"drained": "n1"}, "undrain -e ha_node=n1"),
-        (Request("move", "n1", "n2:7000"), {}, "no copy.*n2:7000, n3:7001"),
-        (Request("move", "n1", "n2:700"), {}, "did you mean"),
-        (Request("drain", "n1"), {"config": {"cluster-replica-no-failover": False}}, "a drain needs"),
-        (Request("restart", "n1"), {"drained": "n2"}, "replica on n2 is drained"),
-        (Request("restart"), {"replicas": 0}, "No replica can take over"),
-        (Request("rotate", revoke=True), {"rotation": [OLD, NEW]}, "without ha_revoke"),
-        (Request("rotate", revoke=True), {"former_passwords": [NEW]}, "would stay valid"),
-        (Request("rotate", secrets=["certificate"]), {}, "no certificate"),
-        (Request("backup"), {}, "ha_backup is missing"),
-        (Request("restore", backup="/nowhere"), {}, "cannot read /nowhere/shards.json"),
+        (ask("move", "n1"), {"drained": "n1"}, "undrain -e ha_node=n1"),
+        (ask("move", "n1", "n2:7000"), {}, "no copy.*n2:7000, n3:7001"),
+        (ask("move", "n1", "n2:700"), {}, "did you mean"),
+        (ask("drain", "n1"), {"config": {"cluster-replica-no-failover": False}}, "a drain needs"),
+        (ask("restart", "n1"), {"drained": "n2"}, "replica on n2 is drained"),
+        (ask("restart"), {"replicas": 0}, "No replica can take over"),
+        (ask("rotate", revoke=True), {"rotation": [OLD, NEW]}, "without ha_revoke"),
+        (ask("rotate", revoke=True), {"former_passwords": [NEW]}, "would stay valid"),
+        (ask("rotate", secrets=["certificate"]), {}, "no certificate"),
+        (ask("backup"), {}, "ha_backup is missing"),
+        (ask("restore", backup="/nowhere"), {}, "cannot read /nowhere/shards.json"),
     ],
 )
 def test_refusals(asked: Request, arguments: Any, message: str) -> None:
@@ -82,7 +87,7 @@ def test_refusals(asked: Request, arguments: Any, message: str) -> None:
 
 
 def test_a_master_without_a_successor_is_not_drained() -> None:
-    cluster = make_cluster(Request("drain", "n2"))
+    cluster = make_cluster(ask("drain", "n2"))
     cluster.validations["n1"]["preview"]["errors"] = ["no replica"]
     with pytest.raises(ValidationError, match="no replica"):
         plan(cluster)
@@ -90,22 +95,22 @@ def test_a_master_without_a_successor_is_not_drained() -> None:
 
 @pytest.mark.parametrize(("verb", "before", "after"), [("drain", "", "n1"), ("undrain", "n1", "")])
 def test_only_the_first_run_has_tasks(verb: str, before: str, after: str) -> None:
-    assert plan(make_cluster(Request(verb, "n1"), before)).tasks
-    assert not plan(make_cluster(Request(verb, "n1"), after)).tasks
+    assert plan(make_cluster(ask(verb, "n1"), before)).tasks
+    assert not plan(make_cluster(ask(verb, "n1"), after)).tasks
 
 
 @pytest.mark.parametrize(("resource", "targets"), [("", ["n2:7000", "n2:7001"]), ("n1:7000", ["n2:7001"])])
 def test_any_instance_names_the_shard_to_move(resource: str, targets: list[str]) -> None:
-    assert make_cluster(Request("move", "n2", resource)).values["n1"]["goal"]["targets"] == targets
+    assert make_cluster(ask("move", "n2", resource)).values["n1"]["goal"]["targets"] == targets
 
 
 def test_replicas_restart_first() -> None:
-    assert [turn.name[3:] for turn in plan(make_cluster(Request("restart"))).turns] == ["7001"] * 3 + ["7000"] * 3
+    assert [turn.name[3:] for turn in plan(make_cluster(ask("restart"))).turns] == ["7001"] * 3 + ["7000"] * 3
 
 
 @pytest.mark.parametrize(("verb", "line"), [("restart", "+masterauth ***"), ("rotate", "-user shop on #***")])
 def test_no_other_change_is_applied(verb: str, line: str) -> None:
-    cluster = make_cluster(Request(verb))
+    cluster = make_cluster(ask(verb))
     cluster.validations["n2"]["diffs"] = [f"--- a\n+++ a\n{line}\n"]
     with pytest.raises(ValidationError, match="n2: another change is pending"):
         plan(cluster)
@@ -114,11 +119,11 @@ def test_no_other_change_is_applied(verb: str, line: str) -> None:
 @pytest.mark.parametrize(
     ("asked", "arguments", "used", "valid"),
     [
-        (Request("rotate"), {"password": NEW}, OLD, [OLD, NEW]),
-        (Request("rotate"), {"rotation": [OLD, NEW]}, OLD, [OLD, NEW]),
-        (Request("rotate", phase="switch"), {"rotation": [OLD, NEW]}, NEW, [OLD, NEW]),
+        (ask("rotate"), {"password": NEW}, OLD, [OLD, NEW]),
+        (ask("rotate"), {"rotation": [OLD, NEW]}, OLD, [OLD, NEW]),
+        (ask("rotate", phase="switch"), {"rotation": [OLD, NEW]}, NEW, [OLD, NEW]),
         (Request(), {"rotation": [OLD, NEW], "stored": [OLD, NEW, OLD]}, NEW, [OLD, NEW]),
-        (Request("rotate", revoke=True), {"rotation": [OLD, NEW], "stored": [NEW] * 3}, NEW, [NEW]),
+        (ask("rotate", revoke=True), {"rotation": [OLD, NEW], "stored": [NEW] * 3}, NEW, [NEW]),
     ],
 )
 def test_a_password_is_accepted_before_it_is_used(asked: Request, arguments: Any, used: str, valid: list[str]) -> None:
@@ -128,7 +133,7 @@ def test_a_password_is_accepted_before_it_is_used(asked: Request, arguments: Any
 
 
 def test_a_restore_takes_exactly_the_snapshots_of_its_backup(tmp_path: Path) -> None:
-    request = Request("restore", backup=str(tmp_path))
+    request = ask("restore", backup=str(tmp_path))
     (tmp_path / "shards.json").write_text('{"shards": [{"master": "n1:7000"}]}')
     (tmp_path / "older-7000.rdb").touch()
     with pytest.raises(ValidationError, match="rdb is missing"):
@@ -141,6 +146,6 @@ def test_a_restore_takes_exactly_the_snapshots_of_its_backup(tmp_path: Path) -> 
 
 @pytest.mark.parametrize("verb", ["move", "drain"])
 def test_the_plan_has_the_risks_of_its_failovers(verb: str) -> None:
-    cluster = make_cluster(Request(verb, "n2"))
+    cluster = make_cluster(ask(verb, "n2"))
     cluster.validations["n1"]["preview"].update(steps=["promote"], warnings=["n2 will hold 2 of 3 masters"])
     assert plan(cluster).warnings == ["n2 will hold 2 of 3 masters"]

@@ -5,89 +5,93 @@
 from __future__ import annotations
 
 import os
+import re
+from collections import Counter
 from collections.abc import Iterator, Mapping
 
-from ....catalogue.facts import Member
+from ....catalogue.rule import apply_rules
 from ....pipeline.adoption import Adoption, Value
 from ....pipeline.errors import group_by_message, raise_errors
-from ..change.instance.adoption import SECRET_DIRECTIVE, list_unit_settings
+from ..change.check import check_acl
 from ..change.validate import check_version
 from ..config.acl import index_users, parse_acl
 from ..config.params import MANAGED_DIRECTIVES, check_password_strength
 from ..config.parser import parse_config
 from ..config.passwords import NO_PASSWORD
-from ..config.requirements import check_acl
 from ..config.slots import SLOTS
-from ..read.reader import DEFAULTS, Details, Export
-from ..rules.catalogue import Cluster, merge_views
+from ..read.former import list_unit_settings
+from ..read.reader import Export
 from ..rules.model import Topology
+from ..rules.shards import RedisFacts, RedisMember
+from ..rules.spread import MAJORITY, NO_REPLICA, REPLICA_BESIDE
+from ..rules.views import merge_views
+from .directives import declare_directives, get_maxmemory, is_volatile, list_unsaved
 
-#: CONFIG REWRITE may have written unixsocketperm, which would open the role's socket.
-_MANAGED = {*" ".join(MANAGED_DIRECTIVES.values()).split(), "unixsocketperm", "user"}
-_CONSENT = "redis_cluster_allow_unsafe_change=true"
-#: settings of a unit that are declared, or that need no word
-_PLAIN_SETTINGS = "User LimitNOFILE MemoryMax Description Documentation WantedBy Type ExecStart PIDFile".split()
-#: Each line of these counts, not only the last.
-_REPEATED = ("rename-command", "loadmodule", "client-output-buffer-limit")
+#: settings of a unit that are declared, or that the role's unit has in its own way
+_PLAIN_SETTINGS = (
+    "User Group LimitNOFILE MemoryMax Description Documentation WantedBy Wants After Type ExecStart PIDFile Restart "
+    "RuntimeDirectory"
+).split()
+#: variable, the value that switches a protection off, and the comment on it
+_COMMENTS: tuple[tuple[str, Value, str], ...] = (
+    ("password_enabled", False, "Whoever reaches a port has all rights"),
+    ("protected_mode", False, "Without a password, Redis also answers other hosts"),
+    ("appendonly", False, "Without an AOF, a crash of a whole shard loses the writes since the last snapshot"),
+    ("append_fsync", "no", "A power cut loses the writes that the kernel has not written yet"),
+    ("maxmemory", "0", "No limit: an instance can grow until the kernel kills it"),
+    ("replicas", 0, "If a master without a replica fails, its slots are not served"),
+    ("anti_affinity", "preferred", "A master and its replica may be on one machine, and then fail together"),
+    ("memory_percent", 100, "The limits of the instances may add up to all memory. Snapshots need room, too"),
+    ("sysctl", {}, "The kernel settings stay as they are. Remove this to get vm.overcommit_memory = 1"),
+    ("transparent_hugepages", "unmanaged", "Huge pages stay as they are. They make snapshots slow"),
+)
 
 
-def adopt_cluster(cluster: Cluster, exports: Mapping[str, Export]) -> Adoption:
+def adopt_cluster(facts: RedisFacts, exports: Mapping[str, Export]) -> Adoption:
     """Return the variables. Running values win over those of the files. Raises ValidationError."""
-    topology = merge_views(cluster)
-    adoption = Adoption("redis_cluster")
+    topology = merge_views(facts)
+    adoption = Adoption("redis_cluster", first_run={"redis_cluster_replace_config": "true"})
     errors = group_by_message(
-        {member.label: list(_check_instance(member, exports[member.label])) for member in cluster.members}
+        {member.label: list(_check_instance(member, exports[member.label])) for member in facts.members}
     )
     errors += [
-        f"{own.name} was not read. Start it, add its host, or let the cluster forget it"
-        for own in topology.list_joined()
-        if not own.is_alive
+        f"{member.name} was not read. Start it, add its host, or let the cluster forget it"
+        for member in topology.list_joined()
+        if not member.is_alive
     ]
     password, *others = {export["password"] for export in exports.values()}
-    raise_errors([*errors, *(["The instances have different passwords. Make them equal"] if others else [])])
-
-    variables = {member.label: _declare_host(adoption, member, exports[member.label]) for member in cluster.members}
-    for own in topology.members.values():
-        variables[own.name]["address"] = own.view.myself.host
-    first = {host: next(member.label for member in cluster.members if member.host == host) for host in cluster.hosts}
-    raise_errors(
-        f"{member.label} and {first[member.host]} need one redis_cluster_{name}, "
-        f"and run with {value!r} and {variables[first[member.host]][name]!r}. Make them equal"
-        for member in cluster.members
-        for name, value in variables[member.label].items()
-        if value != variables[first[member.host]][name]
-    )
-    shared: dict[str, Value] = {
-        "members": cluster.hosts,
-        "replace_config": True,
-        **({"password": adoption.add_secret("password", password)} if password else {"password_enabled": False}),
-        **_declare_topology(topology),
-        "memory_percent": 100,
-        "sysctl": {},
-        "transparent_hugepages": "unmanaged",
-    }
-    adoption.variables.update({f"redis_cluster_{name}": value for name, value in shared.items()})
-    for name in variables[cluster.members[0].label]:
-        adoption.set_by_host(f"redis_cluster_{name}", {host: variables[label][name] for host, label in first.items()})
-    _declare_instances(adoption, cluster, topology, exports)
-    adoption.notes += (
-        [
+    if others:
+        errors.append("The instances have different passwords. Make them equal")
+    raise_errors(errors)
+    shared: dict[str, Value] = {"members": facts.hosts}
+    if password:
+        shared["password"] = adoption.add_secret("password", password)
+        adoption.notes += [
             f"{text} later, with steadfast.ha.redis_cluster_rotate"
             for text in check_password_strength("The password", password)
         ]
-        if password
-        else [NO_PASSWORD]
-    )
+    else:
+        shared["password_enabled"] = False
+        adoption.notes.append(NO_PASSWORD)
+    shared.update(_declare_topology(topology))
+    shared.update({"memory_percent": 100, "sysctl": {}, "transparent_hugepages": "unmanaged"})
+    adoption.variables.update({f"redis_cluster_{name}": value for name, value in shared.items()})
+    _declare_hosts(adoption, facts, topology, exports)
+    _declare_instances(adoption, facts, topology, exports)
     adoption.notes += group_by_message(
-        {member.label: list(_list_notes(member, exports[member.label])) for member in cluster.members}
+        {member.label: list(_list_notes(member, exports[member.label])) for member in facts.members}
     )
+    _add_comments(adoption)
+    _accept_topology(adoption, facts)
     return adoption
 
 
-def _check_instance(member: Member[Details], export: Export) -> Iterator[str]:
+def _check_instance(member: RedisMember, export: Export) -> Iterator[str]:
     yield from export["obstacles"]
-    for location, text in member.details["start_errors"]:
-        yield f"it would not start with its own files, so there is no way back. Correct {location}: {text}"
+    for finding in member.findings:
+        if finding.rule == "next-start-fails":
+            place = f"{finding.location}: {finding.text}"
+            yield f"it would not start with its own files, so there is no way back. Correct {place}"
     if check_version(f"version {member.version}"):
         yield f"it has version {member.version}, and the role needs 7.0. Upgrade one at a time, the replicas first"
     if any(check_acl(parse_acl("\n".join(export["users"])), export["password"])):
@@ -96,116 +100,149 @@ def _check_instance(member: Member[Details], export: Export) -> Iterator[str]:
 
 def _declare_topology(topology: Topology) -> dict[str, Value]:
     shards = [topology.list_shard_members(master) for master in topology.list_serving_masters()]
-    is_separate = all(len({own.name.rpartition(":")[0] for own in shard}) == len(shard) for shard in shards)
-    return {
-        "masters": len(shards),
-        "replicas": min(map(len, shards), default=1) - 1,
-        "anti_affinity": "required" if is_separate else "preferred",
+    is_separate = all(len({member.name.rpartition(":")[0] for member in shard}) == len(shard) for shard in shards)
+    replicas = min(map(len, shards), default=1) - 1
+    variables: dict[str, Value] = {"replicas": replicas, "anti_affinity": "required" if is_separate else "preferred"}
+    if len(shards) != len(topology.members) // (replicas + 1):
+        variables["masters"] = len(shards)
+    return variables
+
+
+def _declare_hosts(adoption: Adoption, facts: RedisFacts, topology: Topology, exports: Mapping[str, Export]) -> None:
+    """Declare the variables that all instances of a host share. Raises ValidationError if they cannot."""
+    variables = {member.label: _declare_host(adoption, exports[member.label]) for member in facts.members}
+    for member in topology.members.values():
+        variables[member.name]["address"] = member.view.myself.host
+    # These can be made equal without harm.
+    timeouts = Counter(int(export["values"]["cluster-node-timeout"]) for export in exports.values())
+    timeout = timeouts.most_common(1)[0][0]
+    if len(timeouts) > 1:
+        adoption.notes.append(f"cluster-node-timeout differs between the instances. All get the usual one, {timeout}")
+    limits = [export["unit"].get("LimitNOFILE", "65536").replace("infinity", "1048576") for export in exports.values()]
+    first = {member.host: member.label for member in reversed(facts.members)}
+    raise_errors(
+        f"{member.label} and {first[member.host]} need one redis_cluster_{name}, "
+        f"and run with {value!r} and {variables[first[member.host]].get(name)!r}. Make them equal"
+        for member in facts.members
+        for name, value in variables[member.label].items()
+        if value != variables[first[member.host]].get(name)
+    )
+    for name in variables[facts.members[0].label]:
+        by_host = {host: variables[first[host]][name] for host in facts.hosts}
+        if not all(by_host[host] == _derive_default(name, variables[first[host]]) for host in facts.hosts):
+            adoption.set_by_host(f"redis_cluster_{name}", by_host)
+    adoption.variables["redis_cluster_node_timeout"] = timeout
+    adoption.variables["redis_cluster_limit_nofile"] = max(map(int, limits))
+
+
+def _derive_default(name: str, variables: Mapping[str, Value]) -> Value:
+    """Return the default of a variable that follows from others; None for the rest."""
+    defaults: dict[str, Value] = {
+        "binary": f"/usr/bin/{variables['flavour']}-server",
+        "service_user": variables["flavour"],
+        "bind": [variables["address"], "127.0.0.1"],
     }
+    return defaults.get(name)
 
 
-def _declare_host(adoption: Adoption, member: Member[Details], export: Export) -> dict[str, Value]:
-    """Return the variables that all instances of a host share, without their prefix."""
+def _declare_host(adoption: Adoption, export: Export) -> dict[str, Value]:
+    """Return the variables of a host as one instance needs them, without their prefix."""
     values = export["values"]
-    unit = export["unit"]
     save = values["save"].split()
     config = parse_config(export["config"])
     names = ("tls_cert_file", "tls_key_file", "tls_ca_file")
     files = {name: config.resolve(values[MANAGED_DIRECTIVES[name]]) for name in names if config.uses_tls}
-    tls: dict[str, Value] = {"tls_enabled": True, **files, "tls_client_auth": values.get("tls-auth-clients", "yes")}
-    return {
-        **(tls if files else {}),
-        "unit_extra": "\n".join(list_unit_settings([values["dir"], export["binary"], *files.values()])),
+    variables: dict[str, Value] = {
         "flavour": os.path.basename(export["binary"]).removesuffix("-server"),
         "binary": export["binary"],
         "service_user": export["user"],
         "bind": values["bind"].split(),
         "protected_mode": values["protected-mode"] == "yes",
-        "node_timeout": int(member.details["settings"]["cluster-node-timeout"]),
         "require_full_coverage": values["cluster-require-full-coverage"] == "yes",
         "appendonly": values["appendonly"] == "yes",
         "append_fsync": values["appendfsync"],
         "save_points": [" ".join(pair) for pair in zip(save[::2], save[1::2])],
         "maxmemory_policy": values["maxmemory-policy"],
-        "limit_nofile": int(unit.get("LimitNOFILE", "65536").replace("infinity", "1048576")),
-        "memory_max": unit.get("MemoryMax", "").replace("infinity", ""),
+        "memory_max": export["unit"].get("MemoryMax", "").replace("infinity", ""),
+        "unit_extra": "\n".join(list_unit_settings([values["dir"], export["binary"], *files.values()])),
         "users": [
-            {
-                "name": name,
-                "enabled": "on" in rules,
-                "password_hashes": [adoption.add_secret("hash", rule[1:]) for rule in rules if rule.startswith("#")],
-                "rules": " ".join(rule for rule in rules if rule not in ("on", "off", "nopass") and rule[0] != "#"),
-            }
+            _declare_user(adoption, name, rules)
             for name, rules in index_users(export["users"]).items()
             if name != "default"
         ],
     }
+    if files:
+        variables.update({"tls_enabled": True, **files, "tls_client_auth": values.get("tls-auth-clients", "yes")})
+    return variables
 
 
-def _declare_instances(adoption: Adoption, cluster: Cluster, topology: Topology, exports: Mapping[str, Export]) -> None:
-    configs = {member.label: _declare_directives(adoption, member, exports[member.label]) for member in cluster.members}
+def _declare_user(adoption: Adoption, name: str, rules: list[str]) -> Value:
+    noun = f"{re.sub(r'[^a-z0-9]', '_', name.lower())}_password_hash"
+    return {
+        "name": name,
+        "enabled": "on" in rules,
+        "password_hashes": [adoption.add_secret(noun, rule[1:]) for rule in rules if rule.startswith("#")],
+        "rules": " ".join(rule for rule in rules if rule not in ("on", "off", "nopass") and rule[0] != "#"),
+    }
+
+
+def _declare_instances(
+    adoption: Adoption, facts: RedisFacts, topology: Topology, exports: Mapping[str, Export]
+) -> None:
+    configs = {member.label: declare_directives(adoption, exports[member.label]) for member in facts.members}
     common = {
         name: value
-        for name, value in configs[cluster.members[0].label].items()
-        if all(own.get(name) == value for own in configs.values())
+        for name, value in configs[facts.members[0].label].items()
+        if all(config.get(name) == value for config in configs.values())
     }
     masters = topology.list_serving_masters()
     weights = {
-        own.name: len(master.slots) * len(masters) / SLOTS
+        member.name: len(master.slots) * len(masters) / SLOTS
         for master in masters
-        for own in topology.list_shard_members(master)
+        for member in topology.list_shard_members(master)
     }
-    instances: dict[str, list[Value]] = {host: [] for host in cluster.hosts}
-    for member in cluster.members:
-        entry: dict[str, Value] = {
-            "port": int(member.instance),
-            "maxmemory": exports[member.label]["values"]["maxmemory"],
-        }
+    limits = {label: get_maxmemory(export) for label, export in exports.items()}
+    usual_limit = Counter(limits.values()).most_common(1)[0][0]
+    instances: dict[str, list[Value]] = {host: [] for host in facts.hosts}
+    for member in facts.members:
+        entry: dict[str, Value] = {"port": int(member.instance)}
+        if limits[member.label] != usual_limit:
+            entry["maxmemory"] = limits[member.label]
         if round(weights.get(member.label, 1), 2) != 1:
             entry["weight"] = round(weights[member.label], 5)
         if config := {name: value for name, value in configs[member.label].items() if name not in common}:
             entry["config"] = config
         instances[member.host].append(entry)
+    adoption.variables["redis_cluster_maxmemory"] = usual_limit
     adoption.variables["redis_cluster_config"] = common
     adoption.set_by_host("redis_cluster_instances", instances)
 
 
-def _declare_directives(adoption: Adoption, member: Member[Details], export: Export) -> dict[str, Value]:
-    """Return the directives that have no variable of their own."""
-    config = parse_config(export["config"])
-    directives = dict[str, Value]()
-    for name in config.names:
-        if name not in _MANAGED:
-            lines = [line.format().partition(" ")[2] for line in config.find_all(name)]
-            lines = [
-                adoption.add_secret("directive", line) if SECRET_DIRECTIVE.fullmatch(name) else line for line in lines
-            ]
-            if name.replace("slave", "replica") not in member.details["unsaved"]:
-                directives[name] = lines if name in _REPEATED else lines[-1]
-    for name in member.details["unsaved"]:
-        if name.split()[0] not in _MANAGED:
-            value = export["values"][name]
-            directives[name] = adoption.add_secret("directive", value) if SECRET_DIRECTIVE.fullmatch(name) else value
-    # A drain sets it, and a line in the role's file would override that.
-    if directives.get("cluster-replica-no-failover") == DEFAULTS["cluster-replica-no-failover"]:
-        del directives["cluster-replica-no-failover"]
-    if _is_volatile(export):
-        directives["shutdown-on-sigterm"] = "save"
-    return directives
+def _add_comments(adoption: Adoption) -> None:
+    for variables in (adoption.variables, *adoption.host_variables.values()):
+        for name, value, comment in _COMMENTS:
+            if variables.get(f"redis_cluster_{name}") == value:
+                adoption.comments[f"redis_cluster_{name}"] = comment
+        if variables.get("redis_cluster_unit_extra"):
+            adoption.comments["redis_cluster_unit_extra"] = "The unit has to let the server see the place of its files"
 
 
-def _is_volatile(export: Export) -> bool:
-    return export["values"]["appendonly"] == "no" and not export["values"]["save"]
+def _accept_topology(adoption: Adoption, facts: RedisFacts) -> None:
+    """The variables declare the shape that the cluster has, so no run repairs what follows from it."""
+    rules = {rule.name: rule for rule in (MAJORITY, REPLICA_BESIDE, NO_REPLICA)}
+    # The unit of the role waits before such a start, and the running settings are declared.
+    adoption.corrected += [*rules, "restarts-without-data", "settings-not-saved", "masterauth-wrong"]
+    for finding in apply_rules(list(rules.values()), facts).findings:
+        if finding.is_outage and finding.rule == MAJORITY.name and finding.host:
+            adoption.notes.append(f"{finding.text}. {finding.remedy}")
+        elif finding.is_outage:
+            adoption.accepted[finding.name] = f"{rules[finding.rule].title}. {finding.remedy}"
 
 
-def _list_notes(member: Member[Details], export: Export) -> Iterator[str]:
+def _list_notes(member: RedisMember, export: Export) -> Iterator[str]:
     values = export["values"]
-    unit = f"steadfast-redis@{member.instance}.service"
     if member.units:
-        yield (
-            f"{unit} replaces {member.units[0]}, and starts at boot. Of that, "
-            "only User, LimitNOFILE and MemoryMax are declared"
-        )
+        yield f"steadfast-redis@{member.instance}.service replaces {member.units[0]}, and starts at boot"
         if lost := sorted(set(export["unit_settings"]).difference(_PLAIN_SETTINGS)):
             yield f"not copied from its unit: {', '.join(lost)}. Put what you need into redis_cluster_unit_extra"
     else:
@@ -221,12 +258,11 @@ def _list_notes(member: Member[Details], export: Export) -> Iterator[str]:
         yield f"the data stays in {values['dir']}"
     for name, instead in (
         ("logfile", "it logs to the journal"),
-        ("pidfile", "systemd knows the process"),
-        ("unixsocket", f"move its clients to TCP. Then add -e {_CONSENT} to the first run, and to its --check"),
+        ("unixsocket", "move its clients to TCP. The first run then asks for your consent (socket-removed)"),
         ("masteruser", "replicas log in as default"),
     ):
         if values[name]:
             yield f"{name} {values[name]} is not kept: {instead}"
-    yield from (f"{text}. The running value is declared" for text in member.details["unsaved"].values())
-    if _is_volatile(export):
+    yield from (f"{text}. The running value is declared" for text in list_unsaved(export).values())
+    if is_volatile(export):
         yield "shutdown-on-sigterm save is added, so that its keys outlast an uninstall"

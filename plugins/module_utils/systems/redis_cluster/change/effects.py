@@ -6,9 +6,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from .topology import steps
+
 #: Directives and other things that change -> what clients notice, apart from a restart.
 _EFFECTS = {
     "users": "a removed password or right stops working, and users other than default may have to reconnect",
+    "boot": "after a reboot, an instance comes back only if it is enabled",
     "bind": "an address that is removed stops answering",
     "port tls-port": "a port that is closed stops answering",
     "tls-auth-clients tls-ca-cert-file": "new connections need a certificate that the new settings accept",
@@ -30,30 +33,42 @@ _EFFECTS = {
     "protected-mode masterauth tls-cluster tls-replication loglevel logfile": "",
 }
 _EFFECT_BY_NAME = {name: text for names, text in _EFFECTS.items() for name in names.split()}
-_BOOT_EFFECT = "after a reboot, an instance comes back only if it is enabled"
-#: the start of a step of the topology -> what clients notice
-_STEP_EFFECTS = {
-    "move ": "redirects",
-    "complete the move": "redirects",
-    "let ": "they reconnect",
-    "discard ": "keys that no master has are gone",
-    "go on without ": "these keys are gone, or have older values",
-    "give ": "these slots are served from then on",
-    "make ": "reads from it fail until it has copied its master",
-    "reset ": "it stops serving reads",
-    "empty ": "it stops serving reads",
-    "copy the keys": "keys appear that were missing or deleted",
+#: what else can change in an instance -> the reason in the plan
+OTHER_CHANGES = {
+    "users": "users change",
+    "boot": "start at boot changes",
+    "files": "its files differ",
+    "program": "another server program",
+    "unit": "the unit changes",
+    "included-file": "an included file changes",
+    "certificate": "the certificate changes",
+    "TLS": "TLS changes",
+}
+#: the kind of a step of the topology -> what clients notice
+_STEP_EFFECTS: dict[type, str] = {
+    steps.Move: "redirects",
+    steps.Promote: "they reconnect",
+    steps.BackUp: "keys that no master has are gone",
+    steps.AcceptLoss: "these keys are gone, or have older values",
+    steps.Assign: "these slots are served from then on",
+    steps.Replicate: "reads from it fail until it has copied its master",
+    steps.Reset: "it stops serving reads",
+    steps.Flush: "it stops serving reads",
+    steps.Merge: "keys appear that were missing or deleted",
 }
 
 
-def describe_effects(reasons: Sequence[str]) -> list[str]:
-    """Return what clients notice of changes with these reasons, such as "maxmemory changes" or "users change"."""
-    names = [words[0] for words in map(str.split, reasons) if words[1:] in (["changes"], ["change"])]
-    effects = [_EFFECT_BY_NAME.get(name, f"not known for {name}") for name in names if name != "TLS"]
-    effects += [_BOOT_EFFECT] if "start at boot changes" in reasons else []
+def describe_change(name: str) -> str:
+    """Return the reason in the plan for an entry of ``InstanceValidation.changes``."""
+    return OTHER_CHANGES.get(name, f"{name} changes")
+
+
+def describe_effects(changes: Sequence[str]) -> list[str]:
+    """Return what clients notice of ``InstanceValidation.changes``."""
+    effects = [_EFFECT_BY_NAME.get(name, "" if name in OTHER_CHANGES else f"not known for {name}") for name in changes]
     return [effect for effect in dict.fromkeys(effects) if effect]
 
 
-def describe_step_effect(description: str) -> str:
+def describe_step_effect(step: steps.Step) -> str:
     """Return what clients notice of a step of the topology."""
-    return next((effect for start, effect in _STEP_EFFECTS.items() if description.startswith(start)), "nothing")
+    return _STEP_EFFECTS.get(type(step), "nothing")

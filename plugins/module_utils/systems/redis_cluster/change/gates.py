@@ -5,17 +5,21 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
-from ....pipeline.errors import ValidationError, group_by_message
+from ....catalogue.finding import Finding
+from ....catalogue.rule import Gate
 from ....pipeline.plan import shorten_reasons
 from ....pipeline.types import Action
-from ..config.hosts import advise_undrain, check_foreign, describe_stopped_by_hand, list_cluster_problems, list_foreign
+from ..config.hosts import advise_undrain, describe_stopped_by_hand, list_foreign
 from ..config.params import get_client_port
+from ..rules.views import list_cluster_findings
 from ..types import InstanceState, InstanceValidation, Params, Preview, RedisCluster
+from . import refusals
 from .instance.data import describe_member
 from .instance.formats import can_read_format, get_server_format
 from .starts import DataHolder, StartPlan, plan_starts
+from .topology.losses import LOSING_REPAIRS
 
 
 @dataclass(frozen=True)
@@ -59,19 +63,6 @@ def list_instances(cluster: RedisCluster) -> list[PlannedInstance]:
     ]
 
 
-def require_cluster(cluster: RedisCluster, *, allows_standalone: bool = False) -> None:
-    """Raise ValidationError unless there is something for a verb to work on."""
-    if errors := check_foreign(cluster):
-        if cluster.request.verb != "backup":
-            raise ValidationError(*errors)
-    elif not any(params["stored_password"] or not params["password_enabled"] for params in cluster.params.values()):
-        raise ValidationError("Redis is not set up on these nodes. Run steadfast.ha.redis_cluster first")
-    if not any(state["running"] for state in cluster.states.values()):
-        raise ValidationError("No instance runs. Run steadfast.ha.redis_cluster first")
-    if cluster.shared_params["mode"] != "cluster" and not allows_standalone:
-        raise ValidationError(f"redis_cluster_mode is standalone, but {cluster.request.verb} is for a cluster")
-
-
 def has_failover(params: Params) -> bool:
     """Return whether a replica can take over from a master."""
     return params["mode"] == "cluster" and params["replicas"] > 0
@@ -88,7 +79,9 @@ def needs_snapshot(cluster: RedisCluster, instance: PlannedInstance) -> bool:
     state = instance.state
     if instance.action not in ("start", "restart") or not (state["is_master"] and instance.validation["is_volatile"]):
         return False
-    return instance.action == "start" or not (has_failover(cluster.shared_params) and state["replicas"])
+    if instance.action == "start" or not (has_failover(cluster.shared_params) and state["replicas"]):
+        return True
+    return bool(_find_drained_successor(cluster, state))
 
 
 def find_clones(cluster: RedisCluster, instances: Sequence[PlannedInstance]) -> dict[str, str]:
@@ -134,91 +127,163 @@ def check_starts(cluster: RedisCluster, instances: Sequence[PlannedInstance]) ->
 
 def check_change(
     cluster: RedisCluster, instances: Sequence[PlannedInstance], preview: Preview, starts: StartPlan
-) -> list[str]:
-    """Return every reason against the change."""
+) -> list[Finding]:
+    """Return all that the gates object to."""
     params = cluster.shared_params
     clones = find_clones(cluster, instances)
-    by_instance = {}
+    findings = []
     for instance in instances:
-        unsafe = [] if params["allow_unsafe_change"] else list(_find_unsafe_changes(cluster, instance))
-        by_instance[instance.name] = list(_find_blocking_errors(params, instance, clones.get(instance.name, ""))) or [
-            f"{message}. To accept this, run once with -e redis_cluster_allow_unsafe_change=true" for message in unsafe
+        objections = [
+            *_find_impossible_changes(params, instance, clones.get(instance.name, "")),
+            *_find_unsafe_changes(cluster, instance),
         ]
-    errors = [*group_by_message(by_instance), *_check_tls_ports(cluster), *starts.errors]
+        findings += [
+            replace(entry, host=instance.host, instance=str(instance.port), subject=entry.subject or instance.name)
+            for entry in objections
+        ]
+    findings += _check_tls_ports(cluster)
+    findings += [refusals.START_LOSES_KEYS.refuse("", text, "") for text in starts.errors]
     if list_foreign(cluster.states) and not any(instance.starts_with_data for instance in instances):
-        errors += [
-            f"The role takes over only a healthy cluster that is as declared: {text}"
+        findings += [
+            refusals.ADOPTION_UNHEALTHY.refuse(
+                "", text, "The role takes over only a healthy cluster that is as declared"
+            )
             for text in preview["cluster_problems"] or preview["steps"]
         ]
     is_loss_planned = "lose_data" in params["allowed_repairs"] and bool(starts.backed_up - starts.overwritten)
     # The preview also sees replicas on hosts outside of this run. Their keys cannot be counted or copied.
-    errors += [
-        f"{instance.name} would start empty or with an old snapshot, and its replica would copy that and lose its "
-        f"keys. First run redis_cluster_fix on the other members, with {instance.host} in redis_cluster_absent_members "
-        "and redis_cluster_allowed_repairs: [takeover]"
+    findings += [
+        refusals.START_LOSES_KEYS.refuse(
+            instance.host,
+            f"{instance.name} would start empty or with an old snapshot, and its replica would copy that and "
+            "lose its keys",
+            f"First run redis_cluster_fix on the other members, with {instance.host} in redis_cluster_absent_members "
+            "and redis_cluster_allowed_repairs: [takeover]",
+        )
         for instance in instances
         if not starts.errors and instance.name not in starts.deferred
         if instance.name in preview["awaited_masters"] and not is_loss_planned
         if instance.action == "start" and (instance.name in clones or not instance.validation["has_aof"])
     ]
-    states = cluster.states.values()
-    is_running = any(state["running"] for state in states)
-    stopped = [f"{host}:{port}" for host, values in cluster.values.items() for port in values["left_stopped"]]
     if any(instance.validation["tls_switch"] for instance in instances):
-        errors += _check_tls_switch_is_complete(cluster, instances)
-    elif stopped and preview["errors"] and all(instance.action != "start" for instance in instances):
-        errors += [describe_stopped_by_hand(name) for name in stopped]
+        return (
+            findings
+            + _check_tls_switch_is_complete(cluster, instances)
+            + _check_data_move(cluster, preview, is_final=False)
+        )
+    return findings + _check_topology(cluster, instances, preview)
+
+
+def is_accepted(cluster: RedisCluster, gate: Gate, subject: str = "") -> bool:
+    """Return whether the operator has accepted what a gate objects to."""
+    return cluster.request.acceptance.accepts(gate.refuse("", "", "", subject=subject))
+
+
+def ask_for_repairs(params: Params) -> list[Finding]:
+    """Return a finding for each allowed repair that can lose writes. In a file, it would also allow later losses."""
+    return [
+        refusals.REPAIR_LOSES_DATA.refuse(
+            "",
+            f"redis_cluster_allowed_repairs has {name}, which can lose writes",
+            "If it is left over from an earlier run, remove it",
+            subject=name,
+        )
+        for name in LOSING_REPAIRS
+        if name in params["allowed_repairs"]
+    ]
+
+
+def _check_topology(cluster: RedisCluster, instances: Sequence[PlannedInstance], preview: Preview) -> list[Finding]:
+    is_running = any(state["running"] for state in cluster.states.values())
+    stopped = [f"{host}:{port}" for host, values in cluster.values.items() for port in values["left_stopped"]]
+    # In an outage the cluster may look different after the starts, so the repair decides then.
+    is_final = is_running and not list_cluster_findings(cluster.states)
+    errors = []
+    if stopped and preview["errors"] and all(instance.action != "start" for instance in instances):
+        errors = [describe_stopped_by_hand(name) for name in stopped]
         errors += preview["errors"] if is_running else ["No instance runs, so clients are not served"]
-    elif is_running and not list_cluster_problems(cluster.states):
-        # In an outage the cluster may look different after the starts, so the repair decides then.
-        errors += preview["errors"]
-    return errors
+    elif is_final:
+        errors = preview["errors"]
+    findings = [refusals.TOPOLOGY_REFUSED.refuse("", text, "") for text in errors]
+    return findings + _check_data_move(cluster, preview, is_final=is_final)
 
 
-def _find_blocking_errors(params: Params, instance: PlannedInstance, original: str) -> Iterator[str]:
-    """Yield the errors of an instance that redis_cluster_allow_unsafe_change cannot override.
+def _check_data_move(cluster: RedisCluster, preview: Preview, *, is_final: bool) -> list[Finding]:
+    """Unless the preview ``is_final``, the repair comes first, and the module then refuses by itself."""
+    findings = [
+        refusals.MEMBER_REMOVAL.refuse(
+            "", f"{name} is a member but is not declared", "To keep it, add it to the inventory", subject=name
+        )
+        for name in preview["removed"]
+    ]
+    if preview["moves"]:
+        text = f"the inventory asks to {'; '.join(preview['moves'])}"
+        findings.append(refusals.DATA_MOVE.refuse("", text, "The keys move with their slots"))
+    if is_final or cluster.values[cluster.shared_params["host"]]["goal"]["allow_data_move"]:
+        return findings
+    return [replace(finding, refusal="never") for finding in findings]
 
-    ``original`` is the instance whose nodes.conf it has a copy of, or ''.
-    """
+
+def _find_impossible_changes(params: Params, instance: PlannedInstance, original: str) -> Iterator[Finding]:
+    """Yield what cannot be accepted. ``original`` is the instance whose nodes.conf it has a copy of, or ''."""
     current = instance.state["server"]
     data_format = instance.validation["data_format"] or get_server_format(current)
     if instance.action in ("start", "restart") and not can_read_format(instance.server, data_format):
-        yield (
-            f"{instance.server} can neither load nor replicate the data of {current or 'this instance'} (RDB "
-            f"format {data_format}). Set redis_cluster_flavour and the version back. To undo an upgrade, see "
-            "'Roll back' in docs/systems/redis_cluster.md"
+        yield refusals.DATA_FORMAT_UNREADABLE.refuse(
+            "",
+            f"{instance.server} can neither load nor replicate the data of {current or 'this instance'} (RDB format "
+            f"{data_format})",
+            "Set redis_cluster_flavour and the version back. To undo an upgrade, see 'Roll back' in "
+            "docs/systems/redis_cluster.md",
+            subject=str(data_format),
         )
     if original and "reset_copy" not in params["allowed_repairs"]:
-        yield (
-            f"its nodes.conf is a copy of that of {original}, so both would have one identity. "
-            "To set its data aside and start it empty, add reset_copy to redis_cluster_allowed_repairs"
+        yield refusals.START_WITH_COPIED_ID.refuse(
+            "",
+            f"its nodes.conf is a copy of that of {original}, so both would have one identity",
+            "To set its data aside and start it empty, add reset_copy to redis_cluster_allowed_repairs",
         )
     if params["state"] and (instance.action == "restart" or instance.validation["tls_switch"]):
-        yield f"the variables ask for a restart ({instance.reason}). Run the playbook redis_cluster instead"
+        text = f"the variables ask for a restart ({instance.reason})"
+        yield refusals.CHANGE_PENDING.refuse("", text, "Run the playbook redis_cluster instead", subject="restart")
 
 
-def _find_unsafe_changes(cluster: RedisCluster, instance: PlannedInstance) -> Iterator[str]:
+def _find_unsafe_changes(cluster: RedisCluster, instance: PlannedInstance) -> Iterator[Finding]:
     """Yield the changes of an instance that lose keys or interrupt clients, and so need consent."""
-    params = cluster.shared_params
     state = instance.state
     switch = instance.validation["tls_switch"]
-    yield from instance.validation["unsafe"]
+    yield from (Finding(**data) for data in instance.validation["unsafe"])
     if switch and switch["locked_out"]:
-        yield (
-            f"the change of TLS would lock out the clients at {', '.join(switch['locked_out'])}. To give them time to "
-            "move, offer both: set redis_cluster_tls_port_offset and redis_cluster_keep_clear_port=true"
+        yield refusals.TLS_LOCKS_OUT.refuse(
+            "",
+            f"the change of TLS would lock out the clients at {', '.join(switch['locked_out'])}",
+            "To give them time to move, offer both: set redis_cluster_tls_port_offset and "
+            "redis_cluster_keep_clear_port=true",
         )
-    if instance.action in ("start", "restart") and state["is_master"]:
-        fails_over = instance.action == "restart" and has_failover(params)
-        if not fails_over and instance.validation["is_volatile"]:
-            yield (
-                "it has to restart without a failover, but has no AOF and saves no snapshot. The run would take a "
-                f"snapshot of its {state['key_count']} keys first. Writes after that snapshot are lost"
-            )
-        elif fails_over and state["slots"] and not state["replicas"] and has_members_down(cluster):
-            yield "it has to restart, but no replica can take over. Bring the absent or stopped instances back first"
-        elif fails_over and (host := _find_drained_successor(cluster, state)):
-            yield f"it has to restart, but its replica on {host} is drained. {advise_undrain(host)}"
+    fails_over = instance.action == "restart" and has_failover(cluster.shared_params)
+    remedy = explain_missing_successor(cluster, instance)
+    if remedy:
+        yield refusals.RESTART_WITHOUT_REPLICA.refuse("", "it has to restart, but no replica can take over", remedy)
+    # Otherwise the repair gives it a replica first, or the run stops.
+    may_go_alone = not fails_over or bool(remedy) or is_accepted(cluster, refusals.RESTART_WHILE_UNHEALTHY)
+    if may_go_alone and needs_snapshot(cluster, instance):
+        yield refusals.RESTART_LOSES_WRITES.refuse(
+            "",
+            "it has to restart without a failover, but has no AOF and saves no snapshot. The run would take a "
+            f"snapshot of its {state['key_count']} keys first. Writes after that snapshot are lost",
+            "Stop its clients first",
+        )
+
+
+def explain_missing_successor(cluster: RedisCluster, instance: PlannedInstance) -> str:
+    """Return what to do if a master should fail over for its restart, and no replica can take over; or ''."""
+    state = instance.state
+    if not (instance.action == "restart" and state["is_master"] and has_failover(cluster.shared_params)):
+        return ""
+    if state["slots"] and not state["replicas"] and has_members_down(cluster):
+        return "Bring the absent or stopped instances back first"
+    host = _find_drained_successor(cluster, state)
+    return f"Its replica on {host} is drained. {advise_undrain(host)}" if host else ""
 
 
 def _find_drained_successor(cluster: RedisCluster, master: InstanceState) -> str:
@@ -232,29 +297,29 @@ def _find_drained_successor(cluster: RedisCluster, master: InstanceState) -> str
     return replicas[0][0] if replicas and all(is_drained for _host, is_drained in replicas) else ""
 
 
-def _check_tls_ports(cluster: RedisCluster) -> list[str]:
-    """Return an error for each TLS port that is in use and that the firewall would close.
+def _check_tls_ports(cluster: RedisCluster) -> list[Finding]:
+    """Return a finding for each TLS port that is in use and that the firewall would close.
 
     The role node opens the ports of the variables before the instances change, and closes all others.
     """
     return [
-        f"{host}: TLS runs on port {instance['tls_port']}, which the firewall would close before the switch. Keep "
-        "redis_cluster_tls_port_offset as it was. To move TLS to another port, keep this one open "
-        "yourself and set redis_cluster_allow_unsafe_change=true"
+        refusals.TLS_PORT_CLOSED.refuse(
+            host,
+            f"TLS runs on port {instance['tls_port']}, which the firewall would close before the switch",
+            "Keep redis_cluster_tls_port_offset as it was. To move TLS to another port, keep this one open yourself",
+            subject=str(instance["tls_port"]),
+        )
         for host, params in cluster.params.items()
         for port, instance in cluster.states[host]["instances"].items()
         if instance["tls_port"] not in (0, int(port), int(port) + params["tls_port_offset"])
-        and not params["allow_unsafe_change"]
     ]
 
 
-def _check_tls_switch_is_complete(cluster: RedisCluster, instances: Sequence[PlannedInstance]) -> list[str]:
-    """Return an error if running members are outside of this run, and so would miss the change of TLS."""
+def _check_tls_switch_is_complete(cluster: RedisCluster, instances: Sequence[PlannedInstance]) -> list[Finding]:
+    """Return a finding if running members are outside of this run, and so would miss the change of TLS."""
     reports = [state["cluster"] for state in cluster.states.values() if state["cluster"]]
     members = max((report["reachable_count"] for report in reports), default=0)
     if members <= sum(instance.state["running"] for instance in instances):
         return []
-    return [
-        "A change of TLS would cut off running members of the cluster that are not in this run, or that are to "
-        "leave. Remove them in a run before, or declare them"
-    ]
+    text = "a change of TLS would cut off running members of the cluster that are not in this run, or that are to leave"
+    return [refusals.TLS_SWITCH_INCOMPLETE.refuse("", text, "Remove them in a run before, or declare them")]

@@ -9,31 +9,32 @@ No gate stands before starts and repairs, so that a run can end an outage.
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import TypedDict
 
-from ....pipeline.errors import raise_errors
+from ....catalogue.finding import Finding
 from ....pipeline.plan import Plan, Step, Turn, add_packages, shorten_reasons
 from ....pipeline.types import Arguments
-from ..config.hosts import check_health, describe_stopped_by_hand
 from ..config.passwords import ADVISE_REVOKE, NO_PASSWORD
-from ..rules.checks import SPREAD_ADVICE
-from ..rules.risks import find_unneeded_consent
-from ..types import Preparation, Preview, RedisCluster, TlsSwitch, Values
-from .effects import describe_effects, describe_step_effect
+from ..rules.spread import MAJORITY
+from ..rules.views import list_cluster_findings
+from ..types import Preparation, Preview, RedisCluster, State, TlsSwitch
+from . import refusals
+from .effects import describe_effects
 from .gates import (
     PlannedInstance,
+    ask_for_repairs,
     check_change,
     check_starts,
+    explain_missing_successor,
     find_clones,
     has_failover,
-    has_members_down,
+    is_accepted,
     list_instances,
     needs_snapshot,
 )
 from .instance.formats import get_server_format
 from .starts import StartPlan
-from .topology.losses import COMMAND_LINE_REPAIRS
 
 
 class Details(TypedDict, total=False):
@@ -77,18 +78,19 @@ class _TaskList:
     def add(self, task: str, steps: Sequence[Step]) -> None:
         """Add a task file, unless it has no steps."""
         self.steps += steps
-        self.tasks += [task] if steps else []
+        if steps:
+            self.tasks.append(task)
 
 
 def plan_change(cluster: RedisCluster) -> Plan:
-    """Return what the run does. Raises ValidationError with every reason against it."""
+    """Return what the run does, with all that the gates object to."""
     params = cluster.shared_params
     coordinator = cluster.values[params["host"]]["coordinator"]
     instances = list_instances(cluster)
     preview = cluster.validations[coordinator]["preview"]
     starts = check_starts(cluster, instances)
-    raise_errors(check_change(cluster, instances, preview, starts))
-    install = _plan_install(cluster)
+    findings = check_change(cluster, instances, preview, starts)
+    install, package_steps = _plan_install(cluster)
     change = _TaskList()
     details = Details(coordinator=coordinator)
     report = _plan_snapshots(cluster, instances, change, details)
@@ -104,8 +106,14 @@ def plan_change(cluster: RedisCluster) -> Plan:
     restarts.sort(key=lambda instance: instance.state["is_master"])
     details["retired"] = _find_retired_ports(cluster)
     retired = [f"{host}:{port}" for host, ports in details["retired"].items() for port in ports]
-    details["tolerates_failed_repair"] = params["allow_unsafe_change"] and bool(restarts)
-    is_healthy = not preview["cluster_problems"] and not check_health(cluster.states).problems
+    is_healthy = not (preview["cluster_problems"] or _has_problems(cluster))
+    is_forced = bool(restarts) and not is_healthy and is_accepted(cluster, refusals.RESTART_WHILE_UNHEALTHY)
+    details["tolerates_failed_repair"] = is_forced
+    if restarts and not is_healthy:
+        findings.append(_describe_unhealthy_restart(is_forced=is_forced))
+    if preview["majority"]:
+        # A run leaves the masters where a failover or an operator has put them.
+        findings.append(MAJORITY.complete(Finding("", preview["majority"], refusal="never")))
     if params["mode"] == "cluster":
         # The preview takes an instance that does not listen on its wanted port for a new one.
         is_known = not any(instance.validation["tls_switch"] or instance.starts_with_data for instance in instances)
@@ -121,19 +129,19 @@ def plan_change(cluster: RedisCluster) -> Plan:
         instance.name for instance in instances if instance.action == "start" and not instance.starts_with_data
     ]
     change.add("spread", _plan_spread(cluster, instances, details["new"]))
-    if change.tasks and set(COMMAND_LINE_REPAIRS) & set(params["allowed_repairs"]):
-        change.tasks.insert(0, "check_consent")
-    if params["allow_unsafe_change"] and any(needs_snapshot(cluster, instance) for instance in instances):
-        change.tasks.insert(0, "check_restart_consent")
+    if change.tasks:
+        findings += ask_for_repairs(params)
     return Plan(
         install_steps=install.steps,
         install_tasks=install.tasks,
-        package_steps=[step for step in install.steps if step.action.startswith("install ")],
+        package_steps=package_steps,
         package_tasks=[task for task in install.tasks if task != "prepare"],
         steps=change.steps,
         tasks=change.tasks,
-        turns=[_plan_turn(cluster, instance) for instance in restarts],
+        turns=[_plan_turn(cluster, instance, is_forced=is_forced) for instance in restarts],
         details=details,
+        findings=findings,
+        new_hosts=[host for host, state in cluster.states.items() if _is_new(state)],
         warnings=_list_warnings(cluster, preview, is_healthy=is_healthy),
         possible_refusals=[f"The run stops if this is still so after the starts: {text}" for text in preview["errors"]],
         report=report,
@@ -141,19 +149,36 @@ def plan_change(cluster: RedisCluster) -> Plan:
     )
 
 
+def _is_new(state: State) -> bool:
+    return all(entry["stopped"] and not (entry["id"] or entry["files"]) for entry in state["instances"].values())
+
+
+def _has_problems(cluster: RedisCluster) -> bool:
+    """Return whether a node finds a fault, apart from members that were stopped by hand while the others serve."""
+    has_local_problems = any(
+        len(state["problems"]) > len(state["cluster"]["problems"] if state["cluster"] else ())
+        for state in cluster.states.values()
+    )
+    return has_local_problems or bool(list_cluster_findings(cluster.states))
+
+
+def _describe_unhealthy_restart(*, is_forced: bool) -> Finding:
+    """Without the consent this is only a warning: the run repairs the cluster first, and stops if it cannot."""
+    finding = refusals.RESTART_WHILE_UNHEALTHY.refuse(
+        "",
+        "instances have to restart, and the cluster is not healthy. The run stops unless it can repair that first",
+        "If only the restarts can repair it, run once with -e ha_accept=restart-while-unhealthy",
+    )
+    return finding if is_forced else replace(finding, level="medium", refusal="never")
+
+
 def build_expected(cluster: RedisCluster) -> dict[str, Arguments]:
     """Return ``Plan.expected``."""
-    return {host: _build_health_arguments(values) for host, values in cluster.values.items()}
+    return {host: values["connection"] for host, values in cluster.values.items()}
 
 
-def _build_health_arguments(values: Values) -> Arguments:
-    """Return the arguments of redis_cluster_info for the health checks of a run."""
-    # A run does not move masters after a failover. So only verify fails for a machine with the majority of them.
-    return {**values["connection"], "check_majority": False}
-
-
-def _plan_install(cluster: RedisCluster) -> _TaskList:
-    """Return the tasks that install the server and write the support files."""
+def _plan_install(cluster: RedisCluster) -> tuple[_TaskList, list[Step]]:
+    """Return the tasks that install the server and write the support files, and the steps of the former."""
     installs = []
     preparations = []
     for host, validation in cluster.validations.items():
@@ -170,7 +195,7 @@ def _plan_install(cluster: RedisCluster) -> _TaskList:
     if installs:
         sequence.tasks.append("replan")
     sequence.add("prepare", preparations)
-    return sequence
+    return sequence, installs
 
 
 def _plan_snapshots(
@@ -263,14 +288,17 @@ def _plan_starts_and_reloads(
         if instance.action != "restart"
     ]
     # An instance that restarts later gets its new settings now, such as the password for its master.
-    change.tasks += ["apply"] if changed else []
-    change.tasks += ["take_over"] if starts.promoted else []
+    if changed:
+        change.tasks.append("apply")
+    if starts.promoted:
+        change.tasks.append("take_over")
 
 
 def _describe_preview(preview: Preview) -> list[Step]:
     """Return a row of the plan for each expected change of the topology."""
     return [
-        Step("cluster", "change", description, describe_step_effect(description)) for description in preview["steps"]
+        Step("cluster", "change", description, preview["effects"].get(description, "nothing"))
+        for description in preview["steps"]
     ]
 
 
@@ -278,7 +306,7 @@ def _describe_effects(instance: PlannedInstance, *effects: str) -> str:
     """Return what clients notice of the change of one instance."""
     if instance.action == "start" and not instance.state["stopped"]:
         effects = ("its connections end",)
-    return "; ".join([*effects, *describe_effects(instance.validation["reasons"])]) or "nothing"
+    return "; ".join([*effects, *describe_effects(instance.validation["changes"])]) or "nothing"
 
 
 def _describe_snapshot(instance: PlannedInstance, directory: str) -> Step:
@@ -297,7 +325,7 @@ def _describe_restart(cluster: RedisCluster, instance: PlannedInstance) -> Step:
     params = cluster.shared_params
     if not instance.state["is_master"]:
         return Step(instance.name, "restart", instance.reason, _describe_effects(instance))
-    if not has_failover(params) or (has_members_down(cluster) and not instance.state["replicas"]):
+    if not has_failover(params) or explain_missing_successor(cluster, instance):
         return Step(
             instance.name, "restart", instance.reason, _describe_effects(instance, "no answers until it is back")
         )
@@ -306,17 +334,20 @@ def _describe_restart(cluster: RedisCluster, instance: PlannedInstance) -> Step:
     )
 
 
-def _plan_turn(cluster: RedisCluster, instance: PlannedInstance) -> Turn:
+def _plan_turn(cluster: RedisCluster, instance: PlannedInstance, *, is_forced: bool) -> Turn:
     """Return the tasks for one instance in the rolling restart: fail over, restart, wait, fail back."""
     params = cluster.shared_params
     values = cluster.values[instance.host]
-    expected = {**_build_health_arguments(values), "ports": [instance.port], "write_test": False}
+    expected = {**values["connection"], "ports": [instance.port], "write_test": False}
     # Also a replica fails over: it may have become a master since the plan.
     tasks = ["fail_over"] if has_failover(params) else []
-    tasks += ["snapshot_before_restart"] if needs_snapshot(cluster, instance) else []
-    tasks += ["restart", "wait_unchecked" if params["allow_unsafe_change"] else "wait_healthy"]
-    tasks += ["fail_back"] if has_failover(params) else []
-    arguments = {"name": instance.name, "port": instance.port, "expected": expected}
+    if needs_snapshot(cluster, instance):
+        tasks.append("snapshot_before_restart")
+    tasks += ["restart", "wait_unchecked" if is_forced else "wait_healthy"]
+    if has_failover(params):
+        tasks.append("fail_back")
+    needs_failover = not (is_forced or explain_missing_successor(cluster, instance))
+    arguments = {"name": instance.name, "port": instance.port, "expected": expected, "needs_failover": needs_failover}
     return Turn(instance.name, {instance.host: arguments}, tasks)
 
 
@@ -336,7 +367,7 @@ def _find_retired_ports(cluster: RedisCluster) -> dict[str, list[int]]:
             is_idle = bool(instance["running"] and instance["id"]) and not (
                 instance["peers"] or instance["slots"] or instance["key_count"]
             )
-            is_removed = instance["id"] in member_ids or (is_idle and shared["allow_data_move"])
+            is_removed = instance["id"] in member_ids or (is_idle and cluster.values[host]["goal"]["allow_data_move"])
             is_leaving = int(port) in params["leaving_ports"] or (shared["mode"] == "cluster" and is_removed)
             if is_leaving and not shared["state"]:
                 retired[host].append(int(port))
@@ -356,20 +387,16 @@ def _plan_spread(cluster: RedisCluster, instances: Sequence[PlannedInstance], ne
 def _list_warnings(cluster: RedisCluster, preview: Preview, *, is_healthy: bool) -> list[str]:
     shared = cluster.shared_params
     warnings = [*shared["warnings"], *preview["unfinished"], *preview["warnings"]]
-    if shared["state"] == "spread":
-        warnings = [warning.removesuffix(SPREAD_ADVICE) for warning in warnings]
-    warnings += [] if shared["password_enabled"] else [NO_PASSWORD]
-    # Absent members and instances that were stopped by hand have their own warnings.
-    warnings = [warning for warning in warnings if not warning.endswith("is declared as down")]
-    warnings += [
-        describe_stopped_by_hand(f"{host}:{port}", is_member=shared["mode"] == "cluster")
-        for host, values in cluster.values.items()
-        for port in values["left_stopped"]
-    ]
+    if not shared["password_enabled"]:
+        warnings.append(NO_PASSWORD)
     if cluster.values[shared["host"]]["rotation"] and not cluster.request.verb:
         warnings.append(f"The former password is still valid. {ADVISE_REVOKE}")
-    if is_healthy and not preview["steps"] and not any(entry["is_pending"] for entry in cluster.validations.values()):
-        warnings += find_unneeded_consent(shared)
+    is_pending = any(validation["is_pending"] for validation in cluster.validations.values())
+    if shared["allowed_repairs"] and is_healthy and not preview["steps"] and not is_pending:
+        warnings.append(
+            "redis_cluster_allowed_repairs is set, but this run does not need it. If it is in the inventory, remove "
+            "it: a repair is allowed for one run"
+        )
     leaving = [f"{host}:{port}" for host, params in cluster.params.items() for port in params["leaving_ports"]]
     warnings += [
         f"redis_cluster_leaving: {name} is not in this run" for name in shared["leaving"] if name not in leaving

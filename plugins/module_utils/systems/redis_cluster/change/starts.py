@@ -221,13 +221,16 @@ def _plan_takeover(
         problem = f"{source.name} {'would start with' if source.is_stopped else 'has'} {source.keys} keys"
         if source.lacks_aof or source.data["has_lost_writes"]:
             problem += " from a snapshot or none" if source.lacks_aof else " from an AOF that has lost writes"
-        problem += "" if is_master else " at the address of another master"
+        if not is_master:
+            problem += " at the address of another master"
     problem += f": the replica {replica.name} would copy it, and lose {key_count} of its {replica.keys} keys"
-    problem += ", and its newer values" if is_outdated else ""
+    if is_outdated:
+        problem += ", and its newer values"
     if readable := _count_unique_in_slots(source.readable_part, [replica], slots):
         problem += f". The damaged files have {readable} keys that {replica.name} lacks: add merge_keys to keep them"
     effect = f"makes {replica.name} the master first, and its values win"
-    effect += "" if is_master else ". Make sure first that its own master is off"
+    if not is_master:
+        effect += ". Make sure first that its own master is off"
     repairs = {"takeover": effect, "lose_data": "deletes these keys, and keeps a copy"}
     starts.errors += check_consent(allowed, problem, repairs)
     if "takeover" not in allowed:
@@ -240,8 +243,10 @@ def _plan_takeover(
     clients = f"older values of up to {replica.keys} keys, if it lacks the last writes of {source.name}"
     starts.steps.append(Step(replica.name, "take over without a vote", reason, clients))
     starts.deferred |= {holder.name for holder in (source, _find_wrong_master(holders, replica)) if holder}
-    starts.deferred |= set() if replica.is_stopped else {replica.name}
-    starts.backed_up |= {source.name} if is_master and source.keys else set()
+    if not replica.is_stopped:
+        starts.deferred.add(replica.name)
+    if is_master and source.keys:
+        starts.backed_up.add(source.name)
     epoch = max(holder.data["epoch"] for holder in holders) + 1
     # Its uptime says nothing about what it has seen of its master.
     data: InstanceData = {**replica.data, "master_id": "", "master_address": "", "epoch": epoch, "uptime": 0}

@@ -11,30 +11,30 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
 from ....host.accounts import find_account, run_as
-from ....host.certificates import check_expiry
 from ....host.files import diff_entries, diff_texts, find_differing, read_text
 from ....host.inspection import Node
 from ....host.packages import read_versions
 from ....host.process import Run
 from ....pipeline.errors import ValidationError
 from ....pipeline.types import Unmet
-from ..read.arguments import build_credentials, parse_desired_topology
+from ..config.desired import parse_desired_topology
+from ..read.arguments import build_credentials
 from ..read.discovery import read_views
 from ..read.found import FoundInstance, find_foreign
-from ..read.local import is_unit_enabled, list_ports, load_rendered_files
+from ..read.local import is_unit_enabled, list_ports
 from ..read.report import build_report
 from ..read.resp import CommandError
+from ..rules.checks import describe_majority
 from ..types import InstanceConfig, NodeConfig, Preview, Server, Validation
 from .instance.adoption import validate_adoption
 from .instance.sandbox import ConfigRejected
 from .instance.snapshot import check_program
 from .instance.validate import InstanceResult, describe_start, validate_instance
 from .topology.planner import plan_goal
-from .topology.reconcile import GOSSIP_SECONDS, create_empty_preview, find_connection_errors, preview_changes
+from .topology.reconcile import GOSSIP_SECONDS, add_steps, create_empty_preview, find_connection_errors, preview_changes
 
 #: A diff hides what follows these words in redis.conf. Only the start has to fit, in case of a typing error.
 _SECRET_DIRECTIVES = (r"masterau\w*", r"primaryau\w*", r"requirep\w*", "rename-command", r"[\w-]*-pass\w*", "user")
-_CERTIFICATE_DIRECTIVES = ("tls-cert-file", "tls-client-cert-file", "tls-ca-cert-file")
 #: passwords and their hashes in an ACL file
 _ACL_SECRET = re.compile(r"(?<=[ \t][><#!])\S+")
 
@@ -43,6 +43,7 @@ def validate_node(run: Run, config: NodeConfig) -> Validation:
     """Test the rendered files on this node. Return errors, diffs and the action for each instance. Raises OSError."""
     validation = Validation(
         errors=[],
+        findings=[],
         unmet=[],
         warnings=[],
         is_pending=False,
@@ -58,7 +59,6 @@ def validate_node(run: Run, config: NodeConfig) -> Validation:
     if config["manages_instances"]:
         _validate_node_files(run, config, validation)
         _validate_instances(run, config, validation)
-        validation["warnings"] += _check_certificates(run, config)
     if config["is_coordinator"] and config["connection"]["nodes"] and not validation["errors"]:
         validation["preview"] = preview_topology(config)
     validation["is_pending"] = bool(
@@ -122,13 +122,13 @@ def preview_topology(config: NodeConfig) -> Preview:
     elif goal["state"] in ("balanced", "spread", "failover"):
         try:
             plan = plan_goal(desired, topology, goal)
-            preview["steps"] = plan.descriptions
+            add_steps(preview, plan)
             preview["warnings"] = list(plan.risks)
         except ValidationError as error:
             preview["errors"] = error.messages
     preview["cluster_problems"] = report["problems"]
-    if goal["state"] != "failover":
-        preview["warnings"] = list(dict.fromkeys(preview["warnings"] + report["warnings"]))
+    if goal["state"] in ("present", "balanced"):
+        preview["majority"] = describe_majority(desired, topology)
     return preview
 
 
@@ -196,16 +196,6 @@ def _validate_instances(run: Run, config: NodeConfig, validation: Validation) ->
             )
             for address in result.missing_addresses
         ]
-
-
-def _check_certificates(run: Run, config: NodeConfig) -> list[str]:
-    """Return a warning for each TLS certificate of the instances that expires soon."""
-    warnings = []
-    for instance in config["instances"]:
-        redis_conf = load_rendered_files(instance).config
-        paths = {redis_conf.get(name) for name in _CERTIFICATE_DIRECTIVES} - {""}
-        warnings += check_expiry(run, paths, redis_conf.get("dir"))
-    return list(dict.fromkeys(warnings))
 
 
 def diff_instance_files(config: NodeConfig) -> Iterator[str]:

@@ -14,7 +14,6 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import Optional
 
-from ....pipeline.types import Findings
 from .parser import FileError
 
 #: Rules in brackets are a selector. They only add permissions.
@@ -137,23 +136,3 @@ def find_user_changes(
         elif name in desired_users and name in enabled_names and "off" in running_users[name]:
             commands[name] = ["ACL", "SETUSER", name, "off"]
     return commands
-
-
-def check_logins(loaded_text: str, current: Sequence[str]) -> Findings:
-    """Report the users of the ACL file that cannot log in. One that is locked out as a whole is only a warning."""
-    running = parse_acl("\n".join(current))
-    errors = []
-    warnings = []
-    for user in parse_acl(loaded_text).users:
-        if not user.is_on:
-            continue
-        actual = running.find(user.name)
-        if actual is None or not actual.is_on:
-            change = "switched off" if actual else "deleted"
-            warnings.append(f"clients cannot log in as {user.name}: it was {change} by hand. To undo it, send ACL LOAD")
-        elif not actual.needs_no_password and user.password_hashes - actual.password_hashes:
-            errors.append(
-                f"clients cannot log in as {user.name} with a declared password: it was removed by hand. "
-                "Correct redis_cluster_users, or send ACL LOAD"
-            )
-    return Findings(errors, warnings)

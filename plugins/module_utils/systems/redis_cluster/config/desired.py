@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from typing import Optional
 
 from ....pipeline.errors import ValidationError
-from ..types import NodeArgument
+from ..types import Connection, Goal, NodeArgument
 
 REPAIRS = ("remove", "lose_data", "takeover", "merge_keys", "reset_copy")
 """Repairs that are made only if they are allowed by name."""
@@ -206,4 +206,20 @@ def _can_separate_replicas(desired: DesiredTopology) -> bool:
 def _describe_shared_machines(desired: DesiredTopology) -> str:
     return (
         f"{desired.masters} masters and their {desired.replicas} replica(s) each cannot be kept on different machines"
+    )
+
+
+def parse_desired_topology(
+    connection: Connection, goal: Optional[Goal] = None, threshold: float = DEFAULT_THRESHOLD
+) -> DesiredTopology:
+    """Return the topology that the options declare. Raises ValidationError."""
+    return build_desired_topology(
+        connection["nodes"],
+        masters=connection["masters"],
+        replicas=connection["replicas"],
+        needs_anti_affinity=connection["anti_affinity"] == "required",
+        threshold=threshold,
+        allowed_repairs=goal["allowed_repairs"] if goal else (),
+        leaving=goal["leaving"] if goal else (),
+        allow_data_move=goal["allow_data_move"] if goal else False,
     )

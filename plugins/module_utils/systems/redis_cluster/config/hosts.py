@@ -1,76 +1,18 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Judges the states of all nodes. The rules for the cluster as one node sees it are in ``topology.checks``."""
+"""Says what the instances of all hosts are: drained, stopped by hand, or made without the role."""
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
 
-from ....pipeline.types import Health
-from ..rules.checks import SPREAD_ADVICE
+from ....pipeline.errors import ValidationError
 from ..types import RedisCluster, State
 
 UNKNOWN_START = (
     "it has no systemd unit, and its program or its files are not as at its start, so nothing could start it again. "
     "Restart it from a redis.conf with absolute paths. If it runs as root, only root may be able to change these files"
 )
-
-
-def check_health(states: Mapping[str, State]) -> Health:
-    """Return the problems, warnings and summary of the cluster. A problem that several nodes see is listed once."""
-    shared = {problem for state in states.values() if state["cluster"] for problem in state["cluster"]["problems"]}
-    node_problems = [
-        f"{node}: {problem}" for node, state in states.items() for problem in state["problems"] if problem not in shared
-    ]
-    # The pipeline warns of absent members itself.
-    warnings = [warning for warning in _list_cluster_warnings(states) if not warning.endswith("is declared as down")]
-    warnings += [f"{node}: {warning}" for node, state in states.items() for warning in state["instance_warnings"]]
-    warnings += [
-        f"{node} is drained: no replica takes over at port {', '.join(ports)}. {advise_undrain(node)}"
-        for node, state in states.items()
-        if (ports := [port for port, instance in state["instances"].items() if instance["is_drained"]])
-    ]
-    if list_drained(states):
-        # A drained node takes no masters. Its own warning has the advice.
-        warnings = [warning.removesuffix(SPREAD_ADVICE) for warning in warnings]
-    problems = [*node_problems, *list_cluster_problems(states)]
-    stopped = [describe_stopped_by_hand(name) for name in find_stopped_members(states)]
-    if problems or not any(state["cluster"] for state in states.values()):
-        problems = [*stopped, *problems]
-    else:
-        warnings += stopped
-    return Health(problems, _summarize_cluster(states), list(dict.fromkeys(warnings)))
-
-
-def _list_cluster_warnings(states: Mapping[str, State]) -> list[str]:
-    """Return the warnings about the cluster with inventory names, also from nodes that know only addresses."""
-    reports = [state["cluster"] for state in states.values() if state["cluster"]]
-    members = {node.get("id"): (name, node["host"]) for report in reports for name, node in report["nodes"].items()}
-    names: dict[str, str] = {}
-    for host, state in states.items():
-        for port, instance in state["instances"].items():
-            name, address = members.get(instance["id"], ("", ""))
-            if name.rpartition(":")[0] == address:
-                names.update({name: f"{host}:{port}", address: host})
-    warnings = dict.fromkeys(warning for report in reports for warning in report["warnings"])
-    return [re.sub(r"\S*\w", lambda word: names.get(word.group(), word.group()), warning) for warning in warnings]
-
-
-def list_cluster_problems(states: Mapping[str, State]) -> list[str]:
-    """Return what the nodes find wrong with the cluster, apart from the members that were stopped by hand."""
-    stopped = set(find_stopped_members(states).values())
-    problems = []
-    has_cluster = any(state["cluster"] and state["cluster"]["created"] for state in states.values())
-    for state in states.values():
-        report = state["cluster"]
-        if report and has_cluster and not report["created"] and len(report["nodes"]) == report["reachable_count"] == 1:
-            # An instance that knows no other one finds all slots without a master.
-            problems += [f"{name} is not in the cluster" for name in report["nodes"]]
-        elif report:
-            silent = {node.get("id") for node in report["nodes"].values() if not node["reachable"]}
-            problems += state["problems_of_reachable"] if silent and silent <= stopped else report["problems"]
-    return list(dict.fromkeys(problems))
 
 
 def describe_stopped_by_hand(name: str, *, is_member: bool = True) -> str:
@@ -91,7 +33,7 @@ def find_stopped_members(states: Mapping[str, State]) -> dict[str, str]:
         f"{node}:{port}": instance["id"]
         for node, state in states.items()
         for port, instance in state["instances"].items()
-        if instance["is_stopped_by_hand"] and not any(f"@{port}.service" in problem for problem in state["problems"])
+        if instance["is_stopped_by_hand"] and not instance["stop_reason"]
     }
 
 
@@ -100,8 +42,8 @@ def list_foreign(states: Mapping[str, State]) -> list[str]:
     return [
         f"{host}:{port}"
         for host, state in states.items()
-        for port, own in state["instances"].items()
-        if own["is_foreign"]
+        for port, instance in state["instances"].items()
+        if instance["is_foreign"]
     ]
 
 
@@ -109,7 +51,7 @@ def check_foreign(cluster: RedisCluster) -> list[str]:
     """Return an error if there are instances that the role did not make, unless this run may take them over."""
     names = list_foreign(cluster.states)
     params = cluster.shared_params
-    declared = {f"{host}:{entry['port']}" for host, own in cluster.params.items() for entry in own["instances"]}
+    declared = {f"{host}:{entry['port']}" for host in cluster.params for entry in cluster.params[host]["instances"]}
     if not names or (
         params["replace_config"] and declared >= set(names) and not (params["state"] or cluster.request.verb)
     ):
@@ -118,6 +60,19 @@ def check_foreign(cluster: RedisCluster) -> list[str]:
         f"A Redis Cluster runs here that this role did not make: {', '.join(names)}. To take it over, run "
         "steadfast.ha.adopt, and then steadfast.ha.redis_cluster with the variables that it writes"
     ]
+
+
+def require_cluster(cluster: RedisCluster, *, allows_standalone: bool = False) -> None:
+    """Raise ValidationError unless there is something for a verb to work on."""
+    if errors := check_foreign(cluster):
+        if cluster.request.verb != "backup":
+            raise ValidationError(*errors)
+    elif not any(params["stored_password"] or not params["password_enabled"] for params in cluster.params.values()):
+        raise ValidationError("Redis is not set up on these nodes. Run steadfast.ha.redis_cluster first")
+    if not any(state["running"] for state in cluster.states.values()):
+        raise ValidationError("No instance runs. Run steadfast.ha.redis_cluster first")
+    if cluster.shared_params["mode"] != "cluster" and not allows_standalone:
+        raise ValidationError(f"redis_cluster_mode is standalone, but {cluster.request.verb} is for a cluster")
 
 
 def advise_undrain(node: str) -> str:
@@ -140,7 +95,7 @@ def list_served(state: State) -> list[str]:
     return [port for port, instance in state["instances"].items() if instance["has_slot_0"]]
 
 
-def _summarize_cluster(states: Mapping[str, State]) -> str:
+def describe_cluster(states: Mapping[str, State]) -> str:
     """Return one sentence with the slots, the masters and the number of replicas."""
     slots = {
         f"{node}:{port}": instance["slots"]

@@ -32,6 +32,14 @@ def parse_size(text: str) -> int:
     return int(match.group(1)) * _UNITS[match.group(2)]
 
 
+def format_size(size: int) -> str:
+    """Return bytes as a person writes them in redis.conf."""
+    for unit in ("gb", "mb", "kb"):
+        if size and size % _UNITS[unit] == 0:
+            return f"{size // _UNITS[unit]}{unit}"
+    return str(size)
+
+
 def parse_unit_limit(text: str, total: int) -> int:
     """Return the bytes that ``MemoryMax=`` allows, or 0 for no limit. Raises ValueError.
 

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Checks the variables of one host. What can be seen in the rendered files is checked by ``rules``."""
+"""Checks the variables of one host. What can be seen in the rendered files is checked by the rules."""
 
 from __future__ import annotations
 
@@ -118,14 +118,11 @@ def parse_params(host_input: HostInput) -> Params:
         _check_related_variables,
     ):
         errors += check(checked)
-    # A cluster that exists has its password already, and its clients have it, too.
-    exists = variables["replace_config"] or variables.get("is_verifying") or host_input.request.verb == "backup"
     password = str(variables["password"] or "")
-    weak = (
-        check_password_strength("redis_cluster_password", password)
-        if exists and password and password.isprintable()
-        else []
-    )
+    # Whether a weak password is refused depends on the other members. See ``choose_passwords``.
+    weak = []
+    if password and password.isprintable():
+        weak = check_password_strength("redis_cluster_password", password)
     errors = [error for error in errors if error not in weak]
     raise_errors(errors)
 
@@ -142,6 +139,9 @@ def parse_params(host_input: HostInput) -> Params:
         "leaving_ports": leaving_ports,
         "layout": select_keys(Layout, variables),
         "password": password,
+        "password_errors": weak,
+        "is_existing": bool(variables["replace_config"] or variables.get("is_verifying") or request.verb == "backup"),
+        "sysctl": {name: str(value) for name, value in variables["sysctl"].items()},
         "user_passwords": [str(password) for user in variables["users"] for password in user.get("passwords", ())],
         "stored_password": host_input.read_node_file(f"{variables['config_dir']}/password").decode().rstrip("\n"),
         "warnings": weak
@@ -191,7 +191,8 @@ def _list_backup_files(host_input: HostInput, directory: str) -> list[str]:
 def _check_network(variables: _Variables) -> Iterator[str]:
     """Yield the errors in ports and addresses."""
     offsets = [*{0, variables["tls_port_offset"] if variables["tls_enabled"] else 0}]
-    offsets += [BUS_OFFSET] if variables["mode"] == "cluster" else []
+    if variables["mode"] == "cluster":
+        offsets.append(BUS_OFFSET)
     ports = [instance["port"] + offset for instance in variables["instances"] for offset in offsets]
     where = f"redis_cluster_instances, with TLS ports and bus ports (port + {BUS_OFFSET})"
     yield from check_unique(where, ports)

@@ -19,7 +19,7 @@ from typing import Optional
 IncludeReader = Callable[[str], Sequence[tuple[str, str]]]
 
 #: Another name of a directive -> the name that this package uses. Only those that its rules look at.
-ALIASES = {"slaveof": "replicaof", "primaryauth": "masterauth", "primaryuser": "masteruser"}
+ALIASES = {"primaryauth": "masterauth", "primaryuser": "masteruser"}
 #: The server splits a single argument of these again: ``bind "a b"`` is ``bind a b``.
 _MULTI_ARGUMENT = frozenset(
     "bind save replicaof client-output-buffer-limit oom-score-adj-values latency-tracking-info-percentiles "
@@ -47,6 +47,8 @@ class FileError:
     path: str
     line: int
     message: str
+    #: the path that is missing or closed, or the directive that the server does not know
+    target: str = ""
 
 
 @dataclass(frozen=True)
@@ -166,6 +168,12 @@ def parse_config(text: str, path: str = "", read_include: Optional[IncludeReader
     return Config(path, directives, tuple(errors))
 
 
+def normalize_name(directive: str) -> str:
+    """Return the name that this package uses. Since Redis 5, each directive with "slave" also exists with "replica"."""
+    name = directive.lower()
+    return ALIASES.get(name, name.replace("slave", "replica"))
+
+
 def split_words(line: str) -> list[str]:
     """Split a line into words, and resolve quotes and escapes. Raises ValueError for unbalanced quotes."""
     data = line.encode("utf-8", "surrogateescape")
@@ -208,7 +216,7 @@ def _parse_lines(
             words = split_words(line)
             if not words:
                 continue
-            name = ALIASES.get(words[0].lower(), words[0].lower())
+            name = normalize_name(words[0])
             arguments = words[1:]
             if name in _MULTI_ARGUMENT and len(arguments) == 1 and arguments[0]:
                 arguments = split_words(arguments[0])

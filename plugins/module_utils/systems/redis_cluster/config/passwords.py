@@ -11,7 +11,7 @@ from __future__ import annotations
 import secrets
 from collections.abc import Sequence
 
-from ....pipeline.errors import ValidationError
+from ....pipeline.errors import ValidationError, raise_errors
 from ....pipeline.types import Request
 from ....pipeline.verbs import select_secrets
 from ..types import RedisCluster
@@ -33,6 +33,9 @@ def choose_passwords(cluster: RedisCluster) -> tuple[str, list[str]]:
     request = cluster.request
     stored = sorted({params["stored_password"] for params in cluster.params.values()} - {""})
     rotation = max((params["stored_rotation"] for params in cluster.params.values()), key=len)
+    # A cluster that exists has its password already, and its clients have it, too.
+    if not (cluster.shared_params["is_existing"] or declared in stored):
+        raise_errors(cluster.shared_params["password_errors"])
     if not cluster.shared_params["password_enabled"]:
         if declared or stored or "password" in list_rotated(request):
             raise ValidationError(
@@ -54,5 +57,6 @@ def choose_passwords(cluster: RedisCluster) -> tuple[str, list[str]]:
             raise ValidationError("ha_revoke: not all nodes use the new password yet. Run without ha_revoke first")
         return current, []
     new = declared or (known[-1] if rotation else secrets.token_urlsafe(24))
-    known += [new] if new != known[-1] else []
+    if new != known[-1]:
+        known.append(new)
     return new if request.phase == SWITCH else current, known if len(known) > 1 else []

@@ -67,7 +67,7 @@ def render_config(host: RedisHost, render: Render) -> NodeConfig:
         address=params["address"],
         enabled=params["enabled"],
         manages_instances=values["manages_instances"],
-        foreign_ports=[int(port) for port, own in host.state["instances"].items() if own["is_foreign"]],
+        foreign_ports=[int(port) for port, state in host.state["instances"].items() if state["is_foreign"]],
         is_coordinator=params["host"] == values["coordinator"],
         connection={**values["connection"], "renamed": renamed},
         goal=values["goal"],

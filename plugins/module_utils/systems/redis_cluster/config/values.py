@@ -8,13 +8,15 @@ import ipaddress
 import time
 
 from ....pipeline.errors import ValidationError, raise_errors
-from ..read.arguments import parse_desired_topology
 from ..types import Connection, Goal, NodeArgument, Params, RedisCluster, TlsArgument, Values
-from ..verbs.handover import select_failovers
-from .desired import REPAIRS
+from .desired import REPAIRS, parse_desired_topology
 from .hosts import check_foreign, list_drained
 from .params import get_client_port
 from .passwords import choose_passwords
+from .targets import select_failovers
+
+#: The module redis_cluster has one option for both. The plan asks for each by itself.
+_DATA_MOVE_GATES = ("data-move", "member-removal")
 
 
 def compute_values(cluster: RedisCluster) -> dict[str, Values]:
@@ -27,9 +29,10 @@ def compute_values(cluster: RedisCluster) -> dict[str, Values]:
     if is_declared:
         raise_errors(_check_strangers(cluster))
     is_cluster = cluster.shared_params["mode"] == "cluster" and is_declared
-    nodes = [node for member in cluster.members for node in _list_nodes(cluster, member)] if is_cluster else []
+    nodes = []
     goal = _build_goal(cluster)
     if is_cluster:
+        nodes = [node for member in cluster.members for node in _list_nodes(cluster, member)]
         try:
             parse_desired_topology(_build_connection(cluster.shared_params, nodes), goal)
         except ValidationError as error:
@@ -181,7 +184,7 @@ def _build_goal(cluster: RedisCluster) -> Goal:
         targets=targets,
         target_role="replica" if cluster.request.verb == "drain" else "master",
         allowed_repairs=[word for word in shared["allowed_repairs"] if word in REPAIRS],
-        allow_data_move=shared["allow_data_move"],
+        allow_data_move=any(name.partition(":")[0] in _DATA_MOVE_GATES for name in cluster.request.acceptance.names),
         leaving=[*leaving, *shared["failed_nodes"]],
     )
 

@@ -9,8 +9,7 @@ from typing import Optional
 
 from ....host.accounts import find_unit_account
 from ....pipeline.types import Arguments
-from ..config.desired import DEFAULT_THRESHOLD, DesiredTopology, build_desired_topology
-from ..types import Connection, Goal, TlsArgument
+from ..types import Connection, TlsArgument
 from .client_files import read_client_file
 from .resp import Credentials
 
@@ -71,20 +70,4 @@ def build_credentials(connection: Connection, password: Optional[str] = None) ->
         renamed=connection.get("renamed") or {},
         timeout=connection.get("connect_timeout", Credentials.timeout),
         server_uids=[find_unit_account(user).uid for user in connection.get("service_users", ())],
-    )
-
-
-def parse_desired_topology(
-    connection: Connection, goal: Optional[Goal] = None, threshold: float = DEFAULT_THRESHOLD
-) -> DesiredTopology:
-    """Return the topology that the options declare. Raises ValidationError."""
-    return build_desired_topology(
-        connection["nodes"],
-        masters=connection["masters"],
-        replicas=connection["replicas"],
-        needs_anti_affinity=connection["anti_affinity"] == "required",
-        threshold=threshold,
-        allowed_repairs=goal["allowed_repairs"] if goal else (),
-        leaving=goal["leaving"] if goal else (),
-        allow_data_move=goal["allow_data_move"] if goal else False,
     )

@@ -25,7 +25,8 @@ from ....host.process_table import Process, describe_stopped_unit
 from ....host.process_unit import describe_process
 from ....host.trust import describe_unsafe_files
 from ....pipeline.templates import format_mark
-from ..change.instance.compare import InstanceFiles
+from ..config.directives import START_OPTIONS
+from ..config.instance import InstanceFiles
 from ..config.parser import Config, parse_config
 from ..config.replies import NodeLine, parse_fields
 from ..types import Layout
@@ -42,21 +43,6 @@ _CONFIG_PLACES = [
     for below in ("", "/*", "/*/*", "/*/*/*")
 ]
 _LOGIN_DIRECTIVE = re.compile(r"(tls-)?port|requirepass|master(auth|user)|user|aclfile|tls-(cert|key)-file")
-#: Directive -> its default. The server hides its options, so these are asked of one that was started by hand.
-START_OPTIONS = {
-    "port": "6379",
-    "bind": "* -::*",
-    "protected-mode": "yes",
-    "daemonize": "no",
-    "logfile": "",
-    "cluster-enabled": "no",
-    "cluster-config-file": "nodes.conf",
-    "cluster-node-timeout": "15000",
-    "appendonly": "no",
-    "dbfilename": "dump.rdb",
-    "appendfilename": "appendonly.aof",
-    "appenddirname": "appendonlydir",
-}
 
 
 class FoundInstance(LocalInstance):
@@ -71,7 +57,8 @@ class FoundInstance(LocalInstance):
         self.address = address
         self.config = config
         self.config_path = config.path
-        self.written = self.started = InstanceFiles(config)
+        self.written = InstanceFiles(config)
+        self.started = self.written
         #: the other members on this node
         self.neighbours: Sequence[FoundInstance] = ()
         self.account = account
@@ -102,19 +89,6 @@ class FoundInstance(LocalInstance):
         with contextlib.suppress(OSError), acting_as(self.account):
             return read_text(self.config.resolve(path))
         return ""
-
-    @property
-    def nodes_path(self) -> str:
-        """The file in which it keeps its id, and what it knows of the cluster."""
-        return os.path.normpath(
-            os.path.join(self.config.get("dir"), self.config.get("cluster-config-file", "nodes.conf"))
-        )
-
-    @property
-    def data_path(self) -> str:
-        """The snapshot that a start loads, or the common part of the names of its AOF."""
-        names = ("appenddirname", "appendfilename") if self.config.get("appendonly") == "yes" else ("dbfilename",)
-        return os.path.join(self.config.get("dir"), *(self.config.get(name, START_OPTIONS[name]) for name in names))
 
     @property
     def shares_dir(self) -> bool:
@@ -149,6 +123,14 @@ class FoundInstance(LocalInstance):
                 if line.path and line.value == client.credentials.password:
                     files["password_file"] = f"{line.path}#{line.name}"
         return files
+
+    def read_unit_text(self, run: Run) -> str:
+        """Return the text of its unit with all drop-ins; '' if it has none."""
+        return run(["systemctl", "cat", self.unit])[1] if self.unit else ""
+
+    def starts_at_boot(self, run: Run) -> bool:
+        """Return whether it has a unit that starts at boot."""
+        return bool(self.unit) and systemd.starts_at_boot(run, self.unit)
 
     def is_stopped_by_hand(self, _run: Run) -> bool:
         """Return False: only the role tells its own stops from those of an operator."""
@@ -236,10 +218,12 @@ def find_foreign(
     node: Node, layout: Layout, ports: Sequence[int], named_users: Collection[str]
 ) -> dict[int, FoundInstance]:
     """Return the members that the role did not make. It does not search if each of ``ports`` has a unit of the role."""
-    own = [port for port in ports if os.path.lexists(f"{layout['unit_dir']}/{layout['service_name']}@{port}.service")]
-    instances = [] if ports and len(own) == len(ports) else _select_instances(node, named_users)
+    of_role = [
+        port for port in ports if os.path.lexists(f"{layout['unit_dir']}/{layout['service_name']}@{port}.service")
+    ]
+    instances = [] if ports and len(of_role) == len(ports) else _select_instances(node, named_users)
     by_port = {instance.port: instance for instance in reversed(instances)}
-    return {port: by_port[port] for port in sorted(by_port) if by_port[port].is_foreign and port not in own}
+    return {port: by_port[port] for port in sorted(by_port) if by_port[port].is_foreign and port not in of_role}
 
 
 def _select_instances(node: Node, named_users: Collection[str]) -> list[FoundInstance]:

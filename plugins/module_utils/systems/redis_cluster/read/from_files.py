@@ -6,11 +6,10 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from ..change.instance.compare import ServerSettings
 from ..config.acl import hash_password, index_users, parse_acl
+from ..config.directives import SHARED_DEFAULTS, START_OPTIONS
+from ..config.instance import ServerSettings
 from ..config.parser import Config
-from ..config.requirements import SHARED_DEFAULTS
-from .found import START_OPTIONS
 
 _DEFAULTS = {
     **SHARED_DEFAULTS,

@@ -18,8 +18,9 @@ from ....host.paths import open_regular_file
 from ....host.process import Run
 from ....host.process_unit import ProcessUnit
 from ....host.systemd import describe_manual_stop
-from ..change.instance.compare import InstanceFiles, RunningInstance, ServerSettings
 from ..config.acl import parse_acl
+from ..config.directives import START_OPTIONS
+from ..config.instance import InstanceFiles, RunningInstance, ServerSettings
 from ..config.replies import NodeLine, parse_fields, parse_nodes
 from ..config.unit import BOOT_MARKS, parse_service
 from ..types import InstanceConfig, Layout
@@ -91,6 +92,8 @@ class LocalInstance:
     #: see ``InstanceState``
     process: Optional[ProcessUnit] = None
     shares_files = False
+    #: its process, if it was found by that
+    pid = 0
 
     def __init__(self, layout: Layout, port: int, passwords: Sequence[str] = ()) -> None:
         self.layout = layout
@@ -106,6 +109,7 @@ class LocalInstance:
         reader = ConfigReader(self.account, is_from_root=True)
         config_text = reader.read_text(self.config_path)
         config = reader.parse_text(config_text, self.config_path)
+        self.config = config
         self.written = InstanceFiles(config, config_text, reader.read_text(config.get("aclfile")), unit_text)
 
         # Until its restart, it may run as another user than its unit has now.
@@ -125,9 +129,34 @@ class LocalInstance:
         ]
 
     @property
+    def nodes_path(self) -> str:
+        """The file in which it keeps its id, and what it knows of the cluster."""
+        return os.path.normpath(
+            os.path.join(self.config.get("dir"), self.config.get("cluster-config-file", "nodes.conf"))
+        )
+
+    @property
+    def data_path(self) -> str:
+        """The snapshot that a start loads, or the common part of the names of its AOF."""
+        names = ("appenddirname", "appendfilename") if self.config.get("appendonly") == "yes" else ("dbfilename",)
+        return os.path.join(self.config.get("dir"), *(self.config.get(name, START_OPTIONS[name]) for name in names))
+
+    @property
     def is_enabled(self) -> bool:
         """Whether it starts at boot."""
         return is_unit_enabled(self.layout, self.unit)
+
+    def read_unit_text(self, _run: Run) -> str:
+        """Return the text of its unit."""
+        return self.written.unit_text
+
+    def read_acl(self, _path: str) -> str:
+        """Return the text of its ACL file."""
+        return self.written.acl_text
+
+    def starts_at_boot(self, _run: Run) -> bool:
+        """Return whether its unit starts at boot."""
+        return self.is_enabled
 
     def is_stopped_by_hand(self, run: Run) -> bool:
         """Return whether the role has set its unit up, and an operator has stopped or masked it."""
@@ -232,3 +261,8 @@ def _read_change_time(paths: Iterable[str]) -> float:
     """Return the last change of these files, or of a link to them. It is ctime, because a copy may keep its mtime."""
     existing = [path for path in paths if os.path.exists(path)]
     return max((read(path).st_ctime for path in existing for read in (os.stat, os.lstat)), default=0)
+
+
+def read_unless_link(path: str) -> str:
+    """Return a file in the directory of a server, which could link to a file that only root may read."""
+    return "" if os.path.islink(path) else read_text(path)

@@ -24,7 +24,8 @@ _TEXT = re.compile(r".*(auth|pass|user|name|file|ident|cpulist|template)")
 
 def find_bad_lines(config: Config, changed: Collection[str], running: Mapping[str, str]) -> Iterator[FileError]:
     """Judge the files that have changed since the start. No word is quoted: a stray line may be a password."""
-    yield from _find_conflicts(config) if changed else ()
+    if changed:
+        yield from _find_conflicts(config)
     for line in config.directives:
         if line.path not in changed or _UNLISTED.fullmatch(line.name):
             continue
@@ -54,8 +55,10 @@ def find_bad_paths(config: Config, pid: int) -> Iterator[FileError]:
     """Yield the files and directories that a start needs, and that are gone or closed to the user of the process."""
     for path in dict.fromkeys(line.path for line in config.directives if line.path):
         if problem := _describe_access(pid, path, os.R_OK):
-            yield FileError(path, 0, problem)
-    names = ("logfile", "unixsocket", "aclfile", *(config.tls_file_directives if config.uses_tls else ()))
+            yield FileError(path, 0, problem, path)
+    names = ["logfile", "unixsocket", "aclfile"]
+    if config.uses_tls:
+        names += config.tls_file_directives
     lines = (*filter(None, map(config.find, names)), *config.find_all("loadmodule"), *config.find_all("dir")[:-1][-1:])
     for line in lines:
         if not (line.value.startswith("/") and not line.value.startswith("/dev/")):
@@ -64,7 +67,7 @@ def find_bad_paths(config: Config, pid: int) -> Iterator[FileError]:
         if line.name == "unixsocket" or (line.name == "logfile" and not os.path.exists(path)):
             path = os.path.dirname(path)
         if problem := _describe_access(pid, path, os.W_OK if line.name in ("dir", *names[:2]) else os.R_OK):
-            yield line.make_error(f"{line.name}: {problem}")
+            yield FileError(line.path, line.line, f"{line.name}: {problem}", path)
 
 
 def find_bad_state(nodes_path: str, data_path: str, pid: int) -> Iterator[FileError]:
@@ -75,7 +78,7 @@ def find_bad_state(nodes_path: str, data_path: str, pid: int) -> Iterator[FileEr
         mode = os.W_OK if path == nodes_path or path.endswith(".incr.aof") else os.R_OK
         with contextlib.suppress(FileNotFoundError):  # A rewrite has just replaced it.
             if (problem := _describe_access(pid, path, mode)) and os.path.exists(path):
-                yield FileError(path, 0, problem)
+                yield FileError(path, 0, problem, path)
 
 
 def _describe_access(pid: int, path: str, mode: int) -> str:

@@ -8,13 +8,15 @@ import secrets
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 
+from ....catalogue.finding import Finding
 from ....host.client import Endpoint, check_ports
 from ..config.desired import DesiredTopology
+from ..config.facts import ClusterReport, NodeReport
 from ..config.slots import SLOTS, compute_slot
 from ..rules import checks
+from ..rules.merge import build_topology
 from ..rules.model import Member, Topology, View
-from ..types import ClusterReport, NodeReport
-from .discovery import build_topology, read_views
+from .discovery import read_views
 from .resp import CommandError, Credentials, Unreachable
 from .transfer import connect
 
@@ -29,35 +31,39 @@ def build_report(
     Without ``check_majority``, a machine with the majority of masters is only a warning. During a rolling restart, that
     comes and goes.
     """
-    return describe_cluster(
-        desired, read_views(desired.instances, credentials, deep=True), check_majority=check_majority
-    )
+    views = read_views(desired.instances, credentials, deep=True)
+    topology = build_topology(views)
+    findings = checks.list_findings(desired, topology, views)
+    return describe_cluster(desired, views, topology, findings, check_majority=check_majority), topology
 
 
-def list_problems_of_reachable(desired: DesiredTopology, views: Sequence[View]) -> list[str]:
-    """Return the problems that remain if the instances that do not answer count as down. Pure."""
+def list_findings_of_reachable(desired: DesiredTopology, views: Sequence[View]) -> list[Finding]:
+    """Return the faults that remain if the instances that do not answer count as down. Pure."""
     changed = [
         replace(view, instance=replace(view.instance, is_down=True)) if view.error and view.instance else view
         for view in views
     ]
     desired = replace(desired, instances=tuple(view.instance for view in changed if view.instance))
-    return checks.find_problems(desired, build_topology(changed), changed)
+    return checks.list_findings(desired, build_topology(changed), changed)
 
 
 def describe_cluster(
-    desired: DesiredTopology, views: Sequence[View], *, check_majority: bool
-) -> tuple[ClusterReport, Topology]:
-    """Return the report and the topology of a cluster from the replies of its instances. Pure."""
-    topology = build_topology(views)
+    desired: DesiredTopology,
+    views: Sequence[View],
+    topology: Topology,
+    findings: Sequence[Finding],
+    *,
+    check_majority: bool,
+) -> ClusterReport:
+    """Return the report of a cluster from the replies of its instances. Pure."""
     states = {view.cluster.get("cluster_state") for view in views if not view.error}
-    majority_risk = checks.find_majority_risk(desired, topology)
     nodes = _report_nodes(topology, views)
     report = ClusterReport(
         created=bool(topology.list_serving_masters()),
         state="ok" if states == {"ok"} else "fail",
         slots_covered=SLOTS - len(topology.find_uncovered_slots()),
-        problems=checks.find_problems(desired, topology, views) + (majority_risk if check_majority else []),
-        warnings=checks.find_warnings(desired, topology) + ([] if check_majority else majority_risk),
+        problems=checks.describe(findings),
+        warnings=checks.find_warnings(desired, topology),
         majority_machine=checks.find_majority_machine(desired, topology),
         masters_by_machine=topology.count_masters_by_machine(),
         shards=checks.list_shards(topology),
@@ -65,7 +71,10 @@ def describe_cluster(
         nodes=nodes,
         reachable_count=sum(node["reachable"] for node in nodes.values()),
     )
-    return report, topology
+    if majority := checks.describe_majority(desired, topology):
+        messages = report["problems"] if check_majority else report["warnings"]
+        messages.insert(0, f"{majority}. {checks.RUN_SPREAD}")
+    return report
 
 
 def find_key_in_slots(slots: Collection[int], prefix: str) -> str:
@@ -77,7 +86,7 @@ def find_key_in_slots(slots: Collection[int], prefix: str) -> str:
     raise ValueError(f"cannot test a write: found no key name that hashes to one of the master's {len(slots)} slots")
 
 
-def check_bus_ports(topology: Topology) -> list[str]:
+def check_bus_ports(topology: Topology) -> list[Finding]:
     """Connect to the bus of each running member. A firewall can keep old connections alive, and refuse new ones."""
     members = topology.list_running()
     endpoints = [
@@ -85,23 +94,29 @@ def check_bus_ports(topology: Topology) -> list[str]:
         for member in members
     ]
     return [
-        f"no new connection reaches {member.name} on port {member.bus_port}, the cluster bus ({error}). So a member "
-        f"that restarts cannot join again. Check the firewall of {member.machine}"
+        Finding(
+            "",
+            f"no new connection reaches {member.name} on port {member.bus_port}, the cluster bus ({error}). So a "
+            "member that restarts cannot join again",
+            subject=member.name,
+            rule="bus-unreachable",
+            remedy=f"Check the firewall of {member.machine}",
+        )
         for member, error in zip(members, check_ports(endpoints))
         if error
     ]
 
 
-def check_writes(topology: Topology, credentials: Credentials) -> list[str]:
+def check_writes(topology: Topology, credentials: Credentials) -> list[Finding]:
     """Write, read and delete a key on every running master, at the address that clients get. Return what failed."""
-    errors = []
+    errors = {}
     for master in topology.list_serving_masters():
         # Both are reported with their cause.
         if not master.is_alive or master.view.cluster.get("cluster_state") != "ok":
             continue
         # Clients are sent to the address that a master announces.
-        own = master.view.myself
-        address = own.address if own.host and own.port else master.address
+        myself = master.view.myself
+        address = myself.address if myself.host and myself.port else master.address
         key = find_key_in_slots(
             master.slots - topology.open_slots or master.slots, f"steadfast:verify:{secrets.token_hex(4)}"
         )
@@ -112,12 +127,12 @@ def check_writes(topology: Topology, credentials: Credentials) -> list[str]:
                 answer = client.call("GET", key)
                 client.call("DEL", key)
             if answer != value:
-                errors.append(f"{master.name} does not return what was written to it")
+                errors[master.name] = f"{master.name} does not return what was written to it"
         except Unreachable as error:
-            errors.append(f"clients cannot reach {master.name} at the address that it announces: {error}")
+            errors[master.name] = f"clients cannot reach {master.name} at the address that it announces: {error}"
         except CommandError as error:
-            errors.append(f"{master.name} does not take a write: {error}")
-    return errors
+            errors[master.name] = f"{master.name} does not take a write: {error}"
+    return [Finding("", text, subject=name, rule="write-fails") for name, text in errors.items()]
 
 
 def _report_nodes(topology: Topology, views: Sequence[View]) -> dict[str, NodeReport]:

@@ -32,8 +32,9 @@ MAX_REPLY_SECONDS = 60
 class Unreachable(OSError):
     """The instance did not reply. ``is_refused`` means that nothing listens at its address."""
 
-    def __init__(self, text: str, *, is_refused: bool = False) -> None:
-        super().__init__(text)
+    def __init__(self, reason: str, address: str = "", *, is_refused: bool = False) -> None:
+        super().__init__(f"{address}: {reason}" if address else reason)
+        self.reason = reason
         self.is_refused = is_refused
 
 
@@ -105,11 +106,11 @@ class Client:
         try:
             self._socket = self._open_socket(host, port, path)
         except ConnectionRefusedError:
-            raise Unreachable(f"{self.address}: connection refused", is_refused=True) from None
+            raise Unreachable("connection refused", self.address, is_refused=True) from None
         except FileNotFoundError:
-            raise Unreachable(f"{self.address}: there is no such socket or file", is_refused=bool(path)) from None
+            raise Unreachable("there is no such socket or file", self.address, is_refused=bool(path)) from None
         except OSError as error:
-            raise Unreachable(f"{self.address}: {error}") from None
+            raise Unreachable(str(error), self.address) from None
         try:
             if self.credentials.password:
                 # Instances without named users understand only the short form.
@@ -169,11 +170,11 @@ class Client:
             self._socket.sendall(b"".join(_encode_command(words) for words in named))
             return [self._read_bounded_reply(words[0]) for words in commands]
         except (ValueError, RecursionError):
-            raise Unreachable(f"{self.address}: does not speak the Redis protocol. Check the port") from None
+            raise Unreachable("does not speak the Redis protocol. Check the port", self.address) from None
         except OSError as error:
             if isinstance(error, Unreachable):
                 raise
-            raise Unreachable(f"{self.address}: {error}") from None
+            raise Unreachable(str(error), self.address) from None
 
     def download_snapshot(self, file: IO[bytes]) -> None:
         """Receive the keys as a replica does. Close the connection afterwards. Raises CommandError, OSError."""
@@ -205,10 +206,10 @@ class Client:
     def _fill_buffer(self) -> None:
         chunk = self._socket.recv(65536)
         if not chunk:
-            raise Unreachable(f"{self.address}: the connection was closed by the Redis server")
+            raise Unreachable("the connection was closed by the Redis server", self.address)
         self._bytes_left -= len(chunk)
         if self._bytes_left < 0 or time.monotonic() > self._deadline:
-            raise Unreachable(f"{self.address}: its reply is too long. Check which program has this port")
+            raise Unreachable("its reply is too long. Check which program has this port", self.address)
         self._buffer += chunk
 
     def _read_bounded_reply(self, command: Word) -> Any:
@@ -226,7 +227,7 @@ class Client:
         while (end := self._buffer.find(b"\r\n", 0, MAX_LINE_BYTES)) < 0:
             if len(self._buffer) > MAX_LINE_BYTES:
                 raise Unreachable(
-                    f"{self.address}: does not speak the Redis protocol. Check the port and the TLS settings"
+                    "does not speak the Redis protocol. Check the port and the TLS settings", self.address
                 )
             self._fill_buffer()
         line = bytes(self._buffer[:end])
@@ -247,7 +248,7 @@ class Client:
             return self._read_bulk(int(rest))
         if kind == "*":
             return None if int(rest) < 0 else [self._read_reply() for _item in range(int(rest))]
-        raise Unreachable(f"{self.address}: does not speak the Redis protocol. Check the port and the TLS settings")
+        raise Unreachable("does not speak the Redis protocol. Check the port and the TLS settings", self.address)
 
     def _read_bulk(self, length: int) -> Optional[str]:
         """Read a RESP bulk string of this many bytes. A negative length means null."""

@@ -115,7 +115,9 @@ class TargetCluster:
             by_master: dict[str, list[list[Word]]] = {}
             for key, ttl, value in zip(keys, answers[1::2], answers[2::2]):
                 if value is not None and ttl != 0:  # else it has just expired
-                    restore = ["RESTORE", key, max(0, ttl), value, *(["REPLACE"] if self._replaces else [])]
+                    restore = ["RESTORE", key, max(0, ttl), value]
+                    if self._replaces:
+                        restore.append("REPLACE")
                     by_master.setdefault(self._masters[compute_slot(key)], []).append(
                         ["EXISTS", key] if is_check else restore
                     )

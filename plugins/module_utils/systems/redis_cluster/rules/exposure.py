@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The ports of Redis that ask for no login. For plan and check-up."""
+"""The ports of Redis that ask for no login."""
 
 from __future__ import annotations
 
@@ -8,8 +8,7 @@ from collections.abc import Sequence
 
 from ....catalogue.exposure import CLOSE_PORT, Danger, Exposure
 from ..config.acl import Acl, parse_acl
-from ..config.parser import Config, parse_config
-from ..types import NodeConfig
+from ..config.parser import Config
 
 BUS = Danger(
     "bus-open",
@@ -53,12 +52,3 @@ def list_running_exposures(config: Config, users: Sequence[str], version: str) -
         # There, any ``bind`` ends the protected mode.
         config = config.extend({"protected-mode": "no"})
     return list_exposures(config, parse_acl("\n".join(users)))
-
-
-def list_planned_exposures(node: NodeConfig, _validation: object) -> list[Exposure]:
-    """Return the exposures of a host with its new files."""
-    exposures = []
-    for instance in node["instances"]:
-        config = parse_config(instance["config"]["text"], instance["config"]["path"])
-        exposures += list_exposures(config, parse_acl(instance["acl"]["text"]))
-    return exposures

@@ -41,6 +41,8 @@ class View:
     """Number of its keys that the masters of their slots lack."""
     missing_keys: int = 0
     """Number of keys that its master has and it lacks. Read only if it has unique keys."""
+    is_loading: bool = False
+    """It still loads its data."""
 
     @cached_property
     def lines_by_id(self) -> dict[str, NodeLine]:

@@ -8,8 +8,8 @@ from typing import TypedDict
 
 from ....pipeline.errors import ValidationError
 from ....pipeline.plan import Plan, Step
-from ..change.gates import require_cluster
 from ..change.plan import build_expected
+from ..config.hosts import require_cluster
 from ..config.slots import SLOTS
 from ..types import RedisCluster
 

@@ -11,9 +11,10 @@ from ....drill.probe.spec import Address, ProbeOptions
 from ....drill.profile import Bound, ClientFile, Effect, ModuleCall, Profile
 from ....pipeline.drill import DrillQuery, format_timer
 from ....pipeline.errors import ValidationError
+from ..config.facts import ClusterReport
 from ..config.hosts import UNKNOWN_START
 from ..read.client_files import extract_value, split_path
-from ..types import ClusterReport, InstanceState, State
+from ..types import InstanceState, State
 
 #: A replica waits up to a second before it asks for votes (Redis Cluster specification); the rest is gossip.
 _ELECTION_MS = 2000
@@ -36,8 +37,8 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         raise ValidationError(
             "The drill found no Redis master that serves slot 0. Run the playbook redis_cluster first"
         )
-    for node, own in instances.values():
-        if own["is_foreign"] and not (own["unit"] or own["process"]):
+    for node, instance in instances.values():
+        if instance["is_foreign"] and not (instance["unit"] or instance["process"]):
             raise ValidationError(f"An instance on {node}: {UNKNOWN_START}")
     holder, master = holders[0]
     shard = next(shard for shard in cluster["shards"] if cluster["nodes"][shard["master"]]["id"] == master["id"])
@@ -56,11 +57,14 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         summary=f"{holder} has the master of slot 0.",
         holder=holder,
         standbys=[node for node in replicas if node != holder],
-        units={node: own["process"]["unit"] if own["process"] else own["unit"] for node, own in targets.items()},
-        processes={node: own["process"] for node, own in targets.items() if own["process"]},
+        units={
+            node: instance["process"]["unit"] if instance["process"] else instance["unit"]
+            for node, instance in targets.items()
+        },
+        processes={node: instance["process"] for node, instance in targets.items() if instance["process"]},
         is_one_machine=list(query.states) == list(replicas) == [holder],
         restart_risk="instances share their data files, so a master that returns before a failover loads other keys"
-        if any(own["shares_files"] for own in targets.values())
+        if any(instance["shares_files"] for instance in targets.values())
         else "",
         log_reader="any",
         probes=probes,

@@ -9,18 +9,22 @@ import re
 from collections.abc import Collection
 from dataclasses import replace
 
-from ....pipeline.errors import ValidationError, group_by_message, raise_errors
+from ....pipeline.errors import ValidationError, raise_errors
 from ....pipeline.plan import Plan, Step
-from ..change.gates import has_failover, list_instances, require_cluster
+from ....pipeline.refusal import require_acceptance
+from ..change import refusals
+from ..change.effects import describe_change
+from ..change.gates import has_failover, list_instances
 from ..change.plan import plan_change
 from ..config.acl import parse_acl
+from ..config.hosts import require_cluster
 from ..config.passwords import ADVISE_REVOKE, SWITCH, list_rotated
 from ..types import RedisCluster
 
-#: secret -> a pattern for the lines of the files, and for the reasons of an action, that come from its rotation
+#: secret -> a pattern for the lines of the files, and for ``InstanceValidation.changes``, that its rotation changes
 _CHANGES = {
-    "password": r"(masterauth|user default|users change|its files differ)\b",
-    "certificate": r"(tls-[\w-]*-file|the certificate changes|its files differ)\b",
+    "password": r"(masterauth|user default|users|files)\b",
+    "certificate": r"(tls-[\w-]*-file|certificate|files)\b",
 }
 _ADVICE = "Run steadfast.ha.redis_cluster first"
 
@@ -29,7 +33,10 @@ def plan_restart(cluster: RedisCluster) -> Plan:
     """Restart the running instances one at a time, replicas first."""
     require_cluster(cluster)
     if not has_failover(cluster.shared_params):
-        raise ValidationError("No replica can take over, so clients would not be served. Raise redis_cluster_replicas")
+        finding = refusals.NO_SUCCESSOR.refuse(
+            "", "No replica can take over, so clients would not be served", "Raise redis_cluster_replicas"
+        )
+        require_acceptance([finding], cluster.request.acceptance)
     _refuse_other_changes(cluster, ())
     cluster = replace(cluster, validations=copy.deepcopy(cluster.validations))
     names = []
@@ -70,7 +77,9 @@ def _plan_new_password(cluster: RedisCluster, plan: Plan) -> Plan:
     if not values["rotation"]:
         warning = "redis_cluster_password is in use already. Put a new value into the inventory, and run again"
         return replace(plan, warnings=[*plan.warnings, warning], outcome="The password was not changed.")
-    acls = [parse_acl(own["acl"]["text"]) for config in cluster.configs.values() for own in config["instances"]]
+    acls = [
+        parse_acl(instance["acl"]["text"]) for config in cluster.configs.values() for instance in config["instances"]
+    ]
     if not all(acl.accepts("default", password) for acl in acls for password in values["rotation"]):
         raise ValidationError(
             "redis_cluster_acl_template would lock clients out. Give the user default computed.other_passwords, too"
@@ -90,7 +99,7 @@ def _plan_new_password(cluster: RedisCluster, plan: Plan) -> Plan:
 
 
 def _plan_revoke(cluster: RedisCluster, plan: Plan) -> Plan:
-    if any("masterauth changes" in instance.validation["reasons"] for instance in list_instances(cluster)):
+    if any("masterauth" in instance.validation["changes"] for instance in list_instances(cluster)):
         raise ValidationError("ha_revoke: not all replicas use the new password yet. Run without ha_revoke first")
     if cluster.shared_params["former_passwords"]:
         raise ValidationError("ha_revoke: redis_cluster_former_passwords would stay valid. Remove that variable")
@@ -99,25 +108,31 @@ def _plan_revoke(cluster: RedisCluster, plan: Plan) -> Plan:
 
 def _refuse_other_changes(cluster: RedisCluster, secrets: Collection[str]) -> None:
     """Raise ValidationError if the run would also apply the inventory. It may start what an interruption has left."""
-    errors = {}
+    findings = []
     has_starts = any(instance.action == "start" for instance in list_instances(cluster))
     for host, validation in cluster.validations.items():
-        reasons = [
-            text for own in validation["instances"].values() if own["action"] != "start" for text in own["reasons"]
-        ]
+        running = [instance for instance in validation["instances"].values() if instance["action"] != "start"]
+        changes = [name for instance in running for name in instance["changes"] if not _is_rotated(name, secrets)]
         lines = re.findall(r"(?m)^[-+]([^-+#\s].*)", "\n".join(validation["diffs"]))
-        reasons, lines = (
-            [text for text in texts if not any(re.match(_CHANGES[name], text) for name in secrets)]
-            for texts in (reasons, lines)
-        )
-        reasons += ["its files differ"] if lines or validation["support_files"] else []
-        reasons += [] if has_starts else validation["preview"]["steps"]
-        errors[host] = [f"another change is pending: {reason}. {_ADVICE}" for reason in reasons[:1]]
-    raise_errors(group_by_message(errors))
+        if validation["support_files"] or not all(_is_rotated(line, secrets) for line in lines):
+            changes.append("files")
+        reasons = list(map(describe_change, changes))
+        if not has_starts:
+            reasons += validation["preview"]["steps"]
+        if reasons:
+            findings.append(refusals.CHANGE_PENDING.refuse(host, f"another change is pending: {reasons[0]}", _ADVICE))
+    require_acceptance(findings, cluster.request.acceptance)
+
+
+def _is_rotated(change: str, secrets: Collection[str]) -> bool:
+    return any(re.match(_CHANGES[name], change) for name in secrets)
 
 
 def _plan_without_removals(cluster: RedisCluster) -> Plan:
     plan = plan_change(cluster)
     if "retire" in plan.tasks or plan.package_steps:
-        raise ValidationError(f"The inventory has other instances or another server than the nodes. {_ADVICE}")
+        finding = refusals.CHANGE_PENDING.refuse(
+            "", "the inventory has other instances or another server than the nodes", _ADVICE
+        )
+        require_acceptance([finding], cluster.request.acceptance)
     return plan

@@ -33,13 +33,15 @@ def describe_footprint(variables: _Variables, params: Params, config: Optional[N
     texts = {instance["port"]: instance["config"]["text"] for instance in config["instances"]} if config else {}
     entries = {f"{data_dir}/{port}": list_instance_entries(texts.get(port, "")) for port in ports}
     needs = _list_needs(params, entries)
+    source_dirs = []
     if params["source"]:
+        source_dirs = [build_dir, program_dir]
         needs += require_trusted(redis_cluster_source=build_dir, redis_cluster_source_prefix=program_dir)
     return Footprint(
         units=units,
         paths=[
             *(f"{layout['unit_dir']}/{unit}" for unit in units),
-            *([build_dir, program_dir] if params["source"] else []),
+            *source_dirs,
             f"{config_dir}/guard.py",
             params["tmpfiles_path"],
         ],

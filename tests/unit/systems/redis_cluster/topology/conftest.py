@@ -30,7 +30,7 @@ from module_utils.systems.redis_cluster.change.topology.steps import (
 from module_utils.systems.redis_cluster.config.desired import DesiredTopology, Instance, build_desired_topology
 from module_utils.systems.redis_cluster.config.replies import NodeLine, parse_nodes
 from module_utils.systems.redis_cluster.config.slots import SLOTS, format_ranges
-from module_utils.systems.redis_cluster.read.discovery import build_topology
+from module_utils.systems.redis_cluster.rules.merge import build_topology
 from module_utils.systems.redis_cluster.rules.model import Topology, View
 
 MAX_ROUNDS = 6

@@ -21,17 +21,17 @@ from module_utils.systems.redis_cluster.config.slots import (
     group_ranges,
     parse_ranges,
 )
-from module_utils.systems.redis_cluster.read.discovery import build_topology
 from module_utils.systems.redis_cluster.read.report import find_key_in_slots
 from module_utils.systems.redis_cluster.read.resp import Client, CommandError, Credentials, Unreachable
 from module_utils.systems.redis_cluster.rules.checks import (
+    describe_majority,
     find_majority_machine,
-    find_majority_risk,
     find_problems,
     find_warnings,
     list_shards,
     order_restarts,
 )
+from module_utils.systems.redis_cluster.rules.merge import build_topology
 
 ONE = "07c37dfeb235213a872192d90877d0cd55635b91"
 TWO = "67ed2db8d677e59ec4a4cefb06858cf2a1a89fa1"
@@ -261,10 +261,10 @@ def test_a_machine_with_half_of_the_masters_is_named_where_others_could_take_one
     desired = declare_topology("aabbccdd")
     cluster.populate(desired)
     cluster.reconcile(desired)
-    assert find_majority_risk(desired, cluster.read_topology(desired)) == []
+    assert not describe_majority(desired, cluster.read_topology(desired))
     master = next(node for node in cluster.nodes.values() if node.slots)
     cluster.hand_over(master, next(node for node in cluster.nodes.values() if node.master == master.id))
-    (risk,) = find_majority_risk(desired, cluster.read_topology(desired))
+    risk = describe_majority(desired, cluster.read_topology(desired))
     assert "holds 2 of 4 masters: its loss would stop the cluster" in risk
 
 
@@ -273,7 +273,7 @@ def test_a_machine_with_no_more_than_its_share_of_masters_is_not_named(cluster: 
     cluster.populate(desired)
     cluster.reconcile(desired)
     assert max(cluster.read_topology(desired).count_masters_by_machine().values()) == 2
-    assert find_majority_risk(desired, cluster.read_topology(desired)) == []
+    assert not describe_majority(desired, cluster.read_topology(desired))
 
 
 def test_a_machine_with_the_majority_of_masters_is_named(cluster: Any, declare_topology: Any) -> None:
@@ -281,6 +281,7 @@ def test_a_machine_with_the_majority_of_masters_is_named(cluster: Any, declare_t
     cluster.hand_over(cluster.get_node("10.0.0.1:7000"), cluster.get_node("10.0.0.2:7001"))
     assert find_majority_machine(desired, cluster.read_topology(desired)) == "b"
     assert list_problems(cluster, desired) == []
-    assert find_majority_risk(desired, cluster.read_topology(desired)) == [
-        "b holds 2 of 3 masters: its loss would stop the cluster (run steadfast.ha.redis_cluster_spread)"
-    ]
+    assert (
+        describe_majority(desired, cluster.read_topology(desired))
+        == "b holds 2 of 3 masters: its loss would stop the cluster"
+    )

@@ -192,7 +192,7 @@ def test_undeclared_members_are_not_drained_unless_allowed(cluster: FakeCluster,
     with pytest.raises(ValidationError) as error_info:
         plan_present(declare_topology("aabbcc"), cluster.read_topology(declare_topology("aabbcc")))
     assert len(error_info.value.messages) == 2
-    assert "redis_cluster_allow_data_move: true" in error_info.value.messages[0]
+    assert "member-removal" in error_info.value.messages[0]
 
 
 @pytest.mark.parametrize("receiver_knows", [True, False])
@@ -351,7 +351,7 @@ def test_only_members_that_are_named_as_leaving_are_drained(cluster: FakeCluster
         plan_present(with_one_leaving, cluster.read_topology(with_one_leaving))
     assert len(error_info.value.messages) == 1
     addresses = ["10.0.0.4:7000", "10.0.0.4:7001"]
-    with pytest.raises(ValidationError, match="redis_cluster_allow_data_move"):
+    with pytest.raises(ValidationError, match="data-move"):
         cluster.reconcile(declare_topology("aabbcc", leaving=addresses))
     cluster.reconcile(declare_topology("aabbcc", leaving=addresses, allow_data_move=True))
 
@@ -360,7 +360,7 @@ def test_only_members_that_are_named_as_leaving_are_drained(cluster: FakeCluster
 def test_slots_move_only_with_consent(cluster: FakeCluster, declare_topology: Declare, before: str, after: str) -> None:
     cluster.populate(declare_topology(max(before, after, key=len)))
     cluster.reconcile(declare_topology(before))
-    with pytest.raises(ValidationError, match="set redis_cluster_allow_data_move: true"):
+    with pytest.raises(ValidationError, match="add data-move"):
         plan_present(declare_topology(after), cluster.read_topology(declare_topology(after)))
     cluster.reconcile(declare_topology(after, allow_data_move=True))
 
@@ -380,5 +380,5 @@ def test_slots_without_a_master_get_one_before_a_move_is_refused(
     cluster.had_all_slots = False
     cluster.run(plan)
     assert not cluster.read_topology(desired).find_uncovered_slots()
-    with pytest.raises(ValidationError, match="redis_cluster_allow_data_move"):
+    with pytest.raises(ValidationError, match="data-move"):
         plan_present(desired, cluster.read_topology(desired))

@@ -18,8 +18,8 @@ from module_utils.systems.redis_cluster.change.topology.planner import plan_fail
 from module_utils.systems.redis_cluster.change.topology.steps import BackUp, CopyFunctions, Meet, Move, Replicate, Reset
 from module_utils.systems.redis_cluster.config.desired import REPAIRS
 from module_utils.systems.redis_cluster.config.slots import SLOTS
-from module_utils.systems.redis_cluster.read.discovery import build_topology
 from module_utils.systems.redis_cluster.rules.checks import find_problems
+from module_utils.systems.redis_cluster.rules.merge import build_topology
 
 SHARDS = [(0, 3), (2, 5), (4, 1)]
 SUBSETS = [

@@ -13,7 +13,7 @@ from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.node.prerequisites.members import plan_firewall
 from module_utils.systems.redis_cluster.change.effects import describe_step_effect
 from module_utils.systems.redis_cluster.change.topology.planner import plan_present
-from module_utils.systems.redis_cluster.read.arguments import parse_desired_topology
+from module_utils.systems.redis_cluster.config.desired import find_design_warnings, parse_desired_topology
 from redis_variables import FIREWALL, INSTALLATION, KERNEL, SUPPORT_FILES, TOPOLOGY
 from redis_world import HOSTS, make_run, render_node
 
@@ -38,8 +38,8 @@ def test_a_change_of_the_topology(cluster: Any, name: str, changes: Any, expecte
             if instance.address not in {old_instance.address for old_instance in before.instances}:
                 cluster.add(instance.host, instance.port, instance.machine)
         plan = plan_present(after, cluster.read_topology(after))
-        steps = [f"{step}: {describe_step_effect(step)}" for step in plan.descriptions]
-        result = "; ".join([*steps, *(f"warning: {warning}" for warning in plan.warnings)])
+        steps = [f"{text}: {describe_step_effect(step)}" for text, step in zip(plan.descriptions, plan.steps)]
+        result = "; ".join([*steps, *(f"warning: {warning}" for warning in find_design_warnings(after))])
     except ValidationError as error:
         result = f"refused: {error}"
     assert name in changes

@@ -10,96 +10,46 @@ from __future__ import annotations
 import contextlib
 import copy
 import os
-import re
-from collections.abc import Collection, Iterator
+from collections.abc import Iterator
 from dataclasses import replace
 
+from .....catalogue.finding import FindingData
 from .....host import systemd
 from .....host.accounts import ROOT, Account, acting_as
 from .....host.copies import make_link, rename_path
 from .....host.deletion import remove_file
 from .....host.files import write_atomically
 from .....host.process import HostError, Run
-from .....host.process_unit import attach_process, find_supervisor
-from .....host.trust import describe_unsafe_files
+from .....host.process_unit import attach_process
 from .....uninstall.record import read_record, write_record
 from ...config import guard
 from ...config.acl import index_users
-from ...config.hosts import UNKNOWN_START
-from ...read.found import START_OPTIONS, FoundInstance, format_options
+from ...config.directives import SECRET_DIRECTIVE
+from ...config.instance import ServerSettings
+from ...read.former import (
+    FIXED,
+    NEEDS_REPLICA,
+    find_obstacles,
+    find_unsafe_paths,
+    list_new_paths,
+    list_renames,
+    list_unit_settings,
+    read_former_settings,
+)
+from ...read.found import FoundInstance, format_options
 from ...read.from_files import complete_settings
-from ...read.local import LocalInstance, load_rendered_files, read_settings
+from ...read.local import LocalInstance, load_rendered_files
 from ...types import InstanceConfig, NodeConfig
+from .. import refusals
+from ..effects import describe_change
 from . import separate_dir
 from .change import InstanceChange
-from .compare import OVERRIDDEN_DIRECTIVES, ServerSettings
+from .compare import OVERRIDDEN_DIRECTIVES
 from .sandbox import run_test_server
-from .validate import InstanceResult, describe_start
+from .validate import InstanceResult, describe_start, object_to
 
-SECRET_DIRECTIVE = re.compile(r"(master|primary)auth|requirepass|.*-pass|rename-command|loadmodule")
-#: With another value, the instance would not find its data or its peers.
-_FIXED = ("appendonly", "dbfilename", "appendfilename", "appenddirname", "cluster-enabled", "tls-cluster")
-_NEEDS_REPLICA = "it needs a dir for it alone, and a master would lose writes on the way. Give each master a replica"
-_OF_LAYOUT = (*OVERRIDDEN_DIRECTIVES, "requirepass", "slaveof", "unixsocketperm")
-
-
-def read_former_settings(former: FoundInstance) -> tuple[ServerSettings, str]:
-    """Return the settings and the password of a running instance. Raises CommandError, OSError."""
-    with former.connect() as client:
-        settings = read_settings(client)
-        config = former.config
-    acl_text = "" if settings.users else former.read_acl(config.get("aclfile"))
-    return complete_settings(settings, config, acl_text), client.credentials.password
-
-
-def find_obstacles(run: Run, former: FoundInstance, settings: ServerSettings) -> Iterator[str]:
-    """Yield why the role cannot take a running instance over, whatever the variables are."""
-    config = former.config
-    values = settings.values
-    yield from _find_unsafe_paths(former)
-    if not (former.unit or former.process):
-        yield UNKNOWN_START
-    if former.process and (supervisor := find_supervisor(run, former.pid)):
-        yield f"{supervisor} would react to its stop. Start it by hand, or with a systemd unit of its own"
-    for name, default in START_OPTIONS.items():
-        if name in _FIXED and values.get(name, config.get(name, default)) != config.get(name, default):
-            yield f"{name} differs from its file, which would load old data. Correct the file"
-    if config.uses_tls and (values.get("port") != "0" or not values.get("tls-ca-cert-file")):
-        yield "with TLS, the role needs tls-ca-cert-file and port 0. Set them when all clients and members use TLS"
-    if values.get("cluster-port", "0") not in ("0", str(former.port + 10000)):
-        yield f"the role needs cluster-port {former.port + 10000}. Restart it with that"
-    if len({os.stat(path).st_dev for path in (former.nodes_path, config.get("dir")) if os.path.exists(path)}) > 1:
-        yield f"{former.nodes_path} is on another file system than its dir. Move it to {config.get('dir')}"
-    in_the_way = list(_list_renames(former))
-    if paths := separate_dir.list_new_paths(former):
-        # The last directive is the dir that the reader has added.
-        has_options = any(line.name in paths and not line.path for line in config.directives[:-1])
-        if former.unit and (has_options or not former.has_own_file):
-            yield "it needs a dir for it alone. Move the options of its unit into a redis.conf of its own"
-        if settings.info.get("role") == "master" and settings.info["connected_slaves"] == "0":
-            yield _NEEDS_REPLICA
-        in_the_way = [path for path in in_the_way if path == f"{config.path}.former"]
-        in_the_way.append(f"{paths['dir']}/{config.get('appenddirname', START_OPTIONS['appenddirname'])}")
-        in_the_way += filter(os.path.islink, [paths["dir"]])
-    yield from (f"{path} is in the way. Move it away" for path in in_the_way if os.path.lexists(path))
-
-
-def _find_unsafe_paths(former: FoundInstance) -> Iterator[str]:
-    """Yield how a user would gain rights by the adoption. The server itself has named these paths."""
-    directory = former.config.get("dir")
-    # The role's unit reads a redis.conf in that directory.
-    if former.account.uid == 0 and (reason := former.describe_root_risk() or describe_unsafe_files([directory])):
-        yield f"it runs as root, but {reason}. Change its owner or mode"
-    with acting_as(former.account):
-        paths = dict.fromkeys([directory, os.path.dirname(former.nodes_path)])
-        closed = [path for path in paths if not os.access(path, os.W_OK, effective_ids=True)]
-    yield from (f"the user {former.account.name} may not write to {path}. Correct its owner" for path in closed)
-
-
-def list_unit_settings(paths: Collection[str]) -> list[str]:
-    """Return the lines without which the role's unit would hide one of these paths from the server."""
-    hidden = {"ProtectHome=false": ("/home/", "/root/"), "PrivateTmp=false": ("/tmp/", "/var/tmp/")}  # noqa: S108 - only compared
-    return [line for line, parents in hidden.items() if any(f"{path}/".startswith(parents) for path in paths)]
+_WITHOUT_EFFECT = ("cluster-announce-ip", "cluster-config-file", "cluster-allow-replica-migration")
+_OF_LAYOUT = (*OVERRIDDEN_DIRECTIVES, "requirepass", "unixsocketperm")
 
 
 def validate_adoption(run: Run, node: NodeConfig, instance: InstanceConfig, former: FoundInstance) -> InstanceResult:
@@ -109,9 +59,9 @@ def validate_adoption(run: Run, node: NodeConfig, instance: InstanceConfig, form
     link = instance["required"]["dir"]
     current, password = read_former_settings(former)
     result = InstanceResult(describe_start(desired.config), list(find_obstacles(run, former, current)))
-    new_dir = separate_dir.list_new_paths(former).get("dir")
+    new_dir = list_new_paths(former).get("dir")
     if new_dir and not node["connection"]["replicas"]:
-        result.errors.append(_NEEDS_REPLICA)
+        result.errors.append(NEEDS_REPLICA)
     result.errors += [
         f"its unit would hide its files. Add {line} to redis_cluster_unit_extra"
         for line in list_unit_settings([former.config.get("dir"), server["binary"]])
@@ -130,54 +80,45 @@ def validate_adoption(run: Run, node: NodeConfig, instance: InstanceConfig, form
     tested = complete_settings(run_test_server(server["binary"], user, desired), desired.config, desired.acl_text)
     if tested.info["redis_version"].split(".")[:2] != current.info["redis_version"].split(".")[:2]:
         result.errors.append(f"it runs another version than {server['binary']}. Upgrade in a later run")
-    wanted = {name: value for name, value in tested.values.items() if name not in _OF_LAYOUT}
+    wanted = {name: value for name, value in tested.values.items() if name not in _OF_LAYOUT and "slave" not in name}
     wanted.update({name: desired.config.get(name) for name in ("bind", "logfile")})
     # The server lowers it to fit its limit of open files, and the test start has another limit.
     wanted["maxclients"] = desired.config.get("maxclients", current.values["maxclients"])
     changed = sorted(name for name, value in wanted.items() if value != current.values.get(name, value))
-    result.errors += [f"{name} differs. Change it in a later run" for name in changed if name in _FIXED]
+    result.errors += [f"{name} differs. Change it in a later run" for name in changed if name in FIXED]
     result.warnings = [
         f"{name} changes"
         + ("" if SECRET_DIRECTIVE.fullmatch(name) else f" from {current.values[name]!r} to {wanted[name]!r}")
         for name in changed
     ]
-    result.warnings += [f"the socket {path} is not kept"] if (path := current.values["unixsocket"]) else []
-    reasons = [f"take over from {former.unit or 'a start by hand'}"]
-    result.warnings += [f"its keys are copied to {new_dir}, which becomes its dir"] if new_dir else []
-    reasons += [
-        f"{name} changes"
-        for name in changed
-        if not name.startswith(("cluster-announce-ip", "cluster-config", "cluster-allow-rep"))
+    if path := current.values["unixsocket"]:
+        result.warnings.append(f"the socket {path} is not kept")
+    if new_dir:
+        result.warnings.append(f"its keys are copied to {new_dir}, which becomes its dir")
+    changes = [name for name in changed if name not in _WITHOUT_EFFECT]
+    result.validation["action"] = "restart"
+    result.validation["changes"] = changes
+    result.validation["reasons"] = [
+        f"take over from {former.unit or 'a start by hand'}",
+        *map(describe_change, changes),
     ]
-    result.validation.update({"action": "restart", "reasons": reasons, "unsafe": list(_find_harm(current, tested))})
+    result.validation["unsafe"] = list(_find_harm(current, tested))
     return result
 
 
-def _find_harm(current: ServerSettings, tested: ServerSettings) -> Iterator[str]:
+def _find_harm(current: ServerSettings, tested: ServerSettings) -> Iterator[FindingData]:
     before = index_users(current.users)
     after = index_users(tested.users)
     for name, rules in before.items():
         if set(rules) - {"sanitize-payload", *after.get(name, ())}:
-            yield f"the user {name} would lose a password or a right. See redis_cluster_users"
+            text = f"the user {name} would lose a password or a right"
+            yield object_to(refusals.USER_LOSES_RIGHTS, text, "See redis_cluster_users", name)
     if path := current.values["unixsocket"]:
-        yield f"clients would lose the socket {path}"
+        yield object_to(refusals.SOCKET_REMOVED, f"clients would lose the socket {path}", "Move them to TCP")
     limit = tested.values["maxmemory"]
     if limit != current.values["maxmemory"] and 0 < int(limit) < int(current.info["used_memory"]):
-        yield f"maxmemory {limit} is less than the instance uses now"
-
-
-def _list_renames(former: FoundInstance) -> dict[str, str]:
-    """Return new path -> present path. In the data directory, the role relies on the names of two files."""
-    directory = former.config.get("dir")
-    renames = {
-        f"{directory}/redis.conf.former": f"{directory}/redis.conf",
-        f"{directory}/nodes.conf": former.nodes_path,
-    }
-    if former.process and former.has_own_file:
-        # No drop-in keeps a script from starting it a second time.
-        path = separate_dir.resolve_config_path(former)
-        renames[f"{path}.former"] = path
-    return {new: old for new, old in renames.items() if new != old and os.path.lexists(old)}
+        text = f"maxmemory {limit} is less than the instance uses now"
+        yield object_to(refusals.LIMIT_TOO_LOW, text, "Raise it", "maxmemory")
 
 
 def adopt_instance(run: Run, node: NodeConfig, instance: InstanceConfig, former: FoundInstance) -> None:
@@ -185,10 +126,10 @@ def adopt_instance(run: Run, node: NodeConfig, instance: InstanceConfig, former:
     # The process may have been replaced since the validation.
     if former.account.name != node["server"]["user"]:
         raise HostError(f"it runs as {former.account.name} now. Run again")
-    for reason in _find_unsafe_paths(former):
+    for reason in find_unsafe_paths(former):
         raise HostError(reason)
     link = instance["required"]["dir"]
-    paths = separate_dir.list_new_paths(former)
+    paths = list_new_paths(former)
     process = former.process
     if paths:
         separate_dir.fill_dir(former, paths["dir"])
@@ -211,7 +152,7 @@ def adopt_instance(run: Run, node: NodeConfig, instance: InstanceConfig, former:
         if paths:
             separate_dir.switch_dir(original, former)
         _record_adoption(former, link, was_enabled=was_enabled)
-        for new, old in _list_renames(former).items():
+        for new, old in list_renames(former).items():
             # Its redis.conf may be in a directory of root, and stays in that.
             account = ROOT if new == f"{old}.former" else former.account
             _rename_as(account, old, new)
@@ -243,7 +184,7 @@ def _record_adoption(former: FoundInstance, link: str, *, was_enabled: bool) -> 
     entry = record.systems["redis_cluster"]
     entry.predecessors.setdefault(former.unit, was_enabled)
     entry.links.append(link)
-    entry.renamed.update(_list_renames(former))
+    entry.renamed.update(list_renames(former))
     paths = [*entry.footprint.paths, former.drop_in, f"{directory}/{guard.RECORD}", f"{directory}/{guard.COPIES}"]
     entry.footprint = replace(entry.footprint, paths=paths, backups=[*entry.footprint.backups, directory])
     record.new_directories.append(os.path.dirname(former.drop_in))

@@ -27,6 +27,7 @@ from .....host.systemd import mark_stop, read_journal, systemctl
 from .....uninstall.record import forbid_return
 from ...config.entries import list_instance_entries
 from ...config.guard import RECORD
+from ...config.instance import ServerSettings
 from ...config.parser import Config, parse_config
 from ...config.replies import parse_fields, parse_nodes
 from ...config.unit import BOOT_MARKS
@@ -36,7 +37,7 @@ from ...read.resp import Client, CommandError
 from ...read.transfer import call_all
 from ...types import InstanceConfig, NodeConfig, Preparation
 from ..topology.takeover import take_over
-from .compare import ServerSettings, compare_instance, get_program_and_user
+from .compare import compare_instance, get_program_and_user
 from .data import ROLLBACK_MARK, back_up_data_files, make_new_dir, prepare_files
 
 #: How long a snapshot or the rewrite of an AOF may take.

@@ -9,14 +9,15 @@ role sets, or has set, are compared. What ``CONFIG GET`` does not return is comp
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Optional
 
 from .....host.systemd import REVISION, is_edited, parse_revision
 from ...config.acl import find_user_changes, index_users, parse_acl
+from ...config.directives import SHARED_COMMANDS
+from ...config.instance import InstanceFiles, RunningInstance, ServerSettings
 from ...config.parser import Config
-from ...config.requirements import SHARED_COMMANDS
 from ...config.unit import parse_service
 
 #: A test start has other values for these. They need a restart: CONFIG SET does not move the cluster bus.
@@ -40,48 +41,14 @@ STORAGE = {
 }
 
 
-@dataclass(frozen=True)
-class InstanceFiles:
-    """The files of one instance. Two are equal if their texts are."""
-
-    #: redis.conf with the files that it includes
-    config: Config = field(default=Config(), compare=False)
-    config_text: str = ""
-    acl_text: str = ""
-    unit_text: str = ""
-
-
-@dataclass(frozen=True)
-class ServerSettings:
-    """The replies to INFO, CONFIG GET and ACL LIST. The last two are empty if the command is disabled."""
-
-    info: Mapping[str, str]
-    values: Mapping[str, str]
-    users: Sequence[str]
-    #: only from a test start: the directives that CONFIG SET rejects
-    immutable: Sequence[str] = ()
-
-
-@dataclass(frozen=True)
-class RunningInstance:
-    """The settings and files that a running instance uses."""
-
-    settings: ServerSettings
-    started: InstanceFiles
-    #: the directives that the role has changed with CONFIG SET
-    set_since_start: Sequence[str]
-    #: A TLS file, or an included file, is newer than what the instance has loaded.
-    has_new_certificate: bool
-    has_new_include: bool
-
-
 @dataclass
 class Difference:
     """The changes that a running instance needs."""
 
     #: for CONFIG SET
     settings: dict[str, str] = field(default_factory=dict)
-    restart_reasons: list[str] = field(default_factory=list)
+    #: what needs a restart; see ``InstanceValidation.changes``
+    restart_changes: list[str] = field(default_factory=list)
     loads_users: bool = False
     #: It gets another program or user, so its files must stay as they are until it is stopped.
     replaces_server: bool = False
@@ -106,12 +73,12 @@ def compare_instance(desired: InstanceFiles, tested: Optional[ServerSettings], r
     is_same_build = tested is not None and tested.info["redis_build_id"] == current.info["redis_build_id"]
     if not is_same_build or get_program_and_user(desired) != get_program_and_user(started):
         difference.replaces_server = True
-        difference.restart_reasons.append("another server program")
+        difference.restart_changes.append("program")
     has_other_revision = parse_revision(desired.unit_text) != parse_revision(started.unit_text)
     if has_other_revision or is_edited(started.unit_text, desired.unit_text):
-        difference.restart_reasons += _describe_unit_change(desired, started)
+        difference.restart_changes += _list_unit_changes(desired, started)
     if running.has_new_include:
-        difference.restart_reasons.append("an included file changes")
+        difference.restart_changes.append("included-file")
 
     _compare_directives(desired.config, tested, running, difference)
     if running.has_new_certificate and desired.config.uses_tls and not difference.replaces_server:
@@ -119,26 +86,26 @@ def compare_instance(desired: InstanceFiles, tested: Optional[ServerSettings], r
             # Setting the same path makes the server load certificate, key and CA again.
             difference.settings["tls-cert-file"] = tested.values["tls-cert-file"]
         else:
-            difference.restart_reasons.append("the certificate changes")
-    if difference.switches_tls and not difference.restart_reasons:
-        difference.restart_reasons.append("TLS changes")
+            difference.restart_changes.append("certificate")
+    if difference.switches_tls and not difference.restart_changes:
+        difference.restart_changes.append("TLS")
     if current.users:
         _compare_users(desired, tested, running, difference)
     elif desired.acl_text != started.acl_text:
-        difference.restart_reasons.append("users change")
+        difference.restart_changes.append("users")
     is_comparable = not (difference.replaces_server or running.has_new_include)
     difference.settings_by_hand = _find_settings_by_hand(desired.config, tested if is_comparable else None, running)
     return difference
 
 
-def _describe_unit_change(desired: InstanceFiles, started: InstanceFiles) -> list[str]:
+def _list_unit_changes(desired: InstanceFiles, started: InstanceFiles) -> list[str]:
     """Name the settings of the unit that change, so that the plan can tell their effect."""
     after, before = (
         {(setting.name, setting.value) for setting in parse_service(files.unit_text, port=0).settings}
         for files in (desired, started)
     )
     names = {name for name, value in after ^ before if not value.startswith(f"{REVISION}=")} if before else set()
-    return [f"{name} changes" for name in sorted(names)] or ["the unit changes"]
+    return sorted(names) or ["unit"]
 
 
 def _is_same_version(tested: ServerSettings, current: ServerSettings) -> bool:
@@ -238,20 +205,20 @@ def find_obstacles(desired: InstanceFiles, running: RunningInstance, difference:
 
 def find_exceeded_limits(
     desired: InstanceFiles, tested: Optional[ServerSettings], running: RunningInstance
-) -> Iterator[str]:
-    """Yield a message for each new limit that is below what the instance uses."""
+) -> Iterator[tuple[str, str]]:
+    """Yield the name and a message for each new limit that is below what the instance uses."""
     current = running.settings
     files, files_before = (
         parse_service(unit.unit_text, 0).find("LimitNOFILE").value for unit in (desired, running.started)
     )
     clients = int(current.info["connected_clients"])
     if files.isdigit() and files != files_before and int(files) < clients + _RESERVED_FILES:
-        yield f"LimitNOFILE {files} is too low for the {clients} clients that the instance has now"
+        yield "LimitNOFILE", f"LimitNOFILE {files} is too low for the {clients} clients that the instance has now"
     for name, usage in (("maxmemory", "used_memory"), ("maxclients", "connected_clients")):
         limit = int(tested.values.get(name, 0)) if tested else 0
         current_limit = int(current.info.get(name, 0))
         if 0 < limit < int(current.info[usage]) and not 0 < current_limit <= limit:
-            yield f"{name} {limit} is less than the instance uses now ({current.info[usage]})"
+            yield name, f"{name} {limit} is less than the instance uses now ({current.info[usage]})"
 
 
 def get_program_and_user(files: InstanceFiles) -> tuple[list[str], str]:
@@ -277,10 +244,10 @@ def _compare_directives(
             or name not in current
         ):
             if _list_arguments(desired, name) != _list_arguments(started, name):
-                difference.restart_reasons.append(f"{name} changes")
+                difference.restart_changes.append(name)
         elif values[name] != current[name]:
             if name in immutable:
-                difference.restart_reasons.append(f"{name} changes")
+                difference.restart_changes.append(name)
             elif not difference.replaces_server or name in ("masterauth", "appendonly"):
                 difference.settings[name] = values[name]
 

@@ -18,10 +18,11 @@ from pathlib import Path
 
 from .....host.accounts import find_account
 from .....pipeline.errors import find_nearest
+from ...config.instance import InstanceFiles, ServerSettings
 from ...config.parser import Config, Directive, FileError
 from ...read.local import read_settings
 from ...read.resp import Client, CommandError, Credentials, Unreachable
-from .compare import OVERRIDDEN_DIRECTIVES, InstanceFiles, ServerSettings
+from .compare import OVERRIDDEN_DIRECTIVES
 from .snapshot import make_server_dir, read_log, run_server
 
 #: A start without data takes a fraction of a second.
@@ -47,9 +48,9 @@ def run_test_server(binary: str, user: str, files: InstanceFiles, attempts: int 
     # Another program has taken a port that was free a moment ago.
     if "already in use" in error.message and attempts > 1:
         return run_test_server(binary, user, files, attempts - 1)
-    if unknown := re.match(r"(\S+): Bad directive", error.message):
-        nearest = find_nearest(unknown[1], _start_test_server(binary, user, InstanceFiles()).values)
-        if nearest not in ("", unknown[1]):
+    if error.target:
+        nearest = find_nearest(error.target, _start_test_server(binary, user, InstanceFiles()).values)
+        if nearest not in ("", error.target):
             error = replace(error, message=f"{error.message}; did you mean {nearest}?")
     raise ConfigRejected(error)
 
@@ -113,12 +114,15 @@ def _parse_log(log: str, config: Config) -> FileError:
     directives = _list_safe_directives(config)
     if (match := re.search(r"at line (\d+)\n>>>", log)) and int(match[1]) <= len(directives):
         directive = directives[int(match[1]) - 1]
-        advice = _SPELLING_ADVICE if lines[-1].startswith("Bad directive") else ""
-        return directive.make_error(f"{directive.name}: {lines[-1]}{advice}")
+        if lines[-1].startswith("Bad directive"):
+            error = directive.make_error(f"{directive.name}: {lines[-1]}{_SPELLING_ADVICE}")
+            return replace(error, target=directive.name)
+        return directive.make_error(f"{directive.name}: {lines[-1]}")
     # Redis 8 keeps an unknown directive for its modules, and quotes it later.
     unresolved = re.search(r"Unresolved Configuration.*\n.*>>> '([^\s']+)", log)
     if unresolved:
-        return config.make_error(unresolved[1].lower(), f"{unresolved[1]}: Bad directive{_SPELLING_ADVICE}")
+        error = config.make_error(unresolved[1].lower(), f"{unresolved[1]}: Bad directive{_SPELLING_ADVICE}")
+        return replace(error, target=unresolved[1])
     if match := re.search(r"users\.acl:(\d+):? ?(.*?)(\. |$)", log, re.MULTILINE):
         return FileError(config.get("aclfile"), int(match[1]), re.sub(r"'[><#!][^ ]*'", "'***'", match[2]))
     return FileError(config.path, 0, " / ".join(lines[-4:]) or "it does not answer")
@@ -147,7 +151,7 @@ def _check_certificate(client: Client, values: Mapping[str, str], config: Config
         Client("127.0.0.1", int(values["tls-port"]), credentials).close()
     except Unreachable as error:
         message = (
-            f"the certificate {cert} is not accepted ({str(error).partition(': ')[2]}). It must be valid now, for "
+            f"the certificate {cert} is not accepted ({error.reason}). It must be valid now, for "
             "servers and for clients (extendedKeyUsage), and signed by a CA in redis_cluster_tls_ca_file"
         )
         raise ConfigRejected(config.make_error("tls-cert-file", message)) from None

@@ -5,8 +5,6 @@
 from __future__ import annotations
 
 import os
-import re
-from pathlib import Path
 from typing import BinaryIO
 
 from .....host.accounts import acting_as
@@ -14,34 +12,13 @@ from .....host.copies import rename_path
 from .....host.files import replacing_file
 from .....host.paths import make_directories, open_parent
 from .....host.process import HostError, poll
-from .....host.trust import find_unsafe_part
+from ...config.directives import START_OPTIONS
 from ...config.parser import quote_word
 from ...config.replies import parse_fields
-from ...read.found import START_OPTIONS, FoundInstance
+from ...read.former import list_new_paths, resolve_config_path
+from ...read.found import FoundInstance
 
 _SILENCE_SECONDS = 60
-
-
-def choose_dir(former: FoundInstance) -> str:
-    """Return where the role has the data. It owns all files there, so a directory with other uses will not do."""
-    directory = former.config.get("dir")
-    has_other_uses = re.fullmatch(r"(/home)?/[^/]*", directory) or any(Path(directory).glob("*-server"))
-    # A process can choose any directory as its dir, and must not become the owner that way.
-    is_of_other_user = os.stat(directory).st_uid != former.account.uid
-    if former.shares_dir or has_other_uses or is_of_other_user:
-        return os.path.join(directory, f"steadfast-{former.port}")
-    return directory
-
-
-def list_new_paths(former: FoundInstance) -> dict[str, str]:
-    """Return the directives with which the former files work in the chosen directory; none if it stays."""
-    config = former.config
-    directory = choose_dir(former)
-    names = ("aclfile", "logfile", "pidfile", "unixsocket", *config.tls_file_directives)
-    paths = {name: config.resolve(config.get(name)) for name in names}
-    paths.update({"dir": directory, "cluster-config-file": os.path.basename(former.nodes_path)})
-    changed = {name: path for name, path in paths.items() if path != config.get(name)}
-    return changed if "dir" in changed else {}
 
 
 def download_snapshot(former: FoundInstance, file: BinaryIO) -> None:
@@ -49,14 +26,6 @@ def download_snapshot(former: FoundInstance, file: BinaryIO) -> None:
     with former.connect() as client:
         client.set_timeout(_SILENCE_SECONDS)
         client.download_snapshot(file)
-
-
-def resolve_config_path(former: FoundInstance) -> str:
-    """Return its redis.conf behind the links that only root can set."""
-    path = former.config_path
-    while os.path.islink(path) and os.path.exists(path) and not find_unsafe_part(os.path.dirname(path)):
-        path = os.path.join(os.path.dirname(path), os.readlink(path))
-    return path
 
 
 def fill_dir(former: FoundInstance, directory: str) -> None:

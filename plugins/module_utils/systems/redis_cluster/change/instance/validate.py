@@ -13,16 +13,21 @@ import socket
 from dataclasses import dataclass, field, replace
 from typing import Optional
 
+from .....catalogue.finding import FindingData
+from .....catalogue.rule import Gate
 from .....host.mounts import describe_memory_dir, is_in_memory
 from ...config.acl import parse_acl
+from ...config.instance import InstanceFiles, RunningInstance, ServerSettings
 from ...config.parser import Config, FileError
 from ...config.replies import parse_nodes
-from ...config.requirements import check_instance, format_errors
 from ...read.local import LocalInstance, create_reader, load_rendered_files, read_saved_nodes
 from ...read.resp import CommandError, Unreachable
 from ...types import InstanceConfig, InstanceData, InstanceValidation, NodeConfig, TlsSwitch
+from .. import refusals
+from ..check import check_instance, format_errors
+from ..effects import describe_change
+from ..planned import describe_rendered
 from . import compare
-from .compare import InstanceFiles, RunningInstance, ServerSettings
 from .data import read_running_data, read_stopped_data
 from .formats import read_data_format
 from .sandbox import ConfigRejected, run_test_server
@@ -46,13 +51,21 @@ class InstanceResult:
     missing_addresses: list[str] = field(default_factory=list)
 
 
+def object_to(gate: Gate, text: str, remedy: str, subject: str = "") -> FindingData:
+    """Return an entry of ``InstanceValidation.unsafe``. Without a subject, the plan gives it the instance."""
+    return gate.refuse("", text, remedy, subject=subject).to_data()
+
+
 def validate_instance(node: NodeConfig, instance: InstanceConfig, *, is_installed: bool) -> InstanceResult:
     """Apply the rules with the included files, test the files with the real server, and compare with what runs."""
     desired = load_rendered_files(instance)
     result = InstanceResult(describe_start(desired.config))
-    result.errors = check_instance(node, instance, create_reader(instance).read_include) or format_errors(
-        instance, check_bind(desired.config, node["address"])
-    )
+    files = describe_rendered(node, instance, create_reader(instance).read_include)
+    result.validation["files"] = files
+    result.errors = check_instance(node, instance, create_reader(instance).read_include)
+    if any(finding["rule"] == "config-invalid" for finding in files["findings"]):
+        return result
+    result.errors += format_errors(instance, check_bind(desired.config, node["address"]))
     if result.errors:
         return result
     try:
@@ -79,6 +92,7 @@ def validate_instance(node: NodeConfig, instance: InstanceConfig, *, is_installe
         is_written = local.written == desired or not local.written.unit_text
         result.validation["action"] = "none" if is_written else "reload"
         result.validation["reasons"] = [] if is_written else ["its files differ; it stays stopped"]
+        result.validation["changes"] = [] if is_written else ["files"]
         return result
     try:
         running = local.read_if_running()
@@ -98,7 +112,11 @@ def validate_instance(node: NodeConfig, instance: InstanceConfig, *, is_installe
     except (CommandError, Unreachable) as error:
         result.validation["action"] = "start"
         result.validation["reasons"] = [str(error)]
-        result.validation["unsafe"] = [f"{error}. It would be restarted without a failover"]
+        result.validation["unsafe"] = [
+            object_to(
+                refusals.RESTART_WITHOUT_ANSWER, f"{error}. It would be restarted without a failover", "Correct that"
+            )
+        ]
         return result
     if running is None:
         if (
@@ -160,7 +178,9 @@ def describe_start(desired: Config) -> InstanceValidation:
     return InstanceValidation(
         action="start",
         reasons=["it does not run"],
+        changes=[],
         unsafe=[],
+        files=None,
         is_volatile=desired.is_volatile,
         id=myself.id if myself else "",
         known_address=myself.host if myself else "",
@@ -184,7 +204,7 @@ def _inspect_stopped_instance(local: LocalInstance, desired: Config, validation:
         advice = f"Check the name: {data_dir} does not exist"
     if os.path.isdir(before.get("dir")):
         validation["unsafe"] = [
-            f"{label} changes, so it would start without its files. {advice}"
+            object_to(refusals.START_WITHOUT_FILES, f"{label} changes, so it would start without its files", advice)
             for label in compare.find_storage_changes(desired, before, can_enable_aof=False)
             if label != "redis_cluster_data_dir" or not os.path.isdir(data_dir)
         ]
@@ -215,18 +235,25 @@ def _compare_running_instance(
     """Record in ``result`` whether a running instance needs a reload or a restart, and what prevents that."""
     difference = compare.compare_instance(desired, tested, running)
     validation = result.validation
-    reasons = [*difference.restart_reasons, *(f"{name} changes" for name in difference.settings)]
+    changes = [*difference.restart_changes, *difference.settings]
     if difference.loads_users:
-        reasons.append("users change")
+        changes.append("users")
     if local.needs_boot_change(node["enabled"]):
-        reasons.append("start at boot changes")
-    if not reasons and local.written != desired:
-        reasons.append("its files differ")
-    validation["action"] = "restart" if difference.restart_reasons else "reload" if reasons else "none"
-    validation["reasons"] = reasons
-    validation["unsafe"] = list(compare.find_exceeded_limits(desired, tested, running))
+        changes.append("boot")
+    if not changes and local.written != desired:
+        changes.append("files")
+    validation["action"] = "restart" if difference.restart_changes else "reload" if changes else "none"
+    validation["changes"] = changes
+    validation["reasons"] = list(map(describe_change, changes))
+    validation["unsafe"] = [
+        object_to(refusals.LIMIT_TOO_LOW, text, "Raise it", name)
+        for name, text in compare.find_exceeded_limits(desired, tested, running)
+    ]
     if node["passwords"][0] and parse_acl(local.started.acl_text).accepts("default", ""):
-        validation["unsafe"].append("clients that send no password would be locked out")
+        text = "clients that send no password would be locked out"
+        validation["unsafe"].append(
+            object_to(refusals.PASSWORD_LOCKS_OUT, text, "Give them the password first", "default")
+        )
     if difference.users_by_hand:
         result.warnings.append(
             f"instance {local.port}: what was changed by hand in the users {', '.join(difference.users_by_hand)} stays "
@@ -235,7 +262,7 @@ def _compare_running_instance(
     if not local.written.unit_text:
         result.errors.append(_LAYOUT_ERROR)
     result.errors += compare.find_obstacles(desired, running, difference)
-    if difference.restart_reasons and running.settings.info["cluster_enabled"] == "1":
+    if difference.restart_changes and running.settings.info["cluster_enabled"] == "1":
         _inspect_member_restart(node["address"], local, desired.config, running, result)
     if difference.switches_tls:
         validation["tls_switch"] = _describe_tls_switch(node["address"], local, desired.config, running.settings)

@@ -12,9 +12,9 @@ from collections.abc import Collection, Sequence
 from dataclasses import replace
 
 from .....pipeline.errors import ValidationError
-from ...read.discovery import build_topology, shares_history
 from ...read.resp import Client, CommandError, Credentials, Unreachable
 from ...read.transfer import call_all, connect, count_keys_by_slot, scan_keys
+from ...rules.merge import build_topology, shares_history
 from ...rules.model import Member, Topology, View
 
 SLOTS_AT_ONCE = 32
@@ -41,9 +41,9 @@ def compare_keys(views: Sequence[View], credentials: Credentials) -> list[View]:
 def follows_address(replica: Member, master: Member) -> bool:
     """Return whether a replica connects to the address that its master has now."""
     info = replica.view.info
-    own = master.view.myself
-    hosts = (own.host, master.address.rpartition(":")[0])
-    return info.get("master_host") in hosts and (replica.link_up or info.get("master_port") == str(own.port))
+    myself = master.view.myself
+    hosts = (myself.host, master.address.rpartition(":")[0])
+    return info.get("master_host") in hosts and (replica.link_up or info.get("master_port") == str(myself.port))
 
 
 def _may_lose_keys(topology: Topology, member: Member) -> bool:

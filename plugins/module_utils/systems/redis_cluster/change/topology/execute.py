@@ -12,10 +12,11 @@ from typing import Optional
 
 from .....pipeline.errors import ValidationError
 from ...config.desired import Instance
-from ...read.discovery import build_topology, read_views
+from ...read.discovery import read_views
 from ...read.resp import Client, CommandError, Credentials, Word
 from ...read.transfer import TargetCluster, TransferError, call_all, connect, read_libraries
 from ...rules import checks
+from ...rules.merge import build_topology
 from ...rules.model import Member, Topology, View
 from . import steps
 from .builder import Plan
@@ -179,15 +180,15 @@ class Executor:
                     self._call(other, "CLUSTER", "MEET", host, port, topology.members[node].bus_port)
 
         def check_known(topology: Topology) -> list[str]:
-            return [
-                checks.describe_bus_problem([topology.members[other] for other in others], topology.members[node])
+            return checks.describe(
+                checks.judge_closed_bus([topology.members[other] for other in others], topology.members[node])
                 for node, others in find_missing(topology).items()
                 if others
-            ]
+            )
 
         # An instance that has been in the cluster may have been forgotten a moment ago.
         is_banned = any(member.id in step.nodes and len(member.view.nodes) > 1 for member in self.wait().list_running())
-        self.wait(check_known, act=send_meet, every=MEET_AGAIN_SECONDS, at_least=BAN_SECONDS * is_banned)
+        self.wait(check_known, act=send_meet, every=MEET_AGAIN_SECONDS, at_least=BAN_SECONDS if is_banned else 0)
 
     def _assign_slots(self, step: steps.Assign) -> None:
         """Give unassigned hash slots to a master."""
@@ -203,9 +204,7 @@ class Executor:
 
     def _attach_replica(self, step: steps.Replicate) -> None:
         """Make an instance the replica of a master, and wait until it is in sync."""
-        self.wait(
-            checks.find_bus_problems, _check_not_needed(step.node), _check_known_as_master(step.node, step.master)
-        )
+        self.wait(_check_bus, _check_not_needed(step.node), _check_known_as_master(step.node, step.master))
         self._call(step.node, "CLUSTER", "REPLICATE", step.master)
         self.wait(_check_in_sync(step.node))
 
@@ -213,11 +212,7 @@ class Executor:
         """Request a failover until the replica is the master of its shard."""
 
         def check_promoted(topology: Topology) -> list[str]:
-            return (
-                ["it is still a replica", *checks.find_bus_problems(topology)]
-                if topology.members[step.node].master
-                else []
-            )
+            return ["it is still a replica", *_check_bus(topology)] if topology.members[step.node].master else []
 
         def send_command(_topology: Topology) -> None:
             with self._connect(step.node) as client:
@@ -226,7 +221,7 @@ class Executor:
                 else:
                     client.call("CLUSTER", "FAILOVER")
 
-        conditions = [] if step.is_forced else [checks.find_disagreements, _check_in_sync(step.node)]
+        conditions = [] if step.is_forced else [_check_agreement, _check_in_sync(step.node)]
         old_master = self.wait(*conditions).members[step.node].master
         # The old master's link is not waited for: in an upgrade it may be unable to read the new master's data.
         self.wait(check_promoted, act=send_command, every=FAILOVER_AGAIN_SECONDS, may_end=old_master)
@@ -240,7 +235,7 @@ class Executor:
 
     def _close_slots(self, step: steps.CloseSlots) -> None:
         """Clear the states "migrating" and "importing" of these slots on all masters."""
-        for member in self.wait(checks.find_disagreements).list_running():
+        for member in self.wait(_check_agreement).list_running():
             if not member.master:
                 for slot in step.slots & member.view.myself.open_slots:
                     self._call(member.id, "CLUSTER", "SETSLOT", slot, "STABLE")
@@ -250,10 +245,10 @@ class Executor:
         # Keys move only to a master whose replicas are in sync. A resumed move does not wait: clients miss its keys.
         replicas = [] if step.is_resumed else [replica.id for replica in self.wait().list_replicas(step.target)]
         topology = self.wait(
-            checks.find_bus_problems,
-            checks.find_disagreements,
+            _check_bus,
+            _check_agreement,
             _check_epochs,
-            checks.find_down_members,
+            _check_state,
             _check_in_sync(*replicas),
         )
         where = f"{topology.members[step.source].name} to {topology.members[step.target].name}"
@@ -268,12 +263,12 @@ class Executor:
                 self.progress.moved += 1
                 self.progress.report(where)
         self.progress.report(where, is_last=True)
-        self.wait(checks.find_disagreements)
+        self.wait(_check_agreement)
         return len(slots) == len(step.slots)
 
     def _merge_keys(self, step: steps.Merge) -> None:
         """Copy the keys of an instance outside the cluster into the cluster."""
-        self.wait(checks.find_bus_problems, checks.find_disagreements, checks.find_down_members)
+        self.wait(_check_bus, _check_agreement, _check_state)
         with (
             contextlib.closing(TargetCluster([self._addresses[step.member]], self.credentials)) as cluster,
             self._connect(step.node) as source,
@@ -344,9 +339,21 @@ class Executor:
             client.call(*words)
 
 
+def _check_bus(topology: Topology) -> list[str]:
+    return checks.describe(checks.find_bus_problems(topology))
+
+
+def _check_agreement(topology: Topology) -> list[str]:
+    return checks.describe(checks.find_disagreements(topology))
+
+
+def _check_state(topology: Topology) -> list[str]:
+    return checks.describe(checks.find_down_members(topology))
+
+
 def _check_in_sync(*nodes: str) -> Check:
     """Return a wait condition: these replicas are in sync with their masters."""
-    return lambda topology: checks.find_unsynced_replicas(topology, nodes)
+    return lambda topology: checks.describe(checks.find_unsynced_replicas(topology, nodes))
 
 
 def _check_known_as_master(node: str, master: str) -> Check:

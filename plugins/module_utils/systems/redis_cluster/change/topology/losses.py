@@ -8,14 +8,14 @@ import itertools
 from collections.abc import Collection, Mapping
 
 from ...config.slots import describe_slots
-from ...read.discovery import shares_history
+from ...rules.merge import shares_history
 from ...rules.model import Member, Topology
 from .builder import Plan, PlanBuilder
 from .compare import follows_address
 from .steps import BackUp, CloseSlots, Flush, Replicate, Reset
 
-#: These repairs can lose acknowledged writes. In a file, they would also allow the losses of later runs.
-COMMAND_LINE_REPAIRS = ("lose_data", "takeover")
+#: These repairs can lose acknowledged writes. The role makes them only with a consent for this run.
+LOSING_REPAIRS = ("lose_data", "takeover")
 
 
 def check_consent(allowed: Collection[str], problem: str, repairs: Mapping[str, str]) -> list[str]:
@@ -23,9 +23,10 @@ def check_consent(allowed: Collection[str], problem: str, repairs: Mapping[str, 
     if set(allowed) & set(repairs):
         return []
     offers = [f"redis_cluster_allowed_repairs: [{word}] {effect}" for word, effect in repairs.items()]
-    # -e replaces the whole list.
-    reminder = f", and keep {', '.join(sorted(allowed))} in the list" if allowed else ""
-    offers += [f"Give your choice with -e{reminder}"] if set(COMMAND_LINE_REPAIRS) & set(repairs) else []
+    if losing := [word for word in repairs if word in LOSING_REPAIRS]:
+        offers.append(f"For {' or '.join(losing)}, also give -e ha_accept=repair-loses-data")
+    if allowed:
+        offers.append(f"Keep {', '.join(sorted(allowed))} in the list")
     return [". ".join([problem, *offers])]
 
 
@@ -132,7 +133,8 @@ def check_stale_masters(builder: PlanBuilder) -> list[str]:
                 f"The running instances of these shards lack {unique} of these keys"
             )
             repairs = {"merge_keys": "brings the keys together; the values that clients see now win"}
-            repairs.update({"lose_data": "deletes them, and keeps a copy"} if can_flush else {})
+            if can_flush:
+                repairs["lose_data"] = "deletes them, and keeps a copy"
             errors += require_repair(builder, problem, **repairs)
             if not can_flush or "merge_keys" in builder.desired.allowed_repairs:
                 continue

@@ -8,17 +8,19 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from .....pipeline.errors import ValidationError, raise_errors, suggest
-from ...config.desired import DesiredTopology, find_design_warnings
+from ...config.desired import DesiredTopology
 from ...config.placement import Place, choose_masters, compute_fair_limit
 from ...config.slots import describe_slots
-from ...rules.checks import RUN_FIX, find_majority_machine, find_unfinished_changes
+from ...rules.checks import RUN_FIX, describe, find_majority_machine, find_unfinished_changes
 from ...rules.model import Member, Topology
 from ...types import Goal
 from .builder import Plan, PlanBuilder
 from .losses import check_reassigned_replicas
-from .repair import CONSENT, plan_repairs
+from .repair import plan_repairs
 from .reshape import plan_shards
 from .steps import Assign, Move, describe_step
+
+_CONSENT = "add data-move to ha_accept. For the module redis_cluster, set allow_data_move"
 
 
 def plan_goal(desired: DesiredTopology, topology: Topology, goal: Goal) -> Plan:
@@ -37,9 +39,8 @@ def plan_present(desired: DesiredTopology, topology: Topology, *, is_exact: bool
     With ``is_exact``, any imbalance of slots is corrected.
     """
     builder = PlanBuilder(desired, topology)
-    builder.warnings += find_design_warnings(desired)
     if len(topology.list_joined()) > 1:
-        builder.unfinished += find_unfinished_changes(topology)
+        builder.unfinished += describe(find_unfinished_changes(topology))
     if plan_repairs(builder):
         try:
             plan_shards(builder, is_exact=is_exact)
@@ -121,9 +122,7 @@ def _require_consent(builder: PlanBuilder) -> None:
     assignments = [count for count, step in enumerate(builder.steps, 1) if isinstance(step, Assign)]
     builder.replan_after = builder.replan_after or max(assignments, default=None)
     move_descriptions = "; ".join(describe_step(move, builder.names) for move in moves)
-    raise ValidationError(
-        f"the inventory asks to {move_descriptions}. To move the slots with their keys, set {CONSENT}"
-    )
+    raise ValidationError(f"the inventory asks to {move_descriptions}. To move the slots with their keys, {_CONSENT}")
 
 
 def _add_failover(builder: PlanBuilder, replica: Member) -> None:

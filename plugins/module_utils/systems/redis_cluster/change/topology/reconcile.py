@@ -6,22 +6,27 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Collection, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Optional
 
 from .....pipeline.errors import ValidationError, raise_errors
 from ...config.desired import DesiredTopology, Instance
-from ...read.discovery import build_topology, read_views
+from ...config.facts import Shard
+from ...read.discovery import read_views
 from ...read.resp import Credentials
 from ...rules import checks
+from ...rules.merge import build_topology
 from ...rules.model import Topology, View
-from ...types import Preview, Shard
+from ...types import Preview
+from ..effects import describe_step_effect
 from .builder import Plan
 from .compare import compare_keys
 from .execute import POLL_SECONDS, ExecutionError, Executor
 from .losses import find_unplanned_losses
 from .migrate import clean_up_batch_files
 from .planner import plan_present
+from .repair import list_undeclared
+from .steps import Move, describe_step
 
 ROUNDS = 12
 """Each repair takes a round, and a cluster also changes by itself."""
@@ -84,7 +89,7 @@ def read_settled_topology(
         views = read_views(instances, credentials, deep=deep)
         errors = find_connection_errors(views, absent_is_fine=absent_is_fine)
         topology = build_topology(views)
-        is_loading = any("loading its data" in reason for reason in errors)
+        is_loading = any(view.is_loading for view in views if view.instance and not view.instance.is_down)
         wait_seconds = timeout if is_loading else 0 if errors else _choose_wait_seconds(topology, timeout)
         if time.monotonic() - started < wait_seconds:
             deep = False
@@ -116,20 +121,51 @@ def preview_changes(desired: DesiredTopology, credentials: Credentials, timeout:
         if stopped and any(not member.is_alive and not member.is_down for member in topology.list_joined()):
             result["steps"] = [f"plan the repair of the cluster after the start of {', '.join(stopped)}"]
             return result
-        plan = plan_present(desired, topology)
+        plan = _plan_with_consent(desired, topology)
     except ValidationError as error:
         result["errors"] = error.messages
         return result
-    result["steps"] = plan.descriptions
+    add_steps(result, plan)
+    if "remove" not in desired.allowed_repairs:
+        result["moves"] = [
+            describe_step(step, plan.names) for step in plan.steps if isinstance(step, Move) and not step.is_resumed
+        ]
+        result["removed"] = [member.name for member in list_undeclared(desired, topology)]
     result["unfinished"] = list(plan.unfinished)
     result["warnings"] = list(plan.warnings)
     result["losses"] = list(plan.list_losses())
     return result
 
 
+def _plan_with_consent(desired: DesiredTopology, topology: Topology) -> Plan:
+    """Return the plan; if it lacks only the consent to move data, the one with that. The gates then ask for it."""
+    try:
+        return plan_present(desired, topology)
+    except ValidationError:
+        return plan_present(replace(desired, allow_data_move=True), topology)
+
+
+def add_steps(preview: Preview, plan: Plan) -> None:
+    """Put the steps of a plan into a preview."""
+    preview["steps"] = plan.descriptions
+    preview["effects"] = dict(zip(plan.descriptions, map(describe_step_effect, plan.steps)))
+
+
 def create_empty_preview() -> Preview:
     """Return a preview with nothing to do."""
-    return Preview(steps=[], errors=[], unfinished=[], warnings=[], losses=[], awaited_masters=[], cluster_problems=[])
+    return Preview(
+        steps=[],
+        effects={},
+        moves=[],
+        removed=[],
+        majority="",
+        errors=[],
+        unfinished=[],
+        warnings=[],
+        losses=[],
+        awaited_masters=[],
+        cluster_problems=[],
+    )
 
 
 def reconcile(
@@ -152,7 +188,8 @@ def reconcile(
 
     def check_health(topology: Topology) -> list[str]:
         if not is_whole:
-            return checks.find_down_members(topology) + checks.find_unsynced_replicas(topology, plan.awaited_replicas)
+            unsynced = checks.find_unsynced_replicas(topology, plan.awaited_replicas)
+            return checks.describe(checks.find_down_members(topology) + unsynced)
         problems = checks.find_problems(desired, topology, executor.views)
         # If the cluster has changed meanwhile, there is more to do instead of waiting.
         return [] if problems and _has_steps(planner, topology) else problems

@@ -8,10 +8,10 @@ A step that can lose data needs its keyword in ``allowed_repairs``. docs/systems
 from __future__ import annotations
 
 from .....pipeline.errors import ValidationError
-from ...config.desired import BUS_OFFSET
+from ...config.desired import BUS_OFFSET, DesiredTopology
 from ...config.slots import describe_slots, divide_slots
 from ...rules.checks import describe_clone, knows_address
-from ...rules.model import Member
+from ...rules.model import Member, Topology
 from .builder import PlanBuilder
 from .losses import (
     advise_merge,
@@ -23,7 +23,7 @@ from .losses import (
 )
 from .steps import AcceptLoss, Announce, BackUp, CloseSlots, Merge, Reset
 
-CONSENT = "redis_cluster_allow_data_move: true"
+_CONSENT = "add data-move and member-removal to ha_accept. For the module redis_cluster, set allow_data_move"
 
 
 def plan_repairs(builder: PlanBuilder) -> bool:
@@ -64,11 +64,11 @@ def _check_members(builder: PlanBuilder) -> list[str]:
                     f"{member.name} does not answer: start it with the playbook redis_cluster_fix, which compares its "
                     "data with its shard first. Or list it in redis_cluster_absent_members"
                 )
-        elif member.is_joined and member.is_alive and not _is_leaving(builder, member):
+        elif member.is_joined and member.is_alive and not _is_leaving(builder.desired, member):
             if not builder.desired.allow_data_move and "remove" not in builder.desired.allowed_repairs:
                 errors.append(
                     f"{member.name} is a member but is not declared. To keep it, add it to the inventory. "
-                    f"To move its slots away and remove it, set {CONSENT}"
+                    f"To move its slots away and remove it, {_CONSENT}"
                 )
         elif not member.is_joined:
             ids = {line.id for line in member.view.nodes}
@@ -81,11 +81,16 @@ def _check_members(builder: PlanBuilder) -> list[str]:
     return errors
 
 
-def _is_leaving(builder: PlanBuilder, member: Member) -> bool:
+def list_undeclared(desired: DesiredTopology, topology: Topology) -> list[Member]:
+    """Return the running members that are neither declared nor named as leaving."""
+    return [member for member in topology.list_running() if not member.instance and not _is_leaving(desired, member)]
+
+
+def _is_leaving(desired: DesiredTopology, member: Member) -> bool:
     """Return whether the operator has named this member as one to remove."""
     # Its address has the port that it announces. The operator names the port that it listens on.
     port = member.view.info.get("tcp_port") or member.bus_port - BUS_OFFSET
-    return bool({member.address, f"{member.address.rpartition(':')[0]}:{port}"} & builder.desired.leaving)
+    return bool({member.address, f"{member.address.rpartition(':')[0]}:{port}"} & desired.leaving)
 
 
 def _reset_clones(builder: PlanBuilder) -> list[str]:
@@ -122,7 +127,7 @@ def _replace_dead_members(builder: PlanBuilder) -> list[str]:
             )
         elif member.serves_slots:
             errors += _replace_master(builder, member)
-        if member.is_failed and not (member.instance or member.is_replaced or _is_leaving(builder, member)):
+        if member.is_failed and not (member.instance or member.is_replaced or _is_leaving(builder.desired, member)):
             errors += require_repair(
                 builder, f"{member.name} is a dead member that is not declared", remove="forgets it"
             )

@@ -1,27 +1,26 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Rules over the parsed files of the instances. Pure. They hold for the role's templates and for the user's."""
+"""Checks what the role itself relies on in the rendered files. Pure. It holds for the user's templates, too."""
 
 from __future__ import annotations
 
+import ipaddress
 import posixpath
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Optional
 
-from ....pipeline.errors import group_by_message
+from ....pipeline.errors import group_by_message, raise_errors
 from ....pipeline.templates import format_location
-from ....pipeline.types import Findings
-from ..rules import risks
+from ..config import memory
+from ..config.acl import Acl, parse_acl
+from ..config.directives import SHARED_COMMANDS
+from ..config.hosts import check_foreign
+from ..config.parser import Config, FileError, IncludeReader, parse_config, quote_word
+from ..config.unit import Service, parse_service
+from ..rules.files import check_boot_delay, check_restart_delay
 from ..types import InstanceConfig, NodeConfig, RedisCluster
-from . import memory
-from .acl import Acl, parse_acl
-from .desired import BUS_OFFSET
-from .hosts import check_foreign
-from .parser import Config, FileError, IncludeReader, parse_config, quote_word
-from .unit import Service, parse_milliseconds, parse_service
+from .planned import locate_rendered
 
-#: The role sends these commands to all instances under one name.
-SHARED_COMMANDS = ("INFO", "DBSIZE", "MIGRATE", "FUNCTION")
 #: Instances send these commands to each other, or every client library does.
 PROTOCOL_COMMANDS = "AUTH PING SELECT MULTI EXEC SET GET DEL CLUSTER ASKING PSYNC REPLCONF RESTORE-ASKING".split()
 
@@ -48,56 +47,24 @@ _NOT_FROM_INCLUDES = {
     "cluster-announce-bus-port": "0",
 }
 _PATH_DIRECTIVES = ("dir", "aclfile", "unixsocket")
-#: Directive -> the server's default. If members differ in these, a failover changes how the cluster behaves.
-SHARED_DEFAULTS = {
-    "cluster-node-timeout": "15000",
-    "cluster-require-full-coverage": "yes",
-    "cluster-allow-reads-when-down": "no",
-    "cluster-replica-validity-factor": "10",
-    "cluster-preferred-endpoint-type": "ip",
-    "appendonly": "no",
-    "maxmemory-policy": "noeviction",
-}
 #: Options of ExecStart that may follow the files. Any other would override redis.conf without being checked.
 _START_OPTIONS = ("--supervised", "--daemonize")
 
 
-def check_configs(cluster: RedisCluster) -> Findings:
-    """Apply all rules to the rendered files of all hosts. Included files are checked on the node, by validate."""
-    if refusals := check_foreign(cluster):
-        return Findings(refusals)
+def check_configs(cluster: RedisCluster) -> list[str]:
+    """Check the rendered files of all hosts. Raises ValidationError. The node checks included files, in validate."""
+    raise_errors(check_foreign(cluster))
     errors: dict[str, list[str]] = {}
-    warnings: dict[str, list[str]] = {}
-    configs: dict[str, Config] = {}
     for host, node in cluster.configs.items():
-        errors[host] = []
-        warnings[host] = []
-        by_port = {
-            entry["port"]: parse_config(entry["config"]["text"], entry["config"]["path"]) for entry in node["instances"]
-        }
-        for instance in node["instances"]:
-            config = configs[f"{host}:{instance['port']}"] = by_port[instance["port"]]
-            errors[host] += check_instance(node, instance) or format_errors(
-                instance, check_announcements(config, by_port)
-            )
-            warnings[host] += format_errors(
-                instance, [*find_config_warnings(config), *find_unchecked_announcements(config)]
-            )
-            warnings[host] += format_errors(
-                instance, risks.find_blocked_writes(config, cluster.params[host]["replicas"])
-            )
-        if not errors[host] and not cluster.params[host]["state"]:
+        errors[host] = [error for instance in node["instances"] for error in check_instance(node, instance)]
+        if not cluster.params[host]["state"]:
             errors[host] += _check_node_memory(cluster, host)
-    if cluster.shared_params["mode"] == "cluster":
-        for host, node in cluster.configs.items():
-            for instance in node["instances"]:
-                config = configs[f"{host}:{instance['port']}"]
-                warnings[host] += format_errors(instance, _find_differences(config, *next(iter(configs.items()))))
     messages = group_by_message(errors)
-    if not messages and cluster.shared_params["mode"] == "cluster":
-        messages += _check_shared_commands(cluster, configs)
-        messages += risks.check_loopback_addresses({host: node["address"] for host, node in cluster.configs.items()})
-    return Findings(messages, group_by_message(warnings))
+    if cluster.shared_params["mode"] == "cluster":
+        messages += _check_shared_commands(cluster)
+        messages += _check_loopback_addresses({host: node["address"] for host, node in cluster.configs.items()})
+    raise_errors(messages)
+    return []
 
 
 def check_instance(
@@ -108,32 +75,27 @@ def check_instance(
     acl = parse_acl(instance["acl"]["text"], instance["acl"]["path"])
     service = parse_service(instance["unit"]["text"], instance["port"], instance["unit"]["path"])
     if config.errors or acl.errors:
-        return format_errors(instance, [*config.errors, *acl.errors])
+        # The rule config-invalid reports them. What a line that cannot be read has set is not known.
+        return []
     errors = [
         *check_required_directives(config, instance["required"]),
         *check_includes(config, instance["required"]),
-        *check_cluster_member(config, node["address"]),
         *check_renamed_commands(config),
         *check_acl(acl, node["passwords"][0]),
         *check_service(service, node, instance),
-        *check_restart_delay(config, service),
-        *(risks.check_boot_delay(config, service) if node["enabled"] else ()),
-        *risks.check_start_guard(config, service),
+        *check_start_guard(config, service),
         *check_logfile(config, service),
         *check_memory_limit(config, service),
     ]
+    # The role's wait at boot depends on nodes.conf, so it needs both delays. See the rule restarts-without-data.
+    if not any(check_boot_delay(config, service)):
+        errors += check_restart_delay(config, service)
     return format_errors(instance, errors)
 
 
 def format_errors(instance: InstanceConfig, errors: Iterable[FileError]) -> list[str]:
-    """Return messages that start with file and line. A file that is not rendered is one that the template includes."""
-    files = {file["path"]: file for file in (instance["config"], instance["acl"], instance["unit"])}
-    return [
-        f"{format_location(files[error.path], error.line)}: {error.message}"
-        if error.path in files
-        else f"{error.path}:{error.line} (included by {instance['config']['template']}): {error.message}"
-        for error in errors
-    ]
+    """Return messages that start with file and line."""
+    return [f"{locate_rendered(instance, error.path, error.line)}: {error.message}" for error in errors]
 
 
 def check_required_directives(config: Config, required: Mapping[str, str]) -> Iterator[FileError]:
@@ -165,19 +127,6 @@ def check_includes(config: Config, required: Mapping[str, str]) -> Iterator[File
     for directive in config.find_all("rename-command"):
         if directive.path != config.path:
             yield directive.make_error("rename-command must not come from an included file. Move it into the template")
-
-
-def check_cluster_member(config: Config, address: str) -> Iterator[FileError]:
-    """Yield an error for each directive that keeps an instance from working in a cluster."""
-    if config.get("cluster-enabled") != "yes":
-        return
-    if config.find("replicaof"):
-        yield config.make_error("replicaof", "an instance of a cluster does not start with replicaof. Remove it")
-    addresses = config.bind_addresses
-    if address not in addresses and all(bound.startswith(("127.", "::1")) for bound in addresses):
-        yield config.make_error(
-            "bind", f"the other instances cannot reach this one. Add {address} to redis_cluster_bind"
-        )
 
 
 def check_renamed_commands(config: Config) -> Iterator[FileError]:
@@ -243,27 +192,6 @@ def check_service(service: Service, node: NodeConfig, instance: InstanceConfig) 
             yield FileError(service.path, 0, message)
 
 
-def check_restart_delay(config: Config, service: Service) -> Iterator[FileError]:
-    """Yield an error if a crashed master without an AOF would be back before its replica has taken over.
-
-    It would start with old data, and its replica would copy that.
-    """
-    if config.get("cluster-enabled") != "yes" or config.get("appendonly") == "yes":
-        return
-    node_timeout = config.get("cluster-node-timeout", SHARED_DEFAULTS["cluster-node-timeout"])
-    delay = service.find("RestartSec")
-    if service.find("Restart").value in ("", "no") or not node_timeout.isdigit():
-        return
-    needed = 2 * int(node_timeout) + 2000
-    if (parse_milliseconds(delay.value) or 0) < needed:
-        yield FileError(
-            service.path,
-            delay.line,
-            "without appendonly, a crashed master must stay down until its replica has taken over. Write "
-            f"RestartSec={needed}ms, or let redis_cluster_appendonly and redis_cluster_node_timeout match redis.conf",
-        )
-
-
 def check_logfile(config: Config, service: Service) -> Iterator[FileError]:
     """Yield an error if the unit does not let the server write its log. The server would not start."""
     if not config.get("logfile") or service.find("ProtectSystem").value != "strict":
@@ -289,8 +217,7 @@ def check_memory_limit(config: Config, service: Service) -> Iterator[FileError]:
     memory_max = service.find("MemoryMax")
     try:
         size = memory.parse_size(maxmemory)
-    except ValueError as error:
-        yield config.make_error("maxmemory", f"maxmemory: {error}")
+    except ValueError:  # config-invalid reports it
         return
     try:
         limit = memory.parse_unit_limit(memory_max.value, 0)
@@ -302,29 +229,23 @@ def check_memory_limit(config: Config, service: Service) -> Iterator[FileError]:
         yield config.make_error("maxmemory", message)
 
 
-def find_config_warnings(config: Config) -> Iterator[FileError]:
-    """Yield a warning for each setting of redis.conf that risks keys or a failover."""
-    includes = config.find_all("include")
-    if includes and sum(bool(save.value) and save.line > includes[0].line for save in config.find_all("save")) > 1:
-        message = "below an include, Redis 7.0 keeps only the last save line. Write all save points on one line"
-        yield config.make_error("save", message)
-    if config.get("cluster-enabled") == "yes" and config.get("cluster-allow-replica-migration") != "no":
-        yield config.make_error(
-            "cluster-allow-replica-migration",
-            "a replica may move to a master on its own machine. Write 'cluster-allow-replica-migration no'",
-        )
-    yield from risks.find_missing_persistence(config)
-    yield from risks.find_missing_memory_limit(config)
-    yield from risks.find_disabled_failover(config)
+def check_start_guard(config: Config, service: Service) -> Iterator[FileError]:
+    """Yield an error if systemd would start a member whose data is gone. Its replica would copy that."""
+    for name, event in (("ExecStartPre", "start"), ("ExecStopPost", "stop")):
+        is_guarded = any(f"/guard.py {event} " in setting.value for setting in service.find_all(name))
+        if config.get("cluster-enabled") == "yes" and not is_guarded:
+            message = f"no {name} runs guard.py, so a start at boot can lose keys. Copy it from the role's template"
+            yield FileError(service.path, 0, message)
 
 
-def _find_differences(config: Config, first_name: str, first: Config) -> Iterator[FileError]:
-    """Yield a warning for each cluster-wide directive that has another value than on the first instance."""
-    for name, default in SHARED_DEFAULTS.items():
-        value = config.get(name, default)
-        first_value = first.get(name, default)
-        if value != first_value:
-            yield config.make_error(name, f"{name} is {value}, but {first_value} on {first_name}. Make it equal on all")
+def _check_loopback_addresses(addresses: Mapping[str, str]) -> list[str]:
+    """Return an error if some members announce a loopback address and others do not. ``addresses``: host -> address."""
+    hosts = [host for host, address in addresses.items() if ipaddress.ip_address(address).is_loopback]
+    return [
+        f"{host}: the other members cannot reach the loopback address {addresses[host]}. Set redis_cluster_address"
+        for host in hosts
+        if len(hosts) < len(addresses)
+    ]
 
 
 def _make_rename_error(config: Config, command: str, message: str) -> FileError:
@@ -337,7 +258,10 @@ def _check_node_memory(cluster: RedisCluster, host: str) -> list[str]:
     """Return an error if the maxmemory of all instances of a host does not fit into its memory."""
     files = [instance["config"] for instance in cluster.configs[host]["instances"]]
     configs = [parse_config(file["text"]) for file in files]
-    needed_bytes = sum(memory.parse_size(config.get("maxmemory", "0")) for config in configs)
+    try:
+        needed_bytes = sum(memory.parse_size(config.get("maxmemory", "0")) for config in configs)
+    except ValueError:  # config-invalid reports it
+        return []
     available = cluster.states[host]["memory"]
     percent = cluster.params[host]["memory_percent"]
     return [
@@ -346,9 +270,14 @@ def _check_node_memory(cluster: RedisCluster, host: str) -> list[str]:
     ]
 
 
-def _check_shared_commands(cluster: RedisCluster, configs: Mapping[str, Config]) -> list[str]:
+def _check_shared_commands(cluster: RedisCluster) -> list[str]:
     """Return an error for each command that the role sends to all instances, and that they rename differently."""
-    first_name, first = next(iter(configs.items()))
+    configs = {
+        f"{host}:{instance['port']}": parse_config(instance["config"]["text"], instance["config"]["path"])
+        for host, node in cluster.configs.items()
+        for instance in node["instances"]
+    }
+    first_name, first = next(iter(configs.items()), ("", Config()))
     errors = []
     for host, node in cluster.configs.items():
         for instance in node["instances"]:
@@ -365,46 +294,3 @@ def _check_shared_commands(cluster: RedisCluster, configs: Mapping[str, Config])
             ]
             errors += [f"{host}: {message}" for message in format_errors(instance, differing)]
     return errors
-
-
-def _list_announced_ports(config: Config) -> Iterator[tuple[str, str, str]]:
-    """Yield the directive that announces a port, the port on which the instance listens, and the announced one."""
-    plain, tls, bus = (config.get(name, "0") for name in ("port", "tls-port", "cluster-port"))
-    base = tls if config.get("tls-cluster") == "yes" else plain
-    bus = str(int(base) + BUS_OFFSET) if bus == "0" and base.isdigit() else bus
-    for kind, port in (("port", plain), ("tls-port", tls), ("bus-port", bus)):
-        announced = config.get(f"cluster-announce-{kind}", "0")
-        if config.get("cluster-enabled") == "yes" and port != "0":
-            yield f"cluster-announce-{kind}", port, port if announced == "0" else announced
-
-
-def check_announcements(config: Config, by_port: Mapping[int, Config]) -> Iterator[FileError]:
-    """Yield an error for each cluster-announce directive that would send clients to the wrong place.
-
-    ``by_port`` has the configurations of all instances of the node.
-    """
-    for name, port, announced in _list_announced_ports(config):
-        others = [
-            other_port
-            for other_port, other in by_port.items()
-            for other_name, *ports in _list_announced_ports(other)
-            if announced in ports and (other is not config or other_name != name)
-        ]
-        if announced != port and others:
-            yield config.make_error(
-                name, f"{name} {announced} leads to the instance {others[0]}, or to its bus. Remove it, or write {port}"
-            )
-    if config.get("cluster-preferred-endpoint-type") == "hostname" and not config.get("cluster-announce-hostname"):
-        message = "clients would be sent to the host '?'. Set cluster-announce-hostname"
-        yield config.make_error("cluster-preferred-endpoint-type", message)
-
-
-def find_unchecked_announcements(config: Config) -> Iterator[FileError]:
-    """Yield a warning for each announcement that depends on the network or on DNS."""
-    for name, port, announced in _list_announced_ports(config):
-        if announced != port:
-            message = f"not checked: {name} works only if the network forwards port {announced} to port {port}"
-            yield config.make_error(name, message)
-    if config.get("cluster-preferred-endpoint-type") == "hostname":
-        message = "not checked: clients must resolve cluster-announce-hostname to the address of this node"
-        yield config.make_error("cluster-announce-hostname", message)
