@@ -69,7 +69,7 @@
         step:
           name: "{{ item }}"
           playbook: "{{ item }}"
-          prints_once: app2/main was stopped by hand, and cannot.*app3/main was stopped by hand, and cannot
+          prints_once: app2:main. it was stopped by hand.*app3:main. it was stopped by hand
       loop: [tomcat, tomcat_verify]
 
     - name: Start both Tomcats, and fail if they were running

@@ -32,8 +32,5 @@
       register: scenario_response
       failed_when: "'version 2' not in scenario_response.content"
 
-# No probe runs, so all workers may restart at once.
 - name: Deploy the version of the inventory
   ansible.builtin.import_playbook: steadfast.ha.tomcat
-  vars:
-    tomcat_allow_unsafe_change: true

@@ -9,7 +9,6 @@
   vars:
     # at each background run of Tomcat, every ten seconds
     tomcat_farm: {watchEnabled: "{{ inventory_hostname == 'app1' }}", processDeployFrequency: 1}
-    tomcat_allow_unsafe_change: true
 
 - name: Verify the cluster
   ansible.builtin.import_playbook: steadfast.ha.tomcat_verify
@@ -64,5 +63,3 @@
 
 - name: Restore the settings of the workers
   ansible.builtin.import_playbook: steadfast.ha.tomcat
-  vars:
-    tomcat_allow_unsafe_change: true

@@ -2,13 +2,12 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Other replication settings than the defaults. All workers change at once, because the old and new settings are incompatible.
+# Other replication settings than the defaults.
 
 - name: Replicate asynchronously, as the tutorial does
   ansible.builtin.import_playbook: steadfast.ha.tomcat
   vars:
     tomcat_send_options: 8
-    tomcat_allow_unsafe_change: true
 
 # Lost writes are counted, but have no budget. Such a drill cannot pass, so it has a report of its own.
 - name: Kill a Tomcat with asynchronous replication
@@ -24,7 +23,6 @@
   vars:
     tomcat_manager: backup
     tomcat_membership: multicast
-    tomcat_allow_unsafe_change: true
 
 - name: Kill a Tomcat with the backup manager
   ansible.builtin.import_playbook: steadfast.ha.drill
@@ -39,5 +37,3 @@
 
 - name: Restore the settings of the workers
   ansible.builtin.import_playbook: steadfast.ha.tomcat
-  vars:
-    tomcat_allow_unsafe_change: true

@@ -16,8 +16,6 @@
       vars:
         step: {refusal: runs as it did before}
         tomcat_application_files: {demo: "{{ demo_dir }}/broken.war"}
-        # The drills have cut app1 off, and this is its first restart since.
-        tomcat_allow_data_loss: true
 
     - name: Record the error messages
       ansible.builtin.include_tasks: ../lab/tasks/record.yml

@@ -9,7 +9,6 @@
   vars:
     target: app1
     tomcat_members: [app1]
-    tomcat_allow_unsafe_change: true
 
 - name: Reset the other workers
   hosts: app2:app3

@@ -17,7 +17,6 @@
       demo: "{{ scenario_javax_dir }}/demo-1.war"
       local: "{{ scenario_javax_dir }}/local.war"
       helloapp: "{{ scenario_javax_dir }}/demo-1.war"
-    tomcat_allow_unsafe_change: true
 
 # A session goes from one to the other, and both serve javax.
 - name: Verify the cluster
@@ -70,5 +69,3 @@
 
 - name: Run both from the package again
   ansible.builtin.import_playbook: steadfast.ha.tomcat
-  vars:
-    tomcat_allow_unsafe_change: true

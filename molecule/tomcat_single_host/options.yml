@@ -67,7 +67,6 @@
       - class: AccessLogValve
         options: {prefix: asked, suffix: .log, pattern: "%a %r", rotatable: false, buffered: false, requestAttributesEnabled: true}
       - {class: ErrorReportValve, options: {showServerInfo: false}}
-    tomcat_allow_unsafe_change: true
     mod_jk_balancer_options: {method: Request}
     mod_jk_worker_options: {max_packet_size: 16384}
     mod_jk_worker_overrides: {worker1: {distance: 0}, worker2: {distance: 2}}
@@ -150,8 +149,6 @@
 
 - name: Restore the settings of the tutorial
   ansible.builtin.import_playbook: steadfast.ha.tomcat
-  vars:
-    tomcat_allow_unsafe_change: true
 
 - name: Stop serving the archives
   hosts: node1

@@ -24,7 +24,7 @@
       register: scenario_pem
       changed_when: false
 
-# without tomcat_allow_unsafe_change: the two instances of the machine take turns
+# The two instances of the machine take turns
 - name: Deploy the shop
   ansible.builtin.import_playbook: steadfast.ha.tomcat
   vars: &shop
@@ -37,6 +37,7 @@
         environment: {shop/mode: inventory}
         resources: [{name: shop/db, type: javax.sql.DataSource, url: "jdbc:none"}]
     tomcat_ajp_options: {secretRequired: false, address: 0.0.0.0}
+    ha_accept: [ajp-without-secret]
     mod_jk_sites:
       - name: shop
         server_name: localhost
@@ -77,5 +78,3 @@
 
 - name: Restore the settings of the tutorial
   ansible.builtin.import_playbook: steadfast.ha.tomcat
-  vars:
-    tomcat_allow_unsafe_change: true

@@ -20,14 +20,13 @@
     - name: Expect a refusal that names host, file and line
       ansible.builtin.include_tasks: ../lab/tasks/expect_refusal.yml
       vars:
-        step: {refusal: "no worker has the route worker1-typo of node1/tomcat1: server[.]xml:6 [(]rendered from my-server[.]xml[.]j2[)]"}
+        step: {refusal: "node1:tomcat1: server[.]xml:6 [(]rendered from my-server[.]xml[.]j2[)]: jvmRoute is worker1-typo"}
         scenario_system: mod_jk
         tomcat_cluster_enabled: false
         tomcat_config_template: my-server.xml.j2
         scenario_route_suffix: -typo
 
 # The tutorial's own proof, with the user's own files: a template for server.xml, and a plain workers.properties.
-# Both Tomcats change at once, which is quicker.
 - name: Disable session replication
   ansible.builtin.import_playbook: steadfast.ha.tomcat
   vars:
@@ -35,7 +34,7 @@
     mod_jk_workers_template: my-workers.properties
     tomcat_ajp_secret: secret-of-the-tutorial
     tomcat_cluster_enabled: false
-    tomcat_allow_unsafe_change: true
+    ha_accept: [not-sticky, no-probing]
 
 - name: Reload a page
   hosts: mod_jk
@@ -64,5 +63,3 @@
 
 - name: Enable session replication again
   ansible.builtin.import_playbook: steadfast.ha.tomcat
-  vars:
-    tomcat_allow_unsafe_change: true

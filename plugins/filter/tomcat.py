@@ -11,7 +11,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from ..module_utils.systems.tomcat.catalina.types import Attributes, InstanceEntry
+    from ..module_utils.systems.tomcat.config.catalina.types import Attributes, InstanceEntry
     from ..module_utils.systems.tomcat.types import Params, State
 
 _XML_ESCAPES = str.maketrans(
@@ -28,21 +28,21 @@ def tomcat_attributes(options: Attributes, /, **defaults: object) -> str:
 
 def tomcat_class(name: str) -> str:
     """Return the full class name of a valve or an interceptor, or '' for a class that Tomcat no longer needs."""
-    from ..module_utils.systems.tomcat.catalina.schema import expand_class
+    from ..module_utils.systems.tomcat.config.catalina.schema import expand_class
 
     return expand_class(name)
 
 
 def tomcat_send_flags(value: object) -> int:
     """Return channelSendOptions as a number, from a number or from a list of flags."""
-    from ..module_utils.systems.tomcat.catalina.schema import parse_send_options
+    from ..module_utils.systems.tomcat.config.catalina.schema import parse_send_options
 
     return parse_send_options(value)
 
 
 def tomcat_ports(entries: Sequence[InstanceEntry], first_ports: Attributes, step: int, kind: str) -> list[int]:
     """Return the ports of one kind that the instances of a host have."""
-    from ..module_utils.systems.tomcat.catalina.instances import compute_ports
+    from ..module_utils.systems.tomcat.config.catalina.instances import compute_ports
 
     return [compute_ports(position, first_ports, int(step), entry)[kind] for position, entry in enumerate(entries)]
 
@@ -67,14 +67,14 @@ def tomcat_discovery(
 
 def mod_jk_directives(options: Attributes, worker_type: str) -> dict[str, str]:
     """Return the directives of a variable in the spelling of mod_jk, without those that the role computes."""
-    from ..module_utils.systems.tomcat.mod_jk.params import select_plain_directives
+    from ..module_utils.systems.tomcat.config.mod_jk.params import select_plain_directives
 
     return select_plain_directives(options, worker_type)
 
 
 def mod_jk_endpoint(address: str, port: int) -> str:
     """Return ``ADDRESS:PORT`` for Apache, with an IPv6 address in brackets."""
-    from ..module_utils.systems.tomcat.ports import format_endpoint
+    from ..module_utils.systems.tomcat.config.ports import format_endpoint
 
     return format_endpoint(address, port)
 

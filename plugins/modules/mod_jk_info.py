@@ -56,8 +56,8 @@ problems:
 import dataclasses
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.mod_jk.status import (
-    check_members,
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.read.status import (
+    find_faults,
     read_members,
 )
 
@@ -77,7 +77,7 @@ def main() -> None:
     except (OSError, ValueError) as error:
         module.exit_json(changed=False, running=False, workers={}, problems=[f"{url} does not answer: {error}"])
     workers = {member.name: dataclasses.asdict(member) for member in reversed(members)}
-    problems = check_members(members, module.params["activations"])
+    problems = [fault["text"] for fault in find_faults(members, module.params["activations"])]
     module.exit_json(changed=False, running=True, workers=workers, problems=problems)
 
 

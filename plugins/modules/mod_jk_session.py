@@ -70,7 +70,7 @@ routes:
 
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.mod_jk.sessions import (
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.read.sessions import (
     check_sessions,
     request_in_session,
 )

@@ -102,7 +102,7 @@ import time
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import poll
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import suggest
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.mod_jk import drains, status
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.read import drains, status
 
 INTERVAL_S = 0.2
 

@@ -18,7 +18,7 @@ description:
   - Finds ports and secrets in the node's own files. Needs root.
   - Where the roles have set up nothing, it finds Tomcat and Apache by their processes, and the pages by the mounts.
 author: the steadfast.ha authors (@steadfast-ha)
-extends_documentation_fragment: steadfast.ha.reading
+extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.facts]
 options:
   wait:
     description: Seconds to wait until the node has no problems.
@@ -90,6 +90,16 @@ balancer:
   type: dict
   returned: always
   sample: {running: true, workers: {app1: {instance: app1/main, route: app1, answers: true}}}
+daemons:
+  description: Each Tomcat and the Apache, with what their files say. See C(Daemon) in
+    C(plugins/module_utils/systems/tomcat/types.py).
+  type: list
+  elements: dict
+  returned: always
+machine:
+  description: See C(Machine) in C(plugins/module_utils/catalogue/facts.py).
+  type: dict
+  returned: with the part V(machine)
 drained:
   description: The Tomcat hosts that the playbook C(tomcat_drain) has drained, as this node knows them.
   type: list
@@ -105,10 +115,16 @@ tomcats:
 import os
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.host.process import poll
+from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.machine import add_parts
+from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.reader import FACTS_OPTIONS
+from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Node
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError, poll
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT, ValidationError
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.catalina.types import DEFAULT_SERVICE_NAME
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.state import (
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.config.catalina.types import (
+    DEFAULT_SERVICE_NAME,
+)
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.read.members import list_members
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.read.state import (
     DEFAULT_RECORD_FILE,
     Query,
     read_drained,
@@ -129,6 +145,7 @@ def main() -> None:
             "former_units": {"type": "list", "elements": "str", "default": []},
             "paths": {"type": "list", "elements": "str", "default": []},
             "layout": {"type": "dict", "default": {}},
+            **FACTS_OPTIONS,
         },
         supports_check_mode=True,
     )
@@ -143,12 +160,19 @@ def main() -> None:
         former_units=module.params["former_units"],
         paths=module.params["paths"],
         drained=read_drained(module.params["record_file"]),
+        parts=module.params["parts"],
     )
+    salt = module.params["salt"]
     try:
+        # A Node remembers processes and sockets, so each try gets a new one.
         state = poll(
-            lambda: read_state(module.run_command, query), lambda state: not state["problems"], module.params["wait"], 1
+            lambda: read_state(Node.for_module(module.run_command, salt), query),
+            lambda state: not state["problems"],
+            module.params["wait"],
+            1,
         )
-    except ValidationError as error:
+        add_parts(state, Node.for_module(module.run_command, salt), query.parts, list_members(state))
+    except (ValidationError, HostError, OSError) as error:
         module.fail_json(msg=str(error))
     module.exit_json(changed=False, **state)
 

@@ -81,11 +81,16 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.copies import copy_known_file
 from ansible_collections.steadfast.ha.plugins.module_utils.host.files import hash_file
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.catalina import service
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.catalina.types import DEFAULT_SERVICE_NAME
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.mod_jk.service import Apache
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.state import DEFAULT_RECORD_FILE, read_record
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.validate import validate
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.change.catalina import service
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.change.mod_jk.service import Apache
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.change.validate import validate
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.config.catalina.types import (
+    DEFAULT_SERVICE_NAME,
+)
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.read.state import (
+    DEFAULT_RECORD_FILE,
+    read_record,
+)
 
 
 def validate_files(module: AnsibleModule) -> None:

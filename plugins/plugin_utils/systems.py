@@ -66,6 +66,6 @@ SYSTEMS: Mapping[str, Callable[[], AnySystem]] = {
     "pacemaker": _load_pacemaker,
     "redis_cluster": _load_redis_cluster,
     #
-    # PENDING     "tomcat": _load_tomcat,
+    "tomcat": _load_tomcat,
     #
 }

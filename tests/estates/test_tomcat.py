@@ -10,15 +10,22 @@ import pytest
 from steadfast_estates import SECRET_MARK, Estate, run_checkup
 from steadfast_verbs import has_changed, open_example, run_verb, watch_clients
 
-TRUE_FINDINGS = {"asynchronous-replication", "default-multicast-group", "replication-open", "slow-page-fails-over"}
+TRUE_FINDINGS = {
+    "asynchronous-replication",
+    "default-multicast-group",
+    "balancers-without-vip",
+    "no-ping-interceptor",
+    "replication-open",
+    "slow-page-fails-over",
+}
 #: rule -> a part of its evidence
 PLANTED = {
-    "not-distributable": "app3 /var/lib/tomcat10/webapps/shop/WEB-INF/web.xml",
-    "replication-differs": "app2 /etc/tomcat10/server.xml:14",
+    "not-distributable": "app3:tomcat10 /var/lib/tomcat10/webapps/shop/WEB-INF/web.xml",
+    "replication-differs": "port=45565 (/etc/tomcat10/server.xml:14)",
     "forced-stickiness": "lb1",
     "worker-not-active": "worker3 is disabled",
     "ajp-mismatch": "app1",
-    "route-mismatch": "app3 /etc/tomcat10/server.xml:8",
+    "route-mismatch": "app3:tomcat10 /etc/tomcat10/server.xml:8",
     "members-differ": "shop.war",
     "restart-pending": "app1",
     "no-start-at-boot": "lb2",

@@ -19,7 +19,7 @@ FINDINGS = {
     "keepalived": {"arp-not-repeated"},
     "heartbeat": {"client-network-not-checked"},
     "pacemaker": {"single-link"},
-    "tomcat": set(),
+    "tomcat": {"balancers-without-vip"},
 }
 
 

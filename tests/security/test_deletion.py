@@ -58,20 +58,19 @@ def test_tomcat_leaves_a_share_in_an_application_and_the_site_of_another() -> No
     with boot(
         "tomcat",
         tomcat_applications=[{"name": "shop", "file": "{{ example_dir }}/demo-{{ release | default(1) }}.war"}],
-        tomcat_allow_unsafe_change=True,
         tomcat_drain_seconds=1,
         mod_jk_sites=[{"name": "shop", "server_name": "shop.example.org", "mounts": ["/shop/*"]}],
     ) as machine:
         run_verb(machine, "")
         machine.shell(f"chown -R tomcat /srv/share; mkdir {uploads}; mount --bind /srv/share {uploads}")
-        assert f"mounted at {uploads}" in machine.refuse("", release=2)
+        assert f"mounted at {uploads}" in machine.refuse("", release=2, ha_accept="restart-without-spare")
         assert f"mounted at {uploads}" in machine.refuse("uninstall", ha_confirm=True)
         assert not has_changed(run_verb(machine, ""))
         # With another date, Tomcat itself would delete the application at its start.
         machine.shell("touch /var/lib/steadfast-tomcat/applications/*.war")
         assert f"mounted at {uploads}" in machine.refuse("restart", ha_confirm=True)
         machine.shell(f"umount {uploads}")
-        run_verb(machine, "", release=2)
+        run_verb(machine, "", release=2, ha_accept="restart-without-spare")
         machine.shell("echo 'Listen 81' >/etc/apache2/sites-available/wiki.conf; a2ensite wiki")
         key_store = "/var/lib/steadfast-tomcat/instances/main/conf/keystore.p12"
         machine.shell(f"echo key >{key_store}")

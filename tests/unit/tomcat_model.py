@@ -6,21 +6,21 @@ from __future__ import annotations
 
 import dataclasses
 import functools
+from collections.abc import Sequence
 from typing import Any, Optional
 
 from module_utils.pipeline.plan import Plan
 from module_utils.pipeline.types import Request
-from module_utils.systems.tomcat.ajp import hash_secret
-from module_utils.systems.tomcat.attributes import list_refused_attributes
-from module_utils.systems.tomcat.catalina.parser import parse_server
-from module_utils.systems.tomcat.catalina.state import describe_server
-from module_utils.systems.tomcat.changes import compare_texts
-from module_utils.systems.tomcat.mod_jk.mounts import find_worker
-from module_utils.systems.tomcat.mod_jk.parser import parse_rendered
-from module_utils.systems.tomcat.mod_jk.workers_parser import Worker
-from module_utils.systems.tomcat.plan import plan_change
+from module_utils.systems.tomcat.change.changes import compare_texts
+from module_utils.systems.tomcat.config.attributes import list_refused_attributes
+from module_utils.systems.tomcat.config.catalina.parser import parse_server
+from module_utils.systems.tomcat.config.mod_jk.mounts import find_worker
+from module_utils.systems.tomcat.config.mod_jk.parser import parse_rendered
+from module_utils.systems.tomcat.config.mod_jk.workers_parser import Worker
+from module_utils.systems.tomcat.read.instances import describe_server
 from module_utils.systems.tomcat.system import TOMCAT
-from tomcat_cluster import make_run
+from pipeline_run import consent, decide
+from tomcat_cluster import UNCHANGED, make_run
 
 Inventory = dict[str, Any]
 parse_server_once = functools.cache(parse_server)
@@ -39,7 +39,7 @@ class ClusterModel:
     """Running instances, and a balancer. ``sick``: HOST/NAME -> down, hangs or fails."""
 
     def __init__(self, variables: Inventory, sick: Optional[dict[str, str]] = None) -> None:
-        self.cluster = make_run(**variables).check()
+        self.cluster = make_run(**variables).render()
         self.running = list_instances(self.cluster)
         self.sick = sick or {}
         self.expected = {host: config["expected"] for host, config in self.cluster.configs.items()}
@@ -89,7 +89,6 @@ class ClusterModel:
                 "instance": by_route.get(worker.route, ""),
                 "address": worker.endpoint[0],
                 "port": worker.endpoint[1],
-                "secret_mark": hash_secret(worker.directives["secret"]),
                 "answers": bool(self.find_instance(worker)),
             }
             for name, worker in self.balancer.workers.workers.items()
@@ -106,10 +105,13 @@ class ClusterModel:
         }
         return states
 
-    def plan(self, variables: Inventory, request: Optional[Request] = None) -> Plan:
+    def plan(self, variables: Inventory, request: Optional[Request] = None, accept: Sequence[str] = ()) -> Plan:
+        """Return the plan, as the rules and the gates pass it. Raises ValidationError."""
         live = {"lb": {self.files["workers"]["path"]: self.files["workers"]["content"].encode()}}
         run = make_run(**variables, states=self.read_states(list(variables["hosts"])), node_files=live)
-        cluster = dataclasses.replace(run, request=request or Request()).check()
+        cluster = dataclasses.replace(
+            run, request=dataclasses.replace(request or Request(), acceptance=consent(*accept))
+        ).render()
         validations = {}
         for host, config in cluster.configs.items():
             changing = [
@@ -120,15 +122,10 @@ class ClusterModel:
             ]
             differs = config["balancer"] and (self.drained or self.files != config["balancer"]["steps"][0])
             validations[host] = {
+                **UNCHANGED,
                 "instances": {name: ["differs"] for name in changing},
-                "missing": [],
-                "needs_second_test": False,
-                "not_replicated": [],
                 "is_recorded": self.recorded == config["expected"]["tomcats"],
                 "apache_action": "reload" if differs else "none",
-                "apache_reasons": [],
-                "stopped_instances": [],
-                "ending_sites": [],
                 "tomcat_changes": [change for name in changing for change in self.compare(cluster, f"{host}/{name}")],
                 "apache_changes": compare_texts(
                     "workers", self.files["workers"]["content"], config["balancer"]["steps"][0]["workers"]["content"]
@@ -137,7 +134,7 @@ class ClusterModel:
                 else [],
             }
         self.cluster = dataclasses.replace(cluster, validations=validations)
-        return TOMCAT.verbs[request.verb].plan(self.cluster) if request else plan_change(self.cluster)
+        return decide(TOMCAT, self.cluster).plan
 
     def compare(self, cluster: Any, name: str) -> list[str]:
         old = self.running.get(name)

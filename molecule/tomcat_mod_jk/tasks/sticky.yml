@@ -7,6 +7,7 @@
     name: steadfast.ha.mod_jk
   vars:
     mod_jk_balancer_options: {recover_time: 2, sticky_session: true, sticky_session_force: "{{ case.force }}"}
+    ha_accept: ["not-distributable:/local", forced-stickiness]
 
 - name: Send a request with a session of the stopped worker
   ansible.builtin.uri:

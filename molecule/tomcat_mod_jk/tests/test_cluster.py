@@ -16,9 +16,11 @@ if TYPE_CHECKING:
     from testinfra.host import Host
 
 WORKERS = ("app1", "app2", "app3")
-AJP = (Path(__file__).resolve().parents[3] / "plugins/module_utils/systems/tomcat/ajp.py").read_text(encoding="utf-8")
+AJP = (Path(__file__).resolve().parents[3] / "plugins/module_utils/systems/tomcat/read/ajp.py").read_text(
+    encoding="utf-8"
+)
 # It runs alone on a node, and these requests name no user.
-AJP = AJP.replace("from ...host.peers import check_local_peer", "")
+AJP = AJP.replace("from ....host.peers import check_local_peer", "")
 #: Requests pages in order, each with its cookie. Prints the status, session and text of each as JSON.
 REQUEST = """
 import json, sys, urllib.error, urllib.request

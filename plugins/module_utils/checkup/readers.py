@@ -17,7 +17,7 @@ from ..systems.pacemaker.read.reader import READER as PACEMAKER
 #
 from ..systems.redis_cluster.read.reader import READER as REDIS_CLUSTER
 #
-# PENDING from ..systems.tomcat.read.reader import READER as TOMCAT
+from ..systems.tomcat.read.reader import READER as TOMCAT
 #
 
 READERS: Mapping[str, Reader[Any, Any]] = {
@@ -30,6 +30,6 @@ READERS: Mapping[str, Reader[Any, Any]] = {
 #
     "pacemaker": PACEMAKER,
 #
-# PENDING     "tomcat": TOMCAT,
+    "tomcat": TOMCAT,
 #
 }

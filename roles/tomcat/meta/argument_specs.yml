@@ -367,20 +367,10 @@ argument_specs:
         type: int
         default: 120
         description: Seconds within which a started instance has to be healthy. A page that hangs can make the last check take longer.
-      tomcat_allow_unsafe_change:
-        type: bool
-        default: false
-        description: Whether to restart all instances at once, without a drain. The service is interrupted, and sessions end.
-      tomcat_allow_data_loss:
-        type: bool
-        default: false
-        description:
-          - Whether a rolling change may stop an instance whose session writes its peers may lack, as after a cut.
-            Give it with C(-e); it does not count in the inventory.
       tomcat_firewall_check_enabled:
         type: bool
         description:
-          - Whether the health check fails if a Tomcat host that is not a balancer reaches the AJP port of another one.
+          - Whether the health check warns (C(ajp-port-reachable)) if a Tomcat host that is not a balancer reaches the AJP port of another one.
           - The default is the value of C(node_manage_firewall).
       tomcat_firewall_openings:
         type: list

@@ -20,22 +20,25 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from module_utils.catalogue.output import format_findings
+from module_utils.host.inspection import Node as Host
 from module_utils.host.process import poll
-from module_utils.pipeline.errors import raise_errors
 from module_utils.pipeline.plan import Plan
-from module_utils.pipeline.types import Health
-from module_utils.systems.tomcat import validate
-from module_utils.systems.tomcat.catalina import service
-from module_utils.systems.tomcat.catalina.parser import parse_environment
-from module_utils.systems.tomcat.health import check_health
-from module_utils.systems.tomcat.mod_jk import drains, status
-from module_utils.systems.tomcat.mod_jk.service import Apache
-from module_utils.systems.tomcat.plan import plan_change
-from module_utils.systems.tomcat.state import Query, read_state
+from module_utils.pipeline.policy import Verdict, list_warnings
+from module_utils.pipeline.types import Request
+from module_utils.systems.tomcat.change import validate
+from module_utils.systems.tomcat.change.catalina import service
+from module_utils.systems.tomcat.change.mod_jk.service import Apache
+from module_utils.systems.tomcat.config.catalina.parser import parse_environment
+from module_utils.systems.tomcat.read import drains, status
+from module_utils.systems.tomcat.read.state import Query, read_state
+from module_utils.systems.tomcat.system import TOMCAT
 from steadfast_lab.tomcat import ensure_archive
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "unit"))
 
+from checkup_world import judge_states
+from pipeline_run import consent, decide
 from tomcat_cluster import make_run
 
 HOSTS = ("app1", "app2", "app3")
@@ -151,19 +154,28 @@ class Site:
             (etc / f"mods-available/{name}.load").write_text(load.format(name))
 
     def read_states(self, absent: Sequence[str] = ()) -> dict[str, Any]:
-        return {
-            host: read_state(node.run, Query(node.expected, absent, "steadfast-tomcat", None))
-            for host, node in self.nodes.items()
-        }
+        return {host: read_state(Host(node.run), Query(node.expected, absent)) for host, node in self.nodes.items()}
 
-    def wait_until_healthy(self, absent: Sequence[str] = ()) -> Health:
-        health = poll(
-            lambda: check_health(self.read_states(absent)), lambda health: not health.problems, TIMEOUT_S, 0.2
-        )
-        assert health.problems == []
-        return health
+    def verify(self, absent: Sequence[str] = ()) -> Verdict:
+        return judge_states(TOMCAT, self.read_states(absent))
 
-    def plan(self, site: dict[str, Any] | None = None, **variables: Any) -> Plan:
+    def list_errors(self, absent: Sequence[str] = ()) -> list[str]:
+        return format_findings(self.verify(absent).errors)
+
+    def wait_until_healthy(self, absent: Sequence[str] = ()) -> list[str]:
+        """Return the warnings."""
+
+        def read_health() -> tuple[list[Any], Verdict]:
+            states = self.read_states(absent)
+            verdict = judge_states(TOMCAT, states)
+            problems = [problem for state in states.values() for problem in state["problems"]]
+            return [*problems, *verdict.errors, *verdict.unverified], verdict
+
+        problems, verdict = poll(read_health, lambda health: not health[0], TIMEOUT_S, 0.2)
+        assert problems == []
+        return list_warnings(verdict)
+
+    def plan(self, site: dict[str, Any] | None = None, accept: Sequence[str] = (), **variables: Any) -> Plan:
         """Plan a change. ``site`` and ``variables`` are added to those of the last change that was applied."""
         usual = {"name": "shop", "address": ADDRESS, "port": 18080, "mounts": ["/*"]}
         sites = [{**self.variables.get("mod_jk_sites", [usual])[0], **(site or {})}]
@@ -192,16 +204,15 @@ class Site:
             "mod_jk_balancer_options": {"recover_time": 1},
             "mod_jk_maintain_seconds": 1,
         }
-        cluster = make_run(hosts, states=self.read_states(), **{**shared, **self.planned}).check()
+        cluster = make_run(hosts, states=self.read_states(), **{**shared, **self.planned}).render()
         for config in filter(None, (config["tomcat"] for config in cluster.configs.values())):
             for path in (path for entry in config["installation"]["directories"] for path in entry["path"]):
                 os.makedirs(path, exist_ok=True)
             for entry in config["installation"]["archives"].values():
                 Path(entry["path"]).write_bytes(Path(entry["file"]).read_bytes())
         validations = {host: validate.validate(node.run, cluster.configs[host]) for host, node in self.nodes.items()}
-        raise_errors(error for validation in validations.values() for error in validation["errors"])
-        self.cluster = dataclasses.replace(cluster, validations=validations)
-        return plan_change(self.cluster)
+        self.cluster = dataclasses.replace(cluster, validations=validations, request=Request(consent(*accept)))
+        return decide(TOMCAT, self.cluster).plan
 
     def run_task(self, task: str, host: str, arguments: Any, timeout_s: float = TIMEOUT_S) -> str:
         """Do what a task file of the role does on one host. Return why it failed, or ''."""

@@ -15,9 +15,8 @@ import pytest
 import yaml
 from module_utils.host.accounts import Account
 from module_utils.host.process import poll
-from module_utils.systems.tomcat.catalina.sandbox import try_instance
-from module_utils.systems.tomcat.health import check_health
-from module_utils.systems.tomcat.mod_jk import sessions, status
+from module_utils.systems.tomcat.change.catalina.sandbox import try_instance
+from module_utils.systems.tomcat.read import sessions, status
 
 pytestmark = pytest.mark.needs_root
 
@@ -111,25 +110,25 @@ def test_what_an_operator_has_drained_or_stopped_stays_so(site: Any) -> None:
     member = next(member for member in status.read_members(site.status_url) if member.name == "app2")
     status.set_activation(site.status_url, member, "disabled")
     assert site.plan().turns == []
-    assert "lb: worker app2 is disabled, by hand" in site.wait_until_healthy().warnings
+    assert "worker app2 is disabled, by hand" in str(site.wait_until_healthy())
 
     app3 = site.tomcats["app3"]
     app3.stop()
-    assert "it was stopped by hand" in str(check_health(site.read_states()).problems)
+    assert "it was stopped by hand" in str(site.read_states()["app3"]["problems"])
     (app3.base / "conf/logging.properties").write_text("")
     plan = site.plan(mod_jk_log_level="warn")
     assert [step.action for step in plan.steps] == ["write files, leave stopped", "reload Apache"]
     site.apply(plan)
     assert (app3.pid, read_activations(site)["app2"]) == (0, "disabled")
     assert (app3.base / "conf/logging.properties").read_text()
-    health = site.wait_until_healthy(plan.expected["lb"]["absent"])
-    assert "app3/main was stopped by hand, and cannot take over" in str(health.warnings)
+    warnings = site.wait_until_healthy(plan.expected["lb"]["absent"])
+    assert "member-stopped:app3:main" in str(warnings)
 
     # No turn may begin now, because app1 does not list app3.
     peers = {"peers": {"main": app3.expected["peers"][1:]}}
     problem = "instance main: it does not list app3/main as a member"
     assert problem in site.run_task("wait_members", "app1", peers, timeout_s=0)
-    assert f"app1: {problem}" in str(check_health(site.read_states()).problems)
+    assert problem in str(site.read_states()["app1"]["problems"])
     app3.start()
     assert site.run_task("wait_members", "app1", peers) == ""
     status.set_activation(site.status_url, member, "active")
@@ -141,9 +140,7 @@ def test_an_apache_that_an_operator_has_stopped_stays_so(site: Any) -> None:
         plan = site.plan(mod_jk_log_level="error")
         assert plan.turns == []
         assert "lb:apache was stopped by hand, and stays stopped" in plan.warnings
-        assert check_health(site.read_states(plan.expected["lb"]["absent"])).problems == [
-            "no balancer runs. Start Apache on one"
-        ]
+        assert "no-balancer-serves" in [finding.rule for finding in site.verify(plan.expected["lb"]["absent"]).errors]
     finally:
         site.nodes["lb"].start()
 

@@ -14,9 +14,8 @@ from typing import Any
 import pytest
 from module_utils.host.process import poll
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.tomcat import validate
-from module_utils.systems.tomcat.health import check_health
-from module_utils.systems.tomcat.mod_jk import status
+from module_utils.systems.tomcat.change import validate
+from module_utils.systems.tomcat.read import status
 
 pytestmark = [pytest.mark.needs_root, pytest.mark.slow]
 
@@ -58,7 +57,7 @@ def test_a_library_that_switches_replication_off_is_refused(
     before = site.variables
     monkeypatch.setattr(validate, "_check_applications", lambda *_arguments: [])
     site.apply(site.plan(**variables))
-    problems = poll(lambda: str(check_health(site.read_states()).problems), lambda text: "was lost" in text, 30, 0.5)
+    problems = poll(lambda: str(site.list_errors()), lambda text: "was lost" in text, 30, 0.5)
     assert "was lost" in problems
     site.variables = before
     site.apply(site.plan())

@@ -18,9 +18,8 @@ from typing import Any
 import pytest
 from module_utils.host.process import poll
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.tomcat import ajp
-from module_utils.systems.tomcat.catalina.membership import read_membership
-from module_utils.systems.tomcat.mod_jk import sessions
+from module_utils.systems.tomcat.read import ajp, sessions
+from module_utils.systems.tomcat.read.membership import read_membership
 
 pytestmark = pytest.mark.needs_root
 
@@ -166,10 +165,10 @@ def test_a_tomcat_that_was_out_of_the_cluster_is_named_and_restarts_first(site: 
             user.click("write=0")
     finally:
         app3.send(signal.SIGCONT)
-    assert "app3/main was out of the cluster" in str(site.wait_until_healthy().warnings)
+    assert "app3/main was out of the cluster" in str(site.wait_until_healthy())
     with repeat(*(user.click for user in users)):
         site.apply(site.plan(environment={"CHANGED": "yes"}))
-    assert "was out of the cluster" not in str(site.wait_until_healthy().warnings)
+    assert "was out of the cluster" not in str(site.wait_until_healthy())
 
 
 def write_without(site: Any, host: str, paused_hosts: list[str]) -> User:
@@ -194,15 +193,14 @@ def write_without(site: Any, host: str, paused_hosts: list[str]) -> User:
 def test_after_writes_on_both_sides_of_a_cut_a_restart_needs_consent(site: Any) -> None:
     minority_user = write_without(site, "app3", ["app1", "app2"])
     majority_user = write_without(site, "app1", ["app3"])
-    with pytest.raises(ValidationError, match=r"app3/main may have session writes.*tomcat_allow_data_loss=true"):
+    with pytest.raises(ValidationError, match=r"-e ha_accept=session-writes-lost:app3/main$"):
         site.plan(environment={"CUT": "yes"})
-    assert "Its restart loses" in str(site.wait_until_healthy().warnings)
+    assert "Its restart loses" in str(site.wait_until_healthy())
     assert site.plan().turns == []
 
-    plan = site.plan(environment={"CUT": "yes"}, allow_data_loss=True)
+    plan = site.plan(environment={"CUT": "yes"}, accept=["session-writes-lost:app3/main"])
     assert [step.node for step in plan.steps if "writes" in step.clients] == ["app3/main"]
     site.apply(plan)
-    del site.variables["allow_data_loss"]
     majority_user.click()
     with pytest.raises(AssertionError, match="lost on the way"):
         minority_user.click()

@@ -11,7 +11,7 @@ from types import ModuleType
 
 import pytest
 import yaml
-from module_utils.systems.tomcat.catalina.war import inspect_archive
+from module_utils.systems.tomcat.config.catalina.war import inspect_archive
 
 DEMO = Path(__file__).resolve().parents[3] / "examples" / "tomcat_demo"
 

@@ -18,7 +18,7 @@ from module_utils.host.inspection import Node
 from module_utils.host.listeners import parse_listeners
 from module_utils.host.peers import is_unit_process
 from module_utils.host.process_table import Process, parse_account, parse_unit_name
-from module_utils.systems.tomcat import ajp
+from module_utils.systems.tomcat.read import ajp
 
 
 def build_process(pid: int, uid: int, unit: str = "") -> Process:

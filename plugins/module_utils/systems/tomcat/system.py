@@ -7,17 +7,20 @@ from __future__ import annotations
 from ...pipeline.system import System
 from ...pipeline.types import Arguments, StateQuery
 from ...pipeline.verbs import Verb
-from . import drain, verbs
-from .config import TEMPLATES, list_secrets, render_config
-from .drill import describe_drill
-from .exposure import DANGERS, list_planned_exposures
-from .health import check_health, list_client_ports, list_drained, list_served, list_stopped_by_hand
-from .params import parse_params
-from .plan import list_packages, plan_change
-from .rules import check_configs
+from .adopt.variables import adopt_cluster
+from .change import gates
+from .change.check import check_configs
+from .change.plan import list_packages, plan_change
+from .config.params import parse_params
+from .config.render import TEMPLATES, list_secrets, render_config
+from .config.states import list_client_ports, list_drained, list_served, list_stopped_by_hand
+from .config.values import compute_values
+from .read.members import describe_cluster, list_members, list_planned_members
+from .rules.catalogue import RULES
 from .types import Config, Params, State, Validation, Values
-from .uninstall import describe_footprint
-from .values import compute_values
+from .verbs import drain, plans
+from .verbs.drill import describe_drill
+from .verbs.uninstall import describe_footprint
 
 
 def build_state_arguments(query: StateQuery[Params]) -> Arguments:
@@ -48,19 +51,22 @@ TOMCAT = System[Params, State, Values, Config, Validation](
     compute_values=compute_values,
     render_config=render_config,
     check_configs=check_configs,
-    list_exposures=list_planned_exposures,
-    dangers=DANGERS,
     plan_change=plan_change,
     describe_footprint=describe_footprint,
-    check_health=check_health,
+    rules=RULES,
+    gates=(*gates.GATES, *drain.GATES, *plans.GATES),
+    list_members=list_members,
+    list_planned_members=list_planned_members,
+    describe_cluster=describe_cluster,
+    adopt=adopt_cluster,
     list_served=list_served,
     list_secrets=list_secrets,
     describe_drill=describe_drill,
     verbs={
         "drain": Verb(drain.plan_drain, "validate"),
         "undrain": Verb(drain.plan_undrain, "validate"),
-        "restart": Verb(verbs.plan_restart, "validate"),
-        "rotate": Verb(verbs.plan_rotate, "validate"),
+        "restart": Verb(plans.plan_restart, "validate"),
+        "rotate": Verb(plans.plan_rotate, "validate"),
     },
     count_served=lambda state: len(state["instances"]) + bool(state["balancer"]),
     list_stopped=list_stopped_by_hand,

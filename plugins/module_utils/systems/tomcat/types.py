@@ -8,9 +8,11 @@ from typing import Literal, Optional, TypedDict
 
 from ...host.network import Interfaces
 from ...host.process_unit import ProcessUnit
+from ...host.start_programs import StartPrograms
 from ...pipeline.types import Cluster, CommonParams, CommonState, CommonValidation
-from .catalina.types import InstanceState, Peer, TomcatConfig, TomcatInstance, TomcatParams
-from .mod_jk.types import (
+from .config.catalina.types import Fault, InstanceState, Peer, TomcatConfig, TomcatInstance, TomcatParams
+from .config.facts import Files
+from .config.mod_jk.types import (
     Backend,
     BalancerConfig,
     BalancerParams,
@@ -29,8 +31,6 @@ class Params(CommonParams):
 
     tomcats: list[str]
     balancers: list[str]
-    allow_unsafe_change: bool
-    allow_data_loss: bool
     drain_seconds: int
     quiet_seconds: int
     status_url: str
@@ -75,9 +75,35 @@ class Expected(TypedDict):
     balancer: Optional[ExpectedBalancer]
 
 
+class Daemon(TypedDict):
+    """A Tomcat or an Apache of a node."""
+
+    #: its key in ``State.instances``; '' for Apache
+    name: str
+    #: see ``Member.instance``
+    label: str
+    #: 0 if it does not run
+    pid: int
+    #: '' if it was started by hand
+    unit: str
+    #: None if they cannot be understood
+    files: Optional[Files]
+    #: see ``Member``
+    keys: list[str]
+    paths: list[str]
+    version: str
+    start_programs: list[StartPrograms]
+    reloaded_at: float
+    #: the errors that its own test or the parser of XML has found
+    config_errors: list[Fault]
+    not_checked: list[str]
+
+
 class State(CommonState):
     """The result of the module tomcat_info."""
 
+    #: the name of this host in the last complete run, or ''
+    host: str
     interfaces: Interfaces
     #: the first address of the interface with the default route
     address: str
@@ -95,8 +121,15 @@ class State(CommonState):
     returned_peers: list[str]
     #: instance of this node -> the peers that it has dropped since their start, whether they are back or not
     dropped_peers: dict[str, list[str]]
+    #: instance of this node -> each peer that it does not list as a member -> a sentence that says so
+    missing_peers: dict[str, dict[str, str]]
     balancer: Optional[BalancerState]
+    daemons: list[Daemon]
+    #: those that concern no single daemon
+    faults: list[Fault]
     not_checked: list[str]
+    #: servers of root or of a unit that could not be read
+    unverified: list[str]
     #: whether it has a Tomcat or an Apache that no run of the role has recorded, and that was found by its process
     is_discovered: bool
     #: each instance that was started by hand -> its process

@@ -8,7 +8,7 @@ import socket
 import threading
 
 import pytest
-from module_utils.systems.tomcat.ajp import (
+from module_utils.systems.tomcat.read.ajp import (
     AjpError,
     Response,
     build_request,

@@ -8,13 +8,14 @@ import copy
 import dataclasses
 import functools
 import re
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
 import pytest
 import role_docs
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.tomcat.plan import plan_change
+from module_utils.systems.tomcat.change.plan import plan_change
 from tomcat_cluster import make_application
 from tomcat_model import ClusterModel, make_inventory
 
@@ -109,8 +110,6 @@ CHANGES: list[tuple[str, Any, str]] = [
     ("tomcat_user", "other", "refused: tomcat_user was tomcat in the last run"),
     ("tomcat_service_name", "other", "refused: tomcat_service_name was steadfast-tomcat in the last run"),
     ("tomcat_unit_dir", "/srv/a", "refused: tomcat_unit_dir was /etc/systemd/system in the last run"),
-    ("tomcat_allow_data_loss", True, NOTHING),
-    ("tomcat_allow_unsafe_change", True, NOTHING),
     ("mod_jk_group", "other", "refused: this host is neither in the group"),
     ("mod_jk_members", [], "refused: this host is neither in the group"),
     ("mod_jk_absent_members", ["lb"], "refused: lb is in this run"),
@@ -118,7 +117,7 @@ CHANGES: list[tuple[str, Any, str]] = [
     ("mod_jk_tomcats", ["app1"], "refused: the hosts disagree on the tomcats"),
     ("mod_jk_balancer_options", {"sticky_session": False}, "sessions without a copy end"),
     ("mod_jk_balancer_options", {"session_cookie": "OTHER"}, "sessions without a copy end"),
-    ("mod_jk_worker_options", {"activation": "stopped"}, "refused: no active worker"),
+    ("mod_jk_worker_options", {"activation": "stopped"}, "refused: no-active-worker"),
     ("mod_jk_worker_options", {"reply_timeout": 5000}, "refused: users lose their sessions while one Tomcat hangs"),
     ("mod_jk_worker_overrides", {"app1": {"route": "first"}}, NOTHING),
     ("mod_jk_sites", [], r"no answer for \*:80/shop"),
@@ -126,7 +125,7 @@ CHANGES: list[tuple[str, Any, str]] = [
     ("mod_jk_sites", [{**SITE, "address": "192.0.2.8"}], r"no answer for \*:80/shop"),
     ("mod_jk_sites", [{**SITE, "mounts": ["/cart/*"]}], "refused: users cannot reach the application at /shop/"),
     ("mod_jk_sites", [{**SITE, "extra": "Redirect /shop https://a.example/"}], "they may be sent elsewhere"),
-    ("tomcat_manager_options", {"sessionAttributeNameFilter": "user"}, "refused: lose each attribute.*allow_data_loss"),
+    ("tomcat_manager_options", {"sessionAttributeNameFilter": "user"}, "refused: session-filter-added"),
     ("mod_jk_sites", [{**SITE, "server_name": "a.example", "verify": False}], NOTHING),
     ("mod_jk_sites", [{**SITE, "extra": "JkEnvVar eppn"}], NOTHING),
     ("mod_jk_sites", [{**SITE, "extra": "<Location />\nRequire local\n</Location>"}], "they may get 401 or 403"),
@@ -142,7 +141,7 @@ def start_model() -> ClusterModel:
     return ClusterModel(make_inventory("12"))
 
 
-def describe_change(changes: dict[str, Any], **more: Any) -> str:
+def describe_change(changes: dict[str, Any], accept: Sequence[str] = (), **more: Any) -> str:
     """Return what the plan says that clients will notice. If that is nothing, check it on the model."""
     model = copy.copy(start_model())
     variables = make_inventory("12", **more)
@@ -151,7 +150,7 @@ def describe_change(changes: dict[str, Any], **more: Any) -> str:
         is_own = name in ("tomcat_address", "tomcat_cluster_address")
         (variables["hosts"]["app1"] if is_own else variables)[name.removeprefix("tomcat_")] = value
     try:
-        plan = model.plan(variables)
+        plan = model.plan(variables, accept=accept)
     except ValidationError as error:
         return f"refused: {' '.join(error.messages)}"
     effects = "; ".join(sorted({step.clients for step in plan.steps} - {"nothing"}))
@@ -204,8 +203,9 @@ def test_a_site_that_is_disabled_is_named() -> None:
 def test_effects_that_take_two_variables() -> None:
     restart = {"tomcat_java_options": "-Xmx1g"}
     port = {"tomcat_ports": {"ajp": 8010}}
-    assert "get 503" in describe_change({**restart, "mod_jk_balancer_options": {"sticky_session_force": True}})
-    assert "an interruption" in describe_change({**restart, "tomcat_allow_unsafe_change": True})
+    forced = {**restart, "mod_jk_balancer_options": {"sticky_session_force": True}}
+    assert "[high: forced-stickiness]" in describe_change(forced)
+    assert describe_change(forced, ["forced-stickiness"]) == "its users get 503 until it is back (sticky_session_force)"
     assert "the firewall would close port 8009" in describe_change(port, node_manage_firewall=True)
     openings = [{"name": "a", "protocol": "tcp", "port": [8009, 8010, 4000]}]
     assert describe_change({**port, "tomcat_firewall_openings": openings}, node_manage_firewall=True) == "nothing"

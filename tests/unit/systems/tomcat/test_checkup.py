@@ -7,27 +7,29 @@ from __future__ import annotations
 import json
 import os
 import zipfile
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
+from unittest import mock
 
 import jinja2
 import pytest
-from checkup_world import build_cluster, build_machine, list_firing
+from checkup_world import build_facts, build_machine, list_findings, list_firing
+from module_utils.catalogue.rules import machines
 from module_utils.host.inspection import Node
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.tomcat import ajp
-from module_utils.systems.tomcat.catalina.parser import parse_server, parse_xml
-from module_utils.systems.tomcat.catalina.sandbox import isolate_server
-from module_utils.systems.tomcat.checkup import export, read
-from module_utils.systems.tomcat.checkup.adopt import adopt_cluster
-from module_utils.systems.tomcat.checkup.rules import RULES
-from module_utils.systems.tomcat.discovery.apache import read_apache
-from module_utils.systems.tomcat.discovery.tomcats import FoundTomcat
-from module_utils.systems.tomcat.health import check_health
-from module_utils.systems.tomcat.rollout import Rollout
+from module_utils.systems.tomcat.adopt.variables import adopt_cluster
+from module_utils.systems.tomcat.change.catalina.sandbox import isolate_server
+from module_utils.systems.tomcat.config.catalina.parser import parse_server, parse_xml
+from module_utils.systems.tomcat.config.rollout import Rollout
+from module_utils.systems.tomcat.read import ajp, daemons, export, found_pages, state
+from module_utils.systems.tomcat.read.apache import read_apache
+from module_utils.systems.tomcat.read.members import describe_cluster
+from module_utils.systems.tomcat.read.reader import READER
+from module_utils.systems.tomcat.read.tomcats import FoundTomcat
 from module_utils.systems.tomcat.system import TOMCAT
 from pipeline_run import PipelineRun
-from tomcat_cluster import NEW_NODE, get_instance, get_workers
+from tomcat_cluster import NEW_NODE, get_instance, get_workers, judge_files
 from tomcat_model import ClusterModel, make_inventory
 
 from plugins.filter.tomcat import tomcat_discovery
@@ -54,6 +56,14 @@ worker.lb.type=lb
 worker.lb.balance_workers=w1,w2
 """,
 }
+
+
+#: These machines have no firewall and no units, and there is one balancer.
+RULES = [
+    rule
+    for rule in TOMCAT.rules
+    if rule not in machines.RULES and rule.name not in ("one-balancer", "replication-open", "versions-differ")
+]
 
 
 def add_property(line: str) -> dict[str, str]:
@@ -93,8 +103,21 @@ def _no_network(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(
         ajp, "find_unreachable_ports", lambda ports, _s: {name: "refused" for name in ports if ports[name][1] == 9}
     )
-    monkeypatch.setattr(ajp, "get_status", lambda *_arguments, **_options: 200)
+    monkeypatch.setattr(ajp, "get_status", lambda _host, _port, _path, secret, **_options: 200 if secret else 403)
+    monkeypatch.setattr(ajp, "cping", lambda *_arguments, **_options: None)
+    monkeypatch.setattr(found_pages, "_is_public", lambda *_arguments: False)
+    monkeypatch.setattr(daemons, "_test_apache", lambda *_arguments: None)
     monkeypatch.setattr(export, "read_environment", lambda _pid: {"DATABASE": "Zq7xdb", "HOME": "/"})
+
+
+def read_member(node: Node, tomcats: list[FoundTomcat], apache: Any) -> Any:
+    with (
+        mock.patch.multiple(state, find_tomcats=lambda _node: tomcats, find_apache=lambda _node: apache),
+        mock.patch("module_utils.systems.tomcat.read.reader.read_record", return_value=None),
+    ):
+        [node_state] = READER.find_states(node)
+    [member] = READER.list_members(json.loads(json.dumps(node_state)))
+    return member
 
 
 def build(root: Path, edits: dict[str, str]) -> tuple[Any, Any]:
@@ -113,7 +136,8 @@ def build(root: Path, edits: dict[str, str]) -> tuple[Any, Any]:
 
     members = {}
     exports = {}
-    node = Node(lambda _command: (0, "", ""))
+    node = Node(lambda _command: (0, "", ""), "salt")
+    node.listeners = []
     for number, port in enumerate(("45000", "45000", "46000"), 1):
         host = f"app{number}"
         write(f"{host}/conf/server.xml", SERVER.replace("@", str(number)).replace("45000", port))
@@ -123,27 +147,27 @@ def build(root: Path, edits: dict[str, str]) -> tuple[Any, Any]:
             archive.writestr("WEB-INF/web.xml", edit("<web-app><distributable/></web-app>"))
         node.interfaces = build_machine(host, number)["interfaces"]
         tomcat = FoundTomcat(str(root / host), "/opt/tomcat", "tomcat.service", os.getpid(), ["-Dajp=8009"])
-        members[host] = read.describe_tomcat(node, tomcat)
-        exports[host] = {"tomcat": export.export_tomcat(node, tomcat)}
+        members[host] = read_member(node, [tomcat], None)
+        exports[f"{host}:tomcat"] = {"tomcat": export.export_tomcat(node, tomcat)}
     for name, text in APACHE.items():
         write(name, text)
     apache = read_apache("apache2.service", 0, str(root / "apache2.conf"), str(root))
-    members["lb"] = read.describe_apache(node, apache)
+    members["lb"] = read_member(node, [], replace(apache, pid=os.getpid()))
     exports["lb"] = {"apache": export.export_apache(apache)}
     for host, member in members.items():
         member.host = host
     other = members.pop("app3")
-    return build_cluster("tomcat", list(members.values()), [other]), exports
+    return build_facts("tomcat", list(members.values()), [other]), exports
 
 
 def test_a_sound_cluster_has_no_finding_and_shows_no_secret(tmp_path: Path) -> None:
     cluster = build(tmp_path, {})[0]
-    assert [outcome for rule in RULES for outcome in rule.check(cluster)] == []
+    assert list_findings(RULES, cluster) == []
     assert all(set(member.keys) & set(cluster.members[-1].keys) for member in cluster.members)
     assert "Zq7x" not in repr(cluster)
 
 
-@pytest.mark.parametrize("name", [rule.name for rule in RULES])
+@pytest.mark.parametrize("name", FAULTS)
 def test_each_rule_finds_its_fault(tmp_path: Path, name: str) -> None:
     assert name in list_firing(RULES, build(tmp_path, FAULTS[name])[0])
 
@@ -160,9 +184,11 @@ def render_adopted(tmp_path: Path, cluster: Any, exports: Any) -> Any:
         (tmp_path / name).write_text(text)
     shared = {**adoption.variables, **adoption.secrets, "adopted_tomcat_dir": str(tmp_path)}
     hosts = {host: {**shared, **adoption.host_variables.get(host, {})} for host in cluster.hosts}
-    return PipelineRun(
+    run = PipelineRun(
         TOMCAT, json.loads(jinja2.Template(json.dumps(hosts)).render(shared)), dict.fromkeys(hosts, NEW_NODE)
-    ).check()
+    )
+    # A plan refuses only what the cluster does not have already.
+    return judge_files(run, [finding.name for finding in list_findings(RULES, cluster)])[0]
 
 
 def test_the_adopted_variables_render_the_same_cluster(tmp_path: Path) -> None:
@@ -188,6 +214,10 @@ def test_the_adopted_variables_render_the_same_cluster(tmp_path: Path) -> None:
         {"list=lb": "list=lb,w1", "sites-available": "other"},
         {'secret="Zq7x"': 'secretRequired="false"', "t.secret=Zq7x": "ps=/\nworkers.java_home=/x\nt.cachesize=10"},
         {"JkMount /shop/* lb": "JkMount /*.do lb"},
+        # The members differ in harmless ways.
+        add_property("worker.w2.lbfactor=3\nworker.w1.cachesize=9\nworker.w2.connection_pool_size=9"),
+        {'jvmRoute="w2">': 'jvmRoute="w2"><Valve className="a.AccessLogValve"/>'},
+        {'45000"/><Receiver address="192.0.2.12': '45000" address="228.0.0.4"/><Receiver address="192.0.2.12'},
     ],
 )
 def test_what_a_cluster_runs_with_is_not_refused(tmp_path: Path, edits: dict[str, str]) -> None:
@@ -223,7 +253,7 @@ def test_the_tomcats_of_one_machine_are_replaced_one_at_a_time() -> None:
 
 
 def test_a_wrong_route_is_not_corrected_in_silence(tmp_path: Path) -> None:
-    with pytest.raises(ValidationError, match="app2: its jvmRoute"):
+    with pytest.raises(ValidationError, match="app2:tomcat: its jvmRoute"):
         adopt_cluster(*build(tmp_path, FAULTS["route-mismatch"]))
 
 
@@ -232,7 +262,7 @@ class FormerCluster(ClusterModel):
 
     def __init__(self, *, shares_sessions: bool) -> None:
         super().__init__(make_inventory("12"))
-        self.running = {name.replace("main", "tomcat.service"): own for name, own in self.running.items()}
+        self.running = {name.replace("main", "tomcat.service"): config for name, config in self.running.items()}
         self.recorded = {}
         for page in self.expected["lb"]["balancer"]["pages"]:
             page.update(session=True, replicated=shares_sessions)
@@ -262,7 +292,7 @@ def test_the_second_tomcat_is_replaced_only_when_the_first_lists_it() -> None:
 
 
 def test_tomcats_that_do_not_share_a_session_are_replaced_only_with_consent() -> None:
-    with pytest.raises(ValidationError, match="tomcat_allow_data_loss"):
+    with pytest.raises(ValidationError, match="members-unknown"):
         FormerCluster(shares_sessions=False).plan(make_inventory("12", former_units=["tomcat.service"]))
 
 
@@ -286,7 +316,7 @@ def test_verify_goes_by_the_variables_unless_all_nodes_are_foreign() -> None:
 )
 def test_the_values_of_an_application_go_into_the_vault(tmp_path: Path, element: str) -> None:
     cluster, exports = build(tmp_path, {"<Service>": f"{element}<Service>"})
-    exports["app1"]["tomcat"]["java_options"] += " -Dshop.login=Zq7xjvm"
+    exports["app1:tomcat"]["tomcat"]["java_options"] += " -Dshop.login=Zq7xjvm"
     render_adopted(tmp_path, cluster, exports)
     assert 'type="a"' in (tmp_path / "templates/server.xml.j2").read_text()
 
@@ -300,4 +330,18 @@ def test_a_port_of_catalina_properties_is_written_out(tmp_path: Path) -> None:
 
 
 def test_a_summary_does_not_deny_applications_that_are_left_alone() -> None:
-    assert check_health({}).summary.startswith("Applications: none checked.")
+    assert describe_cluster({}).startswith("Applications: none checked.")
+
+
+def test_the_variables_read_as_a_person_writes_them(tmp_path: Path) -> None:
+    adoption = adopt_cluster(*build(tmp_path, {}))
+    assert set(adoption.secrets) == {"vault_tomcat_ajp_secret", "vault_tomcat_database", "vault_tomcat_keystore_pass"}
+    assert adoption.variables["mod_jk_worker_options"]["socket_connect_timeout"] == 1000
+    assert adoption.variables["mod_jk_workers"][-1]["balance_workers"] == ["w1", "w2"]
+    assert all(adoption.host_variables["app1"]["tomcat_instances"][0].values())
+
+
+def test_the_pattern_of_a_user_is_not_tried_on_the_controller(tmp_path: Path) -> None:
+    edits = {"connectionTimeout=": 'allowedRequestAttributesPattern="(a+)+b" connectionTimeout='}
+    cluster = build(tmp_path, {**edits, "JkMountCopy On": f"JkEnvVar {'a' * 60}"})[0]
+    assert "request-attribute-refused" not in list_firing(RULES, cluster)

@@ -4,16 +4,23 @@
 
 from __future__ import annotations
 
+import dataclasses
 import itertools
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
 import pytest
 from hypothesis import Phase, given, settings
 from hypothesis import strategies as st
+from module_utils.catalogue.acceptance import Acceptance
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import Turn
-from module_utils.systems.tomcat.plan import plan_change
+from module_utils.pipeline.refusal import RefusalError
+from module_utils.pipeline.types import Request
+from module_utils.systems.tomcat.change.plan import plan_change
+from module_utils.systems.tomcat.system import TOMCAT
+from pipeline_run import decide
 from tomcat_cluster import make_application
 from tomcat_model import ClusterModel, Inventory, list_instances, make_inventory
 
@@ -87,7 +94,7 @@ def test_before_each_drain_every_running_tomcat_has_to_list_every_other() -> Non
     for previous, turn in zip(turns, turns[1:]):
         if turn.tasks == ["drain"]:
             assert previous.tasks == ["wait_members"]
-            waits = {host: {peer["id"] for peer in own["peers"]["main"]} for host, own in previous.hosts.items()}
+            waits = {host: {peer["id"] for peer in entry["peers"]["main"]} for host, entry in previous.hosts.items()}
             assert waits == {host: {f"{other}/main" for other in running - {host}} for host in running}
         running.update(restart["host"] for restart in list_restarts([turn]))
     assert [turn.tasks for turn in turns].count(["drain"]) == 2
@@ -158,29 +165,64 @@ def test_a_plain_workers_file_allows_a_restart_but_no_new_secret(tmp_path: Path)
         ValidationError, match=r"lb: workers.properties:\d+ .*app1 would get its new secret before app1/main"
     ):
         model.plan(with_plain_file("new"))
-    assert model.plan(with_plain_file("new", allow_unsafe_change=True)).steps
+    assert model.plan(with_plain_file("new"), accept=["files-do-not-fit:secret"]).turns[0].name == "all Tomcats"
+
+
+def list_refused(model: ClusterModel, variables: Inventory, accept: Sequence[str] = ()) -> list[str]:
+    with pytest.raises(RefusalError) as refusal:
+        model.plan(variables, accept=accept)
+    assert "-e ha_accept=" in refusal.value.advice
+    return sorted(finding.name for finding in refusal.value.findings)
 
 
 @pytest.mark.parametrize(
-    ("before", "after", "variables", "message"),
+    ("before", "after", "variables", "names"),
     [
-        ("1", "1", {}, "no other Tomcat can take"),
-        ("12", "12", {"mod_jk_worker_overrides": {"app2": {"activation": "stopped"}}}, "app1/main has to restart"),
-        ("12", "12", {"mod_jk_worker_options": {"activation": "stopped"}}, "no active worker"),
-        ("12", "34", {}, "no Tomcat that stays"),
-        ("12", "12", {"mod_jk_worker_overrides": {"app1": {"route": "app2"}, "app2": {"route": "app1"}}}, "has now"),
+        ("1", "1", {}, ["restart-without-spare:app1/main"]),
+        (
+            "12",
+            "12",
+            {"mod_jk_worker_overrides": {"app2": {"activation": "stopped"}}},
+            ["restart-without-spare:app1/main"],
+        ),
+        (
+            "12",
+            "12",
+            {"mod_jk_worker_options": {"activation": "stopped"}},
+            ["no-active-worker:lb", "restart-without-spare:app1/main", "restart-without-spare:app2/main"],
+        ),
+        ("12", "34", {}, ["removal-without-spare:app1/main", "removal-without-spare:app2/main"]),
+        (
+            "12",
+            "12",
+            {"mod_jk_worker_overrides": {"app1": {"route": "app2"}, "app2": {"route": "app1"}}},
+            ["route-in-use:app1/main", "route-in-use:app2/main"],
+        ),
     ],
 )
-def test_each_refusal_names_the_variable_that_overrides_it(
-    before: str, after: str, variables: dict[str, Any], message: str
-) -> None:
-    with pytest.raises(ValidationError, match=f"{message}.*tomcat_allow_unsafe_change=true"):
-        ClusterModel(make_inventory(before)).plan(make_inventory(after, ajp_secret="new", **variables))
-    assert (
-        ClusterModel(make_inventory(before))
-        .plan(make_inventory(after, ajp_secret="new", allow_unsafe_change=True, **variables))
-        .steps
-    )
+def test_each_risk_needs_its_own_consent(before: str, after: str, variables: dict[str, Any], names: list[str]) -> None:
+    model = ClusterModel(make_inventory(before))
+    inventory = make_inventory(after, ajp_secret="new", **variables)
+    assert list_refused(model, inventory) == names
+    assert list_refused(model, inventory, names[1:]) == names[:1]
+    plan = model.plan(inventory, accept=names)
+    assert any("an interruption" in step.clients for step in plan.steps)
+    for action in model.list_actions(plan):
+        # Only what restarts all at once is not drained.
+        if action[0] == "stop" and "all Tomcats" in [turn.name for turn in plan.turns]:
+            model.drained = list(model.balancer.workers.workers)
+        model.apply_action(*action)
+    assert model.running == list_instances(model.cluster)
+    assert model.files == model.cluster.configs["lb"]["balancer"]["steps"][0]
+
+
+def test_a_restart_without_a_spare_does_not_wait_for_one_and_leaves_the_others_rolling() -> None:
+    model = ClusterModel(make_inventory("12"))
+    model.switched = {"app2": "stopped"}
+    plan = model.plan(make_inventory("12", java_options="-Xmx1g"), accept=["restart-without-spare:app1/main"])
+    assert {step.node: "interruption" in step.clients for step in plan.steps} == {"app1/main": True, "app2/main": False}
+    waits = {turn.name: turn.hosts["lb"]["spare_seconds"] for turn in plan.turns if turn.tasks == ["drain"]}
+    assert waits == {"app1/main": 0, "app2/main": 120}
 
 
 @pytest.mark.parametrize(
@@ -193,9 +235,8 @@ def test_no_tomcat_stops_without_consent_while_members_are_unknown(
     states = model.read_states(list(after["hosts"]))
     states["app2"]["instances"]["main"]["membership"] = None
     monkeypatch.setattr(model, "read_states", lambda _hosts: states)
-    with pytest.raises(ValidationError, match=r"app2/main.*tomcat_allow_data_loss=true"):
-        model.plan(after)
-    assert any("writes" in step.clients for step in model.plan({**after, "allow_data_loss": True}).steps)
+    assert list_refused(model, after) == ["members-unknown:app2/main"]
+    assert any("writes" in step.clients for step in model.plan(after, accept=["members-unknown:app2/main"]).steps)
 
 
 @pytest.mark.parametrize(
@@ -208,11 +249,12 @@ def test_no_tomcat_stops_without_consent_after_a_cut(after: Inventory, monkeypat
         peers = ["app1/main", "app2/main"] if host == "app3" else ["app3/main"]
         states[host].update(dropped_peers={"main": peers}, returned_peers=peers)
     monkeypatch.setattr(model, "read_states", lambda _hosts: states)
-    with pytest.raises(ValidationError, match=r"app3/main may have session writes.*tomcat_allow_data_loss=true"):
-        model.plan(after)
-    plan = model.plan({**after, "allow_data_loss": True})
+    assert list_refused(model, after, ["members-unknown"]) == ["session-writes-lost:app3/main"]
+    plan = model.plan(after, accept=["session-writes-lost:app3/main"])
     assert [step.node for step in plan.steps if "writes" in step.clients] == ["app3/main"]
-    assert plan.tasks[0] == "check_consent"
+    in_inventory = dataclasses.replace(model.cluster, request=Request(Acceptance(["session-writes-lost"])))
+    with pytest.raises(RefusalError):
+        decide(TOMCAT, in_inventory)
 
 
 @pytest.mark.parametrize(

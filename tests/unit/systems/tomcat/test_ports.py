@@ -6,8 +6,9 @@ from __future__ import annotations
 
 import pytest
 from module_utils.host.listeners import parse_listeners
-from module_utils.systems.tomcat.catalina.parser import parse_server
-from module_utils.systems.tomcat.ports import Listener, find_conflicts
+from module_utils.systems.tomcat.change.sockets import find_conflicts
+from module_utils.systems.tomcat.config.catalina.parser import parse_server
+from module_utils.systems.tomcat.config.ports import Listener
 from tomcat_cluster import get_instance, render_cluster
 
 SOCKETS = """\

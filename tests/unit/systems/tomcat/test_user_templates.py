@@ -9,12 +9,13 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from module_utils.host.inspection import Node
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.tomcat import state
-from module_utils.systems.tomcat.catalina import files
-from module_utils.systems.tomcat.catalina.parser import parse_environment
-from module_utils.systems.tomcat.file_set import File, FileSet
-from module_utils.systems.tomcat.mod_jk.sites import parse_sites
+from module_utils.systems.tomcat.change.catalina import files
+from module_utils.systems.tomcat.config.catalina.parser import parse_environment
+from module_utils.systems.tomcat.config.file_set import File, FileSet
+from module_utils.systems.tomcat.config.mod_jk.sites import parse_sites
+from module_utils.systems.tomcat.read import state
 from pipeline_run import ROOT
 from tomcat_cluster import list_warnings, render_cluster
 
@@ -66,7 +67,8 @@ def write_templates(directory: Path, old: str = "", new: str = "") -> dict[str, 
 
 def test_plain_files_decide_what_the_health_check_expects(tmp_path: Path) -> None:
     variables = write_templates(tmp_path)
-    assert list_warnings(ONE, **variables) == []
+    [warning] = list_warnings(ONE, **variables)
+    assert warning.endswith("[medium: default-multicast-group]")
     expected = render_cluster(ONE, **variables).configs["lb"]["expected"]["balancer"]
     assert expected["workers"] == {"first": {"instance": "app1/main", "activation": "active", "is_direct": False}}
     assert [(page["path"], page["port"], page["members"]) for page in expected["pages"]] == [
@@ -81,7 +83,7 @@ def test_plain_files_decide_what_the_health_check_expects(tmp_path: Path) -> Non
         (
             'jvmRoute="first"',
             'jvmRoute="frist"',
-            "lb: workers.properties:2 * no worker has the route frist of app1/main: server.xml:4 ",
+            "app1:main: server.xml:4 * is frist, but * on lb has the route first (workers.properties:2 ",
         ),
         (' jvmRoute="first"', "", "app1/main: server.xml:4 * has no jvmRoute"),
         (
@@ -101,7 +103,7 @@ def test_plain_files_decide_what_the_health_check_expects(tmp_path: Path) -> Non
         (
             'secret="sesame"',
             'secret="sesame" packetSize="16384"',
-            "workers.properties:2 * packet size 8192, but * has 16384",
+            "workers.properties:2 * lb has 8192 * app1:main has 16384 (server.xml:3 ",
         ),
         ("first.host=192.0.2.1", "first.host=localhost", "workers.properties:2 * connects to localhost"),
         ("first.host=192.0.2.1", "first.host=$(HOST)", "workers.properties:2 * variable that is not defined"),
@@ -163,10 +165,9 @@ def test_a_wrong_file_is_refused_with_host_file_and_line(tmp_path: Path, old: st
     ],
 )
 def test_what_the_role_cannot_know_is_not_checked(tmp_path: Path, old: str, new: str) -> None:
-    [warning] = list_warnings(
-        ONE, instances=[{"name": "main", "route": "first"}], **write_templates(tmp_path, old, new)
-    )
-    assert re.match(r"lb: \S+:\d+ .*: not checked: ", warning)
+    warnings = list_warnings(ONE, instances=[{"name": "main", "route": "first"}], **write_templates(tmp_path, old, new))
+    [warning] = [warning for warning in warnings if "default-multicast-group" not in warning]
+    assert re.match(r"lb: (not checked: \S+:\d+ |\S+:\d+ .*: not checked: )", warning)
 
 
 @pytest.mark.parametrize("port", ["${ajp.port}", "${other.port:-8009}"])
@@ -209,7 +210,7 @@ def test_beside_a_foreign_apache_the_state_says_what_was_not_checked(tmp_path: P
     (tmp_path / "mods-available").mkdir()
     (tmp_path / "mods-available/jk.conf").write_text(PLAIN["mod_jk_config_template"])
     query = state.Query(None, [], "steadfast-tomcat", {"conf_file": str(tmp_path / "mods-available/jk.conf")})
-    [problem] = state.read_state(lambda _command: (0, "", ""), query)["problems"]
+    [problem] = state.read_state(Node(lambda _command: (0, "", "")), query)["problems"]
     assert "reads only their own" in problem
     assert problem.endswith("Any other Tomcat or Apache on this node was not checked")
 

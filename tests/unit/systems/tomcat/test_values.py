@@ -15,14 +15,16 @@ import first_examples
 import pytest
 import role_docs
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.tomcat.catalina import files, schema
-from module_utils.systems.tomcat.catalina.sandbox import summarize_log
-from module_utils.systems.tomcat.file_set import write_path
+from module_utils.systems.tomcat.change.catalina import files
+from module_utils.systems.tomcat.change.catalina.sandbox import summarize_log
+from module_utils.systems.tomcat.config.catalina import schema
+from module_utils.systems.tomcat.config.file_set import write_path
 from tomcat_cluster import (
     SECRET_FILE,
     TWO,
     get_instance,
     get_workers,
+    judge_files,
     list_warnings,
     make_application,
     parse_balancer,
@@ -162,12 +164,15 @@ def test_an_attribute_that_the_role_writes_is_never_called_unknown() -> None:
     assert [text for text in refusals if "is set by the role" not in text] == []
 
 
-def test_ajp_as_before_ghostcat_is_given_with_a_warning() -> None:
+def test_ajp_as_before_ghostcat_is_given_only_if_it_is_accepted() -> None:
     options = {"secretRequired": False, "address": "0.0.0.0"}
-    root = ElementTree.fromstring(get_instance(render_cluster(ajp_options=options))["server_xml"]["text"])
+    root = ElementTree.fromstring(
+        get_instance(render_cluster(accept=["ajp-without-secret"], ajp_options=options))["server_xml"]["text"]
+    )
     connector = root.find(".//Connector[@port='8009']")
     assert [connector.get(name) for name in ("address", "secretRequired", "secret")] == ["0.0.0.0", "false", None]
-    assert "every host that reaches the AJP port" in list_warnings(ajp_options=options)[0]
+    with pytest.raises(ValidationError, match="ajp-without-secret:tcp/8009"):
+        render_cluster(ajp_options=options)
 
 
 def test_a_new_cluster_gets_a_secret_of_48_digits() -> None:
@@ -229,7 +234,7 @@ def test_likely_mistakes_give_warnings() -> None:
 def test_el_gets_its_own_layout() -> None:
     source = {"url": "http://192.0.2.9/a.tar.gz", "checksum": "sha256:abc"}
     variables = {"tomcat_archive": source, "mod_jk_source": source, "mod_jk_modules": ["ssl"]}
-    cluster = first_examples.make_run("tomcat", first_examples.make_facts("Rocky 9"), **variables).check()
+    cluster = judge_files(first_examples.make_run("tomcat", first_examples.make_facts("Rocky 9"), **variables))[0]
     balancer = cluster.configs["lb1"]["balancer"]
     assert {"httpd-devel", "mod_ssl"} <= set(balancer["packages"])
     assert balancer["steps"][0]["load"]["path"] == "/etc/httpd/conf.modules.d/90-steadfast-jk.conf"
@@ -240,7 +245,7 @@ def test_el_gets_its_own_layout() -> None:
 def test_the_prefix_of_the_sites_is_no_pattern() -> None:
     run = first_examples.make_run("tomcat", first_examples.make_facts("Debian 13"), mod_jk_layout={"site_prefix": "*"})
     with pytest.raises(ValidationError, match="site_prefix may have only"):
-        run.check()
+        judge_files(run)
 
 
 def test_two_versions_share_one_path() -> None:
@@ -266,7 +271,10 @@ def test_all_of_the_archives_context_is_kept_but_what_the_inventory_says(tmp_pat
         "resources": [{"name": "ResourceLink", "type": "a.B", "url": "sesame"}],
     }
     cluster = render_cluster(
-        applications=[{"name": "shop", "file": path, **ours}], ajp_secret="sesame", environment={"A": "sesame"}
+        accept=["not-distributable"],
+        applications=[{"name": "shop", "file": path, **ours}],
+        ajp_secret="sesame",
+        environment={"A": "sesame"},
     )
     config = cluster.configs["app1"]["tomcat"]
     config["installation"]["archives"]["shop"]["deployed"] = path
@@ -289,16 +297,16 @@ JAVAEE = """<web-app xmlns='http://xmlns.jcp.org/xml/ns/javaee'>
 def test_an_archive_for_tomcat_9_needs_it_or_a_conversion(tmp_path: Path, contents: dict[str, str]) -> None:
     shop = {"name": "shop", "file": archive(tmp_path, contents)}
     with pytest.raises(ValidationError, match="Set 'convert: true'"):
-        render_cluster(applications=[shop])
-    render_cluster(applications=[shop], version=9)
+        render_cluster(accept=["not-distributable"], applications=[shop])
+    render_cluster(accept=["not-distributable"], applications=[shop], version=9)
     assert (
         "tomcat-jakartaee-migration"
-        in render_cluster(applications=[{**shop, "convert": True}]).configs["app1"]["tomcat"]["installation"][
-            "packages"
-        ]
+        in render_cluster(accept=["not-distributable"], applications=[{**shop, "convert": True}]).configs["app1"][
+            "tomcat"
+        ]["installation"]["packages"]
     )
     archive(tmp_path, {**contents, "WEB-INF/classes/a/B.class": "jakarta/servlet/Servlet"})
-    render_cluster(applications=[shop])
+    render_cluster(accept=["not-distributable"], applications=[shop])
 
 
 def test_a_value_that_tomcat_could_not_set_is_not_repeated() -> None:

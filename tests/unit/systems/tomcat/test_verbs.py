@@ -32,39 +32,39 @@ def play(model: ClusterModel, inventory: Inventory, request: Request, idle: str 
 @pytest.mark.parametrize("verb", ["drain", "undrain", "restart", "rotate"])
 def test_bare_nodes_are_refused(verb: str) -> None:
     with pytest.raises(ValidationError, match="not set up"):
-        TOMCAT.verbs[verb].plan(dataclasses.replace(make_run(), request=Request(verb, "app1")).check())
+        TOMCAT.verbs[verb].plan(dataclasses.replace(make_run(), request=Request(verb=verb, node="app1")).render())
 
 
 def test_a_drained_host_gets_no_users_until_undrain() -> None:
     model = ClusterModel(THREE)
-    play(model, THREE, Request("drain", "app2"), idle="app2/main")
+    play(model, THREE, Request(verb="drain", node="app2"), idle="app2/main")
     assert not model.plan(THREE).tasks
-    assert not model.plan(THREE, Request("drain", "app2")).tasks
-    restart = play(model, THREE, Request("restart"), idle="app2/main")
+    assert not model.plan(THREE, Request(verb="drain", node="app2")).tasks
+    restart = play(model, THREE, Request(verb="restart"), idle="app2/main")
     assert [step.node for step in restart.steps] == ["app2/main", "app1/main", "app3/main", "lb"]
-    play(model, THREE, Request("undrain", "app2"))
+    play(model, THREE, Request(verb="undrain", node="app2"))
     assert "app2/main" in model.find_serving_state()
-    assert not model.plan(THREE, Request("undrain", "app2")).tasks
+    assert not model.plan(THREE, Request(verb="undrain", node="app2")).tasks
 
 
 @pytest.mark.parametrize("verb", ["drain", "restart"])
 def test_the_last_tomcat_stays_in_service(verb: str) -> None:
     model = ClusterModel(TWO)
-    play(model, TWO, Request("drain", "app2"))
+    play(model, TWO, Request(verb="drain", node="app2"))
     with pytest.raises(ValidationError, match="no other Tomcat"):
-        model.plan(TWO, Request(verb, "app1"))
+        model.plan(TWO, Request(verb=verb, node="app1"))
 
 
 def test_undrain_waits_for_a_healthy_tomcat() -> None:
     model = ClusterModel(TWO, {"app2/main": "fails"})
-    play(model, TWO, Request("drain", "app2"))
+    play(model, TWO, Request(verb="drain", node="app2"))
     with pytest.raises(ValidationError, match="cannot take users"):
-        model.plan(TWO, Request("undrain", "app2"))
+        model.plan(TWO, Request(verb="undrain", node="app2"))
 
 
 def test_the_only_balancer_needs_consent_and_its_tomcats_are_drained() -> None:
     inventory = {"hosts": {"app1": {"address": "192.0.2.1"}, "lb": {"address": "192.0.2.2"}}}
-    plan = play(ClusterModel(inventory), inventory, Request("drain", "lb"), idle="lb/main")
+    plan = play(ClusterModel(inventory), inventory, Request(verb="drain", node="lb"), idle="lb/main")
     assert plan.turns
     assert plan.consent
     assert "moves no VIP" in plan.report
@@ -76,21 +76,21 @@ def test_the_only_balancer_needs_consent_and_its_tomcats_are_drained() -> None:
 )
 def test_no_other_change_is_applied(verb: str, change: Any) -> None:
     with pytest.raises(ValidationError, match="another change is pending"):
-        ClusterModel(TWO).plan({**TWO, **change}, Request(verb, "app1"))
+        ClusterModel(TWO).plan({**TWO, **change}, Request(verb=verb, node="app1"))
 
 
 def test_a_generated_secret_is_generated_again() -> None:
     model = ClusterModel(TWO)
-    assert not play(model, TWO, Request("rotate")).consent
+    assert not play(model, TWO, Request(verb="rotate")).consent
     assert model.server("app1/main").secret == model.server("app2/main").secret != "stored"
 
 
 def test_a_secret_of_the_inventory_is_rotated_to_its_new_value() -> None:
     model = ClusterModel(TWO)
     inventory = {**TWO, "ajp_secret": "new"}
-    play(model, inventory, Request("rotate"))
+    play(model, inventory, Request(verb="rotate"))
     assert model.server("app1/main").secret == "new"
-    assert not model.plan(inventory, Request("rotate")).tasks
+    assert not model.plan(inventory, Request(verb="rotate")).tasks
 
 
 def test_a_new_key_for_replication_needs_consent() -> None:
@@ -98,4 +98,6 @@ def test_a_new_key_for_replication_needs_consent() -> None:
         {**TWO, "interceptors": [{"class": "EncryptInterceptor", "options": {"encryptionKey": digit * 32}}]}
         for digit in "ab"
     )
-    assert "only one encryptionKey" in ClusterModel(old).plan(new, Request("rotate", secrets=["replication"])).consent
+    assert (
+        "only one encryptionKey" in ClusterModel(old).plan(new, Request(verb="rotate", secrets=["replication"])).consent
+    )

@@ -32,3 +32,6 @@ node_manage_firewall: true
 scenario_planned:
   "*": {longest_outage_ms: 1500, wrong: 0, lost_writes: 0, lost_sessions: 0, blind_ms: 1000}
   ping: {longest_outage_ms: 150, blind_ms: 500}
+
+# The application local is there to show what happens to sessions that are not replicated.
+ha_accept: ["not-distributable:/local"]

@@ -45,3 +45,6 @@ mod_jk_verify_pages:
   - {path: /demo/test.jsp, sticky: false}
   # the content of the session stays too
   - {path: "/demo/count?n=17", read: /demo/numbers, sticky: false}
+
+# The application local is there to show what happens to sessions that are not replicated.
+ha_accept: ["not-distributable:/local"]

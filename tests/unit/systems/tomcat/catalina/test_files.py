@@ -12,9 +12,9 @@ from xml.etree import ElementTree
 
 import pytest
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.tomcat.catalina.parser import parse_environment
-from module_utils.systems.tomcat.catalina.war import inspect_archive, is_valid_name
-from module_utils.systems.tomcat.file_set import File, FileSet, read_path
+from module_utils.systems.tomcat.config.catalina.parser import parse_environment
+from module_utils.systems.tomcat.config.catalina.war import inspect_archive, is_valid_name
+from module_utils.systems.tomcat.config.file_set import File, FileSet, read_path
 from tomcat_cluster import get_instance, make_application, render_cluster
 
 SHOP = make_application("shop", checksum="sha256:" + "0123456789abcdef" * 4)

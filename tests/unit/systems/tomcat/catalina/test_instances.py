@@ -9,8 +9,12 @@ from typing import Any
 
 import pytest
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.tomcat.catalina.instances import check_unique_instances, compute_unique_id, list_instances
-from module_utils.systems.tomcat.catalina.params import parse_settings
+from module_utils.systems.tomcat.config.catalina.instances import (
+    check_unique_instances,
+    compute_unique_id,
+    list_instances,
+)
+from module_utils.systems.tomcat.config.catalina.params import parse_settings
 from role_defaults import read_defaults
 
 ADDRESS = {"address": "192.0.2.1"}

@@ -10,9 +10,9 @@ from xml.etree import ElementTree
 
 import pytest
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.tomcat.catalina.parser import ParseError, parse_server
-from module_utils.systems.tomcat.catalina.sandbox import isolate_server
-from module_utils.systems.tomcat.catalina.schema import parse_send_options
+from module_utils.systems.tomcat.change.catalina.sandbox import isolate_server
+from module_utils.systems.tomcat.config.catalina.parser import ParseError, parse_server
+from module_utils.systems.tomcat.config.catalina.schema import parse_send_options
 from tomcat_cluster import get_instance, render_cluster
 
 Hosts = dict[str, dict[str, Any]]

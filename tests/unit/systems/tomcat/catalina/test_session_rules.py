@@ -10,86 +10,88 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from checkup_world import judge_states, list_findings
+from module_utils.pipeline.assessment import collect_planned_facts
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.tomcat.catalina import session_rules, war
-from module_utils.systems.tomcat.catalina.membership import read_membership
-from module_utils.systems.tomcat.catalina.rules import parse_instance
-from module_utils.systems.tomcat.health import check_health
-from module_utils.systems.tomcat.lines import split_text
-from module_utils.systems.tomcat.mod_jk import failover_rules
-from module_utils.systems.tomcat.mod_jk.workers_parser import parse_workers
-from module_utils.systems.tomcat.state import check_membership
-from tomcat_cluster import NEW_NODE, TWO, get_instance, list_warnings, make_application, render_cluster
-from tomcat_model import ClusterModel, make_inventory
+from module_utils.systems.tomcat.change.catalina.check import check_start_order, parse_instance
+from module_utils.systems.tomcat.config.catalina import war
+from module_utils.systems.tomcat.system import TOMCAT
+from tomcat_cluster import TWO, get_instance, list_warnings, make_application, render_cluster
+from tomcat_nodes import Nodes
 
 WATCHER = '<Deployer className="a.FarmWarDeployer" watchEnabled="true"/></Cluster>'
 #: rule -> a change of both server.xml, and whether it is an error
 SERVER_FAULTS = [
-    ("check_send_options", 'channelSendOptions="6"', 'channelSendOptions="8"', False),
-    ("check_send_options", 'channelSendOptions="6"', 'channelSendOptions="async"', False),
-    ("check_expiry_on_shutdown", 'expireSessionsOnShutdown="false"', 'expireSessionsOnShutdown="true"', True),
-    ("check_state_transfer", 'stateTimestampDrop="false"', 'stateTransferTimeout="0"', True),
-    ("check_valves", "ReplicationValve", "OtherValve", True),
-    ("check_valves", "JvmRouteBinderValve", "OtherValve", False),
-    ("check_request_filter", 'filter=""', 'filter=".*"', True),
-    ("check_request_filter", 'filter=""', r'filter=".*\.css|.*\.jsp"', True),
-    ("check_request_filter", 'filter=""', 'filter="/shop/cart"', False),
-    ("check_receiver_address", 'address="192.0.2.1" port="4000"', 'address="localhost" port="4000"', True),
-    ("check_receiver_address", 'address="192.0.2.1" port="4000"', 'address="auto" port="4000"', False),
-    ("check_multicast_group", "StaticMembershipService", "McastService", False),
-    ("check_start_order", 'path="/.steadfast"', 'path="/other"', False),
-    ("check_same_replication", "<Receiver", '<Interceptor className="a.GzipInterceptor"/><Receiver', True),
-    ("check_farm_watcher", "</Cluster>", WATCHER, False),
+    ("asynchronous-replication", 'channelSendOptions="6"', 'channelSendOptions="8"', False),
+    ("asynchronous-replication", 'channelSendOptions="6"', 'channelSendOptions="async"', False),
+    ("replication-loses-sessions", 'expireSessionsOnShutdown="false"', 'expireSessionsOnShutdown="true"', True),
+    ("replication-loses-sessions", 'stateTimestampDrop="false"', 'stateTransferTimeout="0"', True),
+    ("replication-loses-sessions", "ReplicationValve", "OtherValve", True),
+    ("no-route-binder", "JvmRouteBinderValve", "OtherValve", False),
+    ("replication-loses-sessions", 'filter=""', 'filter=".*"', True),
+    ("replication-loses-sessions", 'filter=""', r'filter=".*\.css|.*\.jsp"', True),
+    ("receiver-on-loopback", 'address="192.0.2.1" port="4000"', 'address="localhost" port="4000"', True),
+    ("receiver-without-address", 'address="192.0.2.1" port="4000"', 'address="auto" port="4000"', False),
+    ("default-multicast-group", "StaticMembershipService", "McastService", False),
+    ("replication-differs", "<Receiver", '<Interceptor className="a.GzipInterceptor"/><Receiver', True),
+    ("several-farm-watchers", "</Cluster>", WATCHER, False),
 ]
 WORKERS_FAULTS = [
-    ("check_probing", "worker.app1.ping_mode=C"),
-    ("check_probing", "worker.app1.socket_connect_timeout=0"),
-    ("check_slow_pages", "worker.app1.reply_timeout=60000"),
+    ("no-probing", "worker.app1.ping_mode=C"),
+    ("no-probing", "worker.app1.socket_connect_timeout=0"),
+    ("slow-page-fails-over", "worker.app1.reply_timeout=60000"),
     (
-        "check_slow_pages",
+        "slow-page-fails-over",
         "worker.app1.reply_timeout=60000\nworker.app1.recovery_options=3\nworker.loadbalancer.max_reply_timeouts=0",
     ),
-    ("check_forced_stickiness", "worker.loadbalancer.sticky_session_force=true"),
+    ("forced-stickiness", "worker.loadbalancer.sticky_session_force=true"),
 ]
 
 
-@pytest.fixture(scope="module")
-def model() -> ClusterModel:
-    return ClusterModel(make_inventory("12"))
-
-
-def test_each_rule_has_a_case() -> None:
-    names = {rule.__name__ for rule in (*session_rules.RULES, *failover_rules.RULES)}
-    assert {case[0] for case in (*SERVER_FAULTS, *WORKERS_FAULTS)} == names
+def find_in_files(cluster: Any) -> dict[str, bool]:
+    """Return each rule that finds something -> whether it is high."""
+    findings = list_findings(TOMCAT.rules, collect_planned_facts(TOMCAT, cluster))
+    return {finding.rule: finding.level == "high" for finding in findings if finding.rule != "one-balancer"}
 
 
 @pytest.mark.parametrize(("name", "old", "new", "is_error"), SERVER_FAULTS)
-def test_a_fault_in_server_xml_is_found(model: ClusterModel, name: str, old: str, new: str, is_error: bool) -> None:
-    instances = []
-    for instance in model.cluster.values["lb"]["instances"]:
-        config = get_instance(model.cluster, instance["host"])
-        if name != "check_same_replication" or instances:
-            config["server_xml"] = {**config["server_xml"], "text": config["server_xml"]["text"].replace(old, new)}
-        instances.append(parse_instance(instance, config))
-    results = {rule.__name__: rule(instances) for rule in session_rules.RULES}
-    assert {rule: bool(result.errors) for rule, result in results.items() if result.errors or result.warnings} == {
-        name: is_error
-    }
+def test_a_fault_in_server_xml_is_found(name: str, old: str, new: str, is_error: bool) -> None:
+    cluster = render_cluster()
+    for host in ["app2"] if name == "replication-differs" else TWO:
+        file = get_instance(cluster, host)["server_xml"]
+        file["text"] = file["text"].replace(old, new)
+    assert find_in_files(cluster) == {name: is_error}
+
+
+def test_a_filter_of_other_pages_is_not_checked() -> None:
+    [warning] = list_warnings(replication_filter="/shop/cart")
+    assert "not checked" in warning
+
+
+def test_the_context_that_orders_the_start_is_missed() -> None:
+    cluster = render_cluster()
+    config = get_instance(cluster)
+    instance = cluster.values["lb"]["instances"][0]
+    assert check_start_order(parse_instance(instance, config)) == []
+    config["server_xml"]["text"] = config["server_xml"]["text"].replace('path="/.steadfast"', 'path="/other"')
+    assert check_start_order(parse_instance(instance, config))
 
 
 @pytest.mark.parametrize(("name", "lines"), WORKERS_FAULTS)
-def test_a_fault_in_workers_properties_is_found(model: ClusterModel, name: str, lines: str) -> None:
-    file = parse_workers(split_text(model.files["workers"]["text"] + lines, ""))
-    assert [rule.__name__ for rule in failover_rules.RULES if rule(file).warnings] == [name]
+def test_a_fault_in_workers_properties_is_found(name: str, lines: str) -> None:
+    cluster = render_cluster()
+    cluster.configs["lb"]["balancer"]["steps"][0]["workers"]["text"] += lines
+    assert list(find_in_files(cluster).keys() - {"line-without-effect"}) == [name]
 
 
 def test_rules_that_compare_hosts() -> None:
     not_sticky = {"mod_jk_balancer_options": {"sticky_session": False}}
     with pytest.raises(ValidationError, match="a click can overtake the copy"):
         render_cluster(send_options=8, **not_sticky)
-    assert "without a cluster, users lose their sessions" in str(list_warnings(cluster_enabled=False, **not_sticky))
+    with pytest.raises(ValidationError, match="without a cluster, users lose their sessions"):
+        render_cluster(cluster_enabled=False, **not_sticky)
     other = {**TWO["app2"], "applications": [make_application("shop", checksum="sha256:" + "1" * 64)]}
-    assert "app1 and app2 have different archives of shop" in str(list_warnings({**TWO, "app2": other}))
+    assert "members-differ:shop.war" in str(list_warnings({**TWO, "app2": other}))
 
 
 @pytest.mark.parametrize(
@@ -116,51 +118,55 @@ def test_what_switches_replication_off_in_an_archive(
     assert len(war.inspect_archive(f"{tmp_path}/a.war").replication_errors) == count
 
 
+def list_names(findings: Any) -> list[str]:
+    return sorted({finding.name for finding in findings})
+
+
 @pytest.mark.parametrize(
-    ("text", "absent", "error", "warning"),
+    ("text", "absent", "errors", "warnings"),
     [
-        ("pid 7\nmember 192.0.2.2 4000\n", [], "", ""),
-        ("pid 7\n", [], "does not list app2/main", ""),
-        ("pid 7\n", ["app2"], "", ""),
-        ("pid 6\nmember 192.0.2.2 4000\n", [], "not checked", ""),
-        ("pid 7\nmember 192.0.2.2 4000\nmember 2001:db8:0:0:0:0:0:1 4000\n", [], "", "[2001:db8::1]:4000"),
+        ("pid {}\nmember 192.0.2.12 4000\n", [], [], []),
+        ("pid {}\n", [], ["peer-not-member:app2/main"], []),
+        ("pid {}\n", ["app2/main"], [], ["no-spare-tomcat:/shop"]),
+        ("pid 6\nmember 192.0.2.12 4000\n", [], ["members-not-reported"], []),
+        (
+            "pid {}\nmember 192.0.2.12 4000\nmember 2001:db8:0:0:0:0:0:1 4000\n",
+            [],
+            [],
+            ["foreign-member:[2001:db8::1]:4000"],
+        ),
     ],
 )
 def test_verify_compares_the_members_with_the_inventory(
-    model: ClusterModel, tmp_path: Path, *, text: str, absent: list[str], error: str, warning: str
+    tmp_path: Path, text: str, absent: list[str], errors: list[str], warnings: list[str]
 ) -> None:
-    (tmp_path / "work").mkdir()
-    (tmp_path / "work/members").write_text(text)
-    instance: Any = {**model.read_instance("app1/main"), "membership": read_membership(str(tmp_path), 7)}
-    findings = check_membership(model.expected["app1"], {"main": instance}, absent)
-    assert [error in message for message in findings.errors] == [True] * bool(error)
-    assert [warning in message for message in findings.warnings] == [True] * bool(warning)
+    nodes = Nodes(tmp_path)
+    nodes.write_members("app1", text)
+    nodes.absent = absent
+    if absent:
+        nodes.stopped_by_hand = {"app2"}
+        warnings = ["member-stopped:app2:main", *warnings]
+    verdict = judge_states(TOMCAT, nodes.read_states())
+    assert (list_names(verdict.errors), list_names(verdict.warnings)) == (errors, warnings)
 
 
-def test_verify_warns_of_given_up_redundancy_and_fails_without_service(model: ClusterModel) -> None:
-    states = {host: {**NEW_NODE, **state} for host, state in model.read_states(["app1"]).items()}
-    states["lb"]["balancer"]["workers"] = {}
-    health = check_health(states)
-    assert health.problems == []
-    assert [text.partition(".")[0] for text in health.warnings] == [
-        "Tomcat runs on app1 only",
-        "Apache runs on lb only",
-    ]
-    states["app1"]["instances"]["main"].update(is_stopped_by_hand=True, answers=False, serves=[])
-    assert check_health(states).problems == ["no Tomcat serves /shop/. Start one"]
+def test_verify_warns_of_given_up_redundancy_and_fails_without_service(tmp_path: Path) -> None:
+    nodes = Nodes(tmp_path)
+    nodes.stopped_by_hand = {"app2", "lb2"}
+    verdict = judge_states(TOMCAT, nodes.read_states())
+    assert verdict.errors == []
+    critical = {finding.rule: finding.critical_hosts for finding in verdict.warnings if finding.critical_hosts}
+    assert critical == {"no-spare-tomcat": ["app1"], "no-spare-balancer": ["lb1"]}
+    nodes.stopped_by_hand.add("app1")
+    assert "no-tomcat-serves:/shop" in list_names(judge_states(TOMCAT, nodes.read_states()).errors)
 
 
-@pytest.mark.parametrize(("holder", "problem"), [("", "share no VIP"), ("lb2", "has 192.0.2.10"), ("lb", "")])
+@pytest.mark.parametrize(("holder", "is_error"), [("", True), ("lb2", True), ("lb1", False)])
 def test_a_stopped_apache_is_only_a_warning_if_another_one_has_the_vip(
-    model: ClusterModel, holder: str, problem: str
+    tmp_path: Path, holder: str, is_error: bool
 ) -> None:
-    states = {host: {**NEW_NODE, **state} for host, state in model.read_states(["app1"]).items()}
-    states["lb"]["balancer"]["workers"] = {}
-    states["lb2"] = {
-        **states["lb"],
-        "balancer": {**states["lb"]["balancer"], "running": False, "is_stopped_by_hand": True},
-    }
-    for host, own in (("lb", "192.0.2.1"), ("lb2", "192.0.2.2")):
-        addresses = [own, *["192.0.2.10"] * (host == holder)]
-        states[host]["interfaces"] = {"eth0": [{"address": address, "prefix": 24} for address in addresses]}
-    assert [problem in text for text in check_health(states).problems] == [True] * bool(problem)
+    nodes = Nodes(tmp_path)
+    nodes.stopped_by_hand = {"lb2"}
+    nodes.holder = holder
+    expected = ["clients-at-stopped-balancer:lb2"] if is_error else []
+    assert list_names(judge_states(TOMCAT, nodes.read_states()).errors) == expected

@@ -20,12 +20,12 @@ from typing import Any
 import pytest
 from module_utils.host.listeners import read_tcp_listeners
 from module_utils.host.process import poll
-from module_utils.systems.tomcat import ajp
-from module_utils.systems.tomcat.catalina.parser import parse_server
-from module_utils.systems.tomcat.mod_jk import drains, sessions
-from module_utils.systems.tomcat.mod_jk.service import Apache
-from module_utils.systems.tomcat.mod_jk.state import read_balancer
-from module_utils.systems.tomcat.mod_jk.types import BalancerState
+from module_utils.systems.tomcat.change.mod_jk.service import Apache
+from module_utils.systems.tomcat.config.catalina.parser import parse_server
+from module_utils.systems.tomcat.config.mod_jk.parser import parse_live_files
+from module_utils.systems.tomcat.config.mod_jk.types import BalancerState
+from module_utils.systems.tomcat.read import ajp, drains, sessions, status
+from module_utils.systems.tomcat.read.balancer import read_balancer
 from tomcat_cluster import get_instance, render_cluster
 
 MODULES = "/usr/lib/apache2/modules"
@@ -113,7 +113,8 @@ class LocalApache:
         numbers = [server.server_address[1] for server in self.servers]
         named = (hosts or {"app1": {}, "app2": {}}).items()
         every = {
-            name: {"address": "127.0.0.1", "ports": {"ajp": port}, **own} for (name, own), port in zip(named, numbers)
+            name: {"address": "127.0.0.1", "ports": {"ajp": port}, **entry}
+            for (name, entry), port in zip(named, numbers)
         }
         text = re.sub(
             r"PORT(\d)", lambda match: str(numbers[int(match[1]) - 1]), variables.pop("mod_jk_properties", "")
@@ -123,6 +124,8 @@ class LocalApache:
             "mod_jk_sites": [{**usual, **site} for site in sites or [{}]],
             "mod_jk_status": {"address": self.address, "port": 18019},
             "mod_jk_layout": self.layout,
+            # These tests are about what Apache does with such files.
+            "accept": ["mount-without-failover", "tomcat-without-worker", "not-sticky", "no-probing"],
         }
         # without mod_jk's watchdog thread, for which each stop of Apache waits a second
         self.cluster = render_cluster(
@@ -148,7 +151,10 @@ class LocalApache:
         assert poll(is_done, bool, 30, 0.1), self.problems()
 
     def read_state(self) -> BalancerState:
-        return read_balancer(self.run, self.cluster.configs["lb"]["expected"]["balancer"], [], [self.address])
+        expected = self.cluster.configs["lb"]["expected"]["balancer"]
+        parsed = parse_live_files(expected["layout"])
+        members = status.try_read_members(parsed.status_url)
+        return read_balancer(self.run, expected, parsed, members, absent=[], addresses=[self.address])
 
     def problems(self) -> list[str]:
         return self.read_state()["problems"]

@@ -11,9 +11,10 @@ from typing import Any
 import pytest
 import yaml
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.tomcat.mod_jk import drains, mounts, schema, status
-from module_utils.systems.tomcat.mod_jk.certificates import check_certificates
-from module_utils.systems.tomcat.mod_jk.service import Apache
+from module_utils.systems.tomcat.change.mod_jk.certificates import check_certificates
+from module_utils.systems.tomcat.change.mod_jk.service import Apache
+from module_utils.systems.tomcat.config.mod_jk import mounts, schema
+from module_utils.systems.tomcat.read import drains, status
 from pipeline_run import ROOT
 from tomcat_cluster import make_application, parse_balancer
 
@@ -159,7 +160,7 @@ def test_https_comes_by_a_reload(local_apache: Any, certificates: list[dict[str,
     for site, counts in (({}, [0, 0]), ({"tls": certificates[1]}, [1, 0]), ({"server_aliases": ["c"]}, [0, 1])):
         parsed = local_apache.balancer({**sites[0], **site}).parsed
         findings = check_certificates(parsed.sites, local_apache.cluster.configs["lb"]["balancer"]["certificates"])
-        assert [len(findings.errors), len(findings.warnings)] == counts
+        assert list(map(len, findings)) == counts
 
 
 def test_the_role_and_mod_jk_agree_on_the_worker_of_every_path(local_apache: Any) -> None:
@@ -279,7 +280,7 @@ def test_a_worker_is_drained_only_while_another_answers_and_the_next_run_ends_th
 
 def test_a_site_that_refuses_all_clients_does_not_serve(local_apache: Any) -> None:
     local_apache.serve({"extra": "<Location />\nRequire all granted\n</Location>"})
-    assert local_apache.read_state()["warnings"] == []
+    assert local_apache.read_state()["unverified"] == []
     local_apache.balancer({"extra": "<Location />\nRequire all denied\n</Location>"}).apply()
     local_apache.wait(lambda: "answers with 403" in str(local_apache.problems()))
 

@@ -7,11 +7,11 @@ from __future__ import annotations
 from typing import Callable
 
 import pytest
-from module_utils.systems.tomcat.ajp import (
+from module_utils.systems.tomcat.read.ajp import (
     AjpError,
     Response,
 )
-from module_utils.systems.tomcat.mod_jk.sessions import carry_session, check_redirects, check_sessions, parse_session_id
+from module_utils.systems.tomcat.read.sessions import carry_session, check_redirects, check_sessions, parse_session_id
 
 Request = Callable[[str, str], Response]
 

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import pytest
-from module_utils.systems.tomcat.mod_jk.status import Drain, check_members, parse_members
+from module_utils.systems.tomcat.read.status import Drain, Member, find_faults, parse_members
 
 ANSWER = """worker.result.type=OK
 worker.list=loadbalancer
@@ -26,6 +26,10 @@ worker.app2.activation=STP
 worker.app2.state=ERR
 worker.app2.errors=4
 """
+
+
+def check_members(members: list[Member], activations: dict[str, str] | None = None) -> list[str]:
+    return [fault["text"] for fault in find_faults(members, activations)]
 
 
 def test_members_are_read_with_their_balancer() -> None:

@@ -42,8 +42,8 @@ worker.loadbalancer.sticky_session_force=false
 
 
 def test_members_may_be_named_by_the_old_name_of_the_directive(hosts: Hosts) -> None:
-    workers = render_workers({"balancer_options": {"balanced_workers": ["app2", "app1"]}}, hosts)
-    assert workers["loadbalancer"]["balance_workers"] == "app2,app1"
+    workers = render_workers({"balancer_options": {"balanced_workers": ["app2", "app3", "app1"]}}, hosts)
+    assert workers["loadbalancer"]["balance_workers"] == "app2,app3,app1"
 
 
 def test_every_instance_of_the_inventory_is_a_worker(hosts: Hosts) -> None:
@@ -84,7 +84,7 @@ def test_overrides_apply_to_one_worker(hosts: Hosts) -> None:
 
 def test_only_what_is_mounted_is_listed(hosts: Hosts) -> None:
     assert parse_balancer(render_cluster(hosts)).workers.listed == ["loadbalancer", "jk-status"]
-    cluster = render_cluster(hosts, mod_jk_uri_map=["/a app2"])
+    cluster = render_cluster(hosts, ["mount-without-failover:app2"], mod_jk_uri_map=["/a app2"])
     assert parse_balancer(cluster).workers.listed == ["app2", "loadbalancer", "jk-status"]
     assert "worker.maintain=10\n" in cluster.configs["lb"]["balancer"]["steps"][0]["workers"]["text"]
 
@@ -219,7 +219,7 @@ def test_a_choice_may_be_its_first_letter(hosts: Hosts) -> None:
 
 def test_an_old_file_may_mount_its_workers_itself() -> None:
     lines = "worker.worker1.mount=/a/* !/a/static/*\nworker.worker1.mount=/b\nworker.loadbalancer.mount=/*\n"
-    [site] = parse_balancer(render_cluster({}, mod_jk_properties=TUTORIAL + lines)).sites
+    [site] = parse_balancer(render_cluster({}, ["mount-without-failover"], mod_jk_properties=TUTORIAL + lines)).sites
     assert site.rules == {"/*": "loadbalancer", **dict.fromkeys(["/a/*", "/a", "!/a/static/*", "/b"], "worker1")}
     with pytest.raises(
         ValidationError, match="mount: the value must be a list of paths, which begin with /, not 'a/b'"

@@ -1,0 +1,81 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Compares the files of an instance on this node with the rendered ones."""
+
+from __future__ import annotations
+
+import glob
+import os
+from collections.abc import Sequence
+from xml.etree import ElementTree
+
+from .....host.files import read_text
+from .....host.systemd import REVISION, read_revision
+from .....pipeline.templates import RenderedFile, add_header, format_mark
+from ...config.catalina import parser, war
+from ...config.catalina.types import CONTEXTS, MEMBERSHIP_CONTEXT, InstanceConfig, TomcatConfig
+from ...config.file_set import File, FileSet
+from ..sockets import list_open_files
+
+
+def collect_files(config: TomcatConfig, name: str) -> FileSet:
+    """Return the files of an instance. Context files of applications that it no longer has are removed."""
+    instance = config["instances"][name]
+    group = config["user"]
+    base = instance["base"]
+    files = {path: File() for path in (*glob.glob(f"{base}/{CONTEXTS}/*.xml"), f"{base}/{MEMBERSHIP_CONTEXT}")}
+    for file in (instance["server_xml"], instance["logging"], *instance["membership_files"]):
+        files[file["path"]] = File(file["content"], 0o640, group)
+    for application, file in instance["contexts"].items():
+        content = _add_archive_context(file, config["installation"]["archives"][application]["deployed"])
+        files[file["path"]] = File(content, 0o640, group, is_hidden=True)
+    files[instance["environment"]["path"]] = File(instance["environment"]["content"], 0o640, group, is_hidden=True)
+    files.update({f"{base}/{path}": File(target=target) for path, target in instance["links"].items()})
+    files[config["unit"]["path"]] = File(config["unit"]["content"])
+    files[config["secret_file"]] = File(config["secret"] + "\n", 0o600, is_hidden=True)
+    return FileSet(files, f"{base}/.previous.json")
+
+
+def _add_archive_context(file: RenderedFile, archive: str) -> str:
+    """Return the text of a context file, merged with the context.xml of the application's archive.
+
+    Tomcat ignores the META-INF/context.xml of an archive that has a context file. So both are merged.
+    """
+    archive_context = war.inspect_archive(archive, is_thorough=False).context
+    if archive_context is None:
+        return file["content"]
+    root = war.merge_contexts(parser.parse_xml(file["text"]).root, archive_context)
+    ElementTree.indent(root)
+    return add_header(ElementTree.tostring(root, encoding="unicode") + "\n", [format_mark("tomcat")], "xml")
+
+
+def list_restart_reasons(instance: InstanceConfig, home: str, differing: Sequence[str], pid: int) -> list[str]:
+    """Return why an instance has to start or restart; empty if it has not."""
+    if not pid:
+        return ["it does not run"]
+    names = [os.path.basename(path) for path in differing]
+    # The environment file has the checksum, so it differs whenever another file does.
+    reasons = [f"{name} differs" for name in names if name != "environment" or len(names) == 1]
+    if not reasons and read_revision(pid) != instance["revision"]:
+        reasons.append("it was started from an earlier configuration")
+    if any(path.endswith(".jar (deleted)") and path.startswith((f"{home}/", "/usr/")) for path in list_open_files(pid)):
+        reasons.append("Tomcat was upgraded since it started")
+    return reasons
+
+
+def has_same_environment(instance: InstanceConfig) -> bool:
+    """Return whether the environment file on the node is the rendered one, except for the checksum."""
+    file = instance["environment"]
+    return read_text(file["path"]).rpartition(REVISION)[0] == file["content"].rpartition(REVISION)[0]
+
+
+def has_only_lost_peers(instance: InstanceConfig) -> bool:
+    """Return whether the only change of server.xml and environment is that all static peers have left."""
+    try:
+        present = parser.parse_xml(read_text(instance["server_xml"]["path"])).root
+        rendered = parser.parse_xml(instance["server_xml"]["text"]).root
+    except parser.ParseError:
+        return False
+    without_peers = [(element.tag, element.attrib) for element in present.iter() if element.tag != "Member"]
+    is_same = without_peers == [(element.tag, element.attrib) for element in rendered.iter()]
+    return is_same and present.find(".//Member") is not None and has_same_environment(instance)

@@ -1,0 +1,117 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Works out what clients notice of each step, for the column "clients will notice" of the plan."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from fnmatch import fnmatchcase
+
+from ..config.catalina.instances import is_found_unit
+from ..config.catalina.war import to_context_path
+from ..config.mod_jk.mounts import find_worker
+from ..config.mod_jk.parser import ParsedBalancer, parse_rendered
+from ..config.mod_jk.types import Page
+from ..config.ports import is_loopback
+from ..config.rollout import ANY_PATH, Batch, Rollout
+from ..types import TomcatCluster
+from .catalina.check import ParsedInstance
+
+NOTHING = "nothing"
+
+
+def join_effects(effects: Sequence[str]) -> str:
+    """Join the effects on clients into one text for the plan, without duplicates."""
+    return "; ".join(dict.fromkeys(effect for effect in effects if effect != NOTHING)) or NOTHING
+
+
+def list_restart_effects(
+    rollout: Rollout, batch: Batch, instances: Mapping[str, ParsedInstance], balancers: Mapping[str, ParsedBalancer]
+) -> Iterator[str]:
+    """Yield what clients notice when these instances are drained and restarted, beside sessions without a copy."""
+    # The successor of a former Tomcat also has the applications that the adoption has left alone.
+    former = [name for name in rollout.instances if is_found_unit(name) and name not in batch.ids]
+    paths = sorted(rollout.list_served_paths(batch.ids) - rollout.list_served_paths(former) - {ANY_PATH})
+    unserved = [f"{path}/" for path in paths if not rollout.list_spare_instances(batch.ids, path)]
+    workers = {host: rollout.find_workers(host, batch.start) for host in balancers}
+    unserved += sorted(
+        {f"mounts of {name}" for uses in workers.values() for name, use in uses.items() if use["is_direct"]}
+    )
+    if unserved:
+        yield f"no answer for {', '.join(unserved)}"
+    if any(map(rollout.has_new_replication, batch.start)):
+        yield "sessions may end"
+    for host, balancer in balancers.items():
+        for worker in balancer.workers.workers.values():
+            is_forced = worker.directives.get("sticky_session_force") == "true"
+            if is_forced and not workers[host].keys().isdisjoint(worker.members):
+                yield "its users get 503 until it is back (sticky_session_force)"
+    for name in batch.start:
+        state = rollout.find_serving_state(name)
+        target = rollout.targets[name]
+        if state:
+            for application in state["applications"]:
+                # Sessions belong to the name with its version, not to the path.
+                if application not in target["applications"] and to_context_path(application) in target["paths"]:
+                    yield f"sessions of {application} end"
+        listeners = [listener for listener, _line in instances[name].server.listeners]
+        if any(listener.kind == "http" and not is_loopback(listener.address) for listener in listeners):
+            yield "connections to its HTTP port end"
+
+
+def list_reload_effects(cluster: TomcatCluster, host: str) -> Iterator[str]:
+    """Yield what clients notice when a balancer gets its new files."""
+    state = cluster.states[host]["balancer"]
+    config = cluster.configs[host]
+    if cluster.validations[host]["apache_action"] == "restart":
+        yield "connections end"
+    yield from (f"no answer from the site {name}" for name in cluster.validations[host]["ending_sites"])
+    if not state or not config["balancer"] or not config["expected"]["balancer"]:
+        return
+    parsed = parse_rendered(config["balancer"]["steps"][0])
+    pages = [page for page in state["pages"] if page["members"]]
+    if cluster.params[host]["former_units"] and not any(site.mounts for site in parsed.sites):
+        # The adoption has left the mounts where they were.
+        pages = []
+    unserved = [
+        f"{name or page['address']}:{page['port']}{page['path'].rstrip('/')}"
+        for page in pages
+        for name in page["names"]
+        if not _is_page_served(parsed, page, name)
+    ]
+    if unserved := list(dict.fromkeys(unserved)):
+        yield f"no answer for {', '.join(unserved[:2])}{' and more' if unserved[2:] else ''}"
+    # A record of an earlier version has no rules.
+    rules = {(page["port"], page["path"], *page["names"]): page.get("access_rules") for page in pages}
+    for page in config["expected"]["balancer"]["pages"]:
+        if page["access_rules"] and rules.get((page["port"], page["path"], *page["names"])) not in (
+            None,
+            page["access_rules"],
+        ):
+            yield f"other access rules on port {page['port']}: they may get 401 or 403"
+    rewrites = {(page["port"], page["path"], *page["names"]): page.get("rewrite_checksum") for page in pages}
+    for page in config["expected"]["balancer"]["pages"]:
+        if rewrites.get((page["port"], page["path"], *page["names"])) not in (None, page["rewrite_checksum"]):
+            yield f"other rewrite rules on port {page['port']}: they may be sent elsewhere"
+    sticky = {(page["path"], page["cookie"]) for page in pages if page["sticky"]}
+    for page in config["expected"]["balancer"]["pages"]:
+        was_sticky = any(path == page["path"] for path, _cookie in sticky)
+        is_same = page["sticky"] and (page["path"], page["cookie"]) in sticky
+        if was_sticky and not is_same and not page["replicated"]:
+            yield "sessions without a copy end"
+
+
+def _is_page_served(balancer: ParsedBalancer, page: Page, host_name: str) -> bool:
+    """Return whether a balancer with these files serves a page under a host name.
+
+    Apache answers from the first site that has the name, or else from the first one on that address and port.
+    """
+    sites = [site for site in balancer.sites if site.host.port == page["port"]]
+    sites = [site for site in sites if site.host.address == page["address"]] or [
+        site for site in sites if site.host.address == "*"
+    ]
+    matching_sites = [site for site in sites if any(fnmatchcase(host_name, pattern) for pattern in site.host.names)]
+    return any(
+        site.host.is_tls == page["is_tls"] and (site.host.is_redirect or find_worker(site.rules, page["path"]))
+        for site in (matching_sites or sites)[:1]
+    )

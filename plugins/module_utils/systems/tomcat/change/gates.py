@@ -1,0 +1,235 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The reasons to refuse a step of a change. They judge the model of the rolling change."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+
+from ....catalogue.finding import Finding
+from ....catalogue.rule import Gate
+from ..config.ajp_settings import hash_secret, round_packet_size
+from ..config.attributes import list_refused_attributes
+from ..config.catalina.types import InstanceState
+from ..config.mod_jk.parser import parse_rendered
+from ..config.mod_jk.types import BalancerConfig
+from ..config.mod_jk.workers_parser import Worker
+from ..config.ports import is_loopback, is_wildcard
+from ..config.rollout import ANY_PATH, Batch, Rollout
+from ..config.states import list_carried_pages, list_peers_lacking_writes
+from ..read.members import describe_rendered_balancer
+from ..rules.workers import find_config_errors, find_mount_errors, find_shadowed_sites
+from ..types import TomcatCluster
+from .mod_jk.check import check_balancer
+
+_ALL_AT_ONCE = "All Tomcats restart at once. The service is interrupted, and sessions end"
+REMOVAL_WITHOUT_SPARE = Gate(
+    "removal-without-spare",
+    "A Tomcat leaves, and none that stays can take its users",
+    "Its sessions end, and clients are not served until another Tomcat has started",
+)
+RESTART_WITHOUT_SPARE = Gate(
+    "restart-without-spare",
+    "A Tomcat has to restart, and no other one can take its users",
+    "Its sessions end, and clients are not served until it is back",
+)
+NO_ACTIVE_WORKER = Gate("no-active-worker", "A balancer would have no active worker", "Its users get 503")
+FIREWALL_CLOSES_PORT = Gate(
+    "firewall-closes-port",
+    "The firewall would close a port that a Tomcat still uses",
+    "That Tomcat gets no users or no sessions until it has restarted",
+)
+ROUTE_IN_USE = Gate("route-in-use", "A Tomcat is to get the route that another one has", _ALL_AT_ONCE)
+FILES_DO_NOT_FIT = Gate("files-do-not-fit", "A balancer's files would not fit between two restarts", _ALL_AT_ONCE)
+SESSION_WRITES_LOST = Gate(
+    "session-writes-lost",
+    "A Tomcat has to stop, and a peer may lack its session writes",
+    "Users lose what they wrote on it during a cut or a pause",
+)
+MEMBERS_UNKNOWN = Gate(
+    "members-unknown",
+    "A Tomcat has to stop, and one does not report its members",
+    "Sessions that have no copy are lost",
+)
+SESSION_FILTER_ADDED = Gate(
+    "session-filter-added",
+    "A new filter keeps attributes of sessions from the peers",
+    "The present sessions lose each attribute that does not match",
+)
+GATES = (
+    REMOVAL_WITHOUT_SPARE,
+    RESTART_WITHOUT_SPARE,
+    NO_ACTIVE_WORKER,
+    FIREWALL_CLOSES_PORT,
+    ROUTE_IN_USE,
+    FILES_DO_NOT_FIT,
+    SESSION_WRITES_LOST,
+    MEMBERS_UNKNOWN,
+    SESSION_FILTER_ADDED,
+)
+
+
+def check_removals(rollout: Rollout, leaving: Sequence[str]) -> Iterator[Finding]:
+    """Yield a finding for each leaving instance, unless others can take their users."""
+    has_users = any(worker["answers"] and worker["instance"] in leaving for worker in rollout.live_workers)
+    is_serving = has_users or rollout.list_served_paths(leaving)
+    if (is_serving and not rollout.list_spare_instances([], ANY_PATH)) or rollout.list_unserved_paths(leaving):
+        for name in leaving:
+            text = f"{name} would be stopped, but no Tomcat that stays can take the sessions"
+            remedy = "Add or repair the other Tomcats in one run, and remove this one in the next"
+            yield REMOVAL_WITHOUT_SPARE.refuse("", text, remedy, subject=name)
+
+
+def check_active_workers(cluster: TomcatCluster, rollout: Rollout) -> Iterator[Finding]:
+    """Yield the running balancers that a change leaves without an active worker."""
+    for host, workers in rollout.workers.items():
+        state = cluster.states[host]["balancer"]
+        changes = cluster.validations[host]["apache_action"] != "none"
+        if state and state["workers"] and changes and all(use["activation"] != "active" for use in workers.values()):
+            text = "it would have no active worker, and users would get 503"
+            remedy = "Remove an activation from mod_jk_worker_overrides, or activate a worker that was drained by hand"
+            yield NO_ACTIVE_WORKER.refuse(host, text, remedy, subject=host)
+
+
+def check_firewall(cluster: TomcatCluster, rollout: Rollout) -> Iterator[Finding]:
+    """Yield the instances that use a port until their restart which the role node would close."""
+    for name, target in rollout.targets.items():
+        state = rollout.find_serving_state(name)
+        tomcat = cluster.params[name.rpartition("/")[0]]["tomcat"]
+        if state is None or tomcat is None or tomcat["open_ports"] is None or is_loopback(state["address"]):
+            continue
+        if closing := sorted(_list_ports(state) - _list_ports(target) - set(tomcat["open_ports"])):
+            text = f"the firewall would close port {', '.join(closing)} while {name} still uses it"
+            remedy = "For this run, name the old and the new port in tomcat_firewall_openings"
+            yield FIREWALL_CLOSES_PORT.refuse("", text, remedy, subject=name)
+
+
+def _list_ports(state: InstanceState) -> set[str]:
+    return {str(state["port"]), state["receiver"].rpartition(":")[2]} - {""}
+
+
+def check_routes_are_free(rollout: Rollout) -> Iterator[Finding]:
+    """Yield the instances that get a route which another one still has.
+
+    A balancer cannot have two members with one route, not even for a moment.
+    """
+    owners = {state["route"]: name for name in rollout.targets if (state := rollout.find_serving_state(name))}
+    for name, target in rollout.targets.items():
+        owner = owners.get(target["route"], name)
+        if owner != name:
+            text = (
+                f"{name} is to get the route {target['route']}, which {owner} has now. All would have to restart at "
+                "once, and sessions would end"
+            )
+            yield ROUTE_IN_USE.refuse("", text, f"Give {owner} an unused route in a run of its own first", subject=name)
+
+
+def check_takeover(rollout: Rollout, batch: Batch, reason: str) -> list[Finding]:
+    """Return a finding unless others can take the users of the instances that restart."""
+    unserved = rollout.list_unserved_paths(batch.ids)
+    if not unserved:
+        return []
+    what = ", ".join(f"{path}/" for path in unserved if path != ANY_PATH) or "its users"
+    text = (
+        f"{', '.join(batch.ids)} has to restart ({reason}), but no other Tomcat can take {what}: the inventory has "
+        "none that is healthy, active and reached by the balancers. The service and its sessions would end"
+    )
+    advice = [
+        f"On {host}, worker {name} is {use['activation']}"
+        for host, workers in rollout.workers.items()
+        for name, use in workers.items()
+        if use["activation"] != "active"
+    ]
+    if advice:
+        advice.append("If that node is drained, run steadfast.ha.tomcat_undrain for it")
+    remedy = ". ".join([*advice, "Add one or bring one back first"])
+    return [RESTART_WITHOUT_SPARE.refuse("", text, remedy, subject=batch.start[0])]
+
+
+def check_missed_writes(cluster: TomcatCluster, ids: Sequence[str], finished: Collection[str]) -> Iterator[Finding]:
+    """Yield those of these instances whose writes a peer lacks. The ``finished`` peers have got them at a restart."""
+    for name in ids:
+        if peers := set(list_peers_lacking_writes(cluster.states, name)).difference(finished, ids):
+            text = (
+                f"{name} may have session writes that did not reach {', '.join(sorted(peers))} during a cut or a "
+                "pause. This run would stop it, and lose them"
+            )
+            yield SESSION_WRITES_LOST.refuse(
+                "", text, "To lose none, wait until those sessions have ended", subject=name
+            )
+
+
+def check_reported_members(
+    cluster: TomcatCluster, rollout: Rollout, ids: Sequence[str], peers: Sequence[str]
+) -> Iterator[Finding]:
+    """Yield the peers that do not report their members while these instances stop."""
+    if all(name in rollout.targets and not rollout.find_serving_state(name) for name in ids):
+        return
+    unchecked = [
+        name for name in rollout.list_clustered_instances() if name in peers and not rollout.reports_members(name)
+    ]
+    if (carried := list_carried_pages(cluster.states)) and all(carried.values()):
+        unchecked = [name for name in unchecked if name not in rollout.list_successors()]
+    for name in unchecked:
+        text = f"no list of members from {name}, so the stop of a Tomcat may lose session writes"
+        remedy = "Look for /.steadfast in its log. After an upgrade of the role, the list comes with a restart"
+        yield MEMBERS_UNKNOWN.refuse("", text, remedy, subject=name)
+
+
+def check_new_filters(rollout: Rollout, ids: Sequence[str]) -> Iterator[Finding]:
+    """Yield the new filters with which these instances would drop attributes that they copy now."""
+    for name in ids:
+        state = rollout.find_serving_state(name)
+        target = rollout.targets.get(name)
+        if not (state and target and state["replication"]):
+            continue
+        for setting in target["session_filters"]:
+            if setting not in state["session_filters"]:
+                text = f"with {setting}, the present sessions lose each attribute that does not match"
+                remedy = "Set it when no session has such an attribute"
+                yield SESSION_FILTER_ADDED.refuse("", text, remedy, subject=setting.partition("=")[0])
+
+
+def check_intermediate_files(host: str, config: BalancerConfig, step: int, rollout: Rollout) -> Iterator[Finding]:
+    """Yield why the files that a balancer loads between two restarts do not fit each Tomcat at that moment.
+
+    They do not if a template has fixed values in place of the computed ones.
+    """
+
+    def refuse(text: str, location: str, remedy: str, subject: str) -> Finding:
+        text = f"{text}. All Tomcats would have to restart at once, and sessions would end"
+        return FILES_DO_NOT_FIT.refuse(host, text, remedy, subject=subject, location=location)
+
+    files = config["steps"][step]
+    parsed = parse_rendered(files)
+    for error in check_balancer(parsed, files):
+        yield refuse(f"between two restarts of this change: {error}", "", "Correct it", "template")
+    facts = describe_rendered_balancer(files, {})
+    for finding in (*find_config_errors(facts), *find_mount_errors(facts), *find_shadowed_sites(facts)):
+        yield refuse(f"between two restarts of this change: {finding.text}", finding.location, "Correct it", "template")
+    for name, use in rollout.workers[host].items():
+        worker = parsed.workers.workers.get(name)
+        instance = use["instance"]
+        state = rollout.find_serving_state(instance)
+        if worker is None or state is None or worker.activation == "stopped" or instance not in rollout.targets:
+            continue
+        for attribute in list_refused_attributes(state["attribute_pattern"], parsed.request_attributes):
+            text = f"JkEnvVar {attribute} would be sent before {instance} allows it, so users would get 403"
+            remedy = "Change tomcat_ajp_options in a run of its own first"
+            yield refuse(text, parsed.request_attributes[attribute], remedy, attribute)
+        fits = {
+            "secret": state["secret_mark"] in ("", hash_secret(parsed.workers.get_secret(name))),
+            "route": use["is_direct"] or state["route"] in ("", worker.route),
+            "max_packet_size": worker.packet_size == round_packet_size(state["packet_size"]),
+            "port": name in config["forwarded"] or worker.endpoint[1] == state["port"],
+            "host": not _has_only_new_address(worker, state, rollout.targets[instance]),
+        }
+        for directive, is_right in fits.items():
+            if not is_right:
+                text = f"worker {name} would get its new {directive} before {instance} has restarted with it"
+                remedy = "Take the value from computed.tomcat_workers in the template"
+                yield refuse(text, worker.locate(directive), remedy, directive)
+
+
+def _has_only_new_address(worker: Worker, state: InstanceState, target: InstanceState) -> bool:
+    return worker.endpoint[0] == target["address"] != state["address"] and not is_wildcard(state["address"])

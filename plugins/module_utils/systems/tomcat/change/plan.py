@@ -1,0 +1,122 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Plans the change of Tomcats and balancers together."""
+
+from __future__ import annotations
+
+from typing import TypedDict
+
+from ....host.availability import PackageRequest, build_request
+from ....pipeline.plan import Plan, Step, add_packages
+from ..config.states import list_stopped_by_hand
+from ..types import Config, Expected, Params, TomcatCluster, Validation
+from .rolling import RollingChange
+
+#: what the checks of the files need
+_PACKAGES = ("Tomcat", "Apache", "mod_jk", "applications")
+
+
+def plan_change(cluster: TomcatCluster) -> Plan:
+    """Return what the run does, and what the gates object to."""
+    change = RollingChange(cluster)
+    change.plan()
+    if obstacles := change.obstacles:
+        change = RollingChange(cluster)
+        change.plan_all_at_once()
+    package_steps, other_steps = (_list_install_steps(cluster, is_package) for is_package in (True, False))
+    package_tasks = ["packages", "replan_both_roles"] if package_steps else []
+    install_tasks = [*package_tasks, "install"] if package_steps or other_steps else []
+    # Until Tomcat is installed, it is not known whether its test needs the user and the directories.
+    if any(entry["needs_second_test"] or "Tomcat" in entry["missing"] for entry in cluster.validations.values()):
+        install_tasks.append("replan_both_roles")
+    tasks = ["rolling"] if change.turns else []
+    if not all(validation["is_recorded"] for validation in cluster.validations.values()):
+        tasks.append("record")
+    return Plan(
+        install_steps=[*package_steps, *other_steps],
+        install_tasks=install_tasks,
+        package_steps=package_steps,
+        package_tasks=package_tasks,
+        steps=change.steps,
+        tasks=tasks,
+        turns=change.turns,
+        findings=list({repr(finding): finding for finding in (*obstacles, *change.findings)}.values()),
+        new_hosts=[host for host, state in cluster.states.items() if not state["daemons"]],
+        warnings=_list_warnings(cluster, change),
+        expected=build_expected(cluster),
+    )
+
+
+class InfoArguments(TypedDict):
+    """For the module tomcat_info in the health check."""
+
+    expected: Expected
+    absent: list[str]
+
+
+def build_expected(cluster: TomcatCluster) -> dict[str, InfoArguments]:
+    """Return ``Plan.expected``."""
+    return {
+        host: {"expected": config["expected"], "absent": cluster.values[host]["absent"]}
+        for host, config in cluster.configs.items()
+    }
+
+
+def _list_install_steps(cluster: TomcatCluster, is_package: bool) -> list[Step]:
+    steps = []
+    for host, validation in cluster.validations.items():
+        tomcat = cluster.configs[host]["tomcat"]
+        missing = [name for name in validation["missing"] if (name in _PACKAGES) == is_package]
+        names = [f"{name} {tomcat['user']}" if tomcat and name in ("user", "group") else name for name in missing]
+        if names:
+            reason = add_packages("missing", validation["packages"] if is_package else [])
+            steps.append(Step(host, f"install {', '.join(names)}", reason))
+    return steps
+
+
+def _list_warnings(cluster: TomcatCluster, change: RollingChange) -> list[str]:
+    warnings = []
+    if change.unchecked_members:
+        warnings.append(
+            f"not checked: whether {', '.join(change.unchecked_members)} list all peers. They report it after a restart"
+        )
+    recorded = {host for state in cluster.states.values() for host in state["balancers"]}
+    for host in sorted(recorded - set(cluster.shared_params["balancers"])):
+        warnings.append(
+            f"{host} is no longer a balancer. Move its VIP away, then stop its Apache. "
+            "It keeps the AJP secret: replace that with steadfast.ha.tomcat_rotate"
+        )
+    warnings += [f"{name} was stopped by hand, and stays stopped" for name in list_stopped_by_hand(cluster.states)]
+    for host, config in cluster.configs.items():
+        balancer = config["balancer"]
+        switched = balancer["switched"] if balancer else {}
+        warnings += [
+            f"{host}: worker {name} was set to {value} by hand, and stays so" for name, value in switched.items()
+        ]
+        if balancer and balancer["is_stopped_by_hand"]:
+            warnings.append(
+                f"{host}: the files of Apache are not changed. Run this again as soon as you have started it"
+            )
+    absent = [host for host in cluster.members if host not in cluster.params]
+    if absent and change.turns:
+        warnings.append(f"{', '.join(absent)}: not changed. Run this again as soon as it is back")
+    return warnings
+
+
+def list_packages(params: Params, config: Config, validation: Validation) -> list[PackageRequest]:
+    """Return what the run installs on a node."""
+    tomcat = params["tomcat"]
+    balancer = params["balancer"]
+    of_apache = config["balancer"]["packages"] if config["balancer"] else []
+    variables = "tomcat_packages" if tomcat and tomcat["archive"] else "tomcat_packages or tomcat_version"
+    return [
+        build_request(
+            ([name for name in validation["packages"] if name not in of_apache], variables),
+            ([name for name in validation["packages"] if name in of_apache], "mod_jk_packages or mod_jk_source"),
+            repositories=tomcat["distribution"]["repositories"]
+            if tomcat
+            else balancer["repositories"]
+            if balancer
+            else [],
+        )
+    ]

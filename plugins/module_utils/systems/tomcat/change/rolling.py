@@ -1,0 +1,418 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Builds the turns of a change.
+
+One rule orders it: a balancer speaks to each Tomcat as that Tomcat is at the moment. So the balancers go first, and
+load the next step of their files after each restart. ``schedule.py`` has worked out these steps.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Optional, TypedDict
+
+from ....catalogue.finding import Finding
+from ....pipeline.plan import Step, Turn, shorten_reasons
+from ..config.catalina.types import Peer, Restart
+from ..config.mod_jk.parser import parse_rendered
+from ..config.mod_jk.types import WorkerUse
+from ..config.rollout import Batch, Rollout
+from ..config.states import collect_instances
+from ..read.instances import describe_server
+from ..types import ScheduleEntry, TomcatCluster
+from . import gates
+from .check import parse_instances
+from .effects import join_effects, list_reload_effects, list_restart_effects
+
+_INTERRUPTION = "an interruption; sessions end"
+
+
+class LoadTurn(TypedDict):
+    """The arguments of ``load_apache.yml``."""
+
+    step: int
+
+
+class DrainTurn(TypedDict):
+    """The arguments of ``drain.yml``: those of the module mod_jk_worker."""
+
+    names: list[str]
+    url: str
+    activation: str
+    drain_seconds: int
+    quiet_seconds: int
+    spare_seconds: int
+
+
+class RestartTurn(TypedDict, total=False):
+    """The arguments of ``restart.yml``. A Tomcat host has ``restart``, and a balancer has the steps.
+
+    All hosts take part, so that all of them fail after a rollback. A rescue then goes on with all of them.
+    """
+
+    #: the hosts that restart instances in this turn
+    tomcat_hosts: list[str]
+    restart: Restart
+    step_on_success: int
+    step_on_failure: int
+
+
+class MembersTurn(TypedDict):
+    """The arguments of ``wait_members.yml``."""
+
+    #: name of an instance of this host -> the peers that it has to list
+    peers: dict[str, list[Peer]]
+
+
+class RemoveTurn(TypedDict):
+    """The arguments of ``remove_instances.yml``."""
+
+    host: str
+    #: where to connect if the inventory no longer has the host
+    address: str
+    names: list[str]
+    #: For a host that has left: it is stopped only if it was last set up with one of these members.
+    members: list[str]
+    drain_seconds: int
+
+
+def _to_instance_names(ids: Sequence[str]) -> list[str]:
+    return [name.rpartition("/")[2] for name in ids]
+
+
+def _apply_manual_activations(workers: Mapping[str, WorkerUse], switched: Mapping[str, str]) -> dict[str, WorkerUse]:
+    return {name: {**use, "activation": switched.get(name, use["activation"])} for name, use in workers.items()}
+
+
+class RollingChange:
+    """Goes through a change on a model, and collects its ``steps`` and ``turns``."""
+
+    def __init__(self, cluster: TomcatCluster) -> None:
+        self._cluster = cluster
+        self._parsed = parse_instances(cluster)
+        self._balancers = {
+            host: balancer
+            for host, config in cluster.configs.items()
+            if (balancer := config["balancer"]) and not balancer["is_stopped_by_hand"]
+        }
+        self._params = next((params for params in cluster.params.values() if params["tomcat"]), cluster.shared_params)
+        self._reasons = {
+            f"{host}/{name}": reasons
+            for host, validation in cluster.validations.items()
+            for name, reasons in validation["instances"].items()
+        }
+        targets = {
+            name: describe_server(parsed.server, list(parsed.config["contexts"]))
+            for name, parsed in self._parsed.items()
+        }
+        expected = {host: cluster.configs[host]["expected"]["balancer"] for host in self._balancers}
+        workers = {
+            host: _apply_manual_activations(balancer["workers"], self._balancers[host]["switched"])
+            for host, balancer in expected.items()
+            if balancer
+        }
+        states = {host: cluster.states[host] for host in cluster.members if host in cluster.states}
+        self.rollout = Rollout(states, targets, workers, self._reasons)
+        values = next(iter(cluster.values.values()))
+        order = values["order"]
+        self._peers = values["peers"]
+        self.rollout.batches.sort(key=lambda batch: min(map(order.index, batch.start)))
+        self.has_cluster = all(target["replication"] for target in targets.values())
+        self._not_replicated = self._list_unreplicated_applications()
+        #: what the gates object to. The steps are those for the case that all of it is accepted.
+        self.findings: list[Finding] = []
+        #: why no rolling change is possible; see ``plan_all_at_once``
+        self.obstacles: list[Finding] = []
+        self.steps: list[Step] = []
+        self.turns: list[Turn] = []
+        #: instances whose members no turn can wait for
+        self.unchecked_members: list[str] = []
+        #: instances that the turns so far have restarted or removed
+        self._finished: set[str] = set()
+
+    def _list_unreplicated_applications(self) -> list[str]:
+        tomcats = [params["tomcat"] for params in self._cluster.params.values() if params["tomcat"]]
+        applications = [application for tomcat in tomcats for application in tomcat["settings"]["applications"]]
+        names = {application["name"] for application in applications if application["is_distributable"] is False}
+        return sorted(names.union(*(validation["not_replicated"] for validation in self._cluster.validations.values())))
+
+    def plan(self) -> None:
+        """Fill ``steps``, ``turns``, ``findings`` and ``obstacles`` for a change of one instance at a time."""
+        rollout = self.rollout
+        if not any(state["answers"] for state in rollout.instances.values()):
+            self.plan_all_at_once()
+            return
+        leaving = self._plan_start()
+        self.obstacles += gates.check_routes_are_free(rollout)
+        if self.obstacles:
+            return
+        if leaving:
+            self._plan_membership_wait(", ".join(leaving))
+        self._plan_drain_before_removal(list(leaving))
+        self._plan_apache_loads(is_forced=bool(rollout.batches))
+        self._plan_removals(leaving, self._params["drain_seconds"])
+        while rollout.batches:
+            self._plan_restart(rollout.batches[0])
+
+    def plan_all_at_once(self) -> None:
+        """Fill ``steps``, ``turns`` and ``findings`` for a change that keeps no session."""
+        self._plan_removals(self._plan_start(), drain_seconds=None)
+        self._plan_restart_all_at_once()
+        self._plan_apache_loads(is_forced=bool(self.turns))
+
+    def _plan_start(self) -> dict[str, str]:
+        """Plan what each kind of change begins with. Return the instances that leave."""
+        leaving = self._find_leaving_instances()
+        self.findings += gates.check_removals(self.rollout, list(leaving))
+        self.findings += gates.check_active_workers(self._cluster, self.rollout)
+        self.findings += gates.check_firewall(self._cluster, self.rollout)
+        self._plan_stopped_instances()
+        return leaving
+
+    def _plan_stopped_instances(self) -> None:
+        """Add turns that write the files of instances that an operator has stopped, without starting them."""
+        for host, validation in self._cluster.validations.items():
+            if names := validation["stopped_instances"]:
+                ids = ", ".join(f"{host}/{name}" for name in names)
+                restart: Restart = {**self._build_restart_arguments(Batch(host, [], []), []), "write": names}
+                self.turns.append(Turn(ids, {host: RestartTurn(tomcat_hosts=[host], restart=restart)}, ["restart"]))
+                self.steps.append(Step(ids, "write files, leave stopped", "stopped by hand"))
+
+    def _find_leaving_instances(self) -> dict[str, str]:
+        """Return the instances that the inventory no longer has, with the address for Ansible.
+
+        A host that has only got another name does not leave.
+        """
+        cluster = self._cluster
+        rollout = self.rollout
+        own_addresses = {name for state in cluster.states.values() for name in ("127.0.0.1", *state["names"])}
+        own_addresses.update(instance["address"] for instance in next(iter(cluster.values.values()))["instances"])
+        leaving = {
+            name: known["ansible_host"]
+            for state in cluster.states.values()
+            for name, known in state["tomcats"].items()
+            if known["host"] not in cluster.members and known["address"] not in own_addresses
+        }
+        staying = [*rollout.targets, *(name for batch in rollout.batches for name in batch.remove)]
+        return {**leaving, **{name: name.rpartition("/")[0] for name in rollout.instances if name not in staying}}
+
+    def _get_schedule_entry(self, balancer: str) -> ScheduleEntry:
+        """Return the steps of a balancer for the next batch, or the final step if there is none."""
+        next_ids = {name for batch in self.rollout.batches[:1] for name in batch.start}
+        entries = (entry for entry in self._cluster.values[balancer]["schedule"] if next_ids & set(entry["instances"]))
+        return next(entries, ScheduleEntry(instances=[], before=0, during=0))
+
+    def _get_files_index(self, balancer: str) -> int:
+        """Return the index of the files that a balancer needs now. Note in ``obstacles`` if they do not fit."""
+        step = self._get_schedule_entry(balancer)["before"]
+        if self.rollout.batches:
+            self.obstacles += gates.check_intermediate_files(balancer, self._balancers[balancer], step, self.rollout)
+        return step
+
+    def _plan_apache_loads(self, is_forced: bool) -> None:
+        """Add the turns that load the files into Apache.
+
+        Balancers that do not run start together. The others follow one at a time.
+        """
+        actions = {host: self._cluster.validations[host]["apache_action"] for host in self._balancers}
+        starting = [host for host, action in actions.items() if action == "start"]
+        running = [
+            [host] for host, action in actions.items() if host not in starting and (action != "none" or is_forced)
+        ]
+        for hosts in filter(None, [starting, *running]):
+            arguments = {host: LoadTurn(step=self._get_files_index(host)) for host in hosts}
+            self.turns.append(Turn(", ".join(hosts), arguments, ["load_apache"]))
+            for host in hosts:
+                if actions[host] != "none":
+                    action = "activate workers" if actions[host] == "activate" else f"{actions[host]} Apache"
+                    reason = shorten_reasons(self._cluster.validations[host]["apache_reasons"])
+                    self.steps.append(
+                        Step(host, action, reason, join_effects([*list_reload_effects(self._cluster, host)]))
+                    )
+
+    def _build_drain_arguments(self, names: list[str], url: str, needs_spare: bool) -> DrainTurn:
+        """Return the arguments with which mod_jk_worker drains these workers.
+
+        Sessions that are replicated go on elsewhere. Other users get time to finish.
+        """
+        return DrainTurn(
+            names=names,
+            url=self._params["status_url"] or url,
+            activation="stopped" if self.has_cluster else "disabled",
+            drain_seconds=self._params["drain_seconds"],
+            quiet_seconds=0 if self.has_cluster else self._params["quiet_seconds"],
+            spare_seconds=self._params["settle_timeout"] if needs_spare else 0,
+        )
+
+    def _plan_drain_before_removal(self, leaving: list[str]) -> None:
+        """Add a turn that lets the users of leaving instances finish, if their sessions are not replicated."""
+        if self.has_cluster or not self._params["quiet_seconds"]:
+            return
+        drains = {}
+        for host in self._balancers:
+            balancer = self._cluster.states[host]["balancer"]
+            workers = balancer["workers"] if balancer else {}
+            names = [name for name, worker in workers.items() if worker["instance"] in leaving]
+            if balancer and names:
+                drains[host] = self._build_drain_arguments(names, balancer["status_url"], needs_spare=False)
+        if drains:
+            self.turns.append(Turn(", ".join(leaving), drains, ["drain"]))
+
+    def _plan_removals(self, leaving: Mapping[str, str], drain_seconds: Optional[int]) -> None:
+        """Add a turn for each host that stops its instances that have left the inventory. None: without a drain."""
+        cluster = self._cluster
+        self._finished.update(leaving)
+        has_spare = not any(gates.check_removals(self.rollout, list(leaving)))
+        for host in dict.fromkeys(name.rpartition("/")[0] for name in leaving):
+            ids = [name for name in leaving if name.rpartition("/")[0] == host]
+            arguments = RemoveTurn(
+                host=host,
+                address=leaving[ids[0]],
+                names=_to_instance_names(ids),
+                members=[] if host in cluster.members else list(cluster.members),
+                drain_seconds=drain_seconds or 0,
+            )
+            acting_host = host if host in cluster.params else cluster.shared_params["host"]
+            self.turns.append(Turn(", ".join(ids), {acting_host: arguments}, ["remove_instances"]))
+            if drain_seconds is None:
+                action = "stop"
+                clients = "its sessions may end" if has_spare else _INTERRUPTION
+            else:
+                action = "drain, stop"
+                effects = [*self._check_session_write_loss(ids), self._describe_session_loss(ids)]
+                clients = join_effects(effects if has_spare else [_INTERRUPTION, *effects])
+            self.steps.append(Step(", ".join(ids), action, "no longer in the inventory", clients))
+        for name in leaving:
+            self.rollout.instances.pop(name, None)
+
+    def _check_session_write_loss(self, ids: Sequence[str]) -> list[str]:
+        """Return the effect if the stop of these instances can lose writes, and note the reasons in ``findings``."""
+        peers = [peer["id"] for peer in self._peers]
+        losses = [
+            *gates.check_missed_writes(self._cluster, ids, self._finished),
+            *gates.check_reported_members(self._cluster, self.rollout, ids, peers),
+            *gates.check_new_filters(self.rollout, ids),
+        ]
+        self.findings += losses
+        return ["session writes that only it has are lost"] if losses else []
+
+    def _describe_session_loss(self, ids: Sequence[str]) -> str:
+        """Return which sessions end when these instances stop, for their present and their new applications."""
+        if not self.has_cluster:
+            return "its sessions end"
+        states = [self.rollout.instances[name] for name in ids if name in self.rollout.instances]
+        ending = sorted({*self._not_replicated, *(name for state in states for name in state["not_replicated"])})
+        effects = [f"its sessions of {', '.join(ending)} end"] if ending else []
+        effects += ["sessions lose their filtered attributes" for state in states if state["session_filters"]]
+        return join_effects(effects)
+
+    def _build_restart_arguments(self, batch: Batch, peers: Sequence[str]) -> Restart:
+        states = {name: state for name, state in self.rollout.instances.items() if name in batch.ids}
+        answering = [state for state in collect_instances(self._cluster.states).values() if state["answers"]]
+
+        def fails_everywhere(page: str) -> bool:
+            # Such a page must not hold up the change that may repair it.
+            serving = [state for state in answering if any(page.startswith(f"{path}/") for path in state["serves"])]
+            return all(page in state["failing"] for state in serving)
+
+        return Restart(
+            host=batch.host,
+            start=_to_instance_names(batch.start),
+            remove=_to_instance_names(batch.remove),
+            write=[],
+            healthy=_to_instance_names(
+                [name for name in batch.start if name in states and not states[name]["problems"]]
+            ),
+            failing=sorted({page for state in states.values() for page in state["failing"] if fails_everywhere(page)}),
+            peers=[peer for peer in self._peers if peer["id"] in peers],
+        )
+
+    def _plan_membership_wait(self, turn_name: str) -> None:
+        """Add a turn that waits until the cluster membership is complete.
+
+        Before an instance stops, each running one has to list all others. Otherwise some lack its sessions.
+        """
+        clustered = self.rollout.list_clustered_instances()
+        unchecked = [name for name in clustered if not self.rollout.reports_members(name)]
+        self.unchecked_members = self.unchecked_members or unchecked
+        arguments: dict[str, MembersTurn] = {}
+        for name in filter(self.rollout.reports_members, clustered):
+            host, _slash, own_name = name.rpartition("/")
+            if peers := [peer for peer in self._peers if peer["id"] in clustered and peer["id"] != name]:
+                arguments.setdefault(host, MembersTurn(peers={}))["peers"][own_name] = peers
+        if arguments:
+            self.turns.append(Turn(turn_name, arguments, ["wait_members"]))
+
+    def _add_step(self, batch: Batch, action: str, clients: str) -> Step:
+        """Add the row for a batch of instances to the printed plan, and return it."""
+        reasons = [f"it replaces {name}" for name in batch.remove]
+        reasons = reasons or list(dict.fromkeys(reason for name in batch.start for reason in self._reasons[name]))
+        is_running = any(state["running"] for name, state in self.rollout.instances.items() if name in batch.ids)
+        clients = clients if self.rollout.list_served_paths(batch.ids) else "nothing"
+        self.steps.append(
+            Step(", ".join(batch.start), action if is_running else "start", shorten_reasons(reasons), clients)
+        )
+        return self.steps[-1]
+
+    def _plan_restart_all_at_once(self) -> None:
+        by_host: dict[str, Batch] = {}
+        for batch in self.rollout.batches:
+            self._add_step(batch, "restart, all at once", _INTERRUPTION)
+            earlier = by_host.get(batch.host, Batch(batch.host, [], []))
+            by_host[batch.host] = Batch(batch.host, earlier.start + batch.start, earlier.remove + batch.remove)
+        arguments = {host: RestartTurn(tomcat_hosts=list(by_host)) for host in self._cluster.params}
+        for host, batch in by_host.items():
+            arguments[host]["restart"] = self._build_restart_arguments(batch, [])
+        if by_host:
+            self.turns.append(Turn("all Tomcats", arguments, ["restart"]))
+        self.rollout.batches.clear()
+
+    def _plan_restart(self, batch: Batch) -> None:
+        """Add the turns that drain and restart one batch of instances."""
+        rollout = self.rollout
+        name = ", ".join(batch.start)
+        balancers = {host: parse_rendered(config["steps"][0]) for host, config in self._balancers.items()}
+        effects = [
+            *list_restart_effects(rollout, batch, self._parsed, balancers),
+            self._describe_session_loss(batch.ids),
+        ]
+        step = self._add_step(batch, "drain, restart", join_effects(effects))
+        without_spare = gates.check_takeover(rollout, batch, step.reason)
+        self.findings += without_spare
+        losses = self._check_session_write_loss(batch.ids)
+        if without_spare:
+            losses.insert(0, _INTERRUPTION)
+        self.steps[-1] = Step(step.node, step.action, step.reason, join_effects([*losses, step.clients]))
+        if rollout.list_served_paths(batch.ids):
+            self._plan_membership_wait(name)
+        if self._balancers and any(map(rollout.find_serving_state, batch.start)):
+            drains = {
+                host: self._build_drain_arguments(
+                    [
+                        worker
+                        for worker, use in rollout.find_workers(host, batch.start).items()
+                        if use["activation"] != "stopped"
+                    ],
+                    balancer.status_url,
+                    needs_spare=bool(rollout.list_served_paths(batch.ids)) and not without_spare,
+                )
+                for host, balancer in balancers.items()
+            }
+            self.turns.append(Turn(name, drains, ["drain"]))
+        entries = {host: self._get_schedule_entry(host) for host in self._balancers}
+        stops = {
+            host: LoadTurn(step=entry["during"])
+            for host, entry in entries.items()
+            # A template that ignores the activation gives the same files, and to load them would end the drain.
+            if self._balancers[host]["steps"][entry["during"]] != self._balancers[host]["steps"][entry["before"]]
+        }
+        if stops:
+            self.turns.append(Turn(name, stops, ["load_apache"]))
+        peers = [other for other in rollout.list_clustered_instances() if other not in batch.ids]
+        arguments = {host: RestartTurn(tomcat_hosts=[batch.host]) for host in self._cluster.params}
+        arguments[batch.host]["restart"] = self._build_restart_arguments(batch, peers)
+        rollout.finish(batch)
+        self._finished.update(batch.ids)
+        for host, entry in entries.items():
+            arguments[host].update({"step_on_success": self._get_files_index(host), "step_on_failure": entry["before"]})
+        self.turns.append(Turn(name, arguments, ["restart"]))

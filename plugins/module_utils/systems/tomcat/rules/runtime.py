@@ -1,0 +1,288 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Rules for what the daemons answer. Those without a check are judged by the node that asks: see ``Fault``."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from ....catalogue.finding import Finding, NotChecked, Outcome
+from ....catalogue.rule import Rule
+from ..config.states import list_carried_pages, list_peers_lacking_writes, list_stale_instances
+from ..types import State
+from .cluster import CLUSTER_HOW_TO, WORKERS_REFERENCE, TomcatFacts, TomcatRule, list_connections, list_hosts, report
+
+_REQUEST = "a request on the node"
+_STATUS = "Tomcat Connectors, Status Worker Reference"
+_MEMBERSHIP = "the members that each Tomcat reports"
+
+
+def _collect_states(facts: TomcatFacts) -> dict[str, State]:
+    return {member.host: member.runtime.state for member in facts.members if member.runtime}
+
+
+def _check_dead_workers(facts: TomcatFacts) -> Iterator[Finding]:
+    stopped = {
+        (entry.balancer.member.host, entry.name) for entry in list_connections(facts) if entry.tomcat.member.manual_stop
+    }
+    for member in facts.members:
+        if not (member.runtime and member.runtime.balancer and member.files and member.files["balancer"]):
+            continue
+        for name, worker in member.runtime.balancer["workers"].items():
+            if worker["error"]:
+                locations = member.files["balancer"]["workers"][name]["locations"]
+                text = f"cannot reach worker {name} at {worker['error']}"
+                finding = report(member, text, locations.get("host", locations[""]), name)
+                yield replace(finding, is_intended=(member.host, name) in stopped, critical_hosts=())
+
+
+def _check_missing_peers(facts: TomcatFacts) -> Iterator[Finding]:
+    stopped = {f"{member.host}/{member.instance}" for member in facts.members if member.manual_stop}
+    for member in facts.members:
+        if not member.runtime:
+            continue
+        for peer, text in member.runtime.state["missing_peers"].get(member.runtime.name, {}).items():
+            is_intended = peer in stopped
+            finding = replace(report(member, text, subject=peer), is_intended=is_intended)
+            yield replace(finding, critical_hosts=() if is_intended else [member.host])
+
+
+def _check_unknown_pages(facts: TomcatFacts) -> Iterator[Outcome]:
+    """Yield why it is not known whether the pages are served."""
+    for host, state in _collect_states(facts).items():
+        yield from (NotChecked(reason, host, hides_service=True) for reason in state["unverified"])
+    runtimes = [(member, member.runtime) for member in facts.members if member.runtime]
+    served = {f"{path}/" for _member, runtime in runtimes if runtime.instance for path in runtime.instance["serves"]}
+    for member, runtime in runtimes:
+        if details := runtime.instance or runtime.balancer:
+            yield from (NotChecked(reason, member.label, hides_service=True) for reason in details["unverified"])
+        if runtime.balancer and runtime.balancer["running"]:
+            requested = [f"{page['path']}/" for page in runtime.balancer["pages"] if page["members"]]
+            hides_service = not requested and not runtime.balancer["has_unverified_sites"]
+            for path in sorted(served):
+                if not any(page.startswith(path) for page in requested):
+                    reason = f"no page of {path} was requested through Apache. Mount one of its pages in mod_jk_sites"
+                    yield NotChecked(reason, member.label, hides_service)
+
+
+def _check_carried_sessions(facts: TomcatFacts) -> Iterator[Finding]:
+    for path, is_carried in list_carried_pages(_collect_states(facts)).items():
+        if not is_carried:
+            text = f"a session of {path} does not reach all Tomcats"
+            yield Finding("", text, subject=path, critical_hosts=list_hosts(facts, "tomcat"))
+
+
+def _check_stale_instances(facts: TomcatFacts) -> Iterator[Finding]:
+    states = _collect_states(facts)
+    for name in list_stale_instances(states):
+        host, _slash, instance = name.rpartition("/")
+        remedy = ""
+        if list_peers_lacking_writes(states, name):
+            remedy = (
+                "Its restart loses what users wrote on it in that time. When those sessions have ended, or if you "
+                "accept the loss, restart it before any other Tomcat; a rolling change asks for your consent"
+            )
+        text = f"{name} was out of the cluster for a while, and lacks the session changes of that time"
+        yield Finding(host, text, subject=name, instance=instance, remedy=remedy)
+
+
+RULES: Sequence[TomcatRule] = (
+    Rule(
+        "host-not-set-up",
+        "high",
+        "failover",
+        needs=["runtime"],
+        check=None,
+        title="A host has no Tomcat and no balancer",
+        consequence="It serves nothing",
+        remedy="Run steadfast.ha.tomcat, or leave the host out",
+        source="systemctl(1)",
+    ),
+    Rule(
+        "tomcat-not-answering",
+        "high",
+        "failover",
+        needs=["runtime"],
+        check=None,
+        title="A Tomcat runs, and does not answer by AJP",
+        consequence="It serves no user",
+        remedy="Read its log",
+        source=_REQUEST,
+        is_transient=True,
+    ),
+    Rule(
+        "ajp-secret-not-in-use",
+        "high",
+        "failover",
+        needs=["runtime"],
+        check=None,
+        title="A Tomcat does not ask for the secret in its server.xml",
+        consequence="Any host can pose as a balancer, and the role does not count on this Tomcat",
+        remedy="Restart it",
+        source=_REQUEST,
+    ),
+    Rule(
+        "balancer-not-answering",
+        "high",
+        "failover",
+        needs=["runtime"],
+        check=None,
+        title="An Apache runs, and its status worker does not answer",
+        consequence="It may hang, or lack mod_jk. No Tomcat can be drained there",
+        remedy="Read its error log and mod_jk.log",
+        source=_STATUS,
+        is_transient=True,
+    ),
+    Rule(
+        "page-fails",
+        "high",
+        "service",
+        needs=["runtime"],
+        check=_check_unknown_pages,
+        title="A page does not answer, or answers with an error",
+        consequence="Its users are not served",
+        remedy="Read the logs of the application and of Apache",
+        source=_REQUEST,
+        is_transient=True,
+    ),
+    Rule(
+        "no-worker-serves",
+        "high",
+        "service",
+        needs=["runtime"],
+        check=None,
+        title="A balancer has no worker that can serve",
+        consequence="Its users get 503",
+        remedy="Start a Tomcat, or activate its worker",
+        source=_STATUS,
+        is_transient=True,
+    ),
+    Rule(
+        "worker-without-tomcat",
+        "high",
+        "failover",
+        needs=["runtime"],
+        check=_check_dead_workers,
+        title="A worker gets no answer",
+        consequence="There is less reserve than the file suggests",
+        remedy="Start that Tomcat, correct host, port or firewall, or remove the worker",
+        source=WORKERS_REFERENCE,
+        is_transient=True,
+    ),
+    Rule(
+        "worker-in-error",
+        "high",
+        "failover",
+        needs=["runtime"],
+        check=None,
+        title="mod_jk has put a worker out",
+        consequence="Its Tomcat gets no users",
+        remedy="Wait for recover_time. If it stays so, read mod_jk.log",
+        source=_STATUS,
+        is_transient=True,
+    ),
+    Rule(
+        "worker-activation-wrong",
+        "high",
+        "failover",
+        needs=["runtime"],
+        check=None,
+        title="A worker has an activation that nobody has asked for",
+        consequence="A run was interrupted, and has left a Tomcat drained",
+        remedy="Run steadfast.ha.tomcat",
+        source=_STATUS,
+        is_transient=True,
+    ),
+    Rule(
+        "workers-not-as-declared",
+        "high",
+        "failover",
+        needs=["runtime"],
+        check=None,
+        title="A balancer has other workers than the inventory",
+        consequence="A Tomcat gets no users, or users go to an unknown one",
+        remedy="Run steadfast.ha.tomcat",
+        source="the inventory",
+    ),
+    Rule(
+        "session-not-kept",
+        "high",
+        "service",
+        needs=["runtime"],
+        check=None,
+        title="A session does not last from one request to the next",
+        consequence="Users lose their logins",
+        remedy="Compare jvmRoute with the route of the worker, and the name of the cookie with session_cookie",
+        source=_REQUEST,
+        is_transient=True,
+    ),
+    Rule(
+        "session-not-replicated",
+        "high",
+        "failover",
+        needs=["runtime"],
+        check=_check_carried_sessions,
+        title="A session does not reach all Tomcats",
+        consequence="The users of a lost Tomcat lose their sessions",
+        remedy="Check that the Tomcats list each other, and that each attribute of the session is serializable",
+        source=_REQUEST,
+        is_transient=True,
+    ),
+    Rule(
+        "peer-not-member",
+        "high",
+        "failover",
+        needs=["runtime"],
+        check=_check_missing_peers,
+        title="A Tomcat does not list a peer as a member",
+        consequence="That peer gets none of its sessions",
+        remedy="Read the logs of both",
+        source=_MEMBERSHIP,
+        is_transient=True,
+    ),
+    Rule(
+        "members-not-reported",
+        "high",
+        "failover",
+        needs=["runtime"],
+        check=None,
+        title="A Tomcat does not report the members of its cluster",
+        consequence="It is not known whether its sessions have copies",
+        remedy="Run the playbook steadfast.ha.tomcat. If that changes nothing, look for /.steadfast in its log",
+        source=_MEMBERSHIP,
+    ),
+    Rule(
+        "foreign-member",
+        "high",
+        "access",
+        needs=["runtime"],
+        check=None,
+        title="A Tomcat sends its sessions to a stranger",
+        consequence="That one can read and change them",
+        remedy="Stop that Tomcat, or give this cluster its own address or port in tomcat_membership_options",
+        source=_MEMBERSHIP,
+    ),
+    Rule(
+        "sessions-out-of-date",
+        "high",
+        "data",
+        needs=["runtime"],
+        check=_check_stale_instances,
+        title="A Tomcat was out of the cluster, and lacks session changes",
+        consequence="Users who fail over to it lose what they wrote in that time",
+        remedy="Restart it before any other Tomcat; a rolling change does so",
+        source=CLUSTER_HOW_TO,
+    ),
+    Rule(
+        "ajp-port-reachable",
+        "high",
+        "access",
+        needs=["runtime"],
+        check=None,
+        title="A host that is no balancer reaches an AJP port",
+        consequence="Only the secret keeps it from posing as a balancer",
+        remedy="Close the port in the firewall",
+        source=_REQUEST,
+    ),
+)

@@ -1,0 +1,141 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Describes Tomcats behind mod_jk for a drill. The holder is the Tomcat that has the session of the probe.
+
+The VIP of the balancers belongs to heartbeat or keepalived, and so do its drills.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from ....drill.probe.spec import ProbeOptions
+from ....drill.profile import Bound, Effect, Profile
+from ....host.process_table import BY_HAND_PREFIX
+from ....pipeline.drill import ANY_ANSWER, DrillQuery, format_timer
+from ....pipeline.errors import ValidationError
+from ..config.catalina.instances import format_unit
+from ..config.mod_jk.types import WorkerState
+from ..config.states import collect_instances, list_vips
+from ..types import State
+
+#: Milliseconds until a Tomcat has taken a session over, or has sent all sessions to one that returns.
+_TAKEOVER_MS = 1000
+_APACHE_RESTART = Bound(1500, "systemd starts Apache again after a crash")
+#: A user waits for a slow answer. Each click that is due meanwhile counts as lost.
+_TIMEOUT_MS = 30000
+
+
+def describe_drill(query: DrillQuery[State]) -> Profile:
+    """Return the drill profile: the page to probe, its Tomcat, and the outage bounds. Raises ValidationError."""
+    vips = {
+        node: list_vips(state)
+        for node, state in query.states.items()
+        if state["balancer"] and state["balancer"]["running"]
+    }
+    balancer_host = max(vips, key=lambda node: query.vip in vips[node] if query.vip else bool(vips[node]), default="")
+    balancer = query.states[balancer_host]["balancer"] if balancer_host else None
+    pages = [page for page in balancer["pages"] if page["members"]] if balancer else []
+    if balancer is None or not pages:
+        raise ValidationError(
+            "No balancer has a page to ask. Add pages to tomcat_applications. "
+            "If the roles have not built this cluster, set mod_jk_context_paths"
+        )
+    page = max(pages, key=lambda page: (page["replicated"], page["session"], len(page["members"])))
+    instances = collect_instances(query.states)
+    workers = [balancer["workers"][name] for name in page["members"] if name in balancer["workers"]]
+    workers = [{**worker, "instance": _find_instance(query.states, worker)} for worker in workers]
+    # The loss of the balancer that is asked would be another drill.
+    workers = sorted(
+        (entry for entry in workers if entry["instance"] in instances and instances[entry["instance"]]["answers"]),
+        key=lambda entry: entry["instance"].startswith(f"{balancer_host}/"),
+    )
+    if not workers:
+        raise ValidationError(f"No Tomcat of the inventory serves {page['path']}. Start one before the drill")
+    places = [worker["instance"].split("/") for worker in workers]
+    holder = places[0][0]
+    timeout_ms = workers[0]["timeout_ms"]
+    peer_timeout_ms = instances[workers[0]["instance"]]["peer_timeout_ms"]
+    ping = format_timer("mod_jk's ping_timeout + socket_connect_timeout", timeout_ms)
+    peer_wait = (
+        format_timer("the time that a Tomcat waits for a silent peer", peer_timeout_ms) if peer_timeout_ms else ""
+    )
+    silence = Bound(timeout_ms + peer_timeout_ms + _TAKEOVER_MS, ", and ".join(filter(None, [ping, peer_wait])))
+    takeover = Bound(_TAKEOVER_MS, "another Tomcat takes the session over")
+    reconnect = Bound(peer_timeout_ms + _TAKEOVER_MS, "the Tomcats connect to each other again")
+    bounds = {
+        Effect.STOP: takeover,
+        Effect.CRASH: takeover,
+        Effect.SILENCE: silence,
+        Effect.RETURN: reconnect,
+        Effect.REJOIN: reconnect,
+    }
+    peer_bounds = {**bounds, Effect.SILENCE: Bound(peer_timeout_ms + _TAKEOVER_MS, peer_wait)}
+    is_fixed = page["address"] not in ("", "*", "0.0.0.0", "::", "_default_")  # noqa: S104 - compared, not bound
+    address = query.vip or (
+        page["address"] if is_fixed else (vips[balancer_host] or [_find_own_address(query.states[balancer_host])])[0]
+    )
+    probe: ProbeOptions = {
+        "name": "user",
+        "kind": "session",
+        "target": address,
+        "port": page["port"],
+        "path": page["path"],
+        "host": next((name for name in page["names"] if name and "*" not in name), ""),
+        "tls": page["is_tls"],
+        "verify_tls": False,
+        "expect_status": ANY_ANSWER if page["may_deny"] else [],
+        "session_cookie": page["cookie"],
+        # mod_jk sends a user to the route in the cookie, also if no Tomcat knows that session.
+        "cookie": f"{page['cookie']}=drill.{workers[0]['route']}",
+        "timeout_ms": _TIMEOUT_MS,
+        "tcp_keepalive": True,
+    }
+    names = {place[0]: place[1] for place in reversed(places)}
+    is_foreign = query.states[holder]["is_discovered"] or query.get_variable(holder, "tomcat_former_units")
+    node_bounds = {**dict.fromkeys(names, peer_bounds), holder: bounds}
+    own_bounds = node_bounds.get(balancer_host, {}) if is_foreign else {}
+    return Profile(
+        summary=f"The user of the drill begins at {workers[0]['instance']}, behind {balancer_host}.",
+        holder=holder,
+        standbys=list(dict.fromkeys(node for node, _name in places if node not in (holder, balancer_host))),
+        units=_find_units(query, names),
+        processes={
+            node: query.states[node]["processes"][name]
+            for node, name in names.items()
+            if name.startswith(BY_HAND_PREFIX)
+        },
+        is_one_machine=bool(is_foreign) and len(query.states) == 1 and len(places) > 1,
+        log_reader="juli",
+        probes=[probe],
+        limits={"user": {"lost_sessions": 0}} if peer_timeout_ms else {},
+        # Each Tomcat waits until its peers have a copy of a session, so none is idle.
+        bounds={**node_bounds, balancer_host: {**own_bounds, Effect.SERVICE: _APACHE_RESTART}},
+        vips=[vip for addresses in vips.values() for vip in addresses],
+        bystanders=[node for node in vips if not query.states[node]["instances"]],
+        warning=""
+        if peer_timeout_ms
+        else "Sessions are not replicated. The users of a Tomcat that is lost have to log in again.",
+    )
+
+
+def _find_instance(states: Mapping[str, State], worker: WorkerState) -> str:
+    """Return ``HOST/NAME`` behind a worker, or ''. A discovered balancer knows only its address and port."""
+    matches = (
+        f"{host}/{name}"
+        for host, state in states.items()
+        for name, instance in state["instances"].items()
+        if state["is_discovered"] and worker["address"] in state["names"] and worker["port"] == instance["port"]
+    )
+    return worker["instance"] or next(matches, "")
+
+
+def _find_units(query: DrillQuery[State], names: Mapping[str, str]) -> dict[str, str]:
+    return {
+        node: format_unit(query.get_variable(node, "tomcat_service_name") or "steadfast-tomcat", name)
+        for node, name in names.items()
+    }
+
+
+def _find_own_address(state: State) -> str:
+    return state["address"] or state["names"][1]
