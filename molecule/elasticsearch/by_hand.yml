@@ -63,7 +63,7 @@
             - {method: POST, path: "_cluster/voting_config_exclusions?node_names=node2"}
             - {method: PUT, path: _cluster/settings, body: {transient: {cluster.routing.allocation.exclude._name: node4}}}
             - {method: PUT, path: archive, body: {settings: {index.blocks.write: true}}}
-        - {name: Remove node3, playbook: elasticsearch, with: {elasticsearch_leaving: [node3], elasticsearch_allow_data_move: true}}
+        - {name: Remove node3, playbook: elasticsearch, with: {elasticsearch_leaving: [node3]}}
         - {name: Add node3 again, playbook: elasticsearch}
         - name: Check that the three settings were kept, then remove them
           requests:

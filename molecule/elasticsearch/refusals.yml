@@ -38,7 +38,7 @@
         - {refusal: a node cannot go back, version: 7.17.1}
         - {refusal: this role knows the versions 7 to 9, version: 6.8.23}
         - {refusal: "has no member 'hots3'", wipe: "lose the data of hots3, L3sifBCNTGqskMuYma9cGw"}
-        - {refusal: "changes from imooc-es-cluster to search-prod.*elasticsearch_allow_unsafe_change", name: search-prod}
+        - {refusal: "changes from imooc-es-cluster to search-prod.*split-during-change:cluster.name", name: search-prod}
         - {refusal: "No node was stopped.*unknown setting .indices.recovery.max_byte", config: {indices.recovery.max_byte: 60mb}}
 
     - name: Run the steps

@@ -40,4 +40,3 @@
 
 - name: Restore the data directory and the plugins of the inventory
   ansible.builtin.import_playbook: steadfast.ha.elasticsearch
-  vars: {elasticsearch_allow_unsafe_change: true}

@@ -43,7 +43,6 @@
   vars:
     <<: *grown
     elasticsearch_leaving: [node4]
-    elasticsearch_allow_data_move: true
 
 - name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
@@ -61,7 +60,6 @@
   ansible.builtin.import_playbook: steadfast.ha.elasticsearch
   vars:
     elasticsearch_leaving: [node3]
-    elasticsearch_allow_data_move: true
 
 - name: Restore the settings, and add node3 again
   ansible.builtin.import_playbook: steadfast.ha.elasticsearch

@@ -23,7 +23,6 @@
       elasticsearch_ca_dir: "{{ scenario_proof }}/authority"
       elasticsearch_password: "{{ scenario_weak_password }}"
       elasticsearch_keystore: {bootstrap.password: "{{ scenario_weak_password }}"}
-    elasticsearch_allow_unsafe_change: true
 
 - name: Add a name to the certificates
   ansible.builtin.import_playbook: steadfast.ha.elasticsearch
@@ -67,7 +66,6 @@
   vars:
     <<: *named
     elasticsearch_leaving: [node2, node3]
-    elasticsearch_allow_data_move: true
 
 - name: Create an index on the single node
   hosts: node1

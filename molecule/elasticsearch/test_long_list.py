@@ -103,7 +103,7 @@ def test_a_failed_change_is_rolled_back_and_a_stopped_cluster_starts(cluster: Cl
 
 
 def test_manual_changes_of_nodes_and_settings_are_kept(cluster: Cluster) -> None:
-    cluster.play("by_hand.yml")
+    cluster.play("by_hand.yml", accept=["removes-node:node3"])
 
 
 def test_a_lost_process_costs_one_election_and_the_cluster_is_never_red(cluster: Cluster) -> None:
@@ -125,7 +125,7 @@ def test_a_rolling_restart_takes_every_node_once(cluster: Cluster) -> None:
 
 
 def test_settings_and_members_change_while_a_client_writes(cluster: Cluster) -> None:
-    part = cluster.play("scale.yml")
+    part = cluster.play("scale.yml", accept=["removes-node"])
     for title in ("A change of settings", "From three nodes to four and back", "From three votes to two and back"):
         assert_no_loss_and_never_red(part.drills[title])
 
@@ -136,7 +136,7 @@ def test_the_parts_leave_a_healthy_cluster(cluster: Cluster) -> None:
 
 @pytest.mark.spoils_cluster
 def test_a_cluster_is_renamed_secured_and_shrunk_to_one_node(cluster: Cluster) -> None:
-    cluster.play("secured.yml")
+    cluster.play("secured.yml", accept=["split-during-change", "removes-node"])
     assert_no_password_is_saved(cluster)
 
 

@@ -19,7 +19,7 @@
             - {method: PUT, path: alone, body: {settings: {number_of_replicas: 0, routing.allocation.require._name: node1}}}
             - {method: PUT, path: alone/_doc/1, body: {text: kept}}
         - name: Run the role with the template
-          refusal: "node1.*elasticsearch.yml:24 .rendered from my-elasticsearch.yml.j2.: remove cluster.initial_master_nodes"
+          refusal: "node1.*elasticsearch.yml:24 .rendered from my-elasticsearch.yml.j2.: cluster.initial_master_nodes is .*initial-masters-set"
           unchanged: true
 
 - name: Give node1 a user's template, which moves its data

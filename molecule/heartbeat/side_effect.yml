@@ -82,7 +82,7 @@
     - name: Expect a refusal
       ansible.builtin.include_tasks: ../lab/tasks/expect_refusal.yml
       vars:
-        step: {refusal: 'node2: ha[.]cf:3 [(]rendered from my-ha[.]cf[.]j2[)]: differs'}
+        step: {refusal: 'deadtime differs.*node2 has 700 ms [(]ha[.]cf:3 [(]rendered from my-ha[.]cf[.]j2'}
         heartbeat_config_template: my-ha.cf.j2
         scenario_deadtime: "{{ '700ms' if inventory_hostname == 'node2' else '500ms' }}"
 

@@ -70,7 +70,7 @@ reasons:
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.certificate import (
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.config.certificate import (
     issue_certificate,
     list_renewal_reasons,
     rotate_certificate,

@@ -13,7 +13,7 @@ version_added: 0.1.0
 description:
   - Reads the node of this machine, whether it runs or not.
 author: the steadfast.ha authors (@steadfast-ha)
-extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.elasticsearch]
+extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.elasticsearch, steadfast.ha.facts]
 options:
   work_dir:
     description: The directory in which the role notes that the node has been in a cluster.
@@ -91,17 +91,24 @@ data:
 
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.machine import add_parts
+from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.reader import FACTS_OPTIONS
+from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Node as Host
 from ansible_collections.steadfast.ha.plugins.module_utils.host.limits import limit_time
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch import health
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.arguments import LOGIN, run_on_node
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.local import (
-    Node,
-    Service,
-    choose_login,
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.config.service import Service
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.arguments import (
+    LOGIN,
+    run_on_node,
 )
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.snapshots import read_snapshots
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.state import read_state
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.local import Node, choose_login
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.members import (
+    list_members,
+    list_served,
+)
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.repositories import read_snapshots
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.state import read_state
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.rules import node as health
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.types import State
 
 #: in addition to the option wait. A server can name any number of members and shards.
@@ -130,6 +137,7 @@ def main() -> None:
             "gate": {"type": "dict", "default": {}},
             "former_password": {"type": "str", "no_log": True},
             "repository": {"type": "str"},
+            **FACTS_OPTIONS,
         },
         supports_check_mode=True,
     )
@@ -137,14 +145,17 @@ def main() -> None:
     def read(node: Node) -> State:
         node = choose_login(node, module.params["former_password"])
         is_accepted = module.params["expect"] == "healthy_or_stopped" and node.describe_manual_stop()
+        parts = module.params["parts"]
         wait_s = module.params["wait"]
         with limit_time(wait_s + LIMIT_SECONDS, "reading the cluster does not end. Check GET _cluster/state"):
-            state = read_state(node, rules["nothing" if is_accepted else module.params["expect"]], wait_s)
+            state = read_state(node, rules["nothing" if is_accepted else module.params["expect"]], wait_s, parts)
         if state["problems"] and module.params["fail_on_problems"]:
             raise ValidationError(*state["problems"])
         state["has_former_password"] = node.password != (module.params["password"] or "")
-        if module.params["repository"] is not None and health.list_served(state):
+        if module.params["repository"] is not None and list_served(state):
             state["snapshots"] = read_snapshots(node.client, module.params["repository"])
+        state["is_leaving"] = module.params["expect"] == "nothing"
+        add_parts(state, Host.for_module(module.run_command, module.params["salt"]), parts, list_members(state))
         return state
 
     run_on_node(module, read)

@@ -49,8 +49,11 @@ EXAMPLES = r"""
 """
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch import allocation
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.arguments import LOGIN, run_on_node
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.change import allocation
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.arguments import (
+    LOGIN,
+    run_on_node,
+)
 
 
 def main() -> None:

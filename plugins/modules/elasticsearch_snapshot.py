@@ -82,15 +82,20 @@ import time
 from typing import Optional, TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.api import Client
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.arguments import LOGIN, run_on_node
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.local import Node
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.snapshots import (
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.api import Client
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.arguments import (
+    LOGIN,
+    run_on_node,
+)
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.local import Node
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.repositories import (
+    choose_snapshot,
+)
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.verbs.snapshots import (
     PREFIX,
     build_restore_request,
     build_snapshot_request,
     check_document_counts,
-    choose_snapshot,
     count_documents,
     list_failures,
     remove_restored_indices,

@@ -44,12 +44,13 @@ from collections.abc import Callable
 from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch import apply, secret_change
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.arguments import run_on_node
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.local import Node
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.objects import apply_objects
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.change import apply
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.change.objects import apply_objects
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.change.validate import validate_config
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.arguments import run_on_node
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.local import Node
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.types import Validation
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.validate import validate_config
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.verbs import secret_change
 
 
 class StepResult(TypedDict, total=False):

@@ -58,14 +58,11 @@ def _load_tomcat() -> AnySystem:
 
 #: the name of each system -> the function that returns it
 SYSTEMS: Mapping[str, Callable[[], AnySystem]] = {
-    # PENDING     "elasticsearch": _load_elasticsearch,
-    #
+    "elasticsearch": _load_elasticsearch,
     "heartbeat": _load_heartbeat,
     "keepalived": _load_keepalived,
     "node": _load_node,
     "pacemaker": _load_pacemaker,
     "redis_cluster": _load_redis_cluster,
-    #
     "tomcat": _load_tomcat,
-    #
 }

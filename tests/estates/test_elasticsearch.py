@@ -76,13 +76,14 @@ def test_a_drill_needs_no_variables(estate: Estate) -> None:
 def test_it_is_adopted_and_given_back(estate: Estate) -> None:
     before = describe_nodes(estate)
     target = estate.adopt()
-    output = run_verb(estate, "", "--check", "--diff", target=target)
+    first_run = {"target": target, **estate.read_first_run()}
+    output = run_verb(estate, "", "--check", "--diff", **first_run)
     assert "these settings change" in output
     assert SECRET_MARK not in output
     assert describe_nodes(estate) == before
 
     with watch_clients(estate, "Adoption", [PROBE], BUDGETS):
-        run_verb(estate, "", target=target, elasticsearch_settle_timeout=300)
+        run_verb(estate, "", **first_run, elasticsearch_settle_timeout=300)
     assert not has_changed(run_verb(estate, "", target=target))
     assert list_findings(estate) == {}
 
@@ -103,6 +104,7 @@ def test_each_planted_fault_is_found(estate: Estate) -> None:
         "no-replica": "orders",
         "allocation-off": "primaries",
         "voting-exclusions": "es-node3",
+        "member-drained": "es3",
         "no-spare-vote": "No master is elected without",
         "seed-hosts-incomplete": "es2 /opt/elasticsearch/config/elasticsearch.yml:11",
         "member-unknown": ".184",

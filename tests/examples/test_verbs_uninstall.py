@@ -110,7 +110,7 @@ LEAVING = {
         "/etc/steadfast-redis/password",
     ),
     "elasticsearch": (
-        {"elasticsearch_leaving": ["es3"], "elasticsearch_allow_data_move": True},
+        {"elasticsearch_leaving": ["es3"], "ha_accept": ["removes-node:es3"]},
         "/etc/elasticsearch/elasticsearch.keystore",
     ),
     "tomcat": (

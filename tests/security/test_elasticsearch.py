@@ -20,7 +20,7 @@ FAKE = Path(__file__).with_name("fake_database.py")
 PASSWORD = f"{SECRET_MARK}-of-elastic"
 CHANGE = {
     "elasticsearch_keystore": {"keystore.seed": "a-seed-for-this-test"},
-    "elasticsearch_allow_unsafe_change": True,
+    "elasticsearch_replace_config": True,
     "elasticsearch_settle_timeout": 300,
 }
 

@@ -8,28 +8,18 @@ from collections.abc import Mapping
 from typing import Any
 
 from ..catalogue.reader import Reader
-# PENDING from ..systems.elasticsearch.read.reader import READER as ELASTICSEARCH
-#
+from ..systems.elasticsearch.read.reader import READER as ELASTICSEARCH
 from ..systems.heartbeat.read.reader import READER as HEARTBEAT
-#
 from ..systems.keepalived.read.reader import READER as KEEPALIVED
 from ..systems.pacemaker.read.reader import READER as PACEMAKER
-#
 from ..systems.redis_cluster.read.reader import READER as REDIS_CLUSTER
-#
 from ..systems.tomcat.read.reader import READER as TOMCAT
-#
 
 READERS: Mapping[str, Reader[Any, Any]] = {
     "keepalived": KEEPALIVED,
     "heartbeat": HEARTBEAT,
-#
     "redis_cluster": REDIS_CLUSTER,
-#
-# PENDING     "elasticsearch": ELASTICSEARCH,
-#
+    "elasticsearch": ELASTICSEARCH,
     "pacemaker": PACEMAKER,
-#
     "tomcat": TOMCAT,
-#
 }

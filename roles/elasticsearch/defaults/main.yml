@@ -95,8 +95,6 @@ elasticsearch_jvm_options_template: steadfast.options.j2
 elasticsearch_unit_template: elasticsearch.service.j2
 
 # Changes
-elasticsearch_allow_unsafe_change: false
-elasticsearch_allow_data_move: false
 elasticsearch_replace_config: false
 elasticsearch_settle_timeout: 120
 elasticsearch_drain_timeout: 600

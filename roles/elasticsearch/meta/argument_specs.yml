@@ -36,7 +36,7 @@ argument_specs:
         elements: str
         description:
           - Members that are to leave. Their shards are moved away, their votes taken, then they are stopped. Their directories stay.
-          - Needs O(elasticsearch_allow_data_move). Take them out of the inventory group afterwards.
+          - Needs C(-e ha_accept=removes-node:HOST). Take them out of the inventory group afterwards.
       elasticsearch_cluster_name:
         type: str
         default: steadfast
@@ -383,14 +383,6 @@ argument_specs:
         type: str
         default: elasticsearch
         description: System group of the server. Another one needs an archive. A change is refused while the node runs.
-      elasticsearch_allow_unsafe_change:
-        type: bool
-        default: false
-        description: Restart all changed nodes at once, without gates. Clients are interrupted. Needed for another cluster name; set it for one run only.
-      elasticsearch_allow_data_move:
-        type: bool
-        default: false
-        description: Allow the run to move all shards off the nodes in O(elasticsearch_leaving), and to stop them. Set it for one run only.
       elasticsearch_config_template:
         type: str
         default: elasticsearch.yml.j2

@@ -13,7 +13,7 @@ from typing import Any
 
 import pytest
 from module_run import run_module
-from module_utils.systems.elasticsearch.api import ApiError, Client, Credentials, Untrusted
+from module_utils.systems.elasticsearch.read.api import ApiError, Client, Credentials, Untrusted
 
 
 @pytest.fixture

@@ -21,8 +21,10 @@ from module_utils.checkup.grouping import _group_by_keys
 from module_utils.host import inspection as checkup_node
 from module_utils.host.accounts import find_account
 from module_utils.host.process import poll
-from module_utils.systems.elasticsearch import api, apply, keystore, local
-from module_utils.systems.elasticsearch.checkup import read as elasticsearch
+from module_utils.systems.elasticsearch.change import apply, keystore
+from module_utils.systems.elasticsearch.config.service import Service
+from module_utils.systems.elasticsearch.read import api, local
+from module_utils.systems.elasticsearch.read import reader as elasticsearch
 from module_utils.systems.redis_cluster.change.instance import separate_dir, snapshot
 from module_utils.systems.redis_cluster.config import guard
 from module_utils.systems.redis_cluster.config.parser import parse_config
@@ -192,7 +194,7 @@ def test_the_keystore_tool_runs_as_the_account(root: Path) -> None:
     home = make_home(root, "home")
     write_marking_program(home / "bin/elasticsearch-keystore", home / "mark")
     (home / keystore.FILE).touch()
-    node = local.Node(run, service=local.Service(service_user="daemon", service_group="daemon"))
+    node = local.Node(run, service=Service(service_user="daemon", service_group="daemon"))
     node.unit = {"Environment": f"ES_HOME={home} ES_PATH_CONF={home}"}
     keystore.find_changed_secrets(node, {"a": "b"})
     assert (home / "mark").read_text() == f"{USER.pw_uid}\n"
@@ -204,14 +206,14 @@ def test_a_link_in_the_configuration_does_not_open_a_directory_of_root(root: Pat
     (home / "jvm.options.d").symlink_to(root / "victim")
     os.lchown(home / "jvm.options.d", USER.pw_uid, USER.pw_gid)
     with contextlib.suppress(OSError):
-        apply._set_permissions(local.Service(service_group="daemon"), str(home))
+        apply._set_permissions(Service(service_group="daemon"), str(home))
     assert (root / "victim").stat().st_mode & 0o7777 == 0o700
 
 
 @pytest.mark.parametrize("named", ["elasticsearch", "daemon"])
 def test_only_a_named_account_gets_the_password_of_elasticsearch(start: Start, named: str) -> None:
     home = start("java")
-    node = local.locate_node(local.Node(run, "elastic", "horse", local.Service(service_user=named)))
+    node = local.locate_node(local.Node(run, "elastic", "horse", Service(service_user=named)))
     with pytest.raises((api.ApiError, api.Unreachable)):
         node.client.get("/")
     assert ("Authorization" in (home / "log").read_text()) == (named == "daemon")
@@ -228,8 +230,8 @@ def test_a_pipe_of_one_elasticsearch_does_not_hide_another(start: Start) -> None
     file.unlink()
     os.mkfifo(file)
     real = start("java")
-    (member,) = elasticsearch.read_members(checkup_node.Node(run))
-    assert member.details["file"].startswith(str(real))
+    (state,) = elasticsearch.find_states(checkup_node.Node(run))
+    assert state["files"]["places"][""].startswith(str(real))
 
 
 def test_an_endless_answer_of_elasticsearch_is_cut_off(start: Start, port: int) -> None:

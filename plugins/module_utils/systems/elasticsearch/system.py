@@ -6,42 +6,49 @@ from __future__ import annotations
 
 from ...pipeline.system import System
 from ...pipeline.verbs import Verb
-from . import backups, config, drill, health, packages, params, plan, rotation, rules, state, values, verbs
-from .exposure import DANGERS, list_planned_exposures
+from .adopt import variables
+from .change import check, gates, packages, plan
+from .config import params, render, values
+from .read import members, state
+from .rules.catalogue import RULES
 from .types import Config, Params, State, Validation, Values
-from .uninstall import describe_footprint
+from .verbs import backups, drill, plans, rotation
+from .verbs.uninstall import describe_footprint
 
 ELASTICSEARCH: System[Params, State, Values, Config, Validation] = System(
     name="elasticsearch",
-    templates=config.TEMPLATES,
+    templates=render.TEMPLATES,
     parse_params=params.parse_params,
     build_state_arguments=state.build_state_arguments,
     compute_values=values.compute_values,
-    render_config=config.render_config,
-    check_configs=rules.check_configs,
-    list_exposures=list_planned_exposures,
-    dangers=DANGERS,
+    render_config=render.render_config,
+    check_configs=check.check_configs,
     plan_change=plan.plan_change,
     describe_footprint=describe_footprint,
-    check_health=health.check_health,
-    list_served=health.list_served,
-    list_secrets=config.list_secrets,
+    rules=RULES,
+    gates=gates.GATES,
+    list_members=members.list_members,
+    list_planned_members=members.list_planned_members,
+    describe_cluster=members.describe_cluster,
+    adopt=variables.adopt_cluster,
+    list_served=members.list_served,
+    list_secrets=render.list_secrets,
     describe_drill=drill.describe_drill,
     logs="'journalctl -u elasticsearch'",
-    list_client_ports=health.list_client_ports,
+    list_client_ports=members.list_client_ports,
     list_packages=packages.list_packages,
     verbs={
-        "drain": Verb(verbs.plan_drain),
-        "undrain": Verb(verbs.plan_undrain),
-        "move": Verb(verbs.plan_move),
-        "restart": Verb(verbs.plan_restart),
+        "drain": Verb(plans.plan_drain),
+        "undrain": Verb(plans.plan_undrain),
+        "move": Verb(plans.plan_move),
+        "restart": Verb(plans.plan_restart),
         "rotate": Verb(rotation.plan_rotate, needs="validate"),
         "backup": Verb(backups.plan_backup, needs_all_members=False),
         "restore": Verb(backups.plan_restore),
         "restore_drill": Verb(backups.plan_restore_drill, needs_all_members=False),
     },
     # Each node has shards.
-    count_served=lambda state: 1 + len(health.list_served(state)),
-    list_drained=verbs.list_drained,
+    count_served=lambda state: 1 + len(members.list_served(state)),
+    list_drained=plans.list_drained,
     facts=("distribution", "network"),
 )

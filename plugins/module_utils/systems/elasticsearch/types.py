@@ -6,11 +6,14 @@ from __future__ import annotations
 
 from typing import Any, Optional, TypedDict, Union
 
+from ...catalogue import facts
+from ...catalogue.rule import Rule
 from ...host.client import Endpoint
 from ...host.files import FileEntry
 from ...host.network import Interfaces
 from ...host.packages import OsFamily
 from ...host.process_unit import ProcessUnit
+from ...host.start_programs import StartPrograms
 from ...pipeline.templates import RenderedFile
 from ...pipeline.types import Action, Cluster, CommonParams, CommonState, CommonValidation, Host
 
@@ -53,7 +56,7 @@ class TlsOptions(TypedDict, total=False):
 
 
 class ServiceOptions(TypedDict):
-    """The fields of ``local.Service``."""
+    """The fields of ``Service``."""
 
     service_name: str
     service_user: str
@@ -104,8 +107,6 @@ class Params(CommonParams, ServiceOptions):
     unit_extra: str
     config_dir: str
     data_dir: list[str]
-    allow_unsafe_change: bool
-    allow_data_move: bool
     replace_config: bool
     #: ports and ranges that the role node opens; None if it does not manage the firewall
     open_ports: Optional[list[str]]
@@ -131,6 +132,15 @@ class UnassignedShard(TypedDict):
     why: str
 
 
+class Placement(TypedDict):
+    """The indices that have a shard on exactly these nodes."""
+
+    holders: list[str]
+    #: whether it is to have more than one copy
+    has_replicas: bool
+    indices: list[str]
+
+
 class ShardSummary(TypedDict):
     """The shards of a cluster."""
 
@@ -140,6 +150,7 @@ class ShardSummary(TypedDict):
     only_copies: dict[str, list[str]]
     #: index -> its number of active copies
     copies: dict[str, int]
+    placements: list[Placement]
 
 
 class View(ShardSummary):
@@ -147,6 +158,8 @@ class View(ShardSummary):
 
     #: why the node did not answer
     error: str
+    #: whether that is because it has refused the login
+    is_login_refused: bool
     certificate_error: str
     name: str
     cluster_name: str
@@ -174,7 +187,7 @@ class View(ShardSummary):
 
 
 class NodeView(View):
-    """A view, and whether its node runs. The health rules take this."""
+    """A view, and whether its node runs. The gates take this."""
 
     running: bool
 
@@ -198,21 +211,115 @@ class Snapshot(TypedDict, total=False):
     failures: list[dict[str, str]]
 
 
-class State(View, CommonState):
-    """The result of the module elasticsearch_info."""
+class Member(TypedDict):
+    """One node of the cluster."""
+
+    host: str
+    name: str
+    roles: list[str]
+    #: "address:port"
+    transport: str
+    zone: str
+
+
+class FileError(TypedDict):
+    """Why the server would not start with its elasticsearch.yml."""
+
+    location: str
+    text: str
+
+
+class Files(TypedDict):
+    """What the rules know of the files of one node, be they the present or the new ones. It has no secrets."""
+
+    #: those that rules judge, as the next start would read them
+    settings: Settings
+    #: each setting -> its file and line; '' -> the file
+    places: dict[str, str]
+    version: str
+    #: those that rules judge. They win over the file.
+    cluster_settings: dict[str, str]
+    #: the settings of the file for which the cluster has another value
+    overridden: list[str]
+    #: the settings that contain ``${...}``
+    from_environment: list[str]
+    errors: list[FileError]
+    #: at which the other nodes reach it; '' if that is not known
+    address: str
+    #: only for new files: the absent members, as the inventory declares them
+    absent: list[Member]
+    plugins: list[str]
+    #: its data directories that are in RAM
+    in_memory: list[str]
+    #: see ``facts.Member``
+    paths: list[str]
+    certificates: list[str]
+
+
+class Backup(TypedDict):
+    """A snapshot repository."""
+
+    name: str
+    #: of its newest complete snapshot; -1 without one
+    age_days: float
+    #: its directory, if that is on the file system of the data
+    beside_data: str
+    error: str
+
+
+class Slow(TypedDict):
+    """The part slow of the facts."""
+
+    #: node -> its roles, as it runs
+    roles: dict[str, list[str]]
+    #: rows of _cat/allocation
+    disks: list[dict[str, str]]
+    backups: list[Backup]
+    expiring: list[str]
+    deprecations: list[str]
+    can_swap: bool
+    #: each of these keys that could not be read -> why
+    unread: dict[str, str]
+
+
+class NodeState(View, CommonState):
+    """The facts of one node."""
+
+    #: if an operator has stopped the node: a warning with the command that starts it
+    manual_stop: str
+    #: 0 if it does not run
+    pid: int
+    #: '' if it was started by hand
+    unit: str
+    version: str
+    #: only in a check-up: see ``facts.Member``
+    keys: list[str]
+    instance: str
+    is_listening: bool
+    #: whether the login and the CA are only those that a check-up has found on the node
+    is_login_guessed: bool
+    is_leaving: bool
+    #: if it has been waited for in vain: the errors in its log
+    log: str
+    not_checked: list[str]
+    start_programs: list[StartPrograms]
+    #: of a node that the role did not make: the other members that have its address
+    neighbours: list[str]
+    #: member -> why this node cannot open a new connection to it
+    unreachable_members: dict[str, str]
+    files: Optional[Files]
+    slow: Optional[Slow]
+
+
+class State(NodeState):
+    """The result of the module elasticsearch_info: the facts, and what a change needs."""
 
     service_name: str
     #: of a server that was started by hand, and why that must not be stopped
     process: ProcessUnit | None
     restart_error: str
-    #: of a node that the role did not make: the other members that have its address
-    neighbours: list[str]
-    is_listening: bool
     #: where other hosts reach its HTTP port
     endpoints: list[Endpoint]
-    #: if an operator has stopped the node: a warning with the command that starts it
-    manual_stop: str
-    version: str
     #: only those of settings.SHARED and settings.FOR_CLIENTS
     settings: Settings
     longest_election_ms: int
@@ -227,10 +334,6 @@ class State(View, CommonState):
     #: repository -> its snapshots. Only read on the elected master, and only for a backup or a restore.
     snapshots: dict[str, list[Snapshot]]
     is_foreign: bool
-    #: why it would not come back after a reboot
-    boot_warnings: list[str]
-    #: member -> why this node cannot open a new connection to it
-    unreachable_members: dict[str, str]
     data: dict[str, Identity]
     #: the file that shows that the node has been in a cluster, or ''
     joined: str
@@ -238,17 +341,6 @@ class State(View, CommonState):
     interfaces: Interfaces
     default_interface: str
     os_family: OsFamily
-
-
-class Member(TypedDict):
-    """One node of the cluster."""
-
-    host: str
-    name: str
-    roles: list[str]
-    #: "address:port"
-    transport: str
-    zone: str
 
 
 class ConfigValues(TypedDict):
@@ -334,6 +426,8 @@ class Config(ServiceOptions):
     #: the parsed elasticsearch.yml, and the line of each setting
     settings: Settings
     lines: dict[str, int]
+    #: the same for the rules
+    planned: Files
     #: path -> content
     files: dict[str, str]
     version: str
@@ -384,6 +478,8 @@ class Validation(CommonValidation):
     #: other changes that need no restart
     finish: list[str]
     identity: Identity
+    #: the new data directories that are in RAM
+    in_memory: list[str]
     #: data directories that the node would no longer use
     left_behind: list[str]
     has_other_ca: bool
@@ -396,3 +492,6 @@ class Validation(CommonValidation):
 
 ElasticsearchHost = Host[Params, State, Values]
 ElasticsearchCluster = Cluster[Params, State, Values, Config, Validation]
+ElasticsearchMember = facts.Member[Files, NodeState]
+ElasticsearchFacts = facts.Facts[Files, NodeState]
+ElasticsearchRule = Rule[Files, NodeState]

@@ -7,8 +7,8 @@ from __future__ import annotations
 import pytest
 from elasticsearch_world import make_state
 from module_utils.host.listeners import Listener
-from module_utils.systems.elasticsearch import drill
-from module_utils.systems.elasticsearch.local import choose_host
+from module_utils.systems.elasticsearch.read.local import choose_host
+from module_utils.systems.elasticsearch.verbs import drill
 
 #: reserved for documentation, so no address of this machine
 SITE = "203.0.113.7"

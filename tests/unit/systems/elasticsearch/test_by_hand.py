@@ -9,19 +9,22 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from elasticsearch_world import make_state
+from checkup_world import judge_states
+from module_utils.catalogue.facts import NODE_PARTS
 from module_utils.host.accounts import Account
-from module_utils.systems.elasticsearch import local
-from module_utils.systems.elasticsearch.by_hand import list_unwritten_settings
-from module_utils.systems.elasticsearch.found import Server
-from module_utils.systems.elasticsearch.health import check_health
+from module_utils.systems.elasticsearch.config.service import Service
+from module_utils.systems.elasticsearch.read import local
+from module_utils.systems.elasticsearch.read.by_hand import list_unwritten_settings
+from module_utils.systems.elasticsearch.read.found import Server
+from module_utils.systems.elasticsearch.system import ELASTICSEARCH
+from rule_examples.elasticsearch import build_sound
 
 SERVER = Server("", "/opt/es", "/opt/es/config", pid=1)
 
 
 def locate(monkeypatch: pytest.MonkeyPatch, directory: Path, *servers: Server) -> local.Node:
     monkeypatch.setattr(local, "find_servers", lambda _host: servers)
-    service = local.Service(service_user="root", unit_dir=str(directory), work_dir=str(directory))
+    service = Service(service_user="root", unit_dir=str(directory), work_dir=str(directory))
     return local.locate_node(local.Node(lambda _command: (0, "", ""), service=service), SERVER.config_dir)
 
 
@@ -47,8 +50,7 @@ def test_options_of_a_command_line_that_is_gone_are_noticed() -> None:
     assert list_unwritten_settings(running, {"node.name": "b"}) == ["node.name", "path.data"]
 
 
-def test_further_nodes_of_a_host_need_no_line_in_the_inventory() -> None:
-    states = {"es1": make_state("es1")}
-    assert "es2 is in the cluster, but not" in str(check_health(states).problems)
-    states["es1"]["neighbours"] = ["es2", "es3"]
-    assert not check_health(states).problems
+@pytest.mark.parametrize(("address", "rules"), [("10.0.0.9", ["member-unknown"]), ("10.0.0.1", [])])
+def test_further_nodes_of_a_host_need_no_line_in_the_inventory(tmp_path: Path, address: str, rules: list[str]) -> None:
+    states = build_sound(tmp_path, transports={"es4": f"{address}:9301"}, parts=NODE_PARTS).cluster.states
+    assert [finding.rule for finding in judge_states(ELASTICSEARCH, states).findings] == rules

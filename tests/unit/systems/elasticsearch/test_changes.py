@@ -13,8 +13,8 @@ import pytest
 import role_docs
 from elasticsearch_world import HOSTS, SECURED, TLS, FakeCluster
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.elasticsearch import certificate
-from module_utils.systems.elasticsearch.settings import FOR_CLIENTS, SHARED
+from module_utils.systems.elasticsearch.config import certificate
+from module_utils.systems.elasticsearch.config.settings import FOR_CLIENTS, SHARED
 from module_utils.systems.elasticsearch.types import Config
 
 #: variables without ``elasticsearch_``
@@ -67,7 +67,6 @@ HARMLESS: Values = {
     "log_dir": "/srv/d",
     "work_dir": "/srv/e",
     "runtime_dir": "/run/f",
-    "allow_data_move": True,
     "replace_config": True,
     "settle_timeout": 9,
     "drain_timeout": 9,
@@ -81,8 +80,8 @@ CHANGES: list[tuple[str, object, str]] = [
     ("version", "8.15.3", "the API of version 8"),
     ("members", ["es1", "es2"], "refused: member"),
     ("absent_members", ["es3"], "refused: es3"),
-    ("leaving", ["es3"], "refused: elasticsearch_allow_data_move"),
-    ("cluster_name", "other", "refused: elasticsearch_allow_unsafe_change"),
+    ("leaving", ["es3"], "refused: removes-node"),
+    ("cluster_name", "other", "refused: split-during-change"),
     ("node_name", "HOST-a", NOTHING),
     ("node_roles", ["master", "data"], "no longer has the role ingest"),
     ("node_roles", ["data", "ingest"], "refused: master"),
@@ -94,7 +93,7 @@ CHANGES: list[tuple[str, object, str]] = [
     ("cluster_network_enabled", True, NOTHING),
     ("bind", ["_local_"], "no longer listens on 10.0.0.2"),
     ("http_port", 9201, "port 9200 ends"),
-    ("transport_port", 9301, "refused: elasticsearch_allow_unsafe_change"),
+    ("transport_port", 9301, "refused: split-during-change"),
     ("config", {"action.auto_create_index": False}, "other answers .action.auto_create_index"),
     ("config", {"indices.recovery.max_bytes_per_sec": "60mb"}, NOTHING),
     ("config_dir", "/etc/other", "refused: /etc/other"),
@@ -109,7 +108,6 @@ CHANGES: list[tuple[str, object, str]] = [
     ("security_roles", {"a": {}}, "may lose access"),
     ("users", {"shop": {**USER, "password": "another one"}}, "may lose access"),
     ("users", {"shop": USER, "more": USER}, NOTHING),
-    ("allow_unsafe_change", True, "no service until the nodes are back"),
 ]
 #: variable -> the test of its change. A template has the effect of what it renders.
 TESTED_ELSEWHERE = {
@@ -128,7 +126,13 @@ TESTED_ELSEWHERE = {
 
 @functools.cache
 def render_before() -> Mapping[str, Config]:
-    return FakeCluster(**BEFORE, allow_unsafe_change=True).check().configs
+    return (
+        FakeCluster(
+            **BEFORE,
+        )
+        .build_cluster()
+        .configs
+    )
 
 
 def list_object_changes(old: Config, new: Config) -> list[str]:
@@ -202,6 +206,6 @@ def test_a_name_that_leaves_the_certificate_is_named(tmp_path: Path) -> None:
 
 def test_the_firewall_does_not_close_a_port_that_still_serves() -> None:
     changes = {"node_manage_firewall": True, "http_port": 9201}
-    assert "refused: the firewall would close port 9200" in describe_change(changes)
+    assert "the firewall would close port 9200" in describe_change(changes)
     opening = {"name": "all", "protocol": "tcp", "port": ["9200-9300"], "from": HOSTS}
     assert describe_change({**changes, "firewall_openings": [opening]}) == "port 9200 ends, use 9201"

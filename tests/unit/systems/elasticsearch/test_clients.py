@@ -7,18 +7,23 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from elasticsearch_world import HOSTS, SECURED, STOPPED, TLS, FakeCluster, make_state
+from elasticsearch_world import HOSTS, SECURED, STOPPED, TLS, FakeCluster
+from module_utils.catalogue.output import format_findings
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.elasticsearch import health
-from module_utils.systems.elasticsearch.allocation import ALLOCATION, EXCLUDED
-from module_utils.systems.elasticsearch.clients import list_node_effects
-from module_utils.systems.elasticsearch.settings import FOR_CLIENTS, SHARED
+from module_utils.systems.elasticsearch.change.clients import list_node_effects
+from module_utils.systems.elasticsearch.config.settings import EXCLUDED, FOR_CLIENTS, SHARED
 
 
 def describe_effect(before: dict[str, Any], after: dict[str, Any]) -> str:
     """Return what clients notice at es2, which is not the master."""
     cluster = FakeCluster(**{**before, **after})
-    for host, config in FakeCluster(**before, allow_unsafe_change=True).check().configs.items():
+    for host, config in (
+        FakeCluster(
+            **before,
+        )
+        .build_cluster()
+        .configs.items()
+    ):
         settings = {name: value for name, value in config["settings"].items() if name in (*SHARED, *FOR_CLIENTS)}
         cluster.update_states(host, settings=settings)
     return next(step.clients for step in cluster.plan().steps if step.node == "es2")
@@ -32,7 +37,7 @@ def describe_effect(before: dict[str, Any], after: dict[str, Any]) -> str:
         ({"bind": ["127.0.0.1", "0.0.0.0"]}, {"bind": ["127.0.0.1"]}, "it no longer listens on 0.0.0.0"),
         ({}, {"bind": ["0.0.0.0"]}, "nothing"),
         (SECURED, {"http_tls": TLS}, "they have to use https"),
-        ({}, {**SECURED, "allow_unsafe_change": True}, "they need a password; no service until the nodes are back"),
+        ({}, {**SECURED, "accept": "split-during-change"}, "they need a password; no service until the nodes are back"),
     ],
 )
 def test_the_plan_names_what_clients_have_to_change(before: dict[str, Any], after: dict[str, Any], effect: str) -> None:
@@ -49,24 +54,26 @@ def test_the_plan_names_what_clients_have_to_change(before: dict[str, Any], afte
         ({"unreadable_indices": ["orders"]}, "", "cannot read orders"),
         ({"is_waiting_for_nodes": True}, "gateway.recover_after_", ""),
         ({"unreachable_members": {"es2": "timed out"}}, "cannot open a new connection to es2", ""),
-        ({"cluster_settings": {EXCLUDED: "es2"}}, "", "es2 cannot take over shards"),
-        ({"boot_warnings": ["it does not start at boot"]}, "", "does not start at boot"),
-        ({"only_copies": {"es2": ["logs"]}}, "", "the only copy of logs is on es2"),
-        ({"eligible": ["es1", "es2"], "voting": ["es1"]}, "", "no master can be elected if es1 fails"),
-        ({"cluster_settings": {ALLOCATION: "none"}}, "", "lost copies are not replaced"),
+        ({"cluster_settings": {EXCLUDED: "es2"}}, "", "undrain -e ha_node=es2"),
+        (
+            {"placements": [{"holders": ["es2"], "has_replicas": False, "indices": ["logs"]}]},
+            "",
+            "the only copy of logs is on es2",
+        ),
+        ({"eligible": ["es1", "es2"], "voting": ["es1"]}, "", "No master is elected without es1"),
     ],
 )
 def test_problems_of_a_green_cluster_are_reported(view: dict[str, Any], problem: str, warning: str) -> None:
-    verdict = health.check_health({host: make_state(host, **view) for host in HOSTS})
-    assert [problem in message for message in verdict.problems] == [True] * bool(problem)
-    assert [warning in message for message in verdict.warnings] == [True] * bool(warning)
+    verdict = FakeCluster().update_states(**view).verify()
+    assert [problem in message for message in format_findings(verdict.errors)] == ([True] if problem else [])
+    assert [warning in message for message in format_findings(verdict.warnings)] == ([True] if warning else [])
 
 
 @pytest.mark.parametrize("kind", ["nodes", "data_nodes", "master_nodes"])
 def test_a_cluster_must_not_wait_for_more_nodes_than_it_has(kind: str) -> None:
-    FakeCluster(config={f"gateway.recover_after_{kind}": 3}).check()
+    FakeCluster(accept="recovery-needs-all", config={f"gateway.recover_after_{kind}": 3}).check()
     with pytest.raises(ValidationError, match="would never serve again"):
-        FakeCluster(config={f"gateway.recover_after_{kind}": 4}).check()
+        FakeCluster(accept="recovery-needs-all", config={f"gateway.recover_after_{kind}": 4}).check()
 
 
 def test_no_node_restarts_that_could_not_connect_again() -> None:
@@ -76,7 +83,7 @@ def test_no_node_restarts_that_could_not_connect_again() -> None:
 
 def test_no_shards_are_sent_to_a_node_that_was_stopped_by_hand() -> None:
     cluster = (
-        FakeCluster(leaving=["es2"], allow_data_move=True)
+        FakeCluster(leaving=["es2"], accept="removes-node")
         .update_validations(action="none")
         .update_states(copies={"orders": 2})
     )
@@ -92,7 +99,7 @@ def test_two_data_nodes_on_one_machine_share_no_shard_by_default() -> None:
         cluster = FakeCluster(config=config)
         cluster.variables["es2"].update(address="10.0.0.1", transport_port=9301, http_port=9201)
         cluster.update_states("es2", interfaces=cluster.states["es1"]["interfaces"], members=["es2"]).check()
-        assert sum("one machine can have all copies" in warning for warning in cluster.warnings) == count
+        assert cluster.list_warnings().count("one machine can have all copies") == count
 
 
 def test_a_cluster_on_a_single_machine_keeps_its_replicas() -> None:

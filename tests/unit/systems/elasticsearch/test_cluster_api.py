@@ -10,9 +10,11 @@ from typing import Any
 import pytest
 from fake_http import HttpRequest, serve_http
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.elasticsearch import allocation, objects, snapshots
-from module_utils.systems.elasticsearch.allocation import ALLOCATION, EXCLUDED, LIMIT
-from module_utils.systems.elasticsearch.api import Client, Credentials
+from module_utils.systems.elasticsearch.change import allocation, objects
+from module_utils.systems.elasticsearch.config.declared import list_objects
+from module_utils.systems.elasticsearch.config.settings import ALLOCATION, EXCLUDED, LIMIT
+from module_utils.systems.elasticsearch.read.api import Client, Credentials
+from module_utils.systems.elasticsearch.verbs import snapshots
 
 
 class FakeServer:
@@ -50,14 +52,14 @@ def test_a_user_is_changed_only_where_it_differs(server: FakeServer) -> None:
     user = {"password": "one", "roles": ["a"]}
     steps = {"create": user, "roles": {**user, "roles": []}, "password": {"password": "two"}, "remove": {}}
     for key, body in steps.items():
-        rows = objects.list_objects({"users": {"shop": body}})
+        rows = list_objects({"users": {"shop": body}})
         differences = [objects.apply_objects(server.client, rows, is_check) for is_check in (True, False, False)]
         assert differences == [[f"user shop ({key})"]] * 2 + [[]]
 
 
 def test_of_a_built_in_user_only_the_password_is_set(server: FakeServer) -> None:
     server.responses["/_security/user/kibana"] = {"kibana": {"roles": ["x"], "password": "old"}}
-    objects.apply_objects(server.client, objects.list_objects({"users": {"kibana": {"password": "new"}}}), False)
+    objects.apply_objects(server.client, list_objects({"users": {"kibana": {"password": "new"}}}), False)
     assert server.changes == ["PUT /_security/user/kibana/_password"]
 
 

@@ -11,7 +11,8 @@ from pathlib import Path
 import pytest
 from module_utils.host.accounts import ROOT
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.elasticsearch import disk
+from module_utils.systems.elasticsearch.change import disk
+from module_utils.systems.elasticsearch.read.identity import read_commit, read_identities
 
 RECORDED = Path(__file__).parent / "recorded"
 MEMBER, WAITING = ((RECORDED / f"{name}.segments").read_bytes() for name in ("member", "waiting"))
@@ -30,9 +31,9 @@ def write_data_dir(directory: Path, shard: int = 0, commit: bytes = MEMBER) -> s
 
 
 def test_commits_of_a_real_node_are_read() -> None:
-    identity = disk.read_commit(MEMBER)
+    identity = read_commit(MEMBER)
     assert (len(identity["node_id"]), identity["accepted"] > 0, identity["version"]) == (22, True, "7.17.28")
-    assert [disk.read_commit(data)["accepted"] for data in (WAITING, b"segments")] == [0, -1]
+    assert [read_commit(data)["accepted"] for data in (WAITING, b"segments")] == [0, -1]
 
 
 def test_every_move_and_its_reversal_keep_each_shard_once(tmp_path: Path) -> None:
@@ -46,7 +47,7 @@ def test_every_move_and_its_reversal_keep_each_shard_once(tmp_path: Path) -> Non
                 pass
             paths = list(root.rglob("docs"))
             assert sorted(int(path.read_text()) for path in paths) == list(range(len(old))), (before, after)
-            assert {str(path.parents[5]) for path in paths} <= set(disk.read_identities(targets))
+            assert {str(path.parents[5]) for path in paths} <= set(read_identities(targets))
         assert all(Path(directory, "notes").exists() for directory in old)
 
 

@@ -7,8 +7,8 @@ from __future__ import annotations
 from typing import Any
 from unittest.mock import Mock
 
-from module_utils.systems.elasticsearch.allocation import elect_master
-from module_utils.systems.elasticsearch.api import ApiError
+from module_utils.systems.elasticsearch.change.allocation import elect_master
+from module_utils.systems.elasticsearch.read.api import ApiError
 
 
 def test_it_waits_while_there_is_no_master() -> None:

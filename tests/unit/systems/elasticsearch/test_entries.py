@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from module_utils.systems.elasticsearch.entries import list_config_entries
+from module_utils.systems.elasticsearch.config.entries import list_config_entries
 
 
 def test_only_settings_that_name_files_become_entries() -> None:

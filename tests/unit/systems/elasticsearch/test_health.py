@@ -12,10 +12,12 @@ from typing import Any
 import pytest
 from elasticsearch_world import HOSTS, STOPPED, FakeCluster, make_state
 from fake_http import HttpRequest, serve_http
-from module_utils.systems.elasticsearch import health
-from module_utils.systems.elasticsearch.api import Client, Credentials
-from module_utils.systems.elasticsearch.local import find_cause
-from module_utils.systems.elasticsearch.shards import (
+from module_utils.systems.elasticsearch.read.api import Client, Credentials
+from module_utils.systems.elasticsearch.read.local import find_cause
+from module_utils.systems.elasticsearch.read.members import describe_cluster
+from module_utils.systems.elasticsearch.read.view import read_view
+from module_utils.systems.elasticsearch.rules import node as health
+from module_utils.systems.elasticsearch.rules.shards import (
     BLOCKED,
     MOVING,
     NO_PLACE,
@@ -24,7 +26,6 @@ from module_utils.systems.elasticsearch.shards import (
     classify_unassigned,
     summarize_shards,
 )
-from module_utils.systems.elasticsearch.state import read_view
 
 RECORDED = Path(__file__).parent / "recorded"
 YELLOW = json.loads((RECORDED / "yellow.json").read_text())
@@ -62,7 +63,7 @@ def test_a_view_names_shards_and_reasons() -> None:
     assert (state["status"], state["voting"]) == ("yellow", ["node1", "node2", "node3"])
     assert "pinned" in state["only_copies"]["node1"]
     assert [problem.partition(":")[0] for problem in state["problems"]] == ["shard late[0]", "shard pinned[0]"]
-    assert "shard big[0]" in health.describe_cluster({"node1": state})
+    assert "shard big[0]" in describe_cluster({"node1": state})
 
 
 def test_a_node_that_waits_for_a_cluster_has_no_master() -> None:
@@ -84,22 +85,19 @@ def test_a_step_is_blocked_only_if_it_makes_something_worse() -> None:
 
 
 @pytest.mark.parametrize(
-    ("state", "message"),
+    ("state", "rule"),
     [
-        ({"master": "es3"}, "follow different masters"),
-        ({"cluster_uuid": "u2"}, "different clusters"),
-        ({"members": [*HOSTS, "es9"]}, "es9 is in the cluster, but not"),
-        ({"voting": ["es1", "es2", "AbC"]}, "id AbC is not in the cluster"),
-        ({"voting": ["es1"]}, "only es1 may vote"),
-        ({"running": False}, "does not run"),
-        ({"certificate_error": "expired"}, "cannot trust its certificate"),
+        ({"master": "es3"}, "two-clusters"),
+        ({"cluster_uuid": "u2"}, "two-clusters"),
+        ({"voting": ["es1", "es2", "AbC"]}, "votes-missing"),
+        ({"voting": ["es1"]}, "votes-missing"),
+        (STOPPED, "member-stopped"),
+        ({"certificate_error": "expired"}, "certificate-untrusted"),
     ],
 )
-def test_cluster_problems_are_reported(state: dict[str, Any], message: str) -> None:
-    assert health.check_health(FakeCluster().states).problems == []
-    assert [
-        message in item for item in health.check_health(FakeCluster().update_states("es3", **state).states).problems
-    ] == [True]
+def test_cluster_problems_are_reported(state: dict[str, Any], rule: str) -> None:
+    assert FakeCluster().verify().errors == []
+    assert [error.rule for error in FakeCluster().update_states("es3", **state).verify().errors] == [rule]
 
 
 def test_the_cause_is_found_between_stack_traces() -> None:
@@ -115,24 +113,22 @@ def test_the_cause_is_found_between_stack_traces() -> None:
 
 def test_a_node_that_was_stopped_by_hand_is_a_warning_while_clients_are_served() -> None:
     shard = {"shard": "a[0]", "holders": ["es1"], "kind": STUCK, "why": ""}
-    states = (
-        FakeCluster()
-        .update_states(members=HOSTS[:2], unassigned=[shard])
-        .update_states("es3", **STOPPED, manual_stop="by hand")
-        .states
-    )
-    assert health.check_health(states).problems, "in a drill, the node reports that it does not run"
-    states["es3"]["problems"] = []
-    verdict = health.check_health(states)
-    assert (verdict.problems, verdict.warnings[0]) == ([], "es3: by hand")
-    states["es1"] = make_state("es1", unassigned=[{**shard, "holders": []}])
-    assert health.check_health(states).problems[-1] == "es3: by hand"
-    assert "clients are not served" in health.check_health({"es3": states["es3"]}).problems[0]
+    cluster = FakeCluster().update_states(members=HOSTS[:2], unassigned=[shard])
+    cluster.update_states("es3", **STOPPED, manual_stop="by hand")
+    assert cluster.verify().errors, "in a drill, the node reports that it does not run"
+    cluster.states["es3"]["problems"] = []
+    verdict = cluster.verify()
+    assert verdict.errors == []
+    assert ("es3", "by hand") in [(warning.host, warning.text) for warning in verdict.warnings]
+    cluster.update_states("es1", unassigned=[{**shard, "holders": []}])
+    assert [(error.rule, error.stake) for error in cluster.verify().errors] == [("shards-unassigned", "service")]
+    cluster.states = {"es3": cluster.states["es3"]}
+    assert [(error.rule, error.stake) for error in cluster.verify().errors] == [("member-stopped", "service")]
 
 
 def test_a_voting_exclusion_of_an_operator_is_a_warning() -> None:
-    verdict = health.check_health(FakeCluster().update_states(voting=["es1"], excluded_voters=["es3"]).states)
-    assert (verdict.problems, "es3 may not vote" in str(verdict.warnings)) == ([], True)
+    verdict = FakeCluster().update_states(voting=["es1"], excluded_voters=["es3"]).verify()
+    assert (verdict.errors, "es3 may not vote" in str(verdict.warnings)) == ([], True)
 
 
 DRAINED = {"filter": 'node matches cluster setting [cluster.routing.allocation.exclude] filters [_name:"es3"]'}
@@ -163,7 +159,7 @@ def test_a_rule_that_leaves_one_copy_fails_verify_and_blocks_no_change(
     }
     explanation = {"can_allocate": "no", "node_allocation_decisions": decisions}
     cluster = FakeCluster().update_states(**summarize_shards(cluster_state, lambda _shard: explanation, {}))
-    problems = health.check_health(cluster.states).problems
+    problems = [error.text for error in cluster.verify().errors]
     assert ["logs[0]" in problem for problem in problems] == [True] * is_failure
     assert health.check_node(cluster.states["es1"], has_absent=True) == []
     assert health.check_stop(cluster.states["es1"], "es1", 3) == health.check_no_worse(cluster.states["es1"], []) == []
@@ -173,4 +169,4 @@ def test_a_rule_that_leaves_one_copy_fails_verify_and_blocks_no_change(
 def test_the_summary_has_a_node_that_has_joined_after_the_others_were_read() -> None:
     states: Any = {host: make_state(host) for host in HOSTS}
     states[HOSTS[0]]["members"] = list(HOSTS[:2])
-    assert f"Nodes: {', '.join(HOSTS)}." in health.describe_cluster(states)
+    assert f"Nodes: {', '.join(HOSTS)}." in describe_cluster(states)

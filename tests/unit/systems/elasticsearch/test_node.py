@@ -17,9 +17,12 @@ from elasticsearch_world import FakeCluster
 from module_utils.host import files, ownership, systemd
 from module_utils.host.accounts import Account
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.elasticsearch import apply, certificate, disk, install, local, validate
-from module_utils.systems.elasticsearch.local import Node, Service
-from module_utils.systems.elasticsearch.parser import parse_settings
+from module_utils.systems.elasticsearch.change import apply, disk, install, validate
+from module_utils.systems.elasticsearch.config import certificate
+from module_utils.systems.elasticsearch.config.parser import parse_settings
+from module_utils.systems.elasticsearch.config.service import Service
+from module_utils.systems.elasticsearch.read import local
+from module_utils.systems.elasticsearch.read.local import Node
 
 UNIT = "elasticsearch.service"
 TOOLS = {
@@ -116,7 +119,7 @@ def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> FakeMachine:
 @pytest.mark.parametrize(
     "variables",
     [
-        {"heap": "1g"}, {"cluster_name": "b", "allow_unsafe_change": True}, {"version": "7.17.29"},
+        {"heap": "1g"}, {"cluster_name": "b", "accept": "split-during-change"}, {"version": "7.17.29"},
         {"plugins": []}, {"plugins": ["icu", "s3"]}, {"keystore": {"a": "a horse"}}, {"keystore": {"a": ""}},
         {"data_dir": ["/d1", "/d2"]},
         {"config_dir": "/etc/other", "install": "archive", "source": {"url": "u", "checksum": "md5:0"}},

@@ -7,8 +7,8 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from module_utils.systems.elasticsearch.objects import diff_object, find_object, get_path, list_objects, normalize_body
-from module_utils.systems.elasticsearch.security import check_users
+from module_utils.systems.elasticsearch.change.objects import diff_object, find_object, get_path, normalize_body
+from module_utils.systems.elasticsearch.config.declared import check_users, list_objects
 
 TEMPLATE = {
     "index_patterns": ["logs-*"],

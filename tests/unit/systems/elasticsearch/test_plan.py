@@ -10,9 +10,9 @@ from typing import Any
 import pytest
 from elasticsearch_world import HOSTS, SECURED, STOPPED, FakeCluster, list_turns
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.elasticsearch.allocation import ALLOCATION, EXCLUDED, LIMIT
-from module_utils.systems.elasticsearch.shards import MOVING, NO_PLACE, STUCK, VERSION
-from module_utils.systems.elasticsearch.state import NO_VIEW
+from module_utils.systems.elasticsearch.config.settings import ALLOCATION, EXCLUDED, LIMIT
+from module_utils.systems.elasticsearch.read.view import NO_VIEW
+from module_utils.systems.elasticsearch.rules.shards import MOVING, NO_PLACE, STUCK, VERSION
 from pipeline_run import ROOT
 
 
@@ -73,7 +73,7 @@ def test_a_member_that_does_not_answer_is_checked_through_another() -> None:
 
 def test_a_wrong_password_is_not_mistaken_for_a_cluster_that_is_down() -> None:
     assert "Check elasticsearch_password" in read_refusal(
-        FakeCluster().update_states(**{**NO_VIEW, "error": "GET /: 401 security"})
+        FakeCluster().update_states(**{**NO_VIEW, "error": "GET /: 401 security", "is_login_refused": True})
     )
 
 
@@ -93,8 +93,8 @@ def test_a_node_that_the_quorum_needs_is_not_stopped() -> None:
 
 @pytest.mark.parametrize("variables", [{"cluster_name": "search-prod"}, {"transport_port": 9301}, SECURED])
 def test_a_change_that_splits_the_cluster_needs_an_allowed_full_restart(variables: dict[str, Any]) -> None:
-    assert "elasticsearch_allow_unsafe_change=true" in read_refusal(FakeCluster(**variables))
-    assert FakeCluster(**variables, allow_unsafe_change=True).plan().details["together"] == HOSTS
+    assert "-e ha_accept=split-during-change:" in read_refusal(FakeCluster(**variables))
+    assert FakeCluster(**variables, accept="split-during-change").plan().details["together"] == HOSTS
     assert list_turns(FakeCluster(HOSTS[:1], **variables).plan()) == ["es1"]
 
 
@@ -147,7 +147,7 @@ def test_clusters_are_not_merged() -> None:
 def test_nodes_leave_if_the_others_can_hold_all_copies() -> None:
     assert "big has 3" in read_refusal(FakeCluster(leaving=["es3"]).update_states(copies={"big": 3, "small": 2}))
     assert (
-        FakeCluster(leaving=HOSTS[1:], allow_data_move=True)
+        FakeCluster(leaving=HOSTS[1:], accept="removes-node")
         .update_states(copies={"a": 1})
         .plan()
         .details["leaving_voters"]
@@ -156,8 +156,8 @@ def test_nodes_leave_if_the_others_can_hold_all_copies() -> None:
 
 
 def test_shards_move_only_with_consent() -> None:
-    assert "elasticsearch_allow_data_move=true" in read_refusal(FakeCluster(leaving=["es3"]))
-    assert "remove_nodes" in FakeCluster(leaving=["es3"], allow_data_move=True).plan().tasks
+    assert "-e ha_accept=removes-node:es3" in read_refusal(FakeCluster(leaving=["es3"]))
+    assert "remove_nodes" in FakeCluster(leaving=["es3"], accept="removes-node").plan().tasks
 
 
 def test_a_possible_loss_is_named() -> None:
@@ -169,13 +169,10 @@ def test_a_possible_loss_is_named() -> None:
 
 
 def test_two_nodes_and_overriding_cluster_settings_get_warnings() -> None:
-    pair = FakeCluster(HOSTS[:2])
-    pair.check()
-    warnings = pair.warnings
-    assert "the loss of one" in warnings[0]
+    assert "the loss of one" in FakeCluster(HOSTS[:2]).list_warnings()
     cluster = FakeCluster(config={"search.max_buckets": 1}).update_states(cluster_settings={"search.max_buckets": "2"})
-    assert "has no effect" in cluster.plan().warnings[0]
-    assert "es2 gets no shards" in FakeCluster().update_states(cluster_settings={EXCLUDED: "es2"}).plan().warnings[0]
+    assert "has no effect" in cluster.list_warnings()
+    assert "undrain -e ha_node=es2" in FakeCluster().update_states(cluster_settings={EXCLUDED: "es2"}).list_warnings()
 
 
 def test_an_interrupted_upgrade_goes_on_with_a_node_that_is_not_upgraded() -> None:
@@ -190,12 +187,15 @@ def test_new_roles_must_not_prevent_a_quorum_or_a_rollback() -> None:
     cluster.variables["es2"]["node_roles"] = ["data"]
     assert "too few votes" in read_refusal(cluster)
     assert "two runs" in read_refusal(
-        FakeCluster(version="7.17.29", node_roles=["master"]).update_validations(reasons=["node.roles changes"])
+        FakeCluster(version="7.17.29", node_roles=["master"]).update_validations(changed_settings=["node.roles"])
     )
 
 
 def test_data_is_not_discarded_unless_the_cluster_has_another_copy() -> None:
-    for cluster in (FakeCluster().update_states(**STOPPED), FakeCluster(allow_unsafe_change=True)):
+    for cluster in (
+        FakeCluster().update_states(**STOPPED),
+        FakeCluster(cluster_name="b", accept="split-during-change"),
+    ):
         assert "other data in the new directory" in read_refusal(cluster.update_validations(left_behind=["/a"]))
     assert "may be needed" in read_refusal(
         FakeCluster(wipe_data="lose the data of es3, id-es3").update_states(**STOPPED)
@@ -220,4 +220,6 @@ def test_a_node_that_was_stopped_by_hand_gets_its_files_and_stays_stopped() -> N
     assert "es3: by hand" in read_refusal(cluster)
     plan = cluster.update_validations("es1", "es2", action="none").plan()
     assert [(step.node, step.action) for step in plan.steps] == [("es3", "write files, leave stopped")]
-    assert (plan.details["stopped"], plan.details["tested"], plan.warnings[0]) == (["es3"], ["es3"], "es3: by hand")
+    assert (plan.details["stopped"], plan.details["tested"]) == (["es3"], ["es3"])
+    cluster.states["es3"]["problems"] = []
+    assert "es3: by hand" in cluster.list_warnings()

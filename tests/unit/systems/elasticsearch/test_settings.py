@@ -12,10 +12,10 @@ from typing import Any
 import pytest
 from elasticsearch_world import DEFAULTS, HOSTS, SECURED, TLS, FakeCluster
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.elasticsearch.heap import compute_heap_bytes
-from module_utils.systems.elasticsearch.objects import VARIABLES
-from module_utils.systems.elasticsearch.parser import parse_settings
-from module_utils.systems.elasticsearch.settings import (
+from module_utils.systems.elasticsearch.config.declared import VARIABLES
+from module_utils.systems.elasticsearch.config.heap import compute_heap_bytes
+from module_utils.systems.elasticsearch.config.parser import parse_settings
+from module_utils.systems.elasticsearch.config.settings import (
     compute_longest_election_ms,
     isolate_settings,
     relocate_jvm_paths,
@@ -179,7 +179,7 @@ def test_every_variable_of_a_node_reaches_its_files(tmp_path: Path) -> None:
         # only the default of transport_address reads it
         "cluster_network_enabled "
         # shared by the cluster, or tested with the templates
-        "cluster_name security_enabled ca_dir leaving allow_unsafe_change allow_data_move config_template "
+        "cluster_name security_enabled ca_dir leaving config_template "
         "jvm_options_template unit_template"
     ).split()
     source = {"url": "u", "checksum": "md5:0"}
@@ -209,9 +209,7 @@ def test_every_variable_of_a_node_reaches_its_files(tmp_path: Path) -> None:
 def test_members_agree_on_the_cluster_name() -> None:
     cluster = make_new_cluster()
     cluster.variables["es2"]["cluster_name"] = "other"
-    with pytest.raises(
-        ValidationError, match=r"es2: elasticsearch.yml:1 .*cluster.name is other, but steadfast on es1"
-    ):
+    with pytest.raises(ValidationError, match=r"es2 has other .elasticsearch.yml:1 .*es1 and es3 have steadfast"):
         cluster.check()
 
 

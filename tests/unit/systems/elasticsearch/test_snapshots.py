@@ -4,10 +4,10 @@
 
 from __future__ import annotations
 
-from module_utils.systems.elasticsearch.snapshots import (
+from module_utils.systems.elasticsearch.read.repositories import choose_snapshot
+from module_utils.systems.elasticsearch.verbs.snapshots import (
     build_restore_request,
     check_document_counts,
-    choose_snapshot,
     list_failures,
 )
 

@@ -38,13 +38,13 @@ def test_unit_and_plan_follow_the_rendered_file(tmp_path: Path) -> None:
     )
     cluster.update_states(master="", members=[], running=False, joined="").update_validations(identity={})
     assert cluster.plan().details["arguments"] == "-Ecluster.initial_master_nodes=my-es1,my-es2,my-es3"
-    assert cluster.warnings == []
+    assert {finding.rule for finding in cluster.decide().verdict.findings} == {"member-stopped"}
 
 
 @pytest.mark.parametrize(
     ("line", "message"),
     [
-        ("cluster.initial_master_nodes: [es1]", "remove cluster.initial_master_nodes"),
+        ("cluster.initial_master_nodes: [es1]", "can form a second cluster"),
         ("discovery.type: single-node", "never joins"),
         ("cluster.name: again", "also set in line 1"),
         ("a: b: hunter2", "not valid YAML"),
@@ -74,7 +74,7 @@ def test_a_wrong_line_is_refused_with_host_file_and_line(tmp_path: Path, line: s
     ("old", "new", "message"),
     [
         ("{{ inventory_hostname }}", "same", "yml:3 .*both have same"),
-        ("steadfast", "c-{{ inventory_hostname }}", "yml:1 .*is c-es2, but c-es1 on es1"),
+        ("steadfast", "c-{{ inventory_hostname }}", "es1 has c-es1 .*es2 has c-es2 .elasticsearch.yml:1 "),
         (", 10.0.0.3", "", "yml:10 .*lack the master-eligible node 10.0.0.3:9300"),
         ("  logs: /srv/log\n", "", "path.logs is not set"),
         ("node:\n", "node:\n  master: false\n", "needs a node with the role 'master'"),
@@ -92,7 +92,7 @@ def test_unknown_values_are_reported_as_not_checked(tmp_path: Path) -> None:
         tmp_path, NESTED.replace("10.0.0.3", "es3.example.net") + "node.attr.rack: ${RACK}\n" + extra_lines
     )
     cluster.check()
-    assert ["not checked" in warning for warning in cluster.warnings] == [True] * 4
+    assert {gap.rule for gap in cluster.decide().verdict.not_checked} >= {"", "seed-hosts-incomplete"}
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ from __future__ import annotations
 import pytest
 from elasticsearch_world import FakeCluster
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.elasticsearch.upgrade import IndexSettings, check_upgrade_path, get_index_version
+from module_utils.systems.elasticsearch.config.upgrade import IndexSettings, check_upgrade_path, get_index_version
 
 
 @pytest.mark.parametrize(

@@ -14,8 +14,12 @@ from elasticsearch_world import SECURED, STOPPED, FakeCluster, list_turns
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import Plan
 from module_utils.pipeline.types import Request
-from module_utils.systems.elasticsearch.allocation import EXCLUDED
-from module_utils.systems.elasticsearch.certificate import issue_certificate, read_certificates, rotate_certificate
+from module_utils.systems.elasticsearch.config.certificate import (
+    issue_certificate,
+    read_certificates,
+    rotate_certificate,
+)
+from module_utils.systems.elasticsearch.config.settings import EXCLUDED
 from module_utils.systems.elasticsearch.system import ELASTICSEARCH
 
 

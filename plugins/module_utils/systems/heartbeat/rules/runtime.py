@@ -92,7 +92,10 @@ def _check_links(facts: HeartbeatFacts) -> Iterator[Finding]:
 def _check_configurations(facts: HeartbeatFacts) -> Iterator[Finding]:
     yield from _select_reports("running-configs-differ", facts)
     values = [
-        Value(member=host, value=status["cluster_hash"], location="") for host, status in _list_statuses(facts).items()
+        Value(member=host, value=status["cluster_hash"], location="")
+        for host, status in _list_statuses(facts).items()
+        # For Linux-HA this is the checksum of its files. Where these are known, members-differ names the lines.
+        if not (facts.runtimes[host]["is_linux_ha"] and "files" in facts.parts)
     ]
     if len({value["value"] for value in values}) > 1:
         yield Finding("", "the nodes run different configurations", values=number_digests(values))

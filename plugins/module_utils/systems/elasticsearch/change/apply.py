@@ -1,0 +1,313 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Changes the node of this machine: stages its new files, tests them, installs them, or rolls them back."""
+
+from __future__ import annotations
+
+import json
+import os
+import time
+from collections.abc import Mapping
+from dataclasses import replace
+from pathlib import Path
+from typing import TypedDict
+
+from ....host import systemd
+from ....host.copies import copy_file, copy_tree
+from ....host.deletion import remove_file, remove_tree
+from ....host.files import read_bytes, read_text, write_atomically
+from ....host.ownership import set_owner
+from ....host.paths import make_directories, open_directory
+from ....host.process import poll
+from ....host.process_unit import attach_process
+from ....pipeline.errors import ValidationError
+from ....pipeline.templates import format_location
+from ....uninstall.record import forbid_return, list_running, record_predecessors
+from ..config import settings
+from ..config.checksum import check_checksum
+from ..config.service import EXTRACTED_CA, PACKAGE_HOME, ROLE_MARK, Service
+from ..read import by_hand, state
+from ..read.identity import read_identities
+from ..read.local import Node, locate_node, read_version
+from ..rules.node import check_joined
+from ..types import Config
+from . import disk, install, keystore, pkcs12
+
+_TEST_HEAP_MIB = 512
+_STOP_TIMEOUT_S = 300
+_VENDOR_FILES = ("jvm.options", "log4j2.properties")
+
+
+class _Locations(TypedDict):
+    home: str
+    config_dir: str
+    data_dir: list[str]
+
+
+def list_desired_files(config: Config) -> dict[str, str]:
+    """Return path -> text of the files that the role writes, with those of an archive that is unpacked."""
+    vendor_files = {name: read_text(f"{config['vendor_dir']}/{name}") for name in _VENDOR_FILES}
+    vendor_files["jvm.options"] = settings.relocate_jvm_paths(
+        vendor_files["jvm.options"], config["data_dir"][0], config["log_dir"]
+    )
+    return {
+        **{f"{config['config_dir']}/{name}": text for name, text in vendor_files.items() if text},
+        **config["files"],
+    }
+
+
+def _write_file(service: Service, path: str, data: bytes) -> None:
+    """Replace a file. The node has to own its keystore, which it rewrites after an upgrade."""
+    if path.endswith(keystore.FILE):
+        write_atomically(path, data, 0o660, service.service_user, service.service_group)
+    elif path == service.unit_file:
+        write_atomically(path, data, 0o644, "root", "root")
+    else:
+        write_atomically(path, data, 0o640, "root", service.service_group)
+
+
+def _set_permissions(service: Service, config_dir: str) -> None:
+    """Create the configuration directories, and set owner and mode of them and of the keystore.
+
+    They are sticky: the node can put its keystore there, and cannot replace what root has written.
+    """
+    for directory in (config_dir, f"{config_dir}/jvm.options.d"):
+        make_directories(directory)
+        set_owner(directory, "root", service.service_group, 0o3770)
+    store = Path(config_dir, keystore.FILE)
+    if store.is_symlink():
+        # the node's user could make root copy any file for it
+        raise ValidationError(
+            f"{keystore.FILE} is a symbolic link. Put the file itself into the directory of the configuration"
+        )
+    if store.exists():
+        _write_file(service, str(store), read_bytes(str(store)))
+
+
+def _describe_problems(node: Node, wait_s: float = 0) -> str:
+    """Return why the node has not joined a cluster after ``wait_s`` seconds, or ''."""
+    return "; ".join(state.read_state(node, check_joined, wait_s)["problems"])
+
+
+def stage_files(node: Node, config: Config) -> None:
+    """Prepare program, configuration, keystore and plugins in the staging directory. Raises ValidationError."""
+    staging = node.service.staging_dir
+    if not _describe_problems(node):
+        # Its present files work, so a rollback has to restore these.
+        remove_tree(node.service.backup_dir)
+    for path, source in config["sources"].items():
+        if os.path.exists(path) and (errors := check_checksum(path, source["checksum"], source.get("file", path))):
+            os.unlink(path)
+            raise ValidationError(*errors)
+    staged_dir = disk.make_empty_dir(f"{disk.make_empty_dir(staging)}/config")
+    home = install.unpack_program(node, config, f"{staging}/package")
+    set_owner(staged_dir, mode=0o700)
+    # Of two files with one name, the first stays.
+    for directory in dict.fromkeys(filter(os.path.isdir, (config["config_dir"], node.config_dir))):
+        copy_tree(directory, staged_dir)
+    _set_permissions(node.service, staged_dir)
+    for name in _VENDOR_FILES:
+        if text := read_text(f"{staging}/package/etc/elasticsearch/{name}"):
+            _write_file(node.service, f"{staged_dir}/{name}", text.encode())
+    for path, text in list_desired_files(config).items():
+        if path != node.service.unit_file:
+            _write_file(node.service, staged_dir + path.removeprefix(config["config_dir"]), text.encode())
+    install.stage_plugins(node, config, home, staging)
+    changed_secrets = {
+        name: config["keystore"][name] for name in keystore.find_changed_secrets(node, config["keystore"])
+    }
+    keystore.write_secrets(node, staging, staged_dir, config["java_home"], changed_secrets)
+
+
+def run_test_node(node: Node, config: Config) -> None:
+    """Start a second, empty node with the staged files. Raises ValidationError with its log if it does not come up.
+
+    Elasticsearch has no other test of a configuration. This node has other ports, and joins no cluster.
+    """
+    staging = node.service.staging_dir
+    work = disk.make_empty_dir(f"{staging}/test")
+    home = config["home"]
+    started = time.time()
+    _set_permissions(node.service, f"{work}/config")
+    copy_tree(f"{staging}/config", f"{work}/config")
+    set_owner(disk.make_empty_dir(f"{work}/logs"), node.service.service_user, node.service.service_group)
+    isolated = settings.isolate_settings(config["settings"])
+    _write_file(node.service, f"{work}/config/elasticsearch.yml", settings.format_settings(isolated).encode())
+    binds = [
+        f"{work}/config:{config['config_dir']}",
+        f"{work}/logs:{config['log_dir']}",
+        f"{staging}/plugins:{home}/plugins",
+    ]
+    if os.path.isdir(f"{staging}/package"):
+        os.makedirs(home, exist_ok=True)
+        binds.append(f"{staging}/package{home}:{home}")
+    heap = min(config["heap"] // 2**20, _TEST_HEAP_MIB)
+    test_node = replace(
+        node, server=None, service=replace(node.service, service_name=f"{node.service.service_name}-trial")
+    )
+    test_unit = test_node.service.unit_name
+    unit = Path("/run/systemd/system", test_unit)
+    unit.write_text(
+        f"{config['files'][node.service.unit_file]}\n[Service]\nRestart=no\nEnvironmentFile=\nOOMScoreAdjust=1000\n"
+        f"KillSignal=SIGKILL\nRuntimeMaxSec={config['settle_timeout']:.0f}\nBindPaths={' '.join(binds)}\n"
+        f'Environment="ES_JAVA_OPTS=-Xms{heap}m -Xmx{heap}m"\n',
+        encoding="utf-8",
+    )
+    try:
+        node.run_checked("systemctl", "daemon-reload")
+        node.run(["systemctl", "restart", test_unit])
+        while not os.path.exists(f"{work}/logs/http.ports"):
+            has_stopped = not systemd.is_running(replace(test_node).unit)
+            # the journal needs this time, too
+            time.sleep(0.5)
+            if has_stopped:
+                log = test_node.read_log(started)
+                line = next((line for name, line in config["lines"].items() if f"[{name}]" in log), 0)
+                raise ValidationError(
+                    f"No node was stopped. A test node does not start with {format_location(config['yml'], line)}: "
+                    f"{log}. See 'journalctl -u {test_unit}'"
+                )
+    finally:
+        node.run(["systemctl", "stop", test_unit])
+        node.run(["systemctl", "reset-failed", test_unit])
+        unit.unlink()
+
+
+def _list_managed_paths(service: Service, config_dir: str) -> list[str]:
+    """Return the paths of the configuration files and the unit that a rollback restores."""
+    names = (*_VENDOR_FILES, keystore.FILE, EXTRACTED_CA, "jvm.options.d/steadfast.options", "elasticsearch.yml")
+    return [*(f"{config_dir}/{name}" for name in names), service.unit_file]
+
+
+def back_up_and_stop(node: Node) -> None:
+    """Keep the files of the node for a rollback, and stop it. Raises ValidationError and HostError."""
+    backup = node.service.backup_dir
+    process = by_hand.find_process(node)
+    # A unit that runs su is active, although the server is outside of it.
+    former_unit = node.service.unit_name
+    if process:
+        attach_process(node.run, process, systemd.ADMIN_DIR)
+        if not list_running(node.run, [former_unit]):
+            former_unit = process["unit"]
+            record_predecessors(node.run, "elasticsearch", [former_unit])
+    if node.settings and read_version(node.home) and not os.path.exists(f"{backup}/node.json"):
+        set_owner(disk.make_empty_dir(backup), mode=0o700)
+        existing_paths = list(filter(os.path.exists, _list_managed_paths(node.service, node.config_dir)))
+        for path in existing_paths:
+            copy_file(path, f"{backup}/{os.path.basename(path)}")
+        copy_tree(f"{node.home}/plugins", f"{backup}/plugins")
+        locations = {"home": node.home, "config_dir": node.config_dir, "data_dir": node.data_dirs, "unit": former_unit}
+        _write_file(
+            node.service, f"{backup}/node.json", json.dumps({**locations, "version": read_version(node.home)}).encode()
+        )
+        if ROLE_MARK not in node.unit_text:
+            for path in existing_paths:
+                copy_file(path, path + time.strftime(".%Y-%m-%d@%H:%M:%S~"))
+    if process:
+        node.run_checked("systemctl", "stop", process["unit"])
+    if replace(node, server=None).unit["ActiveState"] != "inactive":
+        node.stop()
+    pid = node.server.pid if node.server else 0
+    if not poll(lambda: not os.path.exists(f"/proc/{pid}/cwd"), bool, _STOP_TIMEOUT_S, 0.2):
+        raise ValidationError(f"the stop of {former_unit} has not ended process {pid}")
+
+
+def install_files(node: Node, config: Config, arguments: str, is_wiped: bool) -> None:
+    """Give the stopped node its staged files, and move its data. Raises ValidationError."""
+    config_dir = config["config_dir"]
+    data_dirs = node.data_dirs
+    staging = node.service.staging_dir
+    is_upgraded = read_version(node.home) != config["version"]
+    if is_upgraded or disk.plan_moves(data_dirs, config["data_dir"])[0]:
+        forbid_return("elasticsearch")
+    # only the data that the node would start with: its id was confirmed
+    if is_wiped:
+        for directory in read_identities([*disk.plan_moves(data_dirs, config["data_dir"])[0], *config["data_dir"]]):
+            disk.wipe_data(directory, node.service.account)
+    files = {path: text.encode() for path, text in list_desired_files(config).items()}
+    if config["keystore"] and os.path.exists(f"{staging}/config/{keystore.FILE}"):
+        files[f"{config_dir}/{keystore.FILE}"] = read_bytes(f"{staging}/config/{keystore.FILE}")
+    # what plugins have brought, and what a previous directory of the configuration had
+    _set_permissions(node.service, config_dir)
+    copy_tree(f"{staging}/config", config_dir)
+    os.makedirs(node.service.runtime_dir, exist_ok=True)
+    Path(node.service.arguments_file).write_text(f"ELASTICSEARCH_FORMING={arguments}\n", encoding="utf-8")
+    _replace_files(node, config, files, staging, data_dirs)
+    write_http_ca(node, config)
+
+
+def _replace_files(
+    node: Node, target: _Locations, files: Mapping[str, bytes], source_dir: str, data_dirs: list[str]
+) -> None:
+    """Give a stopped node these files and the plugins of ``source_dir``, and move its data to ``target``."""
+    _set_permissions(node.service, target["config_dir"])
+    os.makedirs(node.service.unit_dir, exist_ok=True)
+    plugins = f"{target['home']}/plugins"
+    with open_directory(plugins) as directory:
+        names = os.listdir(directory)
+    for name in names:
+        remove_tree(f"{plugins}/{name}")
+    copy_tree(f"{source_dir}/plugins", plugins)
+    moves = disk.plan_moves(data_dirs, target["data_dir"])[0]
+    if errors := disk.check_moves(moves, node.run):
+        raise ValidationError(*errors)
+    with disk.move_data(moves, node.run_checked, node.service.account):
+        for path, data in files.items():
+            _write_file(node.service, path, data)
+        node.run_checked("systemctl", "daemon-reload")
+    install.restore_selinux_labels(node, target["config_dir"], plugins)
+
+
+def restore_files(node: Node, wait_s: float) -> str:
+    """Start the node with its previous files. Returns a sentence for the operator."""
+    backup = node.service.backup_dir
+    previous = json.loads(read_text(f"{backup}/node.json") or "{}")
+    if not previous:
+        return "It has no previous files"
+    versions = {identity["version"] for identity in read_identities(node.data_dirs).values()} - {
+        "",
+        previous["version"],
+    }
+    is_replaced = previous["home"] == PACKAGE_HOME and read_version(PACKAGE_HOME) != previous["version"]
+    if is_replaced or (versions and read_version(node.home) != previous["version"]):
+        return f"It keeps the new files: it is upgraded already, and cannot go back to {previous['version']}"
+    is_stopped_by_hand = bool(node.describe_manual_stop())
+    former_unit = previous.get("unit", node.service.unit_name)
+    if not is_stopped_by_hand and node.unit.get("LoadState") != "not-found":
+        node.stop()
+    if former_unit != node.service.unit_name:
+        node.run(["systemctl", "disable", node.service.unit_name])
+    backup_by_path = {
+        path: Path(backup, os.path.basename(path)) for path in _list_managed_paths(node.service, previous["config_dir"])
+    }
+    for path in (path for path, copy in backup_by_path.items() if not copy.exists()):
+        remove_file(path)
+    files = {path: copy.read_bytes() for path, copy in backup_by_path.items() if copy.exists()}
+    _replace_files(node, previous, files, backup, node.data_dirs)
+    node = locate_node(replace(node), previous["config_dir"])
+    if is_stopped_by_hand:
+        return "It has its previous files back, and stays stopped"
+    Path(node.service.arguments_file).touch()
+    node.run(["systemctl", "start", former_unit])
+    node = replace(node, service=replace(node.service, service_name=former_unit.removesuffix(".service")))
+    problems = _describe_problems(node, wait_s)
+    return "It has its previous files back, " + (f"but: {problems}" if problems else "and is in the cluster again")
+
+
+def write_http_ca(node: Node, config: Config) -> None:
+    """Write the CA of the PKCS#12 files for HTTP into a file of its own, or remove that file."""
+    path = f"{config['config_dir']}/{EXTRACTED_CA}"
+    if text := pkcs12.read_http_ca(node, config):
+        _write_file(node.service, path, text.encode())
+    else:
+        remove_file(path)
+
+
+def finish_change(node: Node) -> None:
+    """Remove the staged files, backup and downloads. Record that the node has joined a cluster, if it has."""
+    for directory in (node.service.staging_dir, node.service.backup_dir, node.service.download_dir):
+        remove_tree(directory)
+    Path(node.service.arguments_file).unlink(missing_ok=True)
+    if not _describe_problems(node):
+        os.makedirs(node.service.work_dir, exist_ok=True)
+        Path(node.service.joined_file).touch()

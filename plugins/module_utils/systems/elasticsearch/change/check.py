@@ -1,0 +1,149 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks what the role itself relies on in the rendered files. The rules judge the cluster that they describe."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from typing import Optional
+
+from ....pipeline.errors import group_by_message, raise_errors
+from ....pipeline.templates import format_location
+from ..config import heap
+from ..config.addresses import is_master_eligible
+from ..config.files import has_security
+from ..config.schema import check_roles, parse_version, to_list
+from ..config.service import Service
+from ..config.settings import (
+    SECURITY,
+    TLS,
+    get_roles,
+)
+from ..config.upgrade import check_old_indices, check_upgrade_path
+from ..config.values import check_foreign
+from ..rules.layout import describe_node
+from ..types import Config, ElasticsearchCluster, Member, State
+
+
+def list_members(cluster: ElasticsearchCluster) -> list[Member]:
+    """Return all members as their rendered files describe them, and absent ones as the inventory does."""
+    members = {member["host"]: member for member in next(iter(cluster.values.values()))["absent_members"]}
+    members.update({host: describe_node(host, config["planned"]) for host, config in cluster.configs.items()})
+    return [members[host] for host in cluster.members]
+
+
+def check_configs(cluster: ElasticsearchCluster) -> list[str]:
+    """Raise ValidationError if the role cannot run a node with its files. It has no warnings."""
+    errors = {
+        host: [
+            *check_node(config),
+            *check_unit(config),
+            *check_firewall(config, cluster.params[host]["open_ports"]),
+            *check_upgrade(config, cluster.states[host]),
+            *check_foreign(cluster.params[host], cluster.states[host]),
+        ]
+        for host, config in cluster.configs.items()
+    }
+    raise_errors(group_by_message(errors) + check_majority(list_members(cluster), cluster.shared_params["leaving"]))
+    return []
+
+
+def locate_setting(config: Config, *names: str) -> str:
+    """Return the file, and the line of the first of these settings that it has."""
+    return format_location(config["yml"], next((config["lines"][name] for name in names if name in config["lines"]), 0))
+
+
+def check_node(config: Config) -> list[str]:
+    """Return the errors that one elasticsearch.yml has on its own."""
+    settings = config["settings"]
+    version = parse_version(config["version"])
+    errors = []
+    if settings.get("discovery.type") == "single-node":
+        errors.append(
+            f"{locate_setting(config, 'discovery.type')}: remove discovery.type. Such a node never joins the others"
+        )
+    if "node.roles" in settings:
+        errors += [
+            f"{locate_setting(config, 'node.roles')}: {error}" for error in check_roles(get_roles(settings), version)
+        ]
+    if is_secured(config) and settings.get(TLS) != "true":
+        errors.append(
+            f"{locate_setting(config, SECURITY)}: security is on (the default from version 8), and needs TLS "
+            "between nodes. "
+            f"Set {TLS}: true, or {SECURITY}: false"
+        )
+    if is_secured(config) and not config["password"]:
+        errors.append(f"{locate_setting(config, SECURITY)}: security is on, so the role needs elasticsearch_password")
+    return errors + [
+        f"{locate_setting(config, name)}: {name} has to be in {config['config_dir']}: the server reads it nowhere else"
+        for name, value in settings.items()
+        if re.fullmatch(r"xpack\.security\.\w+\.ssl\.(key|certificate|certificate_authorities|\w+store\.path)", name)
+        for path in to_list(value)
+        if path.startswith("/") and not path.startswith(f"{config['config_dir']}/")
+    ]
+
+
+def check_unit(config: Config) -> list[str]:
+    """Return an error for each line that the role needs and the unit lacks, and for one that sets the heap.
+
+    The role finds the node by its unit, and passes the arguments of the first start through it.
+    """
+    unit = config["unit"]
+    lines = {number: line for number, line in enumerate(unit["text"].splitlines(), 1) if not re.match(r"\s*[#;]", line)}
+    words = re.split(r"[\s\"']+|(?<=Environment)=", " ".join(lines.values()))
+    needed = (
+        f"ES_HOME={config['home']}",
+        f"ES_PATH_CONF={config['config_dir']}",
+        f"EnvironmentFile=-{Service.from_options(config).arguments_file}",
+        f"User={config['service_user']}",
+        "$ELASTICSEARCH_FORMING",
+    )
+    errors = [
+        f"{format_location(unit)}: {word} is missing. Copy its line from the role's template"
+        for word in needed
+        if word not in words
+    ]
+    # Before version 7.7 there is no jvm.options.d, so the JVM options are in the unit.
+    has_options_file = any(path.endswith(".options") for path in config["files"])
+    return errors + [
+        f"{format_location(unit, number)}: this overrides the heap. Remove it, and set elasticsearch_heap"
+        for number, line in lines.items()
+        if has_options_file and heap.OPTION.search(line)
+    ]
+
+
+def check_firewall(config: Config, open_ports: Optional[Sequence[str]]) -> list[str]:
+    """Return an error if the role node manages the firewall, and does not open the HTTP or the transport port."""
+    if open_ports is None:
+        return []
+    return [
+        f"{locate_setting(config, f'{kind}.port')}: the firewall does not open port {port}. "
+        f"Set elasticsearch_{kind}_port to {port}"
+        for kind, port in zip(("http", "transport"), config["ports"])
+        if not is_port_open(port, open_ports)
+    ]
+
+
+def is_port_open(port: int, open_ports: Sequence[str]) -> bool:
+    """Return whether a port is among ports and ranges such as ``9200-9299``."""
+    ranges = [[int(number) for number in entry.split("-") if number.isdigit()] for entry in open_ports]
+    return any(numbers and numbers[0] <= port <= numbers[-1] for numbers in ranges)
+
+
+def check_majority(members: Sequence[Member], leaving: Sequence[str]) -> list[str]:
+    """Return an error if too few master-eligible nodes would stay."""
+    if any(is_master_eligible(member) and member["host"] not in leaving for member in members):
+        return []
+    return ["node.roles (elasticsearch_node_roles): the cluster needs a node with the role 'master' that stays"]
+
+
+def check_upgrade(config: Config, state: State) -> list[str]:
+    """Return why a node cannot get the new version."""
+    errors = check_upgrade_path(config["version"], state["version"]) if state["master"] else []
+    return errors or check_old_indices(config["version"], state["index_versions"])
+
+
+def is_secured(config: Config) -> bool:
+    """Return whether the node is to have users."""
+    return has_security(config["settings"], config["version"])

@@ -1,0 +1,87 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The gates of a change: why the nodes cannot restart one after the other, and the consent to move shards."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from ....catalogue.finding import Finding
+from ....catalogue.rule import Gate
+from ....pipeline.errors import group_by_message
+from ..config.settings import TLS, get_http_port, get_transport_port
+from ..rules.node import WAITS_FOR_NODES, check_joined
+from ..types import ElasticsearchCluster, NodeView, State
+from .check import is_port_open, locate_setting
+
+_AT_ONCE = "All changed nodes restart at once, and clients are interrupted"
+SPLIT = Gate("split-during-change", "Changed and unchanged nodes would not work together", _AT_ONCE)
+NO_SAFE_STOP = Gate("no-safe-stop", "The cluster cannot spare a node, or that is not known", _AT_ONCE)
+CLOSES_PORT = Gate("firewall-closes-port", "The firewall would close a port that is still in use", _AT_ONCE)
+REMOVES_NODE = Gate("removes-node", "A node is in elasticsearch_leaving", "Its shards move away, and it stops")
+GATES = (SPLIT, NO_SAFE_STOP, CLOSES_PORT, REMOVES_NODE)
+
+_OR_AT_ONCE = "Or accept that all changed nodes restart at once, with an interruption"
+_ROTATION_ADVICE = (
+    "If the password in the inventory is new, put the former one into elasticsearch_former_password, and run "
+    "steadfast.ha.elasticsearch_rotate -e ha_secrets=password"
+)
+
+
+def check_split(cluster: ElasticsearchCluster) -> Iterator[Finding]:
+    """Yield the changes after which a node could not join the others."""
+    for host, state in cluster.states.items():
+        config = cluster.configs[host]
+        present = state["settings"]
+        port = str(get_transport_port(config["settings"]))
+        pairs = {
+            "cluster.name": (state["cluster_name"], config["settings"]["cluster.name"]),
+            TLS: (present.get(TLS, "false"), config["settings"].get(TLS, "false")),
+            "transport.port": (present.get("transport.port", port), port),
+        }
+        for name, (old, new) in pairs.items():
+            if old != new and len(state["members"]) > 1:
+                text = f"{name} changes from {old} to {new}. A changed node could not join the others"
+                remedy = f"Keep the value. {_OR_AT_ONCE}"
+                yield SPLIT.refuse(host, text, remedy, subject=name, location=locate_setting(config, name))
+        if cluster.validations[host]["has_other_ca"] and state["master"]:
+            remedy = f"Bring back the old directory. {_OR_AT_ONCE}"
+            yield SPLIT.refuse(host, "elasticsearch_ca_dir: it trusts another CA", remedy, subject="ca")
+
+
+def check_stops(cluster: ElasticsearchCluster, view: NodeView, changing: Sequence[str]) -> Iterator[Finding]:
+    """Yield what may interrupt clients, and what the checks between restarts cannot see."""
+    if view["is_waiting_for_nodes"] and any(cluster.states[host]["master"] for host in changing):
+        yield NO_SAFE_STOP.refuse("", WAITS_FOR_NODES, f"Start them. {_OR_AT_ONCE}", subject="recovery")
+    # without a master, nodes cannot read their users: then those that are down have to start first
+    is_all_up = all(state["running"] for state in cluster.states.values())
+    for host, state in cluster.states.items():
+        if not view["master"] and state["error"] and state["is_listening"] and (is_all_up or host in changing):
+            text = f"it runs, but its HTTP API cannot be read: {check_joined(state)[0]}"
+            remedy = _ROTATION_ADVICE if state["is_login_refused"] else f"Read its log. {_OR_AT_ONCE}"
+            yield NO_SAFE_STOP.refuse(host, text, remedy, subject=host)
+        port = get_http_port(state["settings"])
+        open_ports = cluster.params[host]["open_ports"]
+        if state["master"] and host in changing and open_ports is not None and not is_port_open(port, open_ports):
+            text = f"the firewall would close port {port} while it still serves there"
+            remedy = f"For this run, name the old and the new port in elasticsearch_firewall_openings. {_OR_AT_ONCE}"
+            yield CLOSES_PORT.refuse(host, text, remedy, subject=str(port))
+
+
+def refuse_stop(host: str, reason: str, manual_stops: Sequence[str]) -> Finding:
+    """Return the finding for a node that the cluster needs. ``manual_stops``: how to start the stopped nodes."""
+    return NO_SAFE_STOP.refuse("", reason, ". ".join([*manual_stops, _OR_AT_ONCE]), subject=host)
+
+
+def check_connections(states: Mapping[str, State]) -> list[str]:
+    """Return the members that could not be reached again after a restart, or in an election."""
+    return group_by_message(
+        {
+            host: [
+                f"cannot open a new connection to {name} ({error}), so a restart or an election would fail. "
+                "If that node runs, open its transport port in the firewall"
+                for name, error in state["unreachable_members"].items()
+            ]
+            for host, state in states.items()
+        }
+    )

@@ -1,0 +1,287 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Step plan: the change of the whole cluster, from the parsed files, states and validations of its nodes."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+
+from ....pipeline.errors import group_by_message
+from ....pipeline.plan import Plan, Step, Turn, shorten_reasons
+from ....pipeline.refusal import RefusalError
+from ....pipeline.templates import format_location
+from ..config import settings
+from ..config.addresses import is_data_node, is_master_eligible
+from ..config.render import CONFIG
+from ..config.schema import to_list
+from ..config.settings import ALLOCATION, EXCLUDED, LIMIT
+from ..read.view import NO_VIEW
+from ..rules.node import check_stop, is_needed_for_quorum
+from ..rules.shards import MOVING
+from ..types import ElasticsearchCluster, Member, NodeView
+from . import bootstrap, gates
+from .check import is_secured, list_members
+from .clients import describe_object_effects, list_node_effects
+
+
+def plan_change(cluster: ElasticsearchCluster) -> Plan:
+    """Return what the run does. Raises ValidationError with every reason against it."""
+    params = cluster.shared_params
+    states = cluster.states
+    validations = cluster.validations
+    members = {member["host"]: member for member in list_members(cluster)}
+    staying = [host for host in states if host not in params["leaving"]]
+    eligible = [host for host, member in members.items() if is_master_eligible(member)]
+    voters = {host: members[host]["name"] for host in eligible if host not in params["leaving"]}
+    wiped = bootstrap.find_wiped_host(cluster, max(entry["wipe_data"] for entry in cluster.params.values()))
+    is_new = bootstrap.is_new_cluster(cluster, wiped, voters)
+    joined = [host for host in states if states[host]["master"] and host != wiped]
+    view: NodeView = {**NO_VIEW, "running": False}
+    if joined:
+        view = states[joined[0]]
+    names = {host: (host in states and states[host]["name"]) or member["name"] for host, member in members.items()}
+
+    changing = [host for host in staying if validations[host]["action"] != "none" or host == wiped or is_new]
+    # To name a node in elasticsearch_wipe_data is to ask for its start.
+    stopped = [host for host in staying if states[host]["manual_stop"] and host != wiped]
+    stop_warnings = [f"{host}: {states[host]['manual_stop']}" for host in stopped]
+    running = [host for host in changing if states[host]["running"] and host != wiped]
+    # A node outside of the cluster serves no client, and may need the other such nodes to elect a master.
+    inside = [host for host in running if names[host] in view["members"]]
+    size = sum(host not in params["leaving"] or names[host] in view["members"] for host in members)
+    settled: NodeView = {**view, "unassigned": [shard for shard in view["unassigned"] if shard["kind"] != MOVING]}
+    stop_errors = {host: check_stop(settled, names[host], size) for host in inside}
+    order = sorted(inside, key=lambda host: (bool(stop_errors[host]), host in eligible, names[host] == view["master"]))
+    findings = [*gates.check_split(cluster), *gates.check_stops(cluster, view, changing)]
+    # Nodes that start first may make the first stop safe. Then the gate of its turn decides.
+    if order and not findings and set(changing) <= {*inside, *stopped}:
+        findings = [gates.refuse_stop(order[0], reason, stop_warnings) for reason in stop_errors[order[0]]]
+    is_at_once = bool(findings)
+    rolling_hosts = [] if is_at_once else order
+    together = [host for host in changing if host not in rolling_hosts]
+    starting = [host for host in together if host not in stopped]
+    known_names = [*view["members"], *to_list(view["cluster_settings"].get(EXCLUDED))]
+    leaving = [
+        host for host in params["leaving"] if names[host] in known_names or (host in states and states[host]["running"])
+    ]
+
+    errors = _check_first_password(cluster, is_new) + _check_losses(cluster, view, names, is_at_once=is_at_once)
+    if leaving:
+        drained = to_list(view["cluster_settings"].get(EXCLUDED))
+        unusable = [host for host in staying if host in stopped or names[host] in drained]
+        errors += _check_enough_data_nodes(view, [members[host] for host in staying if host not in unusable], unusable)
+    if (rolling_hosts or leaving) and "firewall" not in cluster.pending_prerequisites:
+        errors += gates.check_connections(states)
+    for host in leaving:
+        text = "this run would move all its shards away, and stop it"
+        findings.append(gates.REMOVES_NODE.refuse(host, text, "Check elasticsearch_leaving", subject=host))
+    if errors:
+        refused = [finding for finding in findings if not cluster.request.acceptance.accepts(finding)]
+        raise RefusalError(refused, cluster.request.acceptance, errors)
+
+    steps = []
+    for host in [*together, *rolling_hosts]:
+        reasons = list(validations[host]["reasons"])
+        if is_new:
+            reasons.insert(0, "form a new cluster")
+        if host == wiped:
+            reasons.insert(0, "REMOVE ITS DATA")
+        action = "restart" if states[host]["running"] else "start"
+        clients = "nothing"
+        if host in stopped:
+            action = "write files, leave stopped"
+        elif host in rolling_hosts:
+            clients = describe_restart_effect(view, names[host])
+        elif host in inside:
+            action = "restart, all at once"
+            clients = "no service until the nodes are back"
+        if host in inside:
+            effects = list_node_effects(cluster, host)
+            clients = "; ".join([*effects, clients] if clients != "nothing" else effects) or clients
+        steps.append(Step(host, action, shorten_reasons(reasons), clients))
+    is_limited = view["cluster_settings"].get(ALLOCATION) == LIMIT
+    objects = list(dict.fromkeys(entry for validation in validations.values() for entry in validation["objects"]))
+    installing = [host for host in staying if validations[host]["install"]]
+    finishing = [host for host in staying if validations[host]["finish"]]
+    steps += [Step("cluster", "allow allocation", "an interrupted run has limited it")] if is_limited else []
+    steps += [Step(host, "finish", shorten_reasons(validations[host]["finish"])) for host in finishing]
+    steps += [Step("cluster", "write", shorten_reasons(objects), describe_object_effects(objects))] if objects else []
+    steps += [
+        Step(host, "move its shards away, and stop", "it is in elasticsearch_leaving", "they have to use other nodes")
+        for host in leaving
+    ]
+    tasks = {
+        "stage": changing,
+        "all_at_once": together,
+        "allow_allocation": starting or is_limited,
+        "rolling": rolling_hosts,
+        "finish": changing or finishing or objects,
+        "remove_nodes": leaving,
+    }
+    tested = [host for host in changing if host in (*running, *stopped) and validations[host]["is_different"]]
+    # A test node may need a new address, or what the task file install brings.
+    tested_first = [
+        host for host in tested if host not in installing and "network" not in cluster.pending_prerequisites
+    ]
+    return Plan(
+        install_steps=[_describe_preparation(cluster, host) for host in installing],
+        install_tasks=["install"] if installing else [],
+        package_tasks=["test_first"] if tested_first else [],
+        steps=steps,
+        tasks=[name for name, is_needed in tasks.items() if is_needed],
+        turns=[
+            Turn(host, {host: {"gate": {"name": names[host], "size": size}}}, ["drain", "apply", "wait_recovered"])
+            for host in rolling_hosts
+        ],
+        details={
+            "installing": installing,
+            "changing": changing,
+            "finishing": finishing,
+            "together": together,
+            "tested": tested,
+            "tested_first": tested_first,
+            "outside": [] if is_at_once else [host for host in running if host in together],
+            "wiped": wiped,
+            "stopped": stopped,
+            "first": next(host for host in [*joined, *starting, *staying] if host in staying),
+            "via": {host: next((other for other in joined if other != host), host) for host in changing},
+            "leaving": [names[host] for host in leaving],
+            "leaving_voters": [names[host] for host in leaving if host in eligible],
+            "arguments": _format_arguments(cluster, sorted(voters.values()) if is_new else []),
+        },
+        expected={host: {"absent": [*params["absent_members"], *stopped]} for host in states if stopped},
+        findings=findings,
+        warnings=_list_warnings(cluster, staying)
+        + _list_untested_templates(cluster, [host for host in starting if host not in running]),
+    )
+
+
+def _format_arguments(cluster: ElasticsearchCluster, initial_masters: Sequence[str]) -> str:
+    """Return the -E options for the starts of this run: the initial masters, or the old and the new seed hosts.
+
+    A node has to find the others at their old addresses, too.
+    """
+    if initial_masters:
+        return f"-Ecluster.initial_master_nodes={','.join(initial_masters)}"
+    name = "discovery.seed_hosts"
+    old = {seed for state in cluster.states.values() for seed in to_list(state["settings"].get(name))}
+    new = {seed for config in cluster.configs.values() for seed in to_list(config["settings"].get(name))}
+    return f"-E{name}={','.join(sorted(old | new))}" if old - new else ""
+
+
+def _describe_preparation(cluster: ElasticsearchCluster, host: str) -> Step:
+    """Return the row of the plan for the install tasks of a host. A running node loads a new certificate at once."""
+    lost_names = cluster.values[host]["lost_names"]
+    clients = f"its certificate is no longer valid for {', '.join(lost_names)}" if lost_names else "nothing"
+    # Not shortened: no other row names the packages and the account.
+    return Step(host, "prepare", "; ".join(cluster.validations[host]["install"]), clients)
+
+
+def describe_restart_effect(view: NodeView, name: str) -> str:
+    """Return what clients notice while this node restarts."""
+    if is_needed_for_quorum(view, name):
+        return "no service until it is back"
+    if name in view["only_copies"]:
+        return f"unavailable, if still without replica: {shorten_reasons(view['only_copies'][name])}"
+    return "writes wait for an election" if name == view["master"] else "nothing"
+
+
+def _check_losses(
+    cluster: ElasticsearchCluster, view: NodeView, names: Mapping[str, str], *, is_at_once: bool
+) -> list[str]:
+    """Return an error for each change that loses the quorum or data, also if all nodes restart at once."""
+    errors = []
+    members = list_members(cluster)
+    votes = [item for item in members if is_master_eligible(item) and names[item["host"]] in view["voting"]]
+    for member in members:
+        if member["host"] not in cluster.states:
+            continue
+        host = member["host"]
+        name = names[member["host"]]
+        params = cluster.params[host]
+        state = cluster.states[host]
+        validation = cluster.validations[host]
+        advice = f"With its old roles, remove {host} by elasticsearch_leaving. Then add it with the new ones"
+        is_demoted = name in view["eligible"] and name in view["voting"] and not is_master_eligible(member)
+        if is_demoted and 2 * len(votes) <= len(view["voting"]):
+            errors.append(f"elasticsearch_node_roles: too few votes would be left to elect a master. {advice}")
+        if (
+            not is_data_node(member)
+            and "node.roles" in validation["changed_settings"]
+            and state["version"] != params["version"]
+        ):
+            errors.append(
+                f"{host} may not start with its new roles, and an upgrade cannot be undone. Make two runs: "
+                "one for the roles, one for the version"
+            )
+        if validation["left_behind"] and (is_at_once or not view["master"]):
+            errors.append(
+                f"elasticsearch_data_dir: {host} has data in {', '.join(validation['left_behind'])}, "
+                "and other data in the new directory. Move away the data that it must not use"
+            )
+        if validation["left_behind"] and state["name"] in view["only_copies"]:
+            errors.append(
+                f"elasticsearch_data_dir: the new directory of {host} has data already, so the only copy of "
+                f"{shorten_reasons(view['only_copies'][state['name']])} "
+                f"would stay behind in {', '.join(validation['left_behind'])}. "
+                "Empty the new directory, or give these indices a replica"
+            )
+        if host in params["leaving"] and state["running"] and name not in view["members"] and view["status"] == "red":
+            errors.append(
+                f"elasticsearch_leaving: {host} may have the shards that the cluster lacks. Let it join first"
+            )
+    return errors
+
+
+def _list_warnings(cluster: ElasticsearchCluster, staying: Sequence[str]) -> list[str]:
+    versions = sorted({cluster.params[host]["version"] for host in staying})
+    mixes = [f"elasticsearch_version: the cluster will be a mix of {', '.join(versions)}"] if len(versions) > 1 else []
+    return mixes + [
+        f"{host} has been in a cluster, but starts without data. Check that its data disk is mounted"
+        for host in staying
+        if cluster.states[host]["joined"] and not cluster.validations[host]["identity"]
+    ]
+
+
+def _list_untested_templates(cluster: ElasticsearchCluster, starting: Sequence[str]) -> list[str]:
+    """Return a warning for each user's template that is not tested before the start.
+
+    A test node starts only beside a node that runs, and the role knows few of the server's settings.
+    """
+    files = {host: cluster.configs[host]["yml"] for host in starting if cluster.validations[host]["is_different"]}
+    message = "not checked: the node does not run, so its start is the first test of these settings"
+    return group_by_message(
+        {
+            host: [f"{format_location(file)}: {message}"]
+            for host, file in files.items()
+            if file["template"] != CONFIG.name
+        }
+    )
+
+
+def _check_first_password(cluster: ElasticsearchCluster, is_new: bool) -> list[str]:
+    """Return an error if security is switched on and bootstrap.password is not the password of the role.
+
+    A cluster that gets its users now knows only the password in its keystore.
+    """
+    had_users = any(state["settings"].get(settings.TLS) == "true" for state in cluster.states.values())
+    message = (
+        "the first password of the user elastic comes from the keystore. Set bootstrap.password in "
+        "elasticsearch_keystore to the value of elasticsearch_password"
+    )
+    hosts = [
+        host
+        for host, config in cluster.configs.items()
+        if is_secured(config) and config["user"] == "elastic" and (is_new or not had_users)
+        if config["keystore"].get("bootstrap.password") != config["password"]
+    ]
+    return [f"{', '.join(hosts)}: {message}"] if hosts else []
+
+
+def _check_enough_data_nodes(view: NodeView, staying: Sequence[Member], unusable: Sequence[str]) -> list[str]:
+    """Return an error if too few data nodes would stay for all copies of the shards."""
+    count = sum(is_data_node(member) for member in staying)
+    indices = [f"{index} has {copies}" for index, copies in view["copies"].items() if copies > count]
+    text = f"elasticsearch_leaving: {count} data nodes would stay, too few for all copies: {shorten_reasons(indices)}"
+    advice = f"Start or undrain {', '.join(unusable)} first" if unusable else "Lower number_of_replicas first"
+    return [f"{text}. {advice}"] if indices else []

@@ -1,0 +1,91 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Compares and writes the roles and users of a secured cluster.
+
+The server keeps only the hash of a password, so a password is tested by a login.
+"""
+
+from __future__ import annotations
+
+import copy
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any
+from urllib.parse import quote
+
+from ..config.declared import (
+    BUILT_IN_USERS,
+    User,
+)
+from ..read.api import ApiError, Client
+
+
+def _to_sorted_list(value: Any) -> list[str]:
+    return sorted(str(row) for row in ([value] if isinstance(value, str) else value or []))
+
+
+def _normalize_index_privileges(entry: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the index privileges of a security role with sorted lists and the server's defaults."""
+    lists = {key: _to_sorted_list(entry.get(key)) for key in ("names", "privileges")}
+    return {"allow_restricted_indices": False, **entry, **lists}
+
+
+def normalize_role(body: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a role without the keys that only the server sets, and with its defaults."""
+    role = {key: value for key, value in body.items() if key not in ("indices", "transient_metadata")}
+    for key in ("cluster", "run_as"):
+        role[key] = _to_sorted_list(body.get(key))
+    # "index" is the older word for it
+    entries = body.get("indices") or body.get("index") or []
+    role.pop("index", None)
+    role["indices"] = sorted((_normalize_index_privileges(entry) for entry in entries), key=str)
+    role.setdefault("applications", [])
+    role.setdefault("metadata", {})
+    return role
+
+
+def normalize_user(body: User) -> User:
+    """Return a user with its defaults, and without the password."""
+    return {
+        "roles": _to_sorted_list(body.get("roles")),
+        "full_name": body.get("full_name") or "",
+        "email": body.get("email") or "",
+        "metadata": body.get("metadata") or {},
+        "enabled": bool(body.get("enabled", True)),
+    }
+
+
+def apply_user(client: Client, name: str, body: User, is_check: bool) -> list[str]:
+    """Bring a user to what is declared, and return the keys that differed. An empty body removes the user."""
+    path = f"/_security/user/{quote(name, safe='')}"
+    current_user = client.get(path).get(name)
+    if not body:
+        if current_user and not is_check:
+            client.call("DELETE", path)
+        return ["remove"] if current_user else []
+    desired_user = {} if name in BUILT_IN_USERS else dict(normalize_user(body))
+    keys = (
+        [key for key in desired_user if desired_user[key] != dict(normalize_user(current_user))[key]]
+        if current_user
+        else ["create"]
+    )
+    # a disabled user cannot log in to test the password
+    if current_user and current_user.get("enabled", True) and not _can_log_in(client, name, body["password"]):
+        keys.append("password")
+    if keys and not is_check:
+        client.call(
+            "PUT", path if desired_user else f"{path}/_password", {**desired_user, "password": body["password"]}
+        )
+    return keys
+
+
+def _can_log_in(client: Client, name: str, password: str) -> bool:
+    user_client = copy.copy(client)
+    user_client.credentials = replace(client.credentials, user=name, password=password)
+    try:
+        user_client.call("GET", "/_security/_authenticate")
+    except ApiError as error:
+        if error.status == 401:
+            return False
+        raise
+    return True

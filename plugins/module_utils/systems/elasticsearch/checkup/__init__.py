@@ -1,3 +1,0 @@
-# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
-# SPDX-License-Identifier: GPL-3.0-or-later
-"""The check-up and the adoption of an Elasticsearch cluster."""

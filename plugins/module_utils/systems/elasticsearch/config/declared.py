@@ -1,0 +1,94 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The templates, repositories, policies, roles and users that the variables declare."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import TypedDict
+
+from ....pipeline.errors import suggest
+from ....pipeline.types import Variables
+from ..types import ApiObject
+
+#: built-in users; only their password can be set
+BUILT_IN_USERS = frozenset(
+    "elastic kibana kibana_system logstash_system beats_system apm_system remote_monitoring_user".split()
+)
+#: characters of a password, as the server wants it
+MIN_PASSWORD_LENGTH = 6
+USER_KEYS = frozenset({"password", "roles", "full_name", "email", "metadata", "enabled"})
+
+#: variable of the role -> kind
+VARIABLES = {
+    "component_templates": "component_template",
+    "index_templates": "index_template",
+    "snapshot_repositories": "snapshot_repository",
+    "snapshot_policies": "snapshot_policy",
+    "security_roles": "security_role",
+    "users": "user",
+}
+
+
+def list_objects(variables: Variables) -> list[ApiObject]:
+    """Return the declared templates, repositories, policies, roles and users in the order in which to write them.
+
+    Each comes after those that it may refer to. Those to remove come last, in reverse order.
+    """
+    rows: list[ApiObject] = [
+        {"kind": kind, "name": str(name), "body": dict(body or {})}
+        for variable, kind in VARIABLES.items()
+        for name, body in sorted((variables.get(variable) or {}).items())
+    ]
+    return [row for row in rows if row["body"]] + [row for row in reversed(rows) if not row["body"]]
+
+
+class User(TypedDict, total=False):
+    """A user, as ``elasticsearch_users`` and the API have it."""
+
+    password: str
+    roles: list[str]
+    full_name: str
+    email: str
+    #: free JSON
+    metadata: object
+    enabled: bool
+
+
+def check_users(users: Mapping[str, User], role_user: str) -> list[str]:
+    """Return the errors in elasticsearch_users. None shows a password. The role logs in as ``role_user``."""
+    errors = []
+    for name, entry in users.items():
+        user_label = f"elasticsearch_users: {name}"
+        if name == role_user:
+            errors.append(
+                f"{user_label} is elasticsearch_user. Its password is elasticsearch_password. "
+                "Remove it from elasticsearch_users"
+            )
+        elif not _is_mapping(entry):
+            errors.append(f"{user_label} has to be a mapping with password and roles, or {{}} to remove the user")
+        elif not entry and name in BUILT_IN_USERS:
+            errors.append(f"{user_label} is built in and cannot be removed")
+        elif entry:
+            errors += _check_user(user_label, str(name), entry)
+    return errors
+
+
+def _check_user(user_label: str, name: str, entry: User) -> list[str]:
+    errors = [f"{user_label}: unknown key {suggest(key, sorted(USER_KEYS))}" for key in entry if key not in USER_KEYS]
+    password: object = entry.get("password")
+    if not isinstance(password, str) or len(password) < MIN_PASSWORD_LENGTH:
+        errors.append(f"{user_label} needs a password of {MIN_PASSWORD_LENGTH} characters at least, in quotes")
+    if name in BUILT_IN_USERS and set(entry) - {"password"}:
+        errors.append(f"{user_label} is built in: only the password can be set")
+    elif name not in BUILT_IN_USERS and not _is_list(entry.get("roles")):
+        errors.append(f"{user_label} needs roles, a list of names")
+    return errors
+
+
+def _is_mapping(value: object) -> bool:
+    return isinstance(value, Mapping)
+
+
+def _is_list(value: object) -> bool:
+    return isinstance(value, Sequence) and not isinstance(value, str)

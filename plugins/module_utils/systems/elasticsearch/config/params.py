@@ -1,0 +1,255 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Step params: checks the variables of one host."""
+
+from __future__ import annotations
+
+import posixpath
+import re
+from typing import Any, Optional
+
+from ....pipeline.errors import check_single_line, check_unique, raise_errors, suggest
+from ....pipeline.members import check_members
+from ....pipeline.types import HostInput, Variables, select_keys
+from ..types import Params, ServiceOptions, TlsOptions
+from . import heap
+from .declared import check_users, list_objects
+from .schema import WIPE, check_extra_settings, check_roles, parse_version, to_list
+from .service import PACKAGE_CONFIG, Service
+
+_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]*")
+_CHECKSUM = re.compile(r"(md5|sha1|sha224|sha256|sha384|sha512):[0-9a-f]+")
+#: whole numbers, with the smallest that the server takes
+_MINIMUMS = {"fault_interval_ms": 100, "fault_timeout_ms": 1, "fault_retries": 1, "publish_timeout_ms": 1}
+_PORTS = ("http_port", "transport_port")
+_LISTS = "absent_members leaving node_roles data_dir repository_paths certificate_names java_packages".split()
+_TEXTS = "cluster_name node_name zone address transport_address heap wipe_data password former_password".split()
+_DIRECTORIES = ("config_dir", "log_dir", "prefix", "unit_dir", "work_dir", "runtime_dir")
+#: The templates print these without quotes.
+_ONE_LINE = ("jvm_options", "java_home")
+#: lines of a unit that would overrule a variable
+_IN_UNIT = {
+    "-Xm[sx]|HeapSize|RAMPercentage": "heap",
+    "ES_PATH_CONF": "config_dir",
+    "ES_JAVA_HOME": "java_home",
+    r"(?m)^\s*User=": "service_user",
+    r"(?m)^\s*Group=": "service_group",
+    "LimitNOFILE": "limit_nofile",
+    "LimitNPROC": "limit_nproc",
+}
+
+
+def parse_params(host_input: HostInput) -> Params:
+    """Return the checked variables of one host. Raises ValidationError."""
+    variables = _normalize_variables(host_input.variables)
+    errors = check_members("elasticsearch", host_input) + _check_values(variables) + _check_paths(variables)
+    errors += _check_service(select_keys(ServiceOptions, variables), variables["install"])
+    errors += [error for key in _LISTS for error in check_unique(f"elasticsearch_{key}", variables[key])]
+    errors += [error for key in _ONE_LINE for error in check_single_line(f"elasticsearch_{key}", variables[key])]
+    errors += _check_sources(variables) + check_extra_settings(variables["config"]) + _check_security(variables)
+    version = parse_version(variables["version"] or "9.0.0")
+    errors += [f"elasticsearch_node_roles: {error}" for error in check_roles(variables["node_roles"], version)]
+    raise_errors(errors)
+    size, options = heap.split_heap(variables["heap"], variables["jvm_options"])
+    derived = {"objects": list_objects(variables), "open_ports": _list_open_ports(variables)}
+    tools = variables["__elasticsearch_distribution"]["tool_packages"][variables["install"]]
+    return select_keys(Params, {**variables, **derived, "heap": size, "jvm_options": options, "tool_packages": tools})
+
+
+def check_directory(path: str, unit_extra: str) -> list[str]:
+    """Return an error if the unit cannot use a directory."""
+    if not re.fullmatch(r"/[\w.+@/-]+", path):
+        return [f"{path!r} must be an absolute path of letters, digits and ._+@-"]
+    if re.match(r"/(home|root|tmp|var/tmp)(/|$)", path) and "Protect" not in unit_extra:
+        return [f"the hardened unit cannot reach {path}. Use a directory such as /srv"]
+    return []
+
+
+def _list_open_ports(variables: Variables) -> Optional[list[str]]:
+    """Return the ports that the role node opens, or None if it does not manage the firewall."""
+    if not variables.get("node_manage_firewall"):
+        return None
+    return [port for opening in variables["firewall_openings"] for port in to_list(opening.get("port"))]
+
+
+def _to_text(value: object) -> str:
+    return "" if value is None else str(value)
+
+
+def _normalize_variables(raw_variables: Variables) -> Variables:
+    """Return the variables with one form for each that the argument spec leaves open."""
+    variables: dict[str, Any] = {"version": "", **raw_variables}
+    variables.update({key: _to_text(raw_variables[key]) for key in _TEXTS})
+    variables.update({key: to_list(raw_variables[key]) for key in (*_LISTS, "bind")})
+    variables.update({key: posixpath.normpath(raw_variables[key]) for key in _DIRECTORIES})
+    for key in ("data_dir", "repository_paths"):
+        variables[key] = [posixpath.normpath(path) for path in to_list(raw_variables[key])]
+    options = raw_variables["jvm_options"]
+    variables["jvm_options"] = options.split() if isinstance(options, str) else to_list(options)
+    variables["plugins"] = [
+        entry if isinstance(entry, dict) else {"name": str(entry)} for entry in raw_variables["plugins"]
+    ]
+    secrets = {
+        **_list_tls_secrets("transport", raw_variables["transport_tls"]),
+        **_list_tls_secrets("http", raw_variables["http_tls"]),
+        **raw_variables["keystore"],
+    }
+    variables["keystore"] = {name: _to_text(secret) for name, secret in secrets.items()}
+    return variables
+
+
+def _list_tls_secrets(layer: str, tls: TlsOptions) -> dict[str, Optional[str]]:
+    """Return the keystore settings for the passwords of PKCS#12 files. An empty one removes an older password."""
+    secrets = {}
+    prefix = f"xpack.security.{layer}.ssl"
+    if tls.get("keystore_file"):
+        secrets[f"{prefix}.keystore.secure_password"] = tls.get("keystore_password")
+    if tls.get("truststore_file"):
+        secrets[f"{prefix}.truststore.secure_password"] = tls.get("truststore_password")
+    elif layer == "transport" and tls.get("keystore_file") and not tls.get("ca_file"):
+        # The template makes the keystore the truststore, too.
+        secrets[f"{prefix}.truststore.secure_password"] = tls.get("keystore_password")
+    return secrets
+
+
+def _check_values(variables: Variables) -> list[str]:
+    """Return the errors in names, numbers, ports, leaving members and extra unit lines."""
+    names = [
+        (key, variables[key]) for key in ("cluster_name", "node_name", "service_name", "service_user", "service_group")
+    ]
+    names += [("keystore", name) for name in variables["keystore"]]
+    names += [("plugins", str(plugin.get("name", ""))) for plugin in variables["plugins"]]
+    errors = [
+        f"elasticsearch_{key}: invalid name {name!r}. Use letters, digits, '.', '_' and '-'"
+        for key, name in names
+        if not _NAME.fullmatch(name)
+    ]
+    errors += [
+        f"elasticsearch_{key} must be at least {minimum}"
+        for key, minimum in _MINIMUMS.items()
+        if variables[key] < minimum
+    ]
+    errors += [f"elasticsearch_{key} must be between 1 and 65535" for key in _PORTS if not 0 < variables[key] < 65536]
+    if variables["http_port"] == variables["transport_port"]:
+        errors.append(
+            f"elasticsearch_http_port and elasticsearch_transport_port are both {variables['http_port']}. "
+            "Change one of them"
+        )
+    if variables["wipe_data"] and not WIPE.fullmatch(variables["wipe_data"]):
+        errors.append("elasticsearch_wipe_data must have the form 'lose the data of NODE, ID'")
+    unknown_hosts = [host for host in variables["leaving"] if host not in variables["members"]]
+    errors += [
+        f"elasticsearch_leaving: there is no member {suggest(host, variables['members'])}" for host in unknown_hosts
+    ]
+    if variables["leaving"] and set(variables["members"]) <= {*variables["leaving"], *variables["absent_members"]}:
+        errors.append("elasticsearch_leaving: at least one member that is not absent has to stay")
+    return errors + [
+        f"elasticsearch_unit_extra: remove {match.group().strip()}, and set elasticsearch_{key}"
+        for pattern, key in _IN_UNIT.items()
+        if (match := re.search(pattern, variables["unit_extra"]))
+    ]
+
+
+def _check_paths(variables: Variables) -> list[str]:
+    errors = [] if variables["data_dir"] else ["elasticsearch_data_dir is empty. Name at least one directory"]
+    if variables["home"] and variables["install"] != "archive":
+        errors.append("elasticsearch_home needs elasticsearch_install=archive")
+    # Root copies files from there, and empties its subdirectories.
+    work_dir = f"{variables['work_dir']}/"
+    errors += [
+        f"elasticsearch_work_dir overlaps with {path} (elasticsearch_{key}). Give the role a directory of its own"
+        for key in ("data_dir", "log_dir", "config_dir", "repository_paths")
+        for path in to_list(variables[key])
+        if work_dir.startswith(f"{path}/") or path.startswith(work_dir)
+    ]
+    if variables["install"] != "archive" and variables["config_dir"] != PACKAGE_CONFIG:
+        errors.append(
+            f"elasticsearch_config_dir: the start script of the vendor's packages reads {PACKAGE_CONFIG}, not "
+            f"{variables['config_dir']}. Remove this variable, or set elasticsearch_install=archive"
+        )
+    return errors + [
+        f"elasticsearch_{key}: {error}"
+        for key in ("data_dir", "home", *_DIRECTORIES, "repository_paths")
+        for path in to_list(variables[key])
+        for error in check_directory(path, variables["unit_extra"])
+    ]
+
+
+def _check_service(service: ServiceOptions, install: str) -> list[str]:
+    errors = [
+        f"elasticsearch_{key}: the vendor's packages give their files to '{default}' at each upgrade. "
+        f"Remove this variable, or set elasticsearch_install=archive"
+        for key, default in (("service_user", Service.service_user), ("service_group", Service.service_group))
+        if service.get(key) != default and install != "archive"
+    ]
+    if service["service_user"] == "root":
+        errors.append("elasticsearch_service_user: Elasticsearch does not run as root. Name another user")
+    if service["service_name"].endswith(".service"):
+        errors.append("elasticsearch_service_name: remove '.service' from the name")
+    if not re.search(r"/systemd/system$", service["unit_dir"]):
+        errors.append(
+            "elasticsearch_unit_dir: systemd does not read units there. Use, for example, /etc/systemd/system"
+        )
+    if not re.match(r"/run(/|$)", service["runtime_dir"]):
+        errors.append("elasticsearch_runtime_dir must be /run or below it: its files must not survive a reboot")
+    return errors
+
+
+def _check_sources(variables: Variables) -> list[str]:
+    """Return the errors in the url, file and checksum of the program and of each plugin."""
+    errors = check_unique("elasticsearch_plugins", [plugin.get("name") for plugin in variables["plugins"]])
+    sources = {f"plugins {item.get('name')}": item for item in variables["plugins"] if set(item) != {"name"}}
+    sources.update({} if variables["install"] == "repository" or variables["home"] else {"source": variables["source"]})
+    if not re.fullmatch(r"[0-9A-Fa-f]{40}", variables["repository_key_fingerprint"]):
+        errors.append("elasticsearch_repository_key_fingerprint must have 40 hexadecimal digits, without blanks")
+    keys = ("name", "url", "file", "checksum")
+    for where, source in sources.items():
+        unknown_keys = [] if where == "source" else [key for key in source if key not in keys]
+        errors += [f"elasticsearch_{where}: unknown key {suggest(key, keys)}" for key in unknown_keys]
+        if ("url" in source) == ("file" in source) or not (source.get("url") or source.get("file")):
+            errors.append(f"elasticsearch_{where} needs either url or file")
+        if not _CHECKSUM.fullmatch(_to_text(source.get("checksum"))):
+            errors.append(f"elasticsearch_{where} needs a checksum such as sha512:… with hexadecimal digits")
+    return errors
+
+
+def _check_tls_keys(variable: str, tls: TlsOptions) -> list[str]:
+    """Return the errors in the combination of PEM files, PKCS#12 files and passwords."""
+    keys = {key for key, value in tls.items() if value}
+    errors = []
+    if keys & {"cert_file", "key_file", "keystore_file"} not in ({"cert_file", "key_file"}, {"keystore_file"}):
+        errors.append(f"{variable} needs cert_file and key_file (PEM), or only keystore_file (PKCS#12)")
+    if {"ca_file", "truststore_file"} <= keys:
+        errors.append(f"{variable} has ca_file and truststore_file. Remove one of them")
+    return errors + [
+        f"{variable} has {store}_password, but no {store}_file. Add the file, or remove the password"
+        for store in ("keystore", "truststore")
+        if f"{store}_password" in keys and f"{store}_file" not in keys
+    ]
+
+
+def _check_security(variables: Variables) -> list[str]:
+    errors = []
+    directory = variables["config_dir"]
+    is_enabled = variables["security_enabled"]
+    for key in ("transport_tls", "http_tls"):
+        errors += _check_tls_keys(f"elasticsearch_{key}", variables[key]) if variables[key] else []
+        errors += [
+            f"elasticsearch_{key}: {option} is {path}, has to be in {directory}: the server reads it nowhere else"
+            for option, path in variables[key].items()
+            if option.endswith("_file") and path and not posixpath.normpath(path).startswith(f"{directory}/")
+        ]
+    if variables["certificate_names"] and not variables["ca_dir"]:
+        errors.append("elasticsearch_certificate_names needs elasticsearch_ca_dir")
+    if str(variables["config"].get("xpack.security.enabled", is_enabled)).lower() != str(is_enabled).lower():
+        errors.append("elasticsearch_config: remove xpack.security.enabled, and set elasticsearch_security_enabled")
+    if not is_enabled:
+        keys = ("transport_tls", "http_tls", "ca_dir", "security_roles", "users")
+        return errors + [f"elasticsearch_{key} needs elasticsearch_security_enabled" for key in keys if variables[key]]
+    if not variables["transport_tls"] and not variables["ca_dir"]:
+        errors.append("Security needs TLS between nodes: set elasticsearch_ca_dir or elasticsearch_transport_tls")
+    if variables["ca_dir"] and not variables["ca_dir"].startswith("/"):
+        errors.append("elasticsearch_ca_dir must be an absolute path, for example below inventory_dir")
+    if not variables["password"]:
+        errors.append(f"elasticsearch_password is empty. The role needs it to log in as {variables['user']}")
+    return errors + check_users(variables["users"], variables["user"])

@@ -1,0 +1,168 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Step values: what the templates need from other hosts, from the node, and from the controller."""
+
+from __future__ import annotations
+
+import os
+
+from ....host.files import hash_file
+from ....pipeline.errors import ValidationError, group_by_message, raise_errors
+from ..types import ElasticsearchCluster, Member, Params, State, Values
+from . import certificate
+from .addresses import (
+    ANY_ADDRESS,
+    format_transport,
+    is_data_node,
+    is_master_eligible,
+    list_bind_addresses,
+    resolve_address,
+)
+from .checksum import check_checksum
+from .declared import VARIABLES
+from .heap import MIB, compute_heap_bytes
+from .schema import to_list
+
+#: Variables that are about the whole cluster. The rules compare the settings of elasticsearch.yml.
+SHARED_VARIABLES = ("ca_dir", "leaving")
+
+
+def compute_values(cluster: ElasticsearchCluster) -> dict[str, Values]:
+    """Return the values of each host. Raises ValidationError."""
+    members = [
+        _describe_present_member(cluster.params[host], cluster.states[host])
+        if host in cluster.params
+        else _describe_absent_member(cluster, host)
+        for host in cluster.members
+    ]
+    absent = [member for member in members if member["host"] not in cluster.params]
+    values = {}
+    errors = {}
+    for host, params in cluster.params.items():
+        try:
+            values[host] = _compute_host_values(params, cluster.states[host], members, absent)
+        except ValidationError as error:
+            errors[host] = error.messages
+    raise_errors(_check_shared_variables(cluster) + group_by_message(errors) + _check_local_files(cluster))
+    return values
+
+
+def _describe_present_member(params: Params, state: State) -> Member:
+    """Return name, roles, transport address and zone of a member that is in this run."""
+    address = resolve_address(params["host"], "transport_address", params["transport_address"], state)
+    return {
+        "host": params["host"],
+        "name": params["node_name"],
+        "roles": params["node_roles"],
+        "transport": format_transport(address, params["transport_port"]),
+        "zone": params["zone"],
+    }
+
+
+def _describe_absent_member(cluster: ElasticsearchCluster, host: str) -> Member:
+    """Return name, roles, transport address and zone of a member that is down, from the inventory."""
+    variables = cluster.inventory.get(host, {})
+    shared = cluster.shared_params
+    address = str(variables.get("transport_address") or variables.get("address") or "_")
+    if address.startswith("_") or address in ANY_ADDRESS:
+        raise ValidationError(
+            f"{host} is absent, so its address cannot be read. Set its elasticsearch_address to that address"
+        )
+    return {
+        "host": host,
+        "name": str(variables.get("node_name", host)),
+        "roles": to_list(variables.get("node_roles", shared["node_roles"])),
+        "transport": format_transport(address, int(variables.get("transport_port", shared["transport_port"]))),
+        "zone": str(variables.get("zone", "")),
+    }
+
+
+def _compute_host_values(params: Params, state: State, members: list[Member], absent: list[Member]) -> Values:
+    """Return the addresses, seed hosts, heap and certificates of one host. Raises ValidationError."""
+    host = params["host"]
+    ca_dir = params["ca_dir"]
+    memory = state["memory"]
+    raise_errors(check_foreign(params, state))
+    if not params["version"]:
+        raise ValidationError("elasticsearch_version is not set. Set it to an exact version, such as 9.5.3")
+    address = resolve_address(host, "address", params["address"], state)
+    transport_address = resolve_address(host, "transport_address", params["transport_address"], state)
+    bind = list_bind_addresses(params["bind"], params["address"], address)
+    heap = compute_heap_bytes(params["heap"], params["memory_percent"], memory["bytes"], memory["source"])
+    names = [host, params["node_name"], address, transport_address, "localhost", "127.0.0.1"]
+    names += params["certificate_names"]
+    renewal = certificate.list_renewal_reasons(ca_dir, host, names) if ca_dir else []
+    files = {"ca.crt": "ca.crt", "node.key": f"{host}.key", "node.crt": f"{host}.crt"} if ca_dir else {}
+    machines = [member["transport"].rpartition(":")[0] for member in members if is_data_node(member)]
+    return {
+        "config": {
+            "address": address,
+            "transport_address": transport_address,
+            "bind": bind,
+            "transport_bind": list_bind_addresses([transport_address, *bind], "", ""),
+            # Sorted, so that the order of the inventory changes no file.
+            "seed_hosts": sorted(member["transport"] for member in members if is_master_eligible(member)),
+            "zones": sorted({member["zone"] for member in members} - {""}),
+            # On a single machine, the setting would leave every shard without a replica.
+            "separates_hosts": 1 < len(set(machines)) < len(machines),
+            "data_dirs": params["data_dir"],
+        },
+        "jvm": {"heap_mib": heap // MIB, "options": params["jvm_options"]},
+        "absent_members": absent,
+        "names": names,
+        "renewal": renewal,
+        "lost_names": certificate.list_lost_names(ca_dir, host, names) if renewal else [],
+        "cas": certificate.read_certificates(f"{ca_dir}/ca.crt") if ca_dir else [],
+        "next_ca": "".join(certificate.read_certificates(f"{ca_dir}/{certificate.NEXT_DIR}/ca.crt")) if ca_dir else "",
+        "certificates": [
+            {
+                "dest": f"{params['config_dir']}/certs/{name}",
+                "file": f"{ca_dir}/{file}",
+                "sum": hash_file(f"{ca_dir}/{file}"),
+            }
+            for name, file in files.items()
+        ],
+    }
+
+
+def _check_shared_variables(cluster: ElasticsearchCluster) -> list[str]:
+    first = cluster.shared_params
+    errors = []
+    for host, params in cluster.params.items():
+        keys = [key for key in SHARED_VARIABLES if params.get(key) != first.get(key)]
+        keys += [
+            variable
+            for variable, kind in VARIABLES.items()
+            if [entry for entry in params["objects"] if entry["kind"] == kind]
+            != [entry for entry in first["objects"] if entry["kind"] == kind]
+        ]
+        errors += [
+            f"elasticsearch_{key} differs between {first['host']} and {host}. Set it once, for the whole group"
+            for key in keys
+        ]
+    return errors
+
+
+def _check_local_files(cluster: ElasticsearchCluster) -> list[str]:
+    """Return an error for each source file on the controller that is missing or has a wrong checksum.
+
+    Ansible searches for a relative path later. The node checks every file again.
+    """
+    sources = [
+        params["source"]
+        for params in cluster.params.values()
+        if params["install"] != "repository" and not params["home"]
+    ]
+    sources += [plugin for params in cluster.params.values() for plugin in params["plugins"]]
+    files = {(source["file"], source["checksum"]) for source in sources if os.path.isabs(source.get("file", ""))}
+    return [error for path, checksum in sorted(files) for error in check_checksum(path, checksum, path)]
+
+
+def check_foreign(params: Params, state: State) -> list[str]:
+    """Return an error for a node that the role did not make, unless the run may take it over."""
+    if not state["is_foreign"] or (params["replace_config"] and state["service_name"] == params["service_name"]):
+        return [state["restart_error"]] if state["restart_error"] else []
+    return [
+        "an Elasticsearch cluster runs here that this role did not make. To take it over, run steadfast.ha.adopt. It "
+        "writes the variables, with elasticsearch_service_name and elasticsearch_replace_config=true"
+    ]

@@ -1,0 +1,42 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The login options and the error handling that the Elasticsearch modules share."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Callable
+from typing import TYPE_CHECKING
+
+from ....host.process import HostError
+from ....pipeline.errors import NEEDS_ROOT, ValidationError
+from ....pipeline.types import Arguments
+from ..config.service import Service
+from .api import ApiError
+from .local import Node, locate_node
+
+if TYPE_CHECKING:
+    from ansible.module_utils.basic import AnsibleModule
+
+LOGIN = {
+    "user": {"type": "str", "default": "elastic"},
+    "password": {"type": "str", "no_log": True},
+    "service_name": {"type": "str", "default": Service.service_name},
+    "service_user": {"type": "str", "default": Service.service_user},
+}
+
+
+def run_on_node(module: AnsibleModule, work: Callable[[Node], Arguments]) -> None:
+    """End a module with what ``work`` returns for the node of this machine. That must contain no secret."""
+    if os.geteuid():
+        module.fail_json(msg=NEEDS_ROOT)
+    options = module.params.get("config", module.params)
+    try:
+        node = Node(module.run_command, options["user"], options["password"] or "", Service.from_options(options))
+        # A step that writes files keeps to the unit of the variables.
+        result = work(locate_node(node, options.get("config_dir", "")))
+    except (ValidationError, ApiError, HostError, OSError) as error:
+        result = {"failed": True, "msg": str(error)}
+    # With the password "elastic", Ansible would turn every path into /var/lib/********search.
+    module.no_log_values.clear()
+    module.exit_json(**{"changed": False, **result, "invocation": {}})

@@ -1,0 +1,3 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The rules for plan, verify and check-up. ``catalogue.py`` lists them."""

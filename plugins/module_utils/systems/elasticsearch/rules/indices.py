@@ -1,0 +1,165 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Rules for the indices: clients can use them, and would after the loss of one machine."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from ....catalogue.finding import Finding
+from ....catalogue.rule import Rule
+from ....pipeline.plan import shorten_reasons
+from ..types import ElasticsearchFacts, ElasticsearchRule, UnassignedShard
+from .node import WAITS_FOR_NODES, describe_unassigned, list_excluded
+from .shards import BLOCKED, NO_PLACE, VERSION
+from .views import is_down_on_purpose, list_best_view, list_hosts, list_joined
+
+_BLOCKS = "GET _cluster/state/blocks"
+
+
+def _check_recovery(facts: ElasticsearchFacts) -> Iterator[Finding]:
+    if any(view["is_waiting_for_nodes"] for view in list_joined(facts)):
+        yield Finding("", WAITS_FOR_NODES, _BLOCKS)
+
+
+def _check_unassigned(facts: ElasticsearchFacts) -> Iterator[Finding]:
+    """Each view counts, because each node has waited for its own to be complete."""
+    for view in list_joined(facts):
+        groups: dict[tuple[str, int], list[UnassignedShard]] = {}
+        for shard in view["unassigned"]:
+            groups.setdefault((shard["kind"], min(len(shard["holders"]), 2)), []).append(shard)
+        for (kind, copies), shards in groups.items():
+            only_holders = [shard["holders"][0] for shard in shards if copies == 1]
+            for text in describe_unassigned(shards):
+                finding = Finding(
+                    "",
+                    text,
+                    "GET _cluster/allocation/explain",
+                    is_intended=bool(copies) and is_down_on_purpose(facts),
+                    critical_hosts=list_hosts(facts, only_holders),
+                )
+                yield _weigh(finding, kind, copies, is_drain=bool(list_excluded(view)))
+
+
+def _weigh(finding: Finding, kind: str, copies: int, *, is_drain: bool) -> Finding:
+    if not copies:
+        return replace(finding, stake="service")
+    if kind == BLOCKED:
+        remedy = "Only one copy exists. Correct that setting, add a node that fits it, or set number_of_replicas: 0"
+        return replace(finding, remedy=remedy)
+    if kind in (NO_PLACE, VERSION):
+        # No fault keeps the copy away, but the number of nodes, a drain or an upgrade.
+        is_intended = finding.is_intended or is_drain
+        return replace(finding, level="high" if copies == 1 else "medium", stake="data", is_intended=is_intended)
+    return finding
+
+
+def _check_replicas(facts: ElasticsearchFacts) -> Iterator[Finding]:
+    for view in list_best_view(facts):
+        for placement in view["placements"]:
+            if not placement["has_replicas"] and placement["holders"]:
+                text = f"the only copy of {shorten_reasons(placement['indices'])} is on {placement['holders'][0]}"
+                yield Finding("", text, "GET _cat/indices", critical_hosts=list_hosts(facts, placement["holders"]))
+
+
+def _check_placement(facts: ElasticsearchFacts) -> Iterator[Finding]:
+    for view in list_best_view(facts):
+        machines = {name: address.rpartition(":")[0] for name, address in view["transports"].items()}
+        for member in facts.members:
+            if member.runtime:
+                machines[member.runtime["name"]] = facts.get_failure_domain(member.host)
+        for placement in view["placements"]:
+            places = [machines.get(name, name) for name in placement["holders"]]
+            if len(places) > len(set(places)) == 1:
+                text = f"all copies of a shard of {shorten_reasons(placement['indices'])} are on {places[0]}"
+                yield Finding("", text, "GET _cat/shards", critical_hosts=list_hosts(facts, placement["holders"]))
+
+
+def _check_write_blocks(facts: ElasticsearchFacts) -> Iterator[Finding]:
+    """The colour of the cluster does not show them."""
+    for view in list_best_view(facts):
+        for name in view["read_only_settings"]:
+            yield Finding("", "all writes are refused", _BLOCKS, name, remedy=f"Remove the cluster setting {name}")
+        if flooded := shorten_reasons(view["flooded_indices"]):
+            yield Finding("", f"writes to {flooded} are refused, because a disk is or was too full", _BLOCKS)
+
+
+def _check_read_blocks(facts: ElasticsearchFacts) -> Iterator[Finding]:
+    for view in list_best_view(facts):
+        if closed := shorten_reasons(view["closed_indices"]):
+            yield Finding("", f"clients cannot use the closed index {closed}", _BLOCKS, "closed")
+        if unreadable := shorten_reasons(view["unreadable_indices"]):
+            yield Finding("", f"clients cannot read {unreadable}", _BLOCKS, "index.blocks.read")
+
+
+RULES: Sequence[ElasticsearchRule] = (
+    Rule(
+        "recovery-waits",
+        "high",
+        "service",
+        needs=["runtime"],
+        check=_check_recovery,
+        title="The cluster waits for more nodes",
+        consequence="It serves no index",
+        remedy="Start them, or remove gateway.recover_after_* and gateway.expected_* from elasticsearch_config",
+        source="Elasticsearch manual: Local gateway",
+        is_transient=True,
+    ),
+    Rule(
+        "writes-blocked",
+        "high",
+        "service",
+        needs=["runtime"],
+        check=_check_write_blocks,
+        title="The cluster or an index refuses writes",
+        consequence="Clients get errors, although the cluster may be green",
+        remedy="See GET _cat/allocation, and make room. If the block stays, remove index.blocks.read_only_allow_delete",
+        source="Elasticsearch manual: Index blocks",
+    ),
+    Rule(
+        "shards-unassigned",
+        "high",
+        "failover",
+        needs=["runtime"],
+        check=_check_unassigned,
+        title="A copy of a shard is on no node",
+        consequence="There are fewer copies than planned, or none",
+        remedy="Remove that cause",
+        source="Elasticsearch manual: Red or yellow cluster status",
+        is_transient=True,
+    ),
+    Rule(
+        "no-replica",
+        "high",
+        "data",
+        needs=["runtime"],
+        check=_check_replicas,
+        title="An index has no replica",
+        consequence="With one node, its data is lost",
+        remedy="Set number_of_replicas to 1",
+        source="Elasticsearch manual: Resilience",
+    ),
+    Rule(
+        "copies-on-one-machine",
+        "high",
+        "data",
+        needs=["runtime", "machine"],
+        check=_check_placement,
+        title="All copies of a shard are on one machine",
+        consequence="With that machine, the data is lost",
+        remedy="Set cluster.routing.allocation.same_shard.host, or allocation awareness",
+        source="elastic/elasticsearch#31453",
+    ),
+    Rule(
+        "index-unreadable",
+        "medium",
+        "service",
+        needs=["runtime"],
+        check=_check_read_blocks,
+        title="An index is closed, or refuses reads",
+        consequence="Its clients get errors",
+        remedy="If you have not meant that, open the index, or remove index.blocks.read",
+        source="Elasticsearch manual: Index blocks",
+    ),
+)

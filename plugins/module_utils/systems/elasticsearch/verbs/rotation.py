@@ -1,0 +1,116 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Plans the verb rotate: the certificates of the nodes, the cluster's own CA, and the password of the role's user."""
+
+from __future__ import annotations
+
+from ....pipeline.errors import ValidationError, group_by_message, raise_errors
+from ....pipeline.plan import Plan, Step
+from ....pipeline.verbs import select_secrets
+from ..change.check import is_secured
+from ..types import ElasticsearchCluster
+from .plans import find_master
+from .secret_change import BOOTSTRAP_PASSWORD
+
+_COMMAND = "steadfast.ha.elasticsearch_rotate"
+#: The stages of ``certificate.rotate_certificate``. All nodes finish one before the next begins.
+_STAGES = {
+    "renew": "load a new key and certificate",
+    "add_ca": "trust a new CA, too",
+    "switch_ca": "load a certificate of the new CA",
+    "drop_ca": "stop trusting the former CA",
+}
+
+
+def plan_rotate(cluster: ElasticsearchCluster) -> Plan:
+    """Return the plan for the secrets in ``ha_secrets``. Raises ValidationError."""
+    master = find_master(cluster)
+    params = cluster.shared_params
+    config = cluster.configs[master]
+    request = cluster.request
+    http_certificate = config["settings"].get("xpack.security.http.ssl.certificate")
+    has_clients = any(file["dest"] == http_certificate for file in config["certificates"])
+    default = "certificates" if has_clients and not request.revoke else "ca"
+    names = select_secrets(request, ("certificates", "ca", "password"), [default])
+    if not is_secured(config):
+        return Plan(outcome="This cluster has no secrets, because elasticsearch_security_enabled is false.")
+    hosts = [host for host in cluster.states if host not in params["leaving"]]
+    if "password" in names:
+        if len(names) > 1:
+            raise ValidationError("ha_secrets: rotate the password in a run of its own")
+        return _plan_password(cluster, master, hosts)
+    _check_own_ca(cluster, hosts)
+    stages = ["renew"]
+    outcome = f"Each node has a new key. To make the former ones invalid: {_COMMAND} -e ha_secrets=ca"
+    if "ca" in names:
+        stages, outcome = _choose_ca_stages(cluster, hosts, has_clients)
+    effects = {"switch_ca": f"those without the new {params['ca_dir']}/ca.crt cannot connect"} if has_clients else {}
+    return Plan(
+        steps=[Step(", ".join(hosts), _STAGES[stage], "rotation", effects.get(stage, "nothing")) for stage in stages],
+        tasks=["rotate_certificates"],
+        details={"hosts": hosts, "stages": stages},
+        warnings=[
+            f"{host} is absent. When it is back, run steadfast.ha.elasticsearch" for host in params["absent_members"]
+        ],
+        outcome=outcome,
+    )
+
+
+def _check_own_ca(cluster: ElasticsearchCluster, hosts: list[str]) -> None:
+    """Raise ValidationError unless the nodes trust the CA that would sign, and only their keys would change."""
+    if not cluster.shared_params["ca_dir"]:
+        raise ValidationError(
+            "the certificates are your own, because elasticsearch_ca_dir is not set. Replace their files on the "
+            "nodes: Elasticsearch loads them without a restart. For the password, add -e ha_secrets=password"
+        )
+    errors: dict[str, list[str]] = {host: [] for host in hosts}
+    for host in hosts:
+        values = cluster.values[host]
+        if set(values["cas"][:1]).isdisjoint(cluster.states[host]["trusted_cas"]):
+            errors[host].append("does not trust the CA in elasticsearch_ca_dir. Bring back the directory of its CA")
+        if values["lost_names"]:
+            errors[host].append("the inventory has other names for its certificate. Run steadfast.ha.elasticsearch")
+    raise_errors(group_by_message(errors))
+
+
+def _choose_ca_stages(cluster: ElasticsearchCluster, hosts: list[str], has_clients: bool) -> tuple[list[str], str]:
+    """Return the stages that replace the CA, and the outcome. Clients need time to get the new one."""
+    values = cluster.values[hosts[0]]
+    done = "The nodes use the new CA, and no longer trust the former one."
+    if not cluster.request.revoke:
+        if not has_clients:
+            return ["add_ca", "switch_ca", "drop_ca"], done
+        return ["add_ca"], (
+            f"{cluster.shared_params['ca_dir']}/ca.crt now has the former and the new CA. Give that file to all "
+            f"clients. Then run {_COMMAND} -e ha_secrets=ca -e ha_revoke=yes"
+        )
+    trusted = [cluster.states[host]["trusted_cas"] for host in hosts]
+    if not values["next_ca"]:
+        if all(cas == values["cas"] for cas in trusted):
+            return [], "There is no former CA to revoke."
+        return ["drop_ca"], done
+    if not all(values["next_ca"] in cas for cas in trusted):
+        raise ValidationError("ha_revoke: not all nodes trust the new CA yet. First run this without ha_revoke")
+    return ["switch_ca", "drop_ca"], done
+
+
+def _plan_password(cluster: ElasticsearchCluster, master: str, hosts: list[str]) -> Plan:
+    user = cluster.shared_params["user"]
+    is_pending = cluster.states[master]["has_former_password"]
+    stale = [host for host in hosts if f"keystore: {BOOTSTRAP_PASSWORD}" in cluster.validations[host]["reasons"]]
+    steps = [Step("cluster", f"set the password of {user}", "rotation", "the former password stops working at once")]
+    steps = steps if is_pending else []
+    steps += [Step(host, f"write {BOOTSTRAP_PASSWORD} into the keystore", "rotation") for host in stale]
+    if not steps:
+        return Plan(
+            outcome="The cluster has the password of the inventory. To change it, put the new one into "
+            "elasticsearch_password, and the present one into elasticsearch_former_password."
+        )
+    consent = f"Elasticsearch has only one password for {user}. Its clients fail until they have the new one"
+    return Plan(
+        steps=steps,
+        tasks=["rotate_password"],
+        details={"hosts": [master, *stale]},
+        consent=consent if is_pending else "",
+        outcome=f"{user} has the new password. Remove elasticsearch_former_password from the inventory.",
+    )
