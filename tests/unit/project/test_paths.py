@@ -39,9 +39,10 @@ EXCEPTIONS = {
     "redis_cluster/read/settings.py": "where cron and systemd have their jobs",
     "redis_cluster/read/reader.py": "where the packages have their units",
     "redis_cluster/read/found.py": "where tutorials put a redis.conf that no unit names",
-    "redis_cluster/change/instance/adoption.py": "what PrivateTmp= hides",
+    "redis_cluster/read/former.py": "what PrivateTmp= hides",
     "redis_cluster/config/params.py": "systemd puts RuntimeDirectory= below /run",
-    "redis_cluster/rules.py": "systemd puts RuntimeDirectory= and LogsDirectory= below /run and /var/log",
+    "redis_cluster/adopt/variables.py": "the default of redis_cluster_binary",
+    "redis_cluster/change/check.py": "systemd puts RuntimeDirectory= and LogsDirectory= below /run and /var/log",
     "redis_cluster/templates/steadfast-redis@.service.j2": "systemd puts RuntimeDirectory= below /run",
 }
 

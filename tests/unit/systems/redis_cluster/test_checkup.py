@@ -35,7 +35,7 @@ from module_utils.systems.redis_cluster.read.resp import CommandError
 from module_utils.systems.redis_cluster.read.settings import find_unsaved, list_written
 from module_utils.systems.redis_cluster.rules.catalogue import RULES
 from module_utils.systems.redis_cluster.system import REDIS_CLUSTER
-from pipeline_run import consent
+from pipeline_run import consent, decide
 from redis_servers import NODES, Servers
 from redis_world import decide_files, make_run
 from rule_examples.redis_cluster import EXAMPLES, THREE_PORTS, build_four_masters
@@ -86,6 +86,14 @@ def test_four_masters_on_three_machines_get_the_same_answer() -> None:
     assert list_critical(survey(servers)) == ["n1"]
     run.request = Request(consent("masters-on-one-machine:4-masters"))
     decide_files(run)
+
+
+def test_four_masters_that_exist_do_not_keep_a_run_from_ending_an_outage() -> None:
+    servers = build_four_masters()
+    for server in servers.by_name.values():
+        server.stop()
+    verdict = decide(REDIS_CLUSTER, servers.read()).verdict
+    assert "masters-on-one-machine:4-masters" in [finding.name for finding in verdict.warnings]
 
 
 def test_only_verify_fails_for_masters_that_a_failover_has_moved() -> None:

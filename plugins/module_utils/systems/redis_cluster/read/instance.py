@@ -168,6 +168,7 @@ def _add_lines(state: InstanceState, lines: Sequence[NodeLine]) -> None:
         return
     shard_id = myself.master or myself.id
     state["id"] = myself.id
+    state["masters"] = sum(bool(line.slots) for line in lines)
     # On a Unix socket, CLUSTER NODES has the ports without TLS. nodes.conf has the TLS ports.
     state["addresses"] = list(dict.fromkeys([*state["addresses"], myself.address]))
     state["shard"] = [_describe_line(line) for line in lines if shard_id in (line.id, line.master)]
@@ -176,7 +177,6 @@ def _add_lines(state: InstanceState, lines: Sequence[NodeLine]) -> None:
 def _add_role(state: InstanceState, lines: Sequence[NodeLine]) -> None:
     state["peers"] = [line.id for line in lines if not line.is_myself]
     state["failed"] = [_describe_line(line) for line in lines if line.is_failing]
-    state["masters"] = sum(bool(line.slots) for line in lines)
     for myself in lines:
         if myself.is_myself:
             state["shard_id"] = myself.master or myself.id

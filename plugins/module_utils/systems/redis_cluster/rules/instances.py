@@ -245,7 +245,7 @@ RULES: Sequence[Rule[Files, Runtime]] = (
         check=_check_overcommit,
         title="vm.overcommit_memory is not 1",
         consequence="Snapshots and full copies to a replica fail when memory is short",
-        remedy="Set vm.overcommit_memory = 1, also in /etc/sysctl.d",
+        remedy="Set vm.overcommit_memory = 1, also for the next boot",
         source="Redis administration manual",
     ),
     Rule(

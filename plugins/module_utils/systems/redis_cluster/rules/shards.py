@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import Optional
 
 from ....catalogue.facts import Facts, Member
-from ..config.facts import Files, KnownMember
+from ..config.facts import Files, KnownMember, Place
 from ..types import InstanceState, State
 
 
@@ -91,6 +91,18 @@ def list_shards(facts: RedisFacts) -> list[Shard]:
         if slots and copies[shard_id].is_working:
             shards.append(Shard(copies.pop(shard_id), slots, list(copies.values())))
     return shards
+
+
+def list_places(facts: RedisFacts) -> list[Place]:
+    """Return the failure domain of each member that is known, whether it runs or not."""
+    by_id = {instance["id"]: member for member, instance in list_instances(facts)}
+    lines = {
+        line["id"]: line
+        for _member, instance in list_instances(facts)
+        for line in (*instance["shard"], *instance["failed"])
+    }
+    copies = [_describe_copy(facts, line, by_id.get(node_id)) for node_id, line in lines.items()]
+    return [Place(machine=copy.machine, may_be_master=copy.may_be_master) for copy in copies]
 
 
 def _describe_copy(facts: RedisFacts, line: KnownMember, member: Optional[RedisMember]) -> Copy:

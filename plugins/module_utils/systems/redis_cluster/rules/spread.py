@@ -15,7 +15,7 @@ from ..config.directives import NO_FAILOVER
 from ..config.facts import Design, Files
 from ..config.memory import format_size
 from .checks import RUN_SPREAD
-from .shards import Copy, RedisFacts, Runtime, has_intended_gaps, list_files, list_instances, list_shards
+from .shards import Copy, RedisFacts, Runtime, has_intended_gaps, list_files, list_instances, list_places, list_shards
 
 
 def _get_design(facts: RedisFacts) -> Optional[Design]:
@@ -29,10 +29,6 @@ def _count_declared(facts: RedisFacts, design: Design, *, only_candidates: bool 
         for name, place in design["places"].items()
         if place["may_be_master"] or not only_candidates
     )
-
-
-def _list_copies(facts: RedisFacts) -> list[Copy]:
-    return [copy for shard in list_shards(facts) for copy in (shard.master, *shard.replicas)]
 
 
 def _count_masters(facts: RedisFacts) -> int:
@@ -77,16 +73,15 @@ def _check_majority(facts: RedisFacts) -> Iterator[Finding]:
     for shard in list_shards(facts):
         masters.setdefault(shard.master.machine, []).append(shard.master)
     crowded = {machine: copies for machine, copies in masters.items() if 2 * len(copies) >= total}
-    all_copies = _list_copies(facts)
-    candidates = Counter(copy.machine for copy in all_copies if copy.may_be_master)
     is_reduced = has_intended_gaps(facts) or any(member.is_drained for member in facts.members)
-    # A former master that is down belongs to no shard, so its machine is not counted.
-    is_whole = len(list_shards(facts)) == total and not any(state["failed"] for _member, state in list_instances(facts))
+    places = list_places(facts)
     share = 0
-    if total and is_whole:
+    # An instance on a host that was not read may have a place for a master.
+    if total and all(len(instance["peers"]) < len(places) for _member, instance in list_instances(facts)):
+        candidates = Counter(place["machine"] for place in places if place["may_be_master"])
         share = _compute_least_share(total, candidates)
         critical_hosts = _list_hosts(copy for copies in crowded.values() for copy in copies)
-        for finding in _judge_design(total, candidates, len({copy.machine for copy in all_copies})):
+        for finding in _judge_design(total, candidates, len({place["machine"] for place in places})):
             yield replace(finding, critical_hosts=critical_hosts)
     is_checked = all(runtime.node["checks_majority"] for runtime in facts.runtimes.values())
     for machine, copies in crowded.items():
@@ -125,7 +120,7 @@ def _check_replicas_beside(facts: RedisFacts) -> Iterator[Finding]:
             text = "masters and their replicas cannot be kept on different machines: they fail together"
             yield Finding("", text, level="medium" if len(counts) == 1 else None, remedy="Add machines")
         return
-    has_one_machine = len({copy.machine for copy in _list_copies(facts)}) == 1
+    has_one_machine = len({place["machine"] for place in list_places(facts)}) == 1
     for shard in list_shards(facts):
         master = shard.master
         if {replica.machine for replica in shard.working_replicas} == {master.machine}:
