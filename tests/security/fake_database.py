@@ -23,6 +23,7 @@ def answer_redis(request: bytes, directory: Path, config_file: str) -> bytes:
     replies = b""
     for command in (b"\n" + request).replace(b"\n*\r", b"").split(b"\n*")[1:]:
         text = f"config_file:{config_file}\nredis_version:7.0.0\ncluster_state:ok\nuptime_in_seconds:1\n"
+        text += "cluster_enabled:1\nrole:master\nconnected_slaves:0\n"
         if b"NODES" in command:
             text = (directory / "nodes").read_text() if (directory / "nodes").exists() else ""
         replies += b"*0\r\n" if b"CONFIG" in command or b"ACL" in command else f"${len(text)}\r\n{text}\r\n".encode()

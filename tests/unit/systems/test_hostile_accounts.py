@@ -25,11 +25,12 @@ from module_utils.systems.elasticsearch.change import apply, keystore
 from module_utils.systems.elasticsearch.config.service import Service
 from module_utils.systems.elasticsearch.read import api, local
 from module_utils.systems.elasticsearch.read import reader as elasticsearch
-from module_utils.systems.redis_cluster.change.instance import separate_dir, snapshot
+from module_utils.systems.redis_cluster.change.instance import snapshot
 from module_utils.systems.redis_cluster.config import guard
 from module_utils.systems.redis_cluster.config.parser import parse_config
 from module_utils.systems.redis_cluster.read import reader as redis
 from module_utils.systems.redis_cluster.read import resp
+from module_utils.systems.redis_cluster.read.former import choose_dir
 from module_utils.systems.redis_cluster.read.found import FoundInstance
 from module_utils.systems.redis_cluster.read.local import LocalInstance
 
@@ -153,7 +154,7 @@ def test_a_member_that_the_cluster_has_lost_gets_no_password(start: Start, port:
 
 def test_an_adopted_redis_does_not_get_a_directory_of_root(root: Path) -> None:
     instance = FoundInstance(parse_config(f"dir {root}"), 7000, "", account=find_account("daemon"))
-    assert separate_dir.choose_dir(instance) == f"{root}/steadfast-7000"
+    assert choose_dir(instance) == f"{root}/steadfast-7000"
 
 
 def test_an_endless_reply_of_redis_is_cut_off(start: Start, port: int) -> None:
