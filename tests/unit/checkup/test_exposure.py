@@ -7,12 +7,12 @@ from __future__ import annotations
 from types import SimpleNamespace
 
 import pytest
-from checkup_world import build_cluster
+from checkup_world import build_facts
 from module_utils.catalogue.facts import Member
-from module_utils.catalogue.rule import Evidence, NotChecked
-from module_utils.catalogue.rules.exposures import judge_exposures
-from module_utils.checkup.readers import CHECKUPS
+from module_utils.catalogue.finding import Finding, NotChecked
+from module_utils.catalogue.machine import _judge_exposures, build_query
 from module_utils.systems.redis_cluster.config.parser import Config
+from module_utils.systems.redis_cluster.rules.catalogue import RULES
 from module_utils.systems.redis_cluster.rules.exposure import list_running_exposures
 
 RULESET = "table inet mine {\n\tchain input {\n\t\ttype filter hook input priority 0;\n\t\t%s\n\t}\n}\n"
@@ -21,9 +21,9 @@ RULESET = "table inet mine {\n\tchain input {\n\t\ttype filter hook input priori
 @pytest.mark.parametrize(
     ("settings", "firewall_rule", "outcomes"),
     [
-        ({}, "", [Evidence]),
+        ({}, "", [Finding]),
         ({}, "tcp dport 17000 drop", []),
-        ({}, "ip saddr != 192.0.2.0/24 drop", [Evidence]),
+        ({}, "ip saddr != 192.0.2.0/24 drop", [Finding]),
         ({"bind": "192.0.2.11 127.0.0.1"}, "ip saddr != 192.0.2.0/24 drop", []),
         ({}, "tcp dport @private drop", [NotChecked]),
         ({"bind": "127.0.0.1 -::1"}, "", []),
@@ -32,9 +32,9 @@ RULESET = "table inet mine {\n\tchain input {\n\t\ttype filter hook input priori
 )
 def test_the_bus_of_redis(settings: dict[str, str], firewall_rule: str, outcomes: list[type]) -> None:
     config = Config().extend({"port": "7000", "cluster-enabled": "yes", **settings})
-    member = Member({}, [], host="db1", exposures=list_running_exposures(config, [], "8.0.2"))
+    member = Member(host="db1", exposures=list_running_exposures(config, [], "8.0.2"))
     node = SimpleNamespace(listeners=[], run=lambda _command: (0, RULESET % firewall_rule, ""))
-    cluster = build_cluster("redis_cluster", [member])
-    cluster.machines["db1"]["exposures"] = judge_exposures(node, [member])
-    (rule,) = (rule for rule in CHECKUPS["redis_cluster"].rules if rule.name == "bus-open")
+    cluster = build_facts("redis_cluster", [member])
+    cluster.machines["db1"]["exposures"] = _judge_exposures(node, build_query([member]))
+    (rule,) = (rule for rule in RULES if rule.name == "bus-open")
     assert list(map(type, rule.check(cluster))) == outcomes
