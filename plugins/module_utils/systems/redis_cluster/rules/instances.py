@@ -87,7 +87,7 @@ def _check_overcommit(facts: RedisFacts) -> Iterator[Outcome]:
     for host in facts.hosts:
         value = facts.machines[host]["sysctl"].get("vm.overcommit_memory")
         if not value:
-            yield NotChecked("vm.overcommit_memory cannot be read", host)
+            yield NotChecked("vm.overcommit_memory is not known", host, is_usual=True)
         elif value != "1":
             yield Finding(host, f"vm.overcommit_memory is {value}", command="sysctl -w vm.overcommit_memory=1")
 
