@@ -17,6 +17,7 @@ from module_utils.catalogue.facts import NODE_PARTS
 from module_utils.catalogue.finding import Finding
 from module_utils.catalogue.rule import Rule
 from module_utils.checkup.estate import Estate
+from module_utils.checkup.readers import READERS
 from module_utils.checkup.report import Report, build_report
 from module_utils.pipeline.assessment import collect_facts, collect_planned_facts, decide_plan, verify_cluster
 from module_utils.pipeline.policy import Verdict
@@ -25,7 +26,7 @@ from module_utils.pipeline.system import AnySystem
 from module_utils.pipeline.types import AnyCluster, Request
 from rule_examples import Scene, machines
 
-NAMES = sorted({path.stem for path in Path(machines.__file__).parent.glob("*.py")} - {"__init__", "machines"})
+NAMES = sorted(READERS)
 SYSTEMS: dict[str, AnySystem] = {
     name: getattr(importlib.import_module(f"module_utils.systems.{name}.system"), name.upper()) for name in NAMES
 }

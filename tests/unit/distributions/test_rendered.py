@@ -159,7 +159,7 @@ def test_the_first_example_fits_the_distribution(row: dict[str, str]) -> None:
     version = row["version"]
     facts = make_facts(release)
     list_packages = SYSTEMS[name].list_packages
-    cluster = make_run(name, facts, **choose_variables(name, release, version)).check()
+    cluster = make_run(name, facts, **choose_variables(name, release, version)).render()
     configs = list(cluster.configs.values())
     requests = []
     if list_packages:

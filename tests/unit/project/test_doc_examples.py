@@ -63,6 +63,7 @@ def load_known_variables() -> dict[str, Any]:
     code = "".join(re.sub(r"(?m)^ *#.*", "", path.read_text()) for path in PLAYBOOKS)
     names = [
         *re.findall(r"(?<![.\w])([a-z]\w+) (?:\| default|is (?:not )?defined)", code),
+        "ha_accept",
         "ha_client_ports",
         "ha_no_log",
         "ha_system",

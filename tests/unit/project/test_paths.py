@@ -23,7 +23,7 @@ EXCEPTIONS = {
     "redis_cluster/verbs/uninstall.py": "the build directory in vars/main.yml of the role",
     "pacemaker/config/layout.py": "defaults of variables",
     "pacemaker/templates/link.j2": "the state of the agent has to be gone after a reboot",
-    "elasticsearch/read/local.py": "defaults for modules that run without the role, and the layout of the package",
+    "elasticsearch/config/service.py": "defaults for modules that run without the role, and the layout of the package",
     "elasticsearch/read/found.py": "the layout of the package",
     "elasticsearch/config/params.py": "names the default in a message",
     "keepalived/config/options.py": "default for drills, which run without the role",

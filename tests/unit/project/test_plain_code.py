@@ -31,7 +31,12 @@ def is_conditional_loop(node: ast.AST) -> bool:
     return any(ast.unparse(branch) in ("()", "[]", "{}") for branch in (node.iter.body, node.iter.orelse))
 
 
-CHECKS = (is_double_assignment, is_conditional_loop)
+def is_named_own(node: ast.AST) -> bool:
+    """Name it for its content: ``own`` says only whose it is."""
+    return any(getattr(node, field, None) == "own" for field in ("id", "arg", "attr", "name", "asname"))
+
+
+CHECKS = (is_double_assignment, is_conditional_loop, is_named_own)
 
 
 def test_no_file_has_a_short_form(project: Path, own_files: list[Path]) -> None:
@@ -53,6 +58,10 @@ def test_no_file_has_a_short_form(project: Path, own_files: list[Path]) -> None:
         (is_conditional_loop, "for x in xs if c else (): pass", True),
         (is_conditional_loop, "for x in [] if c else xs: pass", True),
         (is_conditional_loop, "for x in xs if c else ys: pass", False),
+        (is_named_own, "own = 1", True),
+        (is_named_own, "def f(own): pass", True),
+        (is_named_own, "self.own", True),
+        (is_named_own, "own_name = 'own'", False),
     ],
 )
 def test_a_short_form_is_found(check: Check, source: str, is_found: bool) -> None:

@@ -7,6 +7,7 @@ Roles, playbooks, actions, templates, validations and health rules are the real 
 
 from __future__ import annotations
 
+import functools
 import json
 import os
 import re
@@ -16,36 +17,22 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from heartbeat_pair import Pair
+from keepalived_group import Group
 from play_sandbox import ROOT, conftest
 
 VIP = "192.0.2.100"
-NETWORK = {
-    "offers": [],
-    "default_interface": "eth0",
-    "interfaces": {"eth0": [{"address": "192.0.2.11", "prefix": 24, "scope": "global", "label": "eth0"}]},
-}
-STATUS = {
-    "schema_version": 1, "node": "n1", "state": "active", "cluster_hash": "1", "configuration_hash": "2", "peers": [],
-    "groups": [{"key": VIP, "state": "held", "holder": "n1", "addresses": [f"{VIP}/24"]}],
-}  # fmt: skip
-MASTER = {
-    "running": True, "pid": 0, "is_foreign": False, "is_in_maintenance": False, "shared_hash": "1", "members": ["n1"],
-    "failed_scripts": [],
-    "start_warnings": [],
-    "is_edited": False, "not_checked": [], "offers": [], "is_enabled": True, "manual_stop": "", "standby_offers": [],
-    "macs": [], "neighbours": {}, "held_here": ["web"], "vips": [VIP], "os_family": "Debian",
-    "has_selinux": False,
-    "default_interface": "eth0", "instances": {"web": {
-        "state": "master", "virtual_router_id": 51, "addresses": [VIP], "version": 2, "advert_interval": 1,
-        "priority": 100, "effective_priority": 100,
-    }},
-    "interfaces": {"eth0": [{"address": ip, "prefix": 24, "scope": "global"} for ip in ("192.0.2.11", VIP)]},
-}  # fmt: skip
-#: what read_state returns: a healthy node that holds the VIP
-STATES = {
-    "heartbeat": f"{{**ask_daemon(lambda _request: {STATUS}, Expected()), **{NETWORK}}}",
-    "keepalived": f"{{**{MASTER}, 'problems': find_node_problems({MASTER})}}",
-}
+
+
+@functools.cache
+def build_state(system: str) -> dict[str, Any]:
+    """Return what read_state returns: a healthy node that holds the VIP."""
+    if system == "heartbeat":
+        return Pair(1).states["n1"]
+    group = Group(1, instances=[{"name": "web", "virtual_router_id": 51, "version": 2, "addresses": [{"ip": VIP}]}])
+    return {**group.start().states["n1"], "is_enabled": True, "files": None, "shared_hash": "1"}
+
+
 #: The real validation, but no command is run, and this machine need not have the node's interfaces.
 VALIDATE = """
 _validate_node = validate_node
@@ -70,10 +57,20 @@ def find_manager(run):
 def check_missing(*args, **kwargs):
     return [], {}
 """
+#: What a maintainer writes to add a rule: one entry, in one file.
 RULE = """
-_{0} = {0}
-def {0}(*args, **kwargs):
-    return [*_{0}(*args, **kwargs), "new rule in {0}"]
+from ....catalogue.finding import Finding
+from ....catalogue.rule import Rule
+def _check_new(facts):
+    return [Finding(member.host, "the new rule sees it") for member in facts.running]
+RULES = (*RULES, Rule("new-rule", "high", "failover", ["runtime"], _check_new, "A", "B", "C", "D"))
+"""
+#: an error of the rendered files, while ``{}`` is true
+REFUSAL = """
+from ....pipeline.errors import raise_errors
+def check_configs(cluster):
+    raise_errors(["new rule"] if {} else [])
+    return []
 """
 #: Every secret begins with "pw42".
 VARIABLES = {
@@ -130,8 +127,12 @@ class CollectionCopy:
         owners = iter((os.getuid(), os.getgid()))
         node_files.write_text(re.sub('"root"', lambda _match: f'"{next(owners)}"', node_files.read_text()))
         self.set_package_errors()
-        self.append("state.py", f"def read_state(*args, **kwargs):\n    return {STATES[system]}\n")
-        self.append("validate.py", VALIDATE)
+        self.set_state(build_state(system))
+        self.append("change/validate.py", VALIDATE)
+
+    def set_state(self, state: dict[str, Any]) -> None:
+        """Set what the node reports."""
+        self.append("read/state.py", f"def read_state(*args, **kwargs):\n    return {state}\n")
 
     def set_package_errors(self, *errors: str) -> None:
         """Set what the package manager answers."""
@@ -164,25 +165,23 @@ class CollectionCopy:
         return str(result.stdout + result.stderr)
 
 
-@pytest.mark.parametrize(
-    ("system", "rules"),
-    [
-        ("keepalived", ["find_node_problems", "_check_instance"]),
-        ("heartbeat", ["find_node_problems", "_check_holder"]),
-        # alone, a rule that compares nodes is tried several times
-        pytest.param("keepalived", ["_check_instance"], marks=pytest.mark.slow),
-    ],
-)
-def test_a_new_health_rule_shows_in_plan_verify_and_drills(tmp_path: Path, system: str, rules: list[str]) -> None:
+@pytest.mark.parametrize("system", ["keepalived", "heartbeat"])
+def test_a_new_rule_shows_in_plan_verify_and_drills(tmp_path: Path, system: str) -> None:
     copy = CollectionCopy(tmp_path, system)
-    for rule in rules:
-        is_apart = (system, rule) == ("keepalived", "find_node_problems")
-        copy.append("node_health.py" if is_apart else "health.py", RULE.format(rule))
+    copy.append("rules/runtime.py", RULE)
     output = copy.run([copy.role("main"), copy.role("verify"), {"import_playbook": "steadfast.ha.drill"}], "--check")
     plan, verify, drill = output.split("\nPLAY [")[1:]
     assert "fatal:" not in plan, plan
     for shown in (plan, verify.partition("fatal:")[2], drill.partition("fatal:")[2]):
-        assert all(f"new rule in {rule}" in shown for rule in rules), output
+        assert "the new rule sees it" in shown, output
+
+
+def test_a_switch_that_ha_accept_has_replaced_is_an_error_only_if_it_is_on(tmp_path: Path) -> None:
+    copy = CollectionCopy(tmp_path, "keepalived")
+    plays = [{**copy.role("main"), "vars": {"keepalived_allow_unsafe_change": is_on}} for is_on in (True, False)]
+    on, off = copy.run(plays, "--check").split("\nPLAY [")[1:]
+    assert re.search("keepalived_allow_unsafe_change no longer exists.*ha_accept", " ".join(on.split()))
+    assert "fatal:" not in off
 
 
 @pytest.mark.parametrize(
@@ -216,7 +215,7 @@ def test_a_name_that_is_there_twice_is_refused_before_a_file_is_written(tmp_path
 def test_a_missing_package_is_refused_and_an_installed_one_is_not_asked_for(tmp_path: Path) -> None:
     copy = CollectionCopy(tmp_path, "keepalived")
     copy.set_package_errors("apt cannot install it")
-    copy.append("validate.py", "def run_config_test(*args):\n    return []\n")
+    copy.append("change/validate.py", "def run_config_test(*args):\n    return []\n")
     plays = [{**copy.role("main"), "vars": {"keepalived_binary": path}} for path in ("/nonexistent", "/bin/true")]
     missing, installed = copy.run(plays).split("\nPLAY [")[1:]
     assert "No configuration was changed on any node" in missing
@@ -227,9 +226,7 @@ def test_a_missing_package_is_refused_and_an_installed_one_is_not_asked_for(tmp_
 
 def test_a_system_without_the_role_node_says_what_is_missing(tmp_path: Path) -> None:
     copy = CollectionCopy(tmp_path, "keepalived")
-    copy.append(
-        "state.py", f"def read_state(*args, **kwargs):\n    return {{**{STATES['keepalived']}, 'running': False}}\n"
-    )
+    copy.set_state({**build_state("keepalived"), "running": False, "pid": 0})
     needs = json.dumps({"__keepalived_needs": {"time": True, "sysctl": {}}})
     output = copy.run([copy.role("main")], "--check", "--extra-vars", needs)
     assert "settings that this play does not make: time." in " ".join(output.split())
@@ -290,7 +287,7 @@ def test_tags_select_parts_of_a_run(
 def test_check_mode_reports_a_change_only_if_it_is_not_refused(tmp_path: Path) -> None:
     copy = CollectionCopy(tmp_path, "keepalived")
     assert " changed=1 " in copy.run([copy.role("main")], "--check")
-    copy.append("rules.py", "def check_configs(cluster):\n    return Findings(errors=['new rule'])\n")
+    copy.append("change/check.py", REFUSAL.format(True))
     output = copy.run([copy.role("main")], "--check")
     assert "new rule" in output
     assert " changed=0 " in output
@@ -307,8 +304,8 @@ def test_the_checks_cannot_be_skipped(tmp_path: Path) -> None:
 def test_the_program_is_tried_before_the_network_changes(tmp_path: Path, is_reachable: bool, action: str) -> None:
     copy = CollectionCopy(tmp_path, "keepalived")
     is_replan = f"__import__('os').path.exists({str(tmp_path / 'tried')!r})"
-    copy.append("rules.py", f"def check_configs(cluster):\n    return Findings(errors=['new rule'] * {is_replan})\n")
-    copy.append("validate.py", "shutil.which = lambda _name: None\n")
+    copy.append("change/check.py", REFUSAL.format(is_replan))
+    copy.append("change/validate.py", "shutil.which = lambda _name: None\n")
     tasks = [{"copy": {"dest": str(tmp_path / "tried"), "content": ""}}, {"fail": {}, "when": not is_reachable}]
     (copy.root / "roles/keepalived/tasks/packages.yml").write_text(json.dumps(tasks))
     details = {"pending": ["network", "disks"], "new_networks": {}, "lacks_user_packages": False}
