@@ -209,7 +209,9 @@ class ActionModule(StepAction):
         starts_nodes = bool(plan.steps) and not all(state["running"] for state in cluster.states.values())
         problems = decision.health.errors if any(state["running"] for state in states.values()) else []
         messages = [*warnings, *decision.list_warnings(), *plan.warnings]
-        for warning in [*messages, *(prerequisites.check_role_in_play(self) if starts_nodes else ())]:
+        if starts_nodes:
+            messages += prerequisites.check_role_in_play(self)
+        for warning in messages:
             Display().warning(mask_secrets(warning, self._secrets))
         if first_plan := self._plan_before_install:
             shown = _describe_steps(first_plan["steps"])

@@ -4,6 +4,8 @@
 
 from __future__ import annotations
 
+import json
+
 import pytest
 from steadfast_estates import run_checkup
 from steadfast_user import UserExample
@@ -25,3 +27,6 @@ FINDINGS = {
 
 def test_the_findings_of_an_example(built: UserExample) -> None:
     assert set(run_checkup(built)) - OF_KERNEL == FINDINGS[built.name]
+    report = json.loads((built.directory / "checkup" / "report.json").read_text(encoding="utf-8"))
+    assert [finding["rule"] for finding in report["findings"] if finding["level"] == "high"] == []
+    assert [cluster["verdict"]["state"] for cluster in report["clusters"]] == ["sound"]

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Ports at which a stranger needs no login to read data or to steer a cluster.
 
-Each system says in its ``rules/exposure.py`` which of its ports have no login. The firewall of the host decides the rest.
+Each system says in its ``rules/exposure.py`` which of its ports have no login. The host's firewall decides the rest.
 """
 
 from __future__ import annotations

@@ -44,7 +44,7 @@ def test_unit_and_plan_follow_the_rendered_file(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("line", "message"),
     [
-        ("cluster.initial_master_nodes: [es1]", "can form a second cluster"),
+        ("cluster.initial_master_nodes: [es1]", "no second cluster can form"),
         ("discovery.type: single-node", "never joins"),
         ("cluster.name: again", "also set in line 1"),
         ("a: b: hunter2", "not valid YAML"),

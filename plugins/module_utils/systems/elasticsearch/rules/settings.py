@@ -124,7 +124,7 @@ RULES: Sequence[ElasticsearchRule] = (
         check=partial(_find_settings, ALLOCATION, "all"),
         title="Shard allocation is limited",
         consequence="Lost copies are not rebuilt",
-        remedy="Lost copies are not replaced until you set it to null",
+        remedy="Set it to null, so that lost copies are rebuilt",
         source="elastic/elasticsearch#28747",
     ),
     Rule(
@@ -135,7 +135,7 @@ RULES: Sequence[ElasticsearchRule] = (
         check=_check_recovery,
         title="After a full stop, the cluster waits for every node",
         consequence="If one does not come back from a power cut, no index is served",
-        remedy="After a power cut, it serves only when all are back. Lower this setting",
+        remedy="Lower it, so that the cluster serves after a power cut without its last node",
         source="Elasticsearch manual: Local gateway",
     ),
     Rule(
@@ -146,7 +146,7 @@ RULES: Sequence[ElasticsearchRule] = (
         check=_check_data_dirs,
         title="A data directory is in RAM",
         consequence="A power cut deletes it",
-        remedy="A power cut deletes it. Choose a directory on a disk (elasticsearch_data_dir)",
+        remedy="Choose a directory on a disk (elasticsearch_data_dir)",
         source="tmpfs(5)",
     ),
     Rule(
@@ -179,8 +179,7 @@ RULES: Sequence[ElasticsearchRule] = (
         check=partial(_find_settings, r"cluster\.initial_\w+_nodes", ""),
         title="cluster.initial_master_nodes is still set",
         consequence="A node with an empty disk can form a second cluster",
-        remedy="With it, a node with an empty disk can form a second cluster. Remove it: the role gives it to the "
-        "first start only",
+        remedy="Remove it, so that no second cluster can form. The role gives it to the first start only",
         source="apecloud/kubeblocks-addons#1253",
         refusal="always",
     ),
@@ -192,7 +191,7 @@ RULES: Sequence[ElasticsearchRule] = (
         check=_check_filters,
         title="A filter keeps shards off some nodes",
         consequence="These nodes cannot take over lost copies",
-        remedy="These nodes cannot take over shards. If the maintenance is over, set it to null",
+        remedy="If the maintenance is over, set it to null",
         source="Elasticsearch manual: Shard allocation filtering",
     ),
     Rule(

@@ -94,9 +94,8 @@ def _check_member(member: KeepalivedMember, export: Export) -> str:
         return "the role keepalived manages it already. Use the inventory that it was built with"
     if member.instance or not member.units:
         return "the role manages one keepalived on a host, in a unit. Start it by systemctl first"
-    return "; ".join(
-        f"{entry}. Correct that line first" for entry in (member.files["unreadable"] if member.files else ())
-    )
+    unreadable = member.files["unreadable"] if member.files else []
+    return "; ".join(f"{entry}. Correct that line first" for entry in unreadable)
 
 
 def _collect_daemon(facts: KeepalivedFacts, member: KeepalivedMember, export: Export) -> _Daemon:

@@ -89,7 +89,8 @@ def validate_node(run: Run, config: Config, is_check_mode: bool) -> Validation:
         for probe in survey.new_addresses
         if not probe["is_local"]
     ]
-    for message in check_services(run, config["services"] if is_changing else []):
+    services = config["services"] if is_changing else []
+    for message in check_services(run, services):
         # In check mode, an earlier task of the play has not installed its service.
         if is_check_mode:
             warnings.append(message)

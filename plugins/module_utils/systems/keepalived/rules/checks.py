@@ -57,7 +57,9 @@ def _check_tracking(facts: KeepalivedFacts) -> Iterator[Outcome]:
             text = f"{router['name']} tracks no script, process or file"
             yield Finding(host, text, get_location(router), router["name"])
     for member in facts.members:
-        for location in member.files["direct_routing"] if member.files else ():
+        if member.files is None:
+            continue
+        for location in member.files["direct_routing"]:
             reason = (
                 f"{location}: with direct routing or a tunnel, the real servers have the VIP, too. If they answer ARP "
                 "for it, clients bypass the balancer. Set net.ipv4.conf.all.arp_ignore=1 and arp_announce=2 there"

@@ -249,7 +249,10 @@ def _plan_cib(change: ClusterChange) -> Iterator[_PhaseStep]:
     clients = "see below" if validation["cib_moves"] or stops else "nothing"
     for message in validation["cib_changes"]:
         yield Phase.CIB, Step(change.coordinator, "change the CIB", message, clients)
-    for message in validation["cib_moves"] or ([stops] if stops and validation["cib_changes"] else []):
+    moves = validation["cib_moves"]
+    if not moves and stops and validation["cib_changes"]:
+        moves = [stops]
+    for message in moves:
         yield Phase.CIB, Step(change.coordinator, "wait for the cluster", "the CIB changes", message)
 
 

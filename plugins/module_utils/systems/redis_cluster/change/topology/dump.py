@@ -80,12 +80,14 @@ def dump_instance(client: Client, *, needs_all: bool) -> Iterator[DumpedKey]:
     _reply, setting = client.pipeline([["READONLY"], ["CONFIG", "GET", READS_WHEN_DOWN]])
     is_off = setting == [READS_WHEN_DOWN, "no"]
     try:
-        client.pipeline([["CONFIG", "SET", READS_WHEN_DOWN, "yes"]] * is_off)
+        if is_off:
+            client.pipeline([["CONFIG", "SET", READS_WHEN_DOWN, "yes"]])
         for keys in scan_keys(client):
             # ASKING opens the slots that it imports.
             yield from dump_keys(client, keys, [["ASKING"]], needs_all=needs_all)
     finally:
-        client.pipeline([["CONFIG", "SET", READS_WHEN_DOWN, "no"]] * is_off)
+        if is_off:
+            client.pipeline([["CONFIG", "SET", READS_WHEN_DOWN, "no"]])
 
 
 def write_snapshot(directory: str, name: str, keys: Iterable[DumpedKey]) -> Snapshot:
