@@ -139,6 +139,13 @@ class ExpectedData(TypedDict):
     configuration_hash: str
 
 
+class DeadLink(TypedDict):
+    """A link over which Linux-HA no longer hears a peer."""
+
+    link: str
+    peer: str
+
+
 class _NodeState(DaemonState):
     """What every node reports, whether or not its daemon runs."""
 
@@ -162,7 +169,7 @@ class RunningState(_NodeState, total=False):
     start_programs: list[StartPrograms]
     #: Only with the part files: the services that have no script, agent or unit, and the dead links of Linux-HA.
     missing_services: list[FindingData]
-    dead_links: list[str]
+    dead_links: list[DeadLink]
     #: the time of the reading, if the daemon runs the configuration that is in its files
     loaded_at: float
     #: the interfaces and serial ports in its ha.cf; missing if that cannot be parsed

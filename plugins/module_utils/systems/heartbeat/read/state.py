@@ -182,7 +182,7 @@ def _add_files(node: Node, state: State, directory: str, loaded: LoadResult) -> 
         state["version"] = linux_ha.run_cl_status(node.run, "hbparameter", "-p", "hbversion")
     if state["is_linux_ha"] and state["running"]:
         state["dead_links"] = [
-            f"{link} to {peer}"
+            {"link": link, "peer": peer}
             for peer in list_active_peers(state["status"])
             for link in state.get("link_devices", ())
             if linux_ha.run_cl_status(node.run, "hblinkstatus", peer, link) == "dead"

@@ -85,8 +85,11 @@ def _check_readiness(facts: HeartbeatFacts) -> Iterator[Finding]:
 def _check_links(facts: HeartbeatFacts) -> Iterator[Finding]:
     yield from _select_reports("link-down", facts)
     for host, state in facts.runtimes.items():
-        for link in state.get("dead_links", ()):
-            yield Finding(host, f"the link {link} is dead", command="cl_status hblinkstatus")
+        for entry in state.get("dead_links", ()):
+            command = f"cl_status hblinkstatus {entry['peer']} {entry['link']}"
+            yield Finding(
+                host, f"the link {entry['link']} to {entry['peer']} is dead", "", entry["link"], command=command
+            )
 
 
 def _check_configurations(facts: HeartbeatFacts) -> Iterator[Finding]:
