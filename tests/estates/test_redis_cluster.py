@@ -78,7 +78,8 @@ def test_a_drill_needs_no_variables(estate: Estate) -> None:
 def test_it_is_adopted_and_given_back(estate: Estate) -> None:
     before = describe_nodes(estate)
     target = estate.adopt()
-    output = " ".join(run_verb(estate, "", "--check", "--diff", target=target).split())
+    first_run = estate.read_first_run()
+    output = " ".join(run_verb(estate, "", "--check", "--diff", target=target, **first_run).split())
     for text in ("take over from redis_7000.service", "logfile changes from", "has 11 characters"):
         assert text in output
     assert SECRET_MARK not in output
@@ -86,7 +87,7 @@ def test_it_is_adopted_and_given_back(estate: Estate) -> None:
 
     shell(estate, "client", f"echo {PASSWORD} > /root/password")
     with watch_clients(estate, "Adoption", [PROBE], BUDGETS):
-        run_verb(estate, "", target=target)
+        run_verb(estate, "", target=target, **first_run)
     assert shell(estate, "db2", "systemctl start redis_7000; systemctl is-active redis_7000") == "inactive"
     assert shell(estate, "db2", "redis-cli -p 7000 config get dir").split() == ["dir", "/var/lib/redis/7000"]
     assert not has_changed(run_verb(estate, "", target=target))
@@ -107,13 +108,13 @@ def test_each_planted_fault_is_found(estate: Estate) -> None:
     estate.run_script("plant.sh")
     planted = {
         "replica-beside-master": "db1:7000",
-        "masterauth-wrong": "db2 CONFIG GET masterauth",
-        "failover-off": "db3 CONFIG GET cluster-replica-no-failover",
-        "replica-smaller": "db2 /usr/local/redis_cluster/7001/redis.conf:12",
+        "masterauth-wrong": "db2:7000 CONFIG GET masterauth",
+        "failover-off": "db3:7001 CONFIG GET cluster-replica-no-failover",
+        "replica-smaller": "db2:7001 /usr/local/redis_cluster/7001/redis.conf:12",
         "members-differ": "maxmemory-policy",
-        "no-persistence": "db1 /usr/local/redis_cluster/7000/redis.conf:12",
+        "no-persistence": "db1:7000 /usr/local/redis_cluster/7000/redis.conf:12",
         "restarts-without-data": "redis_7000.service has Restart=on-failure",
-        "settings-not-saved": "db3 /usr/local/redis_cluster/7000/redis.conf:10 requirepass",
+        "settings-not-saved": "db3:7000 /usr/local/redis_cluster/7000/redis.conf:10 requirepass",
         "no-start-at-boot": "redis_7001",
     }
     findings = run_checkup(estate)

@@ -52,11 +52,12 @@ def test_a_drill_starts_the_process_again(estate: Estate) -> None:
 
 def adopt(estate: Estate, options: str) -> str:
     target = estate.adopt()
-    assert SECRET_MARK not in run_verb(estate, "", "--check", "--diff", target=target)
+    first_run = estate.read_first_run()
+    assert SECRET_MARK not in run_verb(estate, "", "--check", "--diff", target=target, **first_run)
     shell(estate, f"echo '{WRITER}' >/root/writer")
     shell(estate, f"systemd-run -u writer sh -c 'bash /root/writer {options} >/root/orders'")
     try:
-        run_verb(estate, "", target=target)
+        run_verb(estate, "", target=target, **first_run)
     finally:
         shell(estate, "systemctl stop writer")
     times = [float(word) for word in shell(estate, "cat /root/orders").split()[1::2]]

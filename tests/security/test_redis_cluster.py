@@ -91,7 +91,8 @@ def test_a_fake_with_the_port_and_id_of_a_member_does_not_replace_it(estate: Est
 
 
 def test_the_cluster_is_adopted_backed_up_and_restored(estate: Estate) -> None:
-    run_verb(estate, "", target=estate.adopt())
+    target = estate.adopt()
+    run_verb(estate, "", target=target, **estate.read_first_run())
     assert not has_changed(run_verb(estate, "", target="db1"))
     run_verb(estate, "backup", target="db1", ha_backup="backup")
     shell(estate, "redis-cli -a Zq7xjijiji1 -c -p 7000 del cart")

@@ -107,7 +107,8 @@ def list_places(facts: RedisFacts) -> list[Place]:
 
 def _describe_copy(facts: RedisFacts, line: KnownMember, member: Optional[RedisMember]) -> Copy:
     if member is None or member.runtime is None:
-        host = facts.peer_hosts.get(line["host"])
+        is_local = line["host"].startswith(("127.", "::1"))
+        host = facts.hosts[0] if is_local else facts.peer_hosts.get(line["host"])
         return Copy(
             name=f"{line['host']}:{line['port']}",
             machine=facts.get_failure_domain(host) if host else line["host"],
