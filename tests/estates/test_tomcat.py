@@ -27,6 +27,8 @@ PLANTED = {
     "ajp-mismatch": "app1",
     "route-mismatch": "app3:tomcat10 /etc/tomcat10/server.xml:8",
     "members-differ": "shop.war",
+    "session-not-replicated": "/shop/",
+    "no-spare-tomcat": "if app1 fails",
     "restart-pending": "app1",
     "no-start-at-boot": "lb2",
 }

@@ -63,8 +63,9 @@ def test_it_has_only_true_findings(estate: Estate) -> None:
     }
 
 
-def test_verify_needs_no_variables(estate: Estate) -> None:
-    assert "opt-tomcat2" in run_verb(estate, "verify", target="app1")
+def test_verify_needs_no_variables_and_fails_on_what_the_checkup_calls_high(estate: Estate) -> None:
+    assert "high: no-probing" in " ".join(run_verb(estate, "verify", fails=True, target="app1").split())
+    assert "opt-tomcat2" in run_verb(estate, "verify", target="app1", ha_accept="no-probing")
 
 
 def test_a_drill_needs_no_variables(estate: Estate) -> None:
@@ -89,4 +90,4 @@ def test_the_adoption_loses_no_session_and_can_be_undone(estate: Estate) -> None
     estate.forget_adoption()
     assert shell(estate, SNAPSHOT) == before
     assert read_second_hosts(estate) == ["intranet"] * 2
-    run_verb(estate, "verify", target="app1")
+    run_verb(estate, "verify", target="app1", ha_accept="no-probing")
