@@ -22,6 +22,7 @@ from checkup_world import build_machine
 from module_utils.catalogue.facts import NODE_PARTS
 from module_utils.host.inspection import Node
 from module_utils.systems.tomcat.config.mod_jk.parser import parse_live_files
+from module_utils.systems.tomcat.config.mod_jk.schema import REVISION_PROPERTY
 from module_utils.systems.tomcat.read import ajp, balancer, daemons, drains, sessions, status
 from module_utils.systems.tomcat.read.state import Query, read_state
 from pipeline_run import ROOT, AnyCluster
@@ -123,7 +124,8 @@ class Nodes:
         included = [files["load"], files["conf"], *files["sites"]]
         for file in (*included, files["workers"], files["uri_map"]):
             self._write(file["path"], file["content"])
-        self._write(config["layout"]["main_file"], "".join(f"Include {file['path']}\n" for file in included))
+        lines = [f"JkWorkerProperty {REVISION_PROPERTY}=1", *(f"Include {file['path']}" for file in included)]
+        self._write(config["layout"]["main_file"], "\n".join(lines))
 
     def write_members(self, host: str, text: str) -> None:
         """Write what a Tomcat reports. ``{}`` becomes its process."""

@@ -8,7 +8,7 @@ import re
 
 from ....host.systemd import REVISION
 from ..config.file_set import FileSet, read_path
-from ..read.status import REVISION_PROPERTY
+from ..config.mod_jk.schema import REVISION_PROPERTY
 
 #: kind of change -> the text that it alters
 _KINDS = {

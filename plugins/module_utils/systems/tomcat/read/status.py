@@ -16,10 +16,9 @@ from typing import Optional
 from urllib.parse import urlencode
 
 from ..config.catalina.types import Fault
+from ..config.mod_jk.schema import REVISION_PROPERTY
 from . import ajp
 
-#: The role gives mod_jk this property. The status worker shows it, so the role sees which files Apache has loaded.
-REVISION_PROPERTY = "steadfast.revision"
 #: as in rresvport(3)
 _ROOT_PORTS = range(1023, 511, -1)
 _ACTIVATIONS: Mapping[str, str] = {"ACT": "active", "DIS": "disabled", "STP": "stopped"}

@@ -150,6 +150,10 @@ def test_verify_compares_the_members_with_the_inventory(
     assert (list_names(verdict.errors), list_names(verdict.warnings)) == (errors, warnings)
 
 
+def test_what_the_role_builds_by_default_has_no_finding(tmp_path: Path) -> None:
+    assert judge_states(TOMCAT, Nodes(tmp_path).read_states()).findings == []
+
+
 def test_verify_warns_of_given_up_redundancy_and_fails_without_service(tmp_path: Path) -> None:
     nodes = Nodes(tmp_path)
     nodes.stopped_by_hand = {"app2", "lb2"}

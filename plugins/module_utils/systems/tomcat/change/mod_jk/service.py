@@ -24,6 +24,7 @@ from ...config import ports
 from ...config.ajp_settings import hash_secret
 from ...config.file_set import File, FileSet, write_path
 from ...config.mod_jk.parser import parse_live_files, parse_rendered
+from ...config.mod_jk.schema import REVISION_PROPERTY
 from ...config.mod_jk.types import BalancerConfig
 from ...read import drains, status
 from ...types import ApacheAction
@@ -137,7 +138,7 @@ class Apache:
         return hashlib.sha256(public.encode()).hexdigest()[:12] + hash_secret(rendered["workers"]["text"])
 
     def _format_generated_file(self, listen_lines: list[str]) -> str:
-        revision = f"JkWorkerProperty {status.REVISION_PROPERTY}={self._revision}"
+        revision = f"JkWorkerProperty {REVISION_PROPERTY}={self._revision}"
         lines = ["<IfModule jk_module>", *(f"    {line}" for line in (revision, *listen_lines)), "</IfModule>", ""]
         return add_header("\n".join(lines), [format_mark("mod_jk")])
 

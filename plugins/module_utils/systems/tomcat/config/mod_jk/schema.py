@@ -14,6 +14,8 @@ from dataclasses import dataclass
 
 from .....pipeline.errors import ValidationError, suggest
 
+#: The role gives mod_jk this property. The status worker shows it, so the role sees which files Apache has loaded.
+REVISION_PROPERTY = "steadfast.revision"
 #: Returns a value in its usual spelling. Raises ValueError with the rule that the value breaks.
 Parser = Callable[[str], str]
 

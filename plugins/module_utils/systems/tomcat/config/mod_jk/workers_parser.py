@@ -258,7 +258,7 @@ def build_workers(properties: Properties, sections: Mapping[str, Section], used_
     for key, entry in properties.values.items():
         prefix = key.rpartition(".")[0]
         is_of_worker = bool(re.fullmatch(r"worker\.[^.]+", prefix)) or prefix in referenced
-        if not (is_of_worker or key in _GLOBAL_KEYS or key in properties.used):
+        if not (is_of_worker or key in (*_GLOBAL_KEYS, schema.REVISION_PROPERTY) or key in properties.used):
             remarks.ignored.append(
                 Line(entry.where, "this line has no effect. It is not worker.NAME.DIRECTIVE, and is not used")
             )
