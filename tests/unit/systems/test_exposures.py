@@ -4,12 +4,14 @@
 
 from __future__ import annotations
 
+import importlib
 import re
 from typing import Any
 
 import pytest
 from first_examples import SYSTEMS, make_facts, make_run
-from module_utils.checkup.readers import CHECKUPS
+from heartbeat_pair import read_files
+from module_utils.catalogue.exposure import Danger
 from module_utils.systems.keepalived.config import parser, routers
 from module_utils.systems.keepalived.rules import exposure
 from pipeline_run import ROOT
@@ -62,8 +64,15 @@ ENCRYPTION = {"class": "EncryptInterceptor", "options": {"encryptionKey": "ab" *
     ],
 )
 def test_the_ports_without_a_login(system: str, variables: dict[str, Any], expected: set[str]) -> None:
-    configs = make_run(system, make_facts("Debian 13"), **variables).render().configs
-    exposures = [entry for config in configs.values() for entry in SYSTEMS[system].list_exposures(config, {})]
+    cluster = make_run(system, make_facts("Debian 13"), **variables).render()
+    exposures = []
+    for host, config in cluster.configs.items():
+        # What the systems need of the step validate. Only heartbeat parses its files there.
+        validation = {"instances": {}, "in_memory": [], "cib": None, "not_replicated": []}
+        if system == "heartbeat":
+            validation["files"] = read_files(config, is_planned=True)
+        for member in SYSTEMS[system].list_planned_members(cluster.params[host], config, validation):
+            exposures += member.exposures
     assert {f"{entry['rule']} {entry['port']}" for entry in exposures} == expected
 
 
@@ -81,5 +90,7 @@ def test_vrrp_needs_a_secret_that_a_stranger_does_not_get(is_unicast: bool, auth
 @pytest.mark.parametrize("system", SYSTEMS)
 def test_the_table_of_ports_names_the_rules_of_plan_and_checkup(system: str) -> None:
     names = re.findall(rf"(?m)^\| {system} \|.*`([\w-]+)` \|$", (ROOT / "SECURITY.md").read_text(encoding="utf-8"))
-    assert {danger.name for danger in SYSTEMS[system].dangers} <= set(names)
-    assert set(names) <= {rule.name for rule in CHECKUPS[system].rules}
+    definitions = vars(importlib.import_module(f"module_utils.systems.{system}.rules.exposure")).values()
+    dangers = [entry for entry in definitions if isinstance(entry, Danger)]
+    assert dangers
+    assert {danger.name for danger in dangers} <= set(names) <= {rule.name for rule in SYSTEMS[system].rules}
