@@ -174,12 +174,12 @@ class Servers:
             yield
 
     def _finish(self, host: str, result: Any) -> Any:
-        machine = build_machine(host, int(host[1]) - 10)
+        machine = build_machine(host, int(host[1:]) - 10)
         for entry in result["instances"].values():
             entry["keys"] = ["the cluster"]
             for exposure in entry["files"]["exposures"]:
                 machine["exposures"][f"{exposure['rule']} {exposure['port']}"] = "closed"
-        machine["addresses"] = {f"192.0.2.{number}": [f"192.0.2.{number}"] for number in (1, 2, 3)}
+        machine["addresses"] = {f"192.0.2.{name[1:]}": [f"192.0.2.{name[1:]}"] for name in self.cluster.members}
         return {**result, "parts": list(NODE_PARTS), "machine": machine}
 
     def read(self, **changes: Any) -> Any:
@@ -211,7 +211,7 @@ class Servers:
                 instances = {
                     str(server.port): instance.read_instance(NODE, server, NODE_PARTS, keeps_gossip=True)
                     for name, server in self.by_name.items()
-                    if name.startswith(host)
+                    if name.startswith(f"{host}:")
                 }
                 states[host] = self._finish(host, state.build_state(instances))
         return states

@@ -57,6 +57,7 @@ def make_run(
     absent_n3: Mapping[str, Any] | None = None,
     stored: Mapping[str, str] | None = None,
     accept: Sequence[str] = (),
+    names: Sequence[str] = tuple(HOSTS),
     **variables: Any,
 ) -> PipelineRun:
     """Return a run. Variables are given without ``redis_cluster_``.
@@ -65,8 +66,8 @@ def make_run(
     ``stored``: host -> the content of its password file.
     """
     hosts = {}
-    for host in HOSTS if absent_n3 is None else HOSTS[:2]:
-        address = f"192.0.2.{host[1]}"
+    for host in names if absent_n3 is None else names[:2]:
+        address = f"192.0.2.{host[1:]}"
         defaults = {"address": address, "bind": [address], "instances": [{"port": int(port)} for port in PORTS]}
         host_variables = {**defaults, **variables, **(n2 if host == "n2" and n2 else {})}
         hosts[host] = {f"redis_cluster_{name}": value for name, value in host_variables.items()}
@@ -74,7 +75,7 @@ def make_run(
         REDIS_CLUSTER,
         hosts,
         {host: make_state() for host in hosts},
-        groups={"redis_cluster": HOSTS},
+        groups={"redis_cluster": list(names)},
         node_files={host: {"/etc/steadfast-redis/password": text.encode()} for host, text in (stored or {}).items()},
         inventory={"n3": absent_n3 or {}},
         request=Request(consent(*accept)),
