@@ -7,7 +7,7 @@ from __future__ import annotations
 import dataclasses
 import time
 from collections.abc import Mapping
-from typing import Any, ClassVar
+from typing import Any, ClassVar, Union
 
 from ..module_utils.catalogue.machine import subtract_clock
 from ..module_utils.pipeline.types import Arguments, StateQuery
@@ -52,7 +52,7 @@ class ActionModule(StepAction):
         # A state has parts of the running configuration, into which a user's template may have put secrets.
         return {**state, "_ansible_no_log": self.is_hidden}
 
-    def _choose_parts(self) -> Arguments:
+    def _choose_parts(self) -> dict[str, Union[str, list[str]]]:
         """The role node has no reader: it compares its own record."""
         if self.system.name == "node":
             return {}

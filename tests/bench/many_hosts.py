@@ -22,6 +22,7 @@ ROLES = {
     "elasticsearch": (stand_in_hosts.build_elasticsearch, "To carry out this plan"),
 }
 _FACTS = {"os_family": "Debian", "distribution": "Debian", "distribution_major_version": "12", "interfaces": []}
+_COMMON_RESULTS = {"setup": {"ansible_facts": _FACTS}, "cluster_record": {"errors": []}}
 #: Linear growth: a host costs no more in a large run than in a smaller one. The fifth is for noise.
 LIMIT = 1.2
 #: In a process of its own, because the peak of memory is that of all earlier children.
@@ -41,7 +42,7 @@ def measure_role(role: str, count: int) -> tuple[float, float]:
     (build_hosts, expected) = ROLES[role]
     for host, (variables, results) in zip(hosts, build_hosts(hosts)):
         inventory[host] = {f"{role}_{name}": value for name, value in variables.items()}
-        (directory / f"{host}.json").write_text(json.dumps({**results, "setup": {"ansible_facts": _FACTS}}))
+        (directory / f"{host}.json").write_text(json.dumps({**results, **_COMMON_RESULTS}))
     play = {"hosts": "all", "gather_facts": False, "connection": "local", "roles": [f"steadfast.ha.{role}"]}
     (directory / "play.json").write_text(json.dumps([{**play, "vars": {"checkup_fail_on": "never"}}]))
     (directory / "inventory.json").write_text(json.dumps({role: {"hosts": inventory}}))

@@ -7,7 +7,7 @@ from __future__ import annotations
 import dataclasses
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Any, Literal, Optional, TypedDict, Union
+from typing import Literal, Optional, TypedDict, Union, cast
 
 #: high: clients are not served, would not be after one loss, or data or access is in danger.
 #: medium: a weakness, or a limit that the user has declared. advice: a sound cluster can have it.
@@ -23,9 +23,6 @@ Stake = Literal["service", "failover", "data", "access", "upkeep"]
 #: always: also if the cluster has it already, and ``ha_accept`` does not count, because the role cannot work with it.
 Refusal = Literal["never", "new-high", "new", "consent", "always"]
 
-#: A ``Finding`` on its way from a node: its fields.
-FindingData = dict[str, Any]
-
 
 class Value(TypedDict):
     """The value that one member has for a setting."""
@@ -36,6 +33,26 @@ class Value(TypedDict):
     value: str
     #: ``FILE:LINE``, a file, or ''
     location: str
+
+
+class FindingData(TypedDict):
+    """A ``Finding`` on its way from a node: its fields."""
+
+    host: str
+    text: str
+    location: str
+    subject: str
+    instance: str
+    values: Sequence[Value]
+    command: str
+    is_intended: bool
+    may_come: bool
+    critical_hosts: Optional[Sequence[str]]
+    rule: str
+    level: Optional[Level]
+    stake: Optional[Stake]
+    refusal: Optional[Refusal]
+    remedy: str
 
 
 @dataclass(frozen=True)
@@ -88,7 +105,7 @@ class Finding:
 
     def to_data(self) -> FindingData:
         """Return it as plain data. ``Finding(**data)`` is the way back."""
-        return dataclasses.asdict(self)
+        return cast(FindingData, dataclasses.asdict(self))
 
 
 @dataclass(frozen=True)

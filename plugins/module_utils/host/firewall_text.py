@@ -25,16 +25,16 @@ _UNCLEAR = re.compile(r"[!@$]|\blimit\b|\brecent\b|\bvmap\b")
 def judge_port(rules: str, port: str) -> Verdict:
     """Judge ``tcp/7000``, ``udp/694`` or ``vrrp`` by rules in the syntax of nftables or of iptables-save."""
     lines = [line for line in _list_input_lines(rules) if not _OTHER_TRAFFIC.search(line)]
-    own = [line for line in lines if _is_about(line, port)]
-    if any(_UNCLEAR.search(line) for line in own):
+    about_port = [line for line in lines if _is_about(line, port)]
+    if any(_UNCLEAR.search(line) for line in about_port):
         return "unknown"
-    if any(map(_ACCEPTS.search, own)):
-        return "unknown" if any(map(_DROPS.search, own)) else "open"
-    if not any(map(_DROPS.search, own)) and not any(map(_drops_everything, lines)):
+    if any(map(_ACCEPTS.search, about_port)):
+        return "unknown" if any(map(_DROPS.search, about_port)) else "open"
+    if not any(map(_DROPS.search, about_port)) and not any(map(_drops_everything, lines)):
         return "open"
     # A rule for a source or an interface may let the members in, and a drop for a source may mean others.
     may_accept = any(_may_accept_all(line) for line in lines) or "include " in rules
-    return "unknown" if may_accept or any(re.search(r"saddr|-s |iif|-i ", line) for line in own) else "closed"
+    return "unknown" if may_accept or any(re.search(r"saddr|-s |iif|-i ", line) for line in about_port) else "closed"
 
 
 def _list_input_lines(rules: str) -> Iterator[str]:

@@ -140,7 +140,7 @@ def test_documents_equal_argument_specs() -> None:
 
 def test_every_page_has_its_role(project: Path) -> None:
     pages = {page.stem for page in (project / "docs" / "reference").glob("*.md") if page != role_docs.INDEX}
-    assert pages <= {role.name for role in role_docs.list_roles()}
+    assert pages <= {"rules", *(role.name for role in role_docs.list_roles())}
 
 
 def test_variables_are_named_after_their_role() -> None:

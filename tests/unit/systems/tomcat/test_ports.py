@@ -19,7 +19,7 @@ tcp LISTEN 0 100 [::ffff:192.0.2.12]:4000 *:* users:(("java",pid=52,fd=3))
 
 
 @pytest.mark.parametrize(
-    ("address", "port", "own", "count"),
+    ("address", "port", "own_pids", "count"),
     [
         ("127.0.0.1", 8080, [], 1),
         ("127.0.0.1", 8080, [41], 0),
@@ -32,9 +32,9 @@ tcp LISTEN 0 100 [::ffff:192.0.2.12]:4000 *:* users:(("java",pid=52,fd=3))
         ("192.0.2.12", 4001, [], 0),
     ],
 )
-def test_a_port_of_another_program_is_a_conflict(address: str, port: int, own: list[int], count: int) -> None:
+def test_a_port_of_another_program_is_a_conflict(address: str, port: int, own_pids: list[int], count: int) -> None:
     listeners = [Listener("ajp", address, port)]
-    errors = find_conflicts(listeners, parse_listeners(SOCKETS, {}), own)
+    errors = find_conflicts(listeners, parse_listeners(SOCKETS, {}), own_pids)
     assert errors == [f"the ajp port {port} is used by another program. Stop it, or choose another port"] * count
 
 

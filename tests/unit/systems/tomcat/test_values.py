@@ -36,7 +36,7 @@ OLD = "worker.old.host=192.0.2.1\n"
 
 def list_sources(key: str, value: Any) -> list[dict[str, Any]]:
     """Every way to say this directive of app1's worker, on either side."""
-    own = {
+    common = {
         "secret": [
             {"ajp_secret": value},
             {"mod_jk_secret": value},
@@ -47,7 +47,7 @@ def list_sources(key: str, value: Any) -> list[dict[str, Any]]:
         "route": [{"hosts": {**TWO, "app1": {**TWO["app1"], "instances": [{"name": "main", "route": value}]}}}],
     }
     return [
-        *own[key],
+        *common[key],
         {"mod_jk_worker_overrides": {"app1": {key: value}}},
         {"mod_jk_workers": [{"name": "more", "host": "app1", key: value}]},
         {"mod_jk_properties": f"{OLD}worker.old.reference=worker.t\nworker.t.{key}={value}"},
@@ -88,8 +88,8 @@ def test_every_default_of_the_role_gives_way_to_a_reference(kind: str, name: str
     assert len(keys) == {"ajp13": 8, "lb": 3}[kind]
     values = {key: {"ping_mode": "C", "socket_keepalive": "false"}.get(key, "7") for key in keys}
     chain = [{"name": "t", "type": kind, **values}, {"name": "u", "reference": "worker.t"}]
-    own = {"balance_workers": "app1"} if kind == "lb" else {}
-    workers = get_workers(render_cluster(mod_jk_workers=[*chain, {"name": "w", "reference": "worker.u", **own}]))
+    members = {"balance_workers": "app1"} if kind == "lb" else {}
+    workers = get_workers(render_cluster(mod_jk_workers=[*chain, {"name": "w", "reference": "worker.u", **members}]))
     assert workers["w"].items() >= values.items()
 
 
@@ -249,8 +249,8 @@ def test_the_prefix_of_the_sites_is_no_pattern() -> None:
 
 
 def test_two_versions_share_one_path() -> None:
-    own = get_instance(render_cluster(applications=[make_application("shop##2"), make_application("shop##1")]))
-    assert (list(own["contexts"]), own["pages"]) == (["shop##1", "shop##2"], {"/shop": ["/shop/"]})
+    instance = get_instance(render_cluster(applications=[make_application("shop##2"), make_application("shop##1")]))
+    assert (list(instance["contexts"]), instance["pages"]) == (["shop##1", "shop##2"], {"/shop": ["/shop/"]})
 
 
 def archive(path: Path, contents: dict[str, str]) -> str:

@@ -7,7 +7,6 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any, TypedDict
 
-from ....pipeline.types import Arguments
 from ..config.settings import ALLOCATION, LIMIT
 from ..types import ShardSummary, UnassignedShard
 
@@ -29,6 +28,14 @@ class _Decider(TypedDict):
     decider: str
     decision: str
     explanation: str
+
+
+class ShardQuery(TypedDict):
+    """A request to _cluster/allocation/explain."""
+
+    index: str
+    shard: int
+    primary: bool
 
 
 class Explanation(TypedDict, total=False):
@@ -77,7 +84,7 @@ def _classify_layout(denials: Sequence[Mapping[str, str]]) -> tuple[str, str]:
 
 
 def summarize_shards(
-    cluster_state: Mapping[str, Any], explain: Callable[[Arguments], Explanation], settings: Mapping[str, str]
+    cluster_state: Mapping[str, Any], explain: Callable[[ShardQuery], Explanation], settings: Mapping[str, str]
 ) -> ShardSummary:
     """Return where the copies of the shards are, and why some are missing, from a cluster state."""
     unassigned: list[UnassignedShard] = []

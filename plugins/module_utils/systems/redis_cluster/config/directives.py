@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Commands and directives that several steps have to know."""
 
+from __future__ import annotations
+
 import re
 
 #: The role sends these commands to all instances under one name.
