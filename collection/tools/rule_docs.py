@@ -72,7 +72,7 @@ def _format_gates(gates: Sequence[Any]) -> list[str]:
 
 def render_page() -> str:
     """Return the page."""
-    systems = [load() for load in _load("plugin_utils.systems").SYSTEMS.values()]
+    systems = list(_load("plugin_utils.systems").SYSTEMS.values())
     users = Counter(id(entry) for system in systems for entry in (*system.rules, *system.gates))
     rules = {id(rule): rule for system in systems for rule in system.rules if users[id(rule)] > 1}
     gates = {id(gate): gate for system in systems for gate in system.gates if users[id(gate)] > 1}

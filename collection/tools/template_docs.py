@@ -26,8 +26,8 @@ def load_templates(role: str) -> list[Any]:
     systems = importlib.import_module("ansible_collections.steadfast.ha.plugins.plugin_utils.systems").SYSTEMS
     return [
         template
-        for load_system in systems.values()
-        for template in load_system().templates
+        for system in systems.values()
+        for template in system.templates
         if template.role == role and template.variable
     ]
 

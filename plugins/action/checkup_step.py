@@ -150,7 +150,7 @@ class ActionModule(ActionBase):
                 surveys[host] = json.loads(result["survey"])
             else:
                 silent_hosts[host] = str(result.get("error") or result.get("msg") or "it does not answer")
-        systems = {name: SYSTEMS[name]() for name in self._settings["systems"]}
+        systems = {name: SYSTEMS[name] for name in self._settings["systems"]}
         return Estate(systems, surveys, silent_hosts, _format_command(), self._settings["accepted"])
 
     def _compare_hosts(self) -> TaskResult:

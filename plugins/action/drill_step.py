@@ -145,7 +145,7 @@ class ActionModule(ActionBase):
             reply.node = self._run_module("drill_node", request.node)
             reply.node["is_controller"] = _is_this_machine(reply.node)
         if request.state:
-            system = SYSTEMS[self._machine.settings.system]()
+            system = SYSTEMS[self._machine.settings.system]
             query: StateQuery[CommonParams] = StateQuery(
                 None, self._variables.get_host_variable, host, request.state.absent, request.state.is_fault_measured
             )
@@ -178,7 +178,7 @@ class ActionModule(ActionBase):
         ports = parse_client_ports(get_variable(settings.nodes[0], clients.VARIABLE))
         open_ports = {node: entry["ports"] for node, entry in facts.items()}
         query = DrillQuery(states, open_ports, settings.vip, ports, get_variable, bool(settings.probes))
-        return assess_states(SYSTEMS[settings.system](), query, settings.acceptance, is_whole=bool(facts))
+        return assess_states(SYSTEMS[settings.system], query, settings.acceptance, is_whole=bool(facts))
 
 
 def _is_this_machine(facts: NodeFacts) -> bool:

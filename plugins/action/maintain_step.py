@@ -131,7 +131,7 @@ class ActionModule(ActionBase):
         """Return what the systems do on this host, after the health check of one more cluster."""
         stage = to_builtin(self._variables["__maintain_stage"])
         host = self._variables["inventory_hostname"]
-        system = SYSTEMS[stage["system"]]()
+        system = SYSTEMS[stage["system"]]
         states = {name: to_builtin(self._variables["hostvars"][name]["__cluster_state"]) for name in stage["hosts"]}
         status: maintenance.Status = {
             "served": system.count_served(states[host])

@@ -30,15 +30,10 @@ def read_acceptance(variables: Variables, template: Template, extra_names: Colle
 
 def check_accepted_names(names: Sequence[str]) -> list[str]:
     """Return an error for each unknown name. One list may serve all systems of an inventory."""
-    if not names:
-        return []
     known = {SILENT_HOST.name, *(gate.name for gate in DRILL_GATES)}
-    for load_system in SYSTEMS.values():
-        system = load_system()
+    for system in SYSTEMS.values():
         known.update(rule.name for rule in system.rules)
         known.update(gate.name for gate in system.gates)
-        if not check_names(names, known):
-            break
     return check_names(names, known)
 
 

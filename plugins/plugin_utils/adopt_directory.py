@@ -27,7 +27,7 @@ def format_files(adoption: Adoption, hosts: Sequence[str], directory: Path, encr
     group = _name_group(directory)
     groups = {name: {"hosts": dict.fromkeys(members)} for name, members in {group: hosts, **adoption.groups}.items()}
     location = {f"adopted_{adoption.system}_dir": str(directory.absolute())} if adoption.files else {}
-    options = load_options([adoption.system, *SYSTEMS[adoption.system]().other_roles])
+    options = load_options([adoption.system, *SYSTEMS[adoption.system].other_roles])
     variables = {**location, **_NODE_VARIABLES, **drop_defaults(adoption.variables, options)}
     files = {
         "inventory.yml": format_yaml(groups),

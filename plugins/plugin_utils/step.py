@@ -81,7 +81,7 @@ class StepAction(ActionBase):
         result = super().run(tmp, task_vars)
         spec = {"system": {"type": "str", "required": True, "choices": list(SYSTEMS)}, **self.options}
         self.arguments = to_builtin(self.validate_argument_spec(argument_spec=spec)[1])
-        self.system = SYSTEMS[self.arguments["system"]]()
+        self.system = SYSTEMS[self.arguments["system"]]
         self.task_vars = task_vars or {}
         return {**result, **self.run_step()}
 

@@ -16,7 +16,7 @@ from pipeline_run import DataLoader, Renderer, Templar
 from ansible.parsing.vault import VaultLib, VaultSecret, VaultSecretsContext
 from ansible_collections.steadfast.ha.plugins.plugin_utils.systems import SYSTEMS
 
-TEMPLATES = [template for load in SYSTEMS.values() for template in load().templates if template.variable]
+TEMPLATES = [template for system in SYSTEMS.values() for template in system.templates if template.variable]
 KEYS = [("default", VaultSecret(b"key"))]
 INVENTORY = """
 inline: !vault {inline}

@@ -22,7 +22,7 @@ CLUSTERS = find_clusters({host: {} for host in ("lb1", "lb2", "app1", "db1")}, G
 
 @pytest.mark.parametrize("name", DRAIN_ORDER)
 def test_each_system_has_the_shared_verbs_and_a_playbook_for_each(name: str) -> None:
-    system = SYSTEMS[name]()
+    system = SYSTEMS[name]
     assert {"drain", "undrain", "restart", "rotate", "uninstall"} <= set(system.verbs)
     assert system.list_drained
     playbooks = [path for path in pipeline_run.ROOT.glob(f"playbooks/{name}_*.yml") if "ha_verb" in path.read_text()]
