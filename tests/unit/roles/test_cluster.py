@@ -88,6 +88,7 @@ VARIABLES = {
         }
     ],
     "keepalived_listen_seconds": 0,
+    "ha_accept": ["vrrp-open"],
     "drill_client": "n1",
     "drill_nodes": ["n1"],
     "drill_vip": VIP,
@@ -169,6 +170,8 @@ class CollectionCopy:
 def test_a_new_rule_shows_in_plan_verify_and_drills(tmp_path: Path, system: str) -> None:
     copy = CollectionCopy(tmp_path, system)
     copy.append("rules/runtime.py", RULE)
+    health = copy.root / "plugins/action/cluster_health.py"
+    health.write_text(f"{health.read_text()}TRIES = 1\n")
     output = copy.run([copy.role("main"), copy.role("verify"), {"import_playbook": "steadfast.ha.drill"}], "--check")
     plan, verify, drill = output.split("\nPLAY [")[1:]
     assert "fatal:" not in plan, plan
