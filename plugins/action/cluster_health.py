@@ -100,7 +100,8 @@ class ActionModule(StepAction):
         # A warning may name the cause, such as a member that was stopped by hand.
         for warning in list_warnings(verdict):
             Display().warning(warning)
-        lasting = [finding for finding in verdict.errors if finding.rule not in may_pass]
+        transient = {rule.name for rule in self.system.rules if rule.is_transient}
+        lasting = [finding for finding in verdict.errors if finding.rule not in transient]
         lines = [
             format_list(f"The {self.system.name} cluster is not healthy.", problems),
             f"See {self.system.logs} on these nodes.",

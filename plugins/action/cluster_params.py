@@ -75,13 +75,13 @@ class ActionModule(StepAction):
         raise_errors([*errors, *check_accepted_names(self.request.acceptance.names)])
         options = load_options(roles)
         names = [name for name in self.task_vars if name.startswith(tuple(f"{role}_" for role in roles))]
-        misspelt = [] if self.system.misspelt == "ignore" else find_misspelt(names, options)
+        if self.system.misspelt == "ignore":
+            names = []
         # What is given with -e is meant for this run.
         refused = names if self.system.misspelt == "error" else list_extra_names(self)
-        raise_errors(
-            f"{text} A variable of your own needs another name" for text in misspelt if text.split()[0] in refused
-        )
-        for message in misspelt:
+        errors = find_misspelt([name for name in names if name in refused], options)
+        raise_errors(f"{error} A variable of your own needs another name" for error in errors)
+        for message in find_misspelt(names, options):
             Display().warning(message)
         options = {**NODE_OPTIONS, **list_distribution_options(roles), **options}
         return resolve_variables(options, self.task_vars, self._templar.template)

@@ -33,8 +33,10 @@ def parse_names(value: object) -> list[str]:
     if value is None:
         return []
     if not isinstance(value, list) or not all(isinstance(entry, str) for entry in value):
+        wrong = next(entry for entry in value if not isinstance(entry, str)) if isinstance(value, list) else value
         raise ValidationError(
-            f"{VARIABLE}: write a list of names, such as [single-link, 'bus-open:tcp/17000'], without spaces in a name"
+            f"{VARIABLE}: {wrong!r} is no name. "
+            "Write a list of names, such as [single-link, 'bus-open:tcp/17000'], without spaces in a name"
         )
     return [entry.strip() for entry in value if entry.strip()]
 

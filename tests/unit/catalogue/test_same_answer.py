@@ -166,3 +166,10 @@ def test_a_plan_refuses_the_danger_that_it_adds(name: str, rule_name: str, tmp_p
     assert select(accepted.errors, rule) == never_passing
     # The danger that a cluster has already does not keep other changes from it.
     assert select(run_plan(system, scene).errors, rule) == never_passing
+
+
+@pytest.mark.parametrize("name", NAMES)
+def test_an_error_in_the_files_hides_no_rule_in_silence(name: str, tmp_path: Path) -> None:
+    """The other rules still get the files, or the member says that they do not."""
+    facts = collect_facts(SYSTEMS[name], build_scene(name, "config-invalid", tmp_path).cluster.states)
+    assert [member.label for member in facts.members if member.files is None and not member.not_checked] == []

@@ -118,7 +118,7 @@ def test_a_lasting_risk_is_accepted_in_the_inventory() -> None:
 
 @pytest.mark.parametrize("value", [True, 3, {"rule": "x"}, [{"bus-open": "tcp/1"}]])
 def test_a_list_in_another_form_is_refused(value: object) -> None:
-    with pytest.raises(ValidationError, match="ha_accept: write a list"):
+    with pytest.raises(ValidationError, match=r"ha_accept: .* is no name. Write a list"):
         parse_names(value)
 
 

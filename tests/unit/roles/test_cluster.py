@@ -176,7 +176,7 @@ def test_a_new_rule_shows_in_plan_verify_and_drills(tmp_path: Path, system: str)
     plan, verify, drill = output.split("\nPLAY [")[1:]
     assert "fatal:" not in plan, plan
     for shown in (plan, verify.partition("fatal:")[2], drill.partition("fatal:")[2]):
-        assert "the new rule sees it" in shown, output
+        assert "the new rule sees it" in " ".join(shown.split()), output
 
 
 def test_a_switch_that_ha_accept_has_replaced_is_an_error_only_if_it_is_on(tmp_path: Path) -> None:

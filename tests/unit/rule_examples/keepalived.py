@@ -175,6 +175,7 @@ EXAMPLES: dict[str, Example] = {
     "vip-not-answering": on_node(lambda state: state.update(neighbours={VIP: ""})),
     "instance-misplaced": on_node(add_address("eth0", VIP)),
     "running-instances-disagree": in_instance(virtual_router_id=52),
+    "check-fails-on-master": on_node(lambda state: state["instances"]["VI_1"].update(effective_priority=95), host="n1"),
     "member-not-ready": in_instance(state="fault"),
     "vrrp-open": on_machine(exposures={"vrrp-open vrrp": "open"}),
     # the shared rules

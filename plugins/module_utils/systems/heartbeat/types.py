@@ -117,6 +117,8 @@ class Files(TypedDict):
     vips: list[str]
     #: the name of each service -> file and line
     services: dict[str, str]
+    #: the same for those that two nodes must never run at once, each with its device: ``Filesystem::/dev/sdb1``
+    storage: dict[str, str]
     are_services_watched: bool
     is_network_watched: bool
     #: the interfaces of VIPs that have neither a link nor a ping node

@@ -8,13 +8,14 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from checkup_world import build_facts
+from checkup_world import build_facts, list_findings
 from heartbeat_pair import NODE, Pair
 from module_utils.daemon.config.load import load_directory
 from module_utils.systems.heartbeat.adopt.variables import adopt_cluster
 from module_utils.systems.heartbeat.read.files import Places, describe_files
 from module_utils.systems.heartbeat.read.members import list_members
 from module_utils.systems.heartbeat.read.reader import read_export
+from module_utils.systems.heartbeat.rules.files import RULES
 
 FILES = {
     "ha.cf": "deadtime 10\ninitdead 30\nudpport 695\nbcast eth0 eth1\nnode a b\nauto_failback on\nservice_restarts 2\n"
@@ -71,3 +72,17 @@ def test_what_only_our_daemon_lacks_is_no_error(tmp_path: Path) -> None:
     member = build_pair(tmp_path, "udpport", "hbaping fc0\ndeadtmie 3\nudpport").members[0]
     assert ["deadtmie" in finding.text for finding in member.findings] == [True]
     assert ["hbaping" in reason for reason in member.not_checked] == [True]
+
+
+def test_open_keys_are_no_error_of_the_files(tmp_path: Path) -> None:
+    build_pair(tmp_path)
+    (tmp_path / "authkeys").chmod(0o644)
+    files = describe_files(NODE, load_directory(str(tmp_path)), str(tmp_path), Places(str(tmp_path)), "a")
+    assert files
+    assert (files["errors"], files["authkeys_mode"]) == ([], 0o644)
+
+
+def test_each_disk_is_a_risk_of_its_own(tmp_path: Path) -> None:
+    facts = build_pair(tmp_path, "nginx", "Filesystem::/dev/a::/a::xfs Filesystem::/dev/b::/b::xfs")
+    names = {finding.name for finding in list_findings(RULES, facts) if finding.rule == "fencing-off"}
+    assert names == {"fencing-off:Filesystem::/dev/a", "fencing-off:Filesystem::/dev/b"}

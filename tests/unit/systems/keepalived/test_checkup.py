@@ -81,7 +81,10 @@ def test_the_role_builds_the_adopted_pair(tmp_path: Path, old: str, new: str, is
         routers = [{**read_routers(file)[0][0], "locations": {}, "unicast_src_ip": ""} for file in (before, after)]
         assert routers[0] == routers[1]
         lines = [line.words for line in walk_statements(after.statements)]
-        assert {line.keyword for line in walk_statements(before.statements) if line.words not in lines} <= {"auth_pass"}
+        changed = {line.keyword for line in walk_statements(before.statements) if line.words not in lines}
+        # The address loses "dev eth0", which is the default.
+        assert changed <= {"auth_pass", "192.0.2.10/24"}
+        assert "label eth0:1" in group.render(host)
     assert group.list_steps() == [("n2", "reload"), ("n1", "reload")]
     assert ("same priority" in str(group.warnings)) == (new == "y 100")
     assert judge_states(KEEPALIVED, group.start().read_states()).errors == []
@@ -163,3 +166,11 @@ def test_a_port_is_not_closed_because_it_is_also_open_for_ipv6() -> None:
     sockets: Any = [{"protocol": "tcp", "address": ip, "port": 80, "owners": ["nginx"]} for ip in ("::", "0.0.0.0")]
     assert build_offer("VI_1", ["192.0.2.10"], [], sockets[:1])["ports_elsewhere"] == [80]
     assert build_offer("VI_1", ["192.0.2.10"], [], sockets)["ports_elsewhere"] == []
+
+
+def test_members_may_differ_in_whether_they_name_the_default_device() -> None:
+    texts = {"n1": TEXT, "n2": TEXT.replace(" dev eth0", "")}
+    exports: Any = {
+        host: {"text": text, "includes": {}, "script_user": "root", "options": []} for host, text in texts.items()
+    }
+    assert "keepalived_instances" in adopt_cluster(build_pair(TEXT), exports).variables

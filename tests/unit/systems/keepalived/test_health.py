@@ -36,6 +36,7 @@ RECORDED = [
 
 def make_state(role: str, addresses: tuple[str, ...] = (VIP,), seconds: int = 1, **changes: Any) -> Any:
     settings = {"virtual_router_id": 51, "version": 2, "advert_interval": seconds}
+    settings.update(priority=100, effective_priority=100)
     instances = {"web": {"state": role, "addresses": list(addresses), **settings}}
     running = {"running": True, "pid": 7, "problems": [], "held_here": ["web"] if role == "master" else []}
     entries = [{"address": address} for address in addresses if role == "master"]

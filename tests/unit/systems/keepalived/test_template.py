@@ -95,7 +95,6 @@ def test_lvs_is_rendered_and_the_unit_may_load_its_module() -> None:
         ({"advert_interval": 0.5}, "whole seconds"),
         ({"version": 3, "advert_interval": 100}, "between 0.01 and 40.95"),
         ({"preferred": "other"}, "not one of the members"),
-        ({"priorities": {"n1": 90}}, "same priority"),
         ({"priorities": {"n1": 300}}, "between 1 and 255, not 300"),
         ({"network": "203.0.113.0/24"}, "has no address in"),
         ({"interface": "eth9"}, "n2 has no interface 'eth9'; did you mean 'eth0'?"),

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import json
 import os
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import Optional
 
 from ....catalogue.finding import Finding
@@ -24,6 +24,7 @@ from ....host.files import read_text
 from ....host.inspection import Node
 from ....pipeline.templates import RenderedFile, format_location
 from ..rules.exposure import list_exposures
+from ..rules.files import STORAGE
 from ..types import Files, Line
 
 #: the role's own template -> what the user has to correct
@@ -64,6 +65,7 @@ def describe_files(
     settings = loaded.settings
     if settings is None:
         return None
+    # Without its mode, which the rule authkeys-open judges.
     keyring = parse_authkeys(read_text(f"{source}/authkeys")).keyring or KeyRing(0, ())
     mode = os.stat(f"{source}/authkeys").st_mode & 0o777 if keyring.keys else 0
     lines = {"": places.locate("ha.cf")}
@@ -73,7 +75,8 @@ def describe_files(
     addresses = [address for group in loaded.groups for address in group.addresses()]
     devices = {medium.device for medium in settings.media}
     has_crm = is_linux_ha and ("crm",) in loaded.positions
-    errors, not_checked = _sort_errors(loaded, places, mode, is_linux_ha=is_linux_ha)
+    diagnostics = [error for error in loaded.errors() if not (keyring.keys and error.file == f"{source}/authkeys")]
+    errors, not_checked = _sort_errors(diagnostics, places, is_linux_ha=is_linux_ha)
     unwatched = {address.device for address in addresses if address.device} - devices
     return {
         "directory": places.directory,
@@ -102,6 +105,14 @@ def describe_files(
             for group in loaded.groups
             for service in group.services()
         },
+        "storage": {
+            "::".join([service.name, *service.arguments[:1]]): places.locate(
+                *loaded.positions["resource", group.key, service.text][:2]
+            )
+            for group in loaded.groups
+            for service in group.services()
+            if STORAGE.search(service.name)
+        },
         "are_services_watched": has_crm or settings.service_restarts is not None,
         "is_network_watched": has_crm or bool(settings.pings and settings.ipfail),
         "unwatched_devices": [] if settings.pings or has_crm else sorted(unwatched),
@@ -115,19 +126,17 @@ def describe_files(
 
 
 def _sort_errors(
-    loaded: LoadResult, places: Places, mode: int, *, is_linux_ha: bool
+    diagnostics: Iterable[Diagnostic], places: Places, *, is_linux_ha: bool
 ) -> tuple[list[Finding], list[str]]:
     """The parser is that of our daemon. Linux-HA has directives that ours lacks."""
     errors = []
     not_checked = []
-    for diagnostic in loaded.errors():
+    for diagnostic in diagnostics:
         finding = CONFIG_INVALID.complete(places.describe(diagnostic))
         directive = DIRECTIVES.get(diagnostic.word or "")
-        # The rule authkeys-open reports the mode.
-        is_about_mode = mode & 0o044 and diagnostic.file.endswith("/authkeys") and not diagnostic.line
         if is_linux_ha and directive and directive.effect is Effect.REFUSED:
             not_checked.append(f"{finding.location}: {finding.text}")
-        elif not is_about_mode:
+        else:
             errors.append(finding)
     return errors, not_checked
 

@@ -64,8 +64,7 @@ def list_planned_members(params: Params, config: Config, validation: Validation)
 def _describe_files(files: Files) -> HeartbeatMember:
     vips = [vip.partition("/")[0] for vip in files["vips"]]
     return Member(
-        # With errors, the files would say misleading things.
-        None if files["errors"] else files,
+        files,
         keys=[" ".join(sorted(files["nodes"])), *(vip for vip in vips if "fe80:" not in vip)],
         findings=[Finding(**data) for data in files["errors"]],
         not_checked=list(files["not_checked"]),

@@ -36,7 +36,7 @@ def _list_pairs(facts: HeartbeatFacts) -> list[tuple[str, Files]]:
 
 
 def _list_unfenced_storage(files: Files) -> list[str]:
-    return [] if files["has_fencing"] else [name for name in files["services"] if STORAGE.search(name)]
+    return [] if files["has_fencing"] else list(files["storage"])
 
 
 def _check_names(facts: HeartbeatFacts) -> Iterator[Finding]:
@@ -131,7 +131,7 @@ def _check_key_mode(facts: HeartbeatFacts) -> Iterator[Finding]:
 def _check_fencing(facts: HeartbeatFacts) -> Iterator[Finding]:
     for host, files in _list_pairs(facts):
         for name in _list_unfenced_storage(files):
-            yield Finding(host, f"a group has {name}, and there is no stonith line", files["services"][name], name)
+            yield Finding(host, f"a group has {name}, and there is no stonith line", files["storage"][name], name)
 
 
 RULES: Sequence[HeartbeatRule] = (

@@ -99,12 +99,14 @@ def _declare_instance(
         # Members may differ behind the eighth byte, which keepalived does not send.
         sent = password.encode()[:8].decode(errors="ignore")
         optional["auth"] = {"type": auth_type, "password": adoption.add_secret(noun, sent)}
+    has_virtual_device = any(line.keyword in ("use_vmac", "use_ipvlan") for line in body)
+    default_device = "" if has_virtual_device else router["interface"]
     return {
         "name": router["name"],
         "interface": router["interface"],
         "virtual_router_id": router["virtual_router_id"],
         "addresses": [
-            _drop_empty({"ip": line.keyword, "options": " ".join(line.words[1:])})
+            _drop_empty({"ip": line.keyword, "options": _join_options(line, default_device)})
             for line in merge_blocks(body, "virtual_ipaddress")
         ],
         "version": router["version"],
@@ -115,6 +117,11 @@ def _declare_instance(
         "preempt": router["preempts"] or is_master,
         **_drop_empty(optional),
     }
+
+
+def _join_options(line: Statement, default_device: str) -> str:
+    """Return the options of an address. Members may differ in whether they write the default for ``dev``."""
+    return f" {' '.join(line.words[1:])} ".replace(f" dev {default_device} ", " ").strip()
 
 
 def _declare_tracked(line: Statement) -> Value:

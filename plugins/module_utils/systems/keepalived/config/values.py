@@ -62,7 +62,7 @@ def compute_values(cluster: KeepalivedCluster) -> dict[str, Values]:
 def compute_priorities(instance: InstanceParams, members: Sequence[str], start: int, step: int) -> dict[str, int]:
     """Return member -> priority. The preferred node gets ``start``, each further member one ``step`` less.
 
-    The instance's own ``priorities`` win. Raises ValidationError for equal priorities and for unknown names.
+    The instance's own ``priorities`` win. Raises ValidationError for a wrong number and for an unknown name.
     """
     where = f"keepalived_instances {instance['name']}"
     preferred = instance["preferred"]
@@ -79,9 +79,6 @@ def compute_priorities(instance: InstanceParams, members: Sequence[str], start: 
         for member, priority in priorities.items()
         if not 1 <= priority <= 255
     )
-    if len(set(priorities.values())) < len(priorities):
-        listing = ", ".join(f"{member} {priority}" for member, priority in priorities.items())
-        raise ValidationError(f"{where}: two members have the same priority: {listing}. Change priorities")
     return priorities
 
 

@@ -25,7 +25,15 @@ def _check_weights(facts: KeepalivedFacts) -> Iterator[Finding]:
                 heading = f"{check['instance']}: {check['name']} has a weight"
                 # A large number in a tracked file still puts the node into the state fault.
                 level: Level = "high" if check["size"] else "medium"
-                yield Finding(member.host, heading + text, check["location"], subject, level=level, remedy=remedy)
+                yield Finding(
+                    member.host,
+                    heading + text,
+                    check["location"],
+                    subject,
+                    critical_hosts=(),
+                    level=level,
+                    remedy=remedy,
+                )
 
 
 def _explain_useless_check(facts: KeepalivedFacts, host: str, files: Files, check: WeightedCheck) -> tuple[str, ...]:

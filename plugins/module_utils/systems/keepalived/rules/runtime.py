@@ -108,6 +108,23 @@ def _check_readiness(facts: KeepalivedFacts) -> Iterator[Finding]:
             yield replace(finding, critical_hosts=() if len(ready) > 1 else None)
 
 
+def _check_master_checks(facts: KeepalivedFacts) -> Iterator[Finding]:
+    """A check with a weight only lowers the priority, so the master may keep the VIP while it fails."""
+    for host, state in _list_states(facts).items():
+        offers = {offer["name"]: offer for offer in state["offers"]}
+        for name, instance in state["instances"].items():
+            priority = instance["effective_priority"]
+            if instance["state"] != "master" or priority >= instance["priority"] or state["is_in_maintenance"]:
+                continue
+            text = f"a check of {name} fails, and lowers its priority from {instance['priority']} to {priority}"
+            listening = offers[name]["listeners"] if name in offers else {}
+            is_down = state["checked_names"] and set(state["checked_names"]).isdisjoint(listening)
+            if is_down:
+                text += ". The checked service does not listen"
+            command = f"journalctl -e -u {state['unit']}" if state["unit"] else ""
+            yield Finding(host, text, subject=name, command=command, level="high" if is_down else None)
+
+
 def list_ready_nodes(states: Mapping[str, State]) -> list[str]:
     """Return the nodes that would serve if they got the addresses."""
     return [host for host, state in states.items() if can_serve(state) and not any(check_standby(host, states))]
@@ -194,6 +211,18 @@ RULES: Sequence[KeepalivedRule] = (
         title="An instance or its address is not where it should be",
         consequence="Clients reach the wrong host, or none",
         remedy="Read the log there. Another program may have added or removed the address",
+        source=_SOURCE,
+        is_transient=True,
+    ),
+    Rule(
+        "check-fails-on-master",
+        "medium",
+        "service",
+        needs=["runtime"],
+        check=_check_master_checks,
+        title="A check fails on the master, and the VIP stays",
+        consequence="If the check is right, clients are not served",
+        remedy="Repair what the check tests. Its weight has not moved the VIP",
         source=_SOURCE,
         is_transient=True,
     ),
