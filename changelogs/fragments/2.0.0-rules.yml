@@ -8,7 +8,7 @@ major_changes:
     a service counts only from extra variables.
 minor_changes:
   - checkup - the report begins with which machine may fail now. Its picture marks the member at fault. A difference shows each value, file and line.
-  - adopt - the variables leave out defaults, and explain what switches a protection off. The command for the first run has ``SYSTEM_replace_config``.
+  - adopt - the variables leave out defaults, and explain what switches a protection off. The command has what only the first run needs.
   - The modules ``SYSTEM_info`` have the option ``parts``, which says how much they read.
 breaking_changes:
   - A plan refuses a ``high`` finding that the change would add, such as storage without fencing, or two nodes on one fence plug. A finding that the cluster

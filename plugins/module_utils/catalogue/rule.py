@@ -80,8 +80,6 @@ def apply_rules(rules: Sequence[Rule[FilesT, RuntimeT]], facts: Facts[FilesT, Ru
     reported: dict[str, list[Finding]] = {}
     for member in facts.members:
         results.not_checked += [NotChecked(reason, member.label) for reason in member.not_checked]
-        if "files" in facts.parts and member.files is None and member.pid and not member.not_checked:
-            results.not_checked.append(NotChecked("its files cannot be read, so no rule has seen them", member.label))
         for finding in member.findings:
             located = replace(finding, host=member.host, instance=finding.instance or member.instance)
             reported.setdefault(finding.rule, []).append(located)

@@ -64,7 +64,7 @@ def test_the_role_renders_the_adopted_settings() -> None:
     for host, host_variables in adoption.host_variables.items():
         cluster.variables[host] = {
             name.removeprefix("elasticsearch_"): value
-            for name, value in {**adoption.variables, **host_variables, **adoption.first_run}.items()
+            for name, value in {**adoption.variables, **host_variables}.items()
         }
     settings = cluster.render_settings()
     assert (settings["http.port"], settings["http.compression"], settings["path.data"]) == (

@@ -49,9 +49,10 @@ def adopt_cluster(cluster: ElasticsearchFacts, exports: Mapping[str, Export]) ->
     adoption.variables.update(
         elasticsearch_members=cluster.hosts, elasticsearch_memory_percent=100, elasticsearch_sysctl={}
     )
-    adoption.first_run["elasticsearch_replace_config"] = "true"
+    adoption.variables["elasticsearch_replace_config"] = True
     adoption.corrected.append("initial-masters-set")
     adoption.comments = {
+        "elasticsearch_replace_config": "Keep this line. With it, the role and uninstall spare your account and files",
         "elasticsearch_memory_percent": "The heap stays as it was. Without this line, it may take half of the memory",
         "elasticsearch_sysctl": "The kernel settings stay as they are. Without this line, the role makes its own",
         "elasticsearch_enabled": "As it was: after a boot, you start Elasticsearch by hand",

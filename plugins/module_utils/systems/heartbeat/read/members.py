@@ -21,6 +21,8 @@ HeartbeatMember = Member[Files, State]
 def list_members(state: State) -> list[HeartbeatMember]:
     """Return the daemon of a state."""
     member = _describe_files(state["files"]) if state["files"] else HeartbeatMember()
+    if "files" in state.get("parts", ()) and state["pid"] and not state["files"]:
+        member.not_checked.append("its ha.cf cannot be read, so no rule has seen its files")
     member.pid = state["pid"]
     member.units = [state["unit"]] if state["unit"] else []
     member.version = state["version"]
