@@ -21,7 +21,7 @@ def read_tasks(system: str, name: str) -> str:
 def test_the_table_has_every_system() -> None:
     from ansible_collections.steadfast.ha.plugins.plugin_utils import systems  # needs pipeline_run
 
-    assert {name: load().name for name, load in systems.SYSTEMS.items()} == {name: name for name in SYSTEMS}
+    assert {name: system.name for name, system in systems.SYSTEMS.items()} == {name: name for name in SYSTEMS}
 
 
 @pytest.mark.parametrize("system", CLUSTERS)

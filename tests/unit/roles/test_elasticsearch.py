@@ -39,6 +39,8 @@ def test_a_first_run_is_planned_without_a_secret_in_its_output(
     variables = {
         **dict.fromkeys(("vault_elastic", "vault_shop", "vault_kibana"), "correct horse"),
         "elasticsearch_source": {"url": "https://example.org/e.tar.gz", "checksum": "sha512:00ff"},
+        # The play lacks the role node, which would close these ports.
+        "ha_accept": ["transport-open", "no-login"],
         # the modules only read, but insist on root
         "ansible_python_interpreter": f"/usr/bin/unshare -r {sys.executable}" if os.geteuid() else sys.executable,
     }
