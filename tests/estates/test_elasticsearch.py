@@ -85,7 +85,8 @@ def test_it_is_adopted_and_given_back(estate: Estate) -> None:
     with watch_clients(estate, "Adoption", [PROBE], BUDGETS):
         run_verb(estate, "", **first_run, elasticsearch_settle_timeout=300)
     assert not has_changed(run_verb(estate, "", target=target))
-    assert list_findings(estate) == {}
+    # The role closes no port of a cluster that runs already.
+    assert set(list_findings(estate)) == {"no-login", "transport-open"}
 
     # The record on the nodes decides, also without the adopted variables.
     estate.forget_adoption()
