@@ -4,12 +4,18 @@
 
 # Builds or changes the cluster of the hosts in the inventory group "elasticsearch", and adds or removes nodes. Run it again after every
 # change of variables; a second run reports changed=0 and moves nothing, also after an election.
-- name: Elasticsearch cluster
-  hosts: "{{ __target_found }}"
+- name: Check the inventory
+  ansible.builtin.import_playbook: plays/check_hosts.yml
   vars:
-    __target: "{{ target | default('elasticsearch') }}"
-  vars_files: [vars/target.yml]
+    __target: &hosts "{{ query('steadfast.ha.cluster_hosts', 'elasticsearch') }}"
+
+- name: Elasticsearch cluster
+  hosts: *hosts
   become: true
+  gather_facts: true
+  vars:
+    __cluster_is_own_playbook: true
+    elasticsearch_group: "{{ lookup('steadfast.ha.cluster_group', 'elasticsearch') }}"
   # Whether one node may be restarted depends on all of them, so no serial: the role changes one node at a time by itself. A member
   # that is down: -e '{"elasticsearch_absent_members": ["node3"]}'.
   roles:

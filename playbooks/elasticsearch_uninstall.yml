@@ -6,12 +6,15 @@
 - name: Check the inventory
   ansible.builtin.import_playbook: plays/check_hosts.yml
   vars:
-    __target: &hosts "{{ target | default('elasticsearch') }}"
+    __target: &hosts "{{ query('steadfast.ha.cluster_hosts', 'elasticsearch') }}"
 
 - name: Uninstall the Elasticsearch cluster
   hosts: *hosts
   become: true
-  gather_facts: false
+  gather_facts: true
+  vars:
+    __cluster_is_own_playbook: true
+    elasticsearch_group: "{{ lookup('steadfast.ha.cluster_group', 'elasticsearch') }}"
   tasks:
     - name: Plan and run the verb uninstall
       ansible.builtin.import_role: {name: steadfast.ha.elasticsearch, tasks_from: verb}

@@ -7,12 +7,15 @@
 - name: Check the inventory
   ansible.builtin.import_playbook: plays/check_hosts.yml
   vars:
-    __target: &hosts "{{ target | default('elasticsearch') }}"
+    __target: &hosts "{{ query('steadfast.ha.cluster_hosts', 'elasticsearch') }}"
 
 - name: Health of the Elasticsearch cluster
   hosts: *hosts
   become: true
-  gather_facts: false
+  gather_facts: true
+  vars:
+    __cluster_is_own_playbook: true
+    elasticsearch_group: "{{ lookup('steadfast.ha.cluster_group', 'elasticsearch') }}"
   tasks:
     - name: Run the health checks
       ansible.builtin.include_role:

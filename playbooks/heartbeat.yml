@@ -4,12 +4,18 @@
 
 # Forms a heartbeat cluster of the hosts in the inventory group "heartbeat", or changes a running one, one node at a time.
 # Run it again after every change of variables; a second run reports changed=0 and moves nothing.
-- name: Heartbeat cluster
-  hosts: "{{ __target_found }}"
+- name: Check the inventory
+  ansible.builtin.import_playbook: plays/check_hosts.yml
   vars:
-    __target: "{{ target | default('heartbeat') }}"
-  vars_files: [vars/target.yml]
+    __target: &hosts "{{ query('steadfast.ha.cluster_hosts', 'heartbeat') }}"
+
+- name: Heartbeat cluster
+  hosts: *hosts
   become: true
+  gather_facts: true
+  vars:
+    __cluster_is_own_playbook: true
+    heartbeat_group: "{{ lookup('steadfast.ha.cluster_group', 'heartbeat') }}"
   # What one node needs depends on all of them, so no serial: the role changes a running cluster one node at a time by
   # itself. A member that is down on purpose: -e '{"heartbeat_absent_members": ["web1"]}'.
   roles:

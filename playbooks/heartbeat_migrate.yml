@@ -4,13 +4,19 @@
 
 # Replaces Linux-HA heartbeat on a running pair with the daemon of this collection, one node at a time. /etc/ha.d stays as it is.
 # See the plan first: --check. Return to Linux-HA: -e direction=back. After an interruption, run it again.
-- name: Migrate the heartbeat pair
-  hosts: "{{ __target_found }}"
+- name: Check the inventory
+  ansible.builtin.import_playbook: plays/check_hosts.yml
   vars:
-    __target: "{{ target | default('heartbeat') }}"
-  vars_files: [vars/target.yml]
+    __target: &hosts "{{ query('steadfast.ha.cluster_hosts', 'heartbeat') }}"
+    __target_is_single: true
+
+- name: Migrate the heartbeat pair
+  hosts: *hosts
   become: true
-  gather_facts: false
+  gather_facts: true
+  vars:
+    __cluster_is_own_playbook: true
+    heartbeat_group: "{{ lookup('steadfast.ha.cluster_group', 'heartbeat') }}"
   pre_tasks:
     - name: Validate the direction of the migration (to our daemon, or back to Linux-HA)
       steadfast.ha.cluster_stop:

@@ -13,8 +13,14 @@
 #      Needs all members, because an unreachable one may run the resources. If one is certainly off: -e '{"pacemaker_absent_members": ["db3"]}'
 #   4. ansible-playbook steadfast.ha.heartbeat_to_pacemaker -e step=finish     removes heartbeat's files
 # Another file: -e reviewed=/path/to/file.yml. Other hosts: -e target=GROUP.
+- name: Check the inventory
+  ansible.builtin.import_playbook: plays/check_hosts.yml
+  vars:
+    __target: &hosts "{{ query('steadfast.ha.cluster_hosts', 'pacemaker') }}"
+    __target_is_single: true
+
 - name: Check that the variable 'step' names a migration step
-  hosts: "{{ target | default('pacemaker') }}"
+  hosts: *hosts
   gather_facts: false
   tasks:
     - name: Check that the variable 'step' names a migration step
@@ -23,9 +29,9 @@
       when: step | default('convert') not in ['convert', 'switch', 'back', 'finish']
 
 - name: Convert heartbeat's files to Pacemaker variables
-  hosts: "{{ target | default('pacemaker') }}"
+  hosts: *hosts
   become: true
-  gather_facts: false
+  gather_facts: true
   vars:
     from_heartbeat_file: "{{ reviewed | default(inventory_dir ~ '/pacemaker_from_heartbeat.yml') }}"
   tasks:
@@ -34,9 +40,12 @@
       when: (step | default('convert')) == 'convert'
 
 - name: Build the cluster beside heartbeat
-  hosts: "{{ ((step | default('convert')) == 'switch') | ternary(target | default('pacemaker'), 'all:!all') }}"
+  hosts: "{{ ((step | default('convert')) == 'switch') | ternary(query('steadfast.ha.cluster_hosts', 'pacemaker'), 'all:!all') }}"
   become: true
+  gather_facts: true
   vars:
+    __cluster_is_own_playbook: true
+    pacemaker_group: "{{ lookup('steadfast.ha.cluster_group', 'pacemaker') }}"
     from_heartbeat_file: "{{ reviewed | default(inventory_dir ~ '/pacemaker_from_heartbeat.yml') }}"
     # the cluster knows its resources and leaves them alone: heartbeat still runs them
     pacemaker_maintenance: true
@@ -44,6 +53,14 @@
     - name: Load the reviewed Pacemaker variables
       ansible.builtin.include_vars:
         file: "{{ from_heartbeat_file }}"
+
+    - name: Lock the cluster
+      ansible.builtin.include_role:
+        name: steadfast.ha.cluster
+        tasks_from: lock_cluster
+      vars:
+        cluster_locked: {system: "{{ item }}", hosts: "{{ ansible_play_hosts }}"}
+      loop: [heartbeat, pacemaker]
 
     - name: Fail unless heartbeat runs on all nodes
       ansible.builtin.include_tasks: tasks/heartbeat_to_pacemaker_step.yml
@@ -59,13 +76,31 @@
     - role: steadfast.ha.pacemaker
 
 - name: Switch to Pacemaker, roll back, or remove heartbeat's files
-  hosts: "{{ ((step | default('convert')) != 'convert') | ternary(target | default('pacemaker'), 'all:!all') }}"
+  hosts: "{{ ((step | default('convert')) != 'convert') | ternary(query('steadfast.ha.cluster_hosts', 'pacemaker'), 'all:!all') }}"
   become: true
-  gather_facts: false
+  gather_facts: true
+  vars:
+    __cluster_is_own_playbook: true
+    pacemaker_group: "{{ lookup('steadfast.ha.cluster_group', 'pacemaker') }}"
   tasks:
+    - name: Lock the cluster
+      ansible.builtin.include_role:
+        name: steadfast.ha.cluster
+        tasks_from: lock_cluster
+      vars:
+        cluster_locked: {system: "{{ item }}", hosts: "{{ ansible_play_hosts }}"}
+      loop: [heartbeat, pacemaker]
+
     - name: Run the migration steps
       ansible.builtin.include_tasks: tasks/heartbeat_to_pacemaker_step.yml
       vars:
         __migration_goal: "{{ step }}"
       # In check mode there is no cluster yet that could take over.
       when: step != 'switch' or not ansible_check_mode
+
+    - name: Show the result
+      steadfast.ha.cluster_verdict:
+        title: heartbeat to Pacemaker
+        msg: "{{ 'Nothing was changed.' if ansible_check_mode else 'The step ' ~ step ~ ' is done.' }}"
+        release: "{{ ansible_play_hosts_all }}"
+      run_once: true

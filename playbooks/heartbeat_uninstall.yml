@@ -6,12 +6,15 @@
 - name: Check the inventory
   ansible.builtin.import_playbook: plays/check_hosts.yml
   vars:
-    __target: &hosts "{{ target | default('heartbeat') }}"
+    __target: &hosts "{{ query('steadfast.ha.cluster_hosts', 'heartbeat') }}"
 
 - name: Uninstall the heartbeat cluster
   hosts: *hosts
   become: true
-  gather_facts: false
+  gather_facts: true
+  vars:
+    __cluster_is_own_playbook: true
+    heartbeat_group: "{{ lookup('steadfast.ha.cluster_group', 'heartbeat') }}"
   tasks:
     - name: Plan and run the verb uninstall
       ansible.builtin.import_role: {name: steadfast.ha.heartbeat, tasks_from: verb}

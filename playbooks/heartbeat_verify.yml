@@ -6,12 +6,15 @@
 - name: Check the inventory
   ansible.builtin.import_playbook: plays/check_hosts.yml
   vars:
-    __target: &hosts "{{ target | default('heartbeat') }}"
+    __target: &hosts "{{ query('steadfast.ha.cluster_hosts', 'heartbeat') }}"
 
 - name: Health of the heartbeat cluster
   hosts: *hosts
   become: true
-  gather_facts: false
+  gather_facts: true
+  vars:
+    __cluster_is_own_playbook: true
+    heartbeat_group: "{{ lookup('steadfast.ha.cluster_group', 'heartbeat') }}"
   tasks:
     - name: Run the health checks
       ansible.builtin.include_role:

@@ -4,12 +4,18 @@
 
 # Lets the hosts of the inventory group "keepalived" share addresses by VRRP, or changes a running group. Run it again
 # after every change of variables; a second run reports changed=0 and moves nothing.
-- name: Keepalived group
-  hosts: "{{ __target_found }}"
+- name: Check the inventory
+  ansible.builtin.import_playbook: plays/check_hosts.yml
   vars:
-    __target: "{{ target | default('keepalived') }}"
-  vars_files: [vars/target.yml]
+    __target: &hosts "{{ query('steadfast.ha.cluster_hosts', 'keepalived') }}"
+
+- name: Keepalived group
+  hosts: *hosts
   become: true
+  gather_facts: true
+  vars:
+    __cluster_is_own_playbook: true
+    keepalived_group: "{{ lookup('steadfast.ha.cluster_group', 'keepalived') }}"
   # What one node needs depends on all of them, so no serial: the role changes a running group one node at a time by
   # itself. A member that is down on purpose: -e '{"keepalived_absent_members": ["web1"]}'.
   roles:

@@ -6,12 +6,15 @@
 - name: Check the inventory
   ansible.builtin.import_playbook: plays/check_hosts.yml
   vars:
-    __target: &hosts "{{ target | default('keepalived') }}"
+    __target: &hosts "{{ query('steadfast.ha.cluster_hosts', 'keepalived') }}"
 
 - name: Drain a node of the keepalived group
   hosts: *hosts
   become: true
-  gather_facts: false
+  gather_facts: true
+  vars:
+    __cluster_is_own_playbook: true
+    keepalived_group: "{{ lookup('steadfast.ha.cluster_group', 'keepalived') }}"
   tasks:
     - name: Plan and run the verb drain
       ansible.builtin.import_role: {name: steadfast.ha.keepalived, tasks_from: verb}

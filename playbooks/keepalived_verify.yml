@@ -6,12 +6,15 @@
 - name: Check the inventory
   ansible.builtin.import_playbook: plays/check_hosts.yml
   vars:
-    __target: &hosts "{{ target | default('keepalived') }}"
+    __target: &hosts "{{ query('steadfast.ha.cluster_hosts', 'keepalived') }}"
 
 - name: Health of the keepalived group
   hosts: *hosts
   become: true
-  gather_facts: false
+  gather_facts: true
+  vars:
+    __cluster_is_own_playbook: true
+    keepalived_group: "{{ lookup('steadfast.ha.cluster_group', 'keepalived') }}"
   tasks:
     - name: Run the health checks
       ansible.builtin.include_role:

@@ -3,14 +3,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # Runs the role node without a system: -e target=GROUP. The playbook of each system runs it, too.
-- name: Nodes of a cluster
-  hosts: "{{ __target_found }}"
+- name: Check the inventory
+  ansible.builtin.import_playbook: plays/check_hosts.yml
   vars:
-    __target: "{{ target | default('node') }}"
-  vars_files: [vars/target.yml]
+    __target: &hosts "{{ target | default('node') }}"
+
+- name: Nodes of a cluster
+  hosts: *hosts
   become: true
+  gather_facts: true
   roles:
     - role: steadfast.ha.node
       vars:
         # also with --limit
-        node_members: "{{ groups[__target] | default(ansible_play_hosts_all) }}"
+        node_members: "{{ groups[target | default('node')] | default(ansible_play_hosts_all) }}"

@@ -11,7 +11,7 @@
 - name: Health of the nodes
   hosts: *hosts
   become: true
-  gather_facts: false
+  gather_facts: true
   tasks:
     - name: Run the health checks
       ansible.builtin.include_role:

@@ -4,13 +4,21 @@
 
 # Builds a corosync and Pacemaker cluster from the inventory group "pacemaker", or changes a running one: it also adds, removes and replaces nodes.
 # A second run reports changed=0 and moves nothing. Hosts of the group "pacemaker_qnetd", if there are any, run the quorum device.
+- name: Check the inventory
+  ansible.builtin.import_playbook: plays/check_hosts.yml
+  vars:
+    __target: &hosts "{{ query('steadfast.ha.cluster_hosts', 'pacemaker') }}"
+
 - name: Check the cluster before qnetd is changed
-  hosts: &with_qnetd "{{ target | default('pacemaker') if groups[qnetd | default('pacemaker_qnetd')] | default([]) else 'all:!all' }}"
+  hosts: &with_qnetd "{{ query('steadfast.ha.cluster_hosts', 'pacemaker') if groups[qnetd | default('pacemaker_qnetd')] | default([]) else 'all:!all' }}"
   # qnetd may not be able to sign a certificate yet.
   check_mode: true
   vars:
+    __cluster_is_own_playbook: true
+    pacemaker_group: "{{ lookup('steadfast.ha.cluster_group', 'pacemaker') }}"
     __node_is_checking: true
   become: true
+  gather_facts: true
   roles: &roles
     - role: steadfast.ha.node
       vars:
@@ -28,13 +36,14 @@
       tags: [always]
 
 - name: Pacemaker cluster
-  hosts: "{{ __target_found }}"
+  hosts: *hosts
   vars:
-    __target: "{{ target | default('pacemaker') }}"
+    __cluster_is_own_playbook: true
+    pacemaker_group: "{{ lookup('steadfast.ha.cluster_group', 'pacemaker') }}"
     # The firewall of qnetd opens after this play.
     __pacemaker_checked_later: "{{ ['device'] if groups[qnetd | default('pacemaker_qnetd')] | default([]) else [] }}"
-  vars_files: [vars/target.yml]
   become: true
+  gather_facts: true
   # No serial: the role plans all members together, and changes one at a time where that is needed.
   # For a member that is down on purpose: -e '{"pacemaker_absent_members": ["db3"]}'.
   roles: *roles
@@ -45,7 +54,7 @@
   become: true
   gather_facts: false
   vars:
-    __members: "{{ query('ansible.builtin.inventory_hostnames', target | default('pacemaker')) }}"
+    __members: "{{ query('ansible.builtin.inventory_hostnames', query('steadfast.ha.cluster_hosts', 'pacemaker')) }}"
   roles:
     - role: steadfast.ha.node
       vars:

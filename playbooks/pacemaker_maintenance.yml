@@ -6,13 +6,16 @@
 #   ansible-playbook steadfast.ha.pacemaker_maintenance
 #   ansible-playbook steadfast.ha.pacemaker_maintenance -e ha_node=db2
 #   ansible-playbook steadfast.ha.pacemaker_maintenance -e maintenance=false
-- name: Switch maintenance mode
-  hosts: "{{ __target_found }}"
+- name: Check the inventory
+  ansible.builtin.import_playbook: plays/check_hosts.yml
   vars:
-    __target: "{{ target | default('pacemaker') }}"
-  vars_files: [vars/target.yml]
+    __target: &hosts "{{ query('steadfast.ha.cluster_hosts', 'pacemaker') }}"
+    __target_is_single: true
+
+- name: Switch maintenance mode
+  hosts: *hosts
   become: true
-  gather_facts: false
+  gather_facts: true
   tasks:
     - name: Run the Pacemaker operation, and check the health of the cluster
       ansible.builtin.import_tasks: tasks/pacemaker_operate.yml

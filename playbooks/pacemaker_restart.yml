@@ -6,12 +6,15 @@
 - name: Check the inventory
   ansible.builtin.import_playbook: plays/check_hosts.yml
   vars:
-    __target: &hosts "{{ target | default('pacemaker') }}"
+    __target: &hosts "{{ query('steadfast.ha.cluster_hosts', 'pacemaker') }}"
 
 - name: Restart the Pacemaker cluster, one node at a time
   hosts: *hosts
   become: true
-  gather_facts: false
+  gather_facts: true
+  vars:
+    __cluster_is_own_playbook: true
+    pacemaker_group: "{{ lookup('steadfast.ha.cluster_group', 'pacemaker') }}"
   tasks:
     - name: Plan and run the verb restart
       ansible.builtin.import_role: {name: steadfast.ha.pacemaker, tasks_from: verb}

@@ -5,12 +5,18 @@
 # Builds or changes the Redis or Valkey cluster of the inventory group "redis_cluster". It also adds, removes and replaces
 # instances. If slots have to move for that, it needs -e ha_accept=data-move.
 # A second run reports changed=0 and moves nothing, also after a failover.
-- name: Redis cluster
-  hosts: "{{ __target_found }}"
+- name: Check the inventory
+  ansible.builtin.import_playbook: plays/check_hosts.yml
   vars:
-    __target: "{{ target | default('redis_cluster') }}"
-  vars_files: [vars/target.yml]
+    __target: &hosts "{{ query('steadfast.ha.cluster_hosts', 'redis_cluster') }}"
+
+- name: Redis cluster
+  hosts: *hosts
   become: true
+  gather_facts: true
+  vars:
+    __cluster_is_own_playbook: true
+    redis_cluster_group: "{{ lookup('steadfast.ha.cluster_group', 'redis_cluster') }}"
   # Where masters and replicas belong depends on all hosts, so no serial: the role changes one instance at a time by
   # itself. A member that is down: -e '{"redis_cluster_absent_members": ["node3"]}'.
   roles:

@@ -6,13 +6,19 @@
 # lose data is refused, unless it is allowed:
 #   ansible-playbook steadfast.ha.redis_cluster_fix
 #   ansible-playbook steadfast.ha.redis_cluster_fix -e '{"redis_cluster_allowed_repairs": ["takeover"]}' -e ha_accept=repair-loses-data
-- name: Repair the cluster
-  hosts: "{{ __target_found }}"
+- name: Check the inventory
+  ansible.builtin.import_playbook: plays/check_hosts.yml
   vars:
-    __target: "{{ target | default('redis_cluster') }}"
-  vars_files: [vars/target.yml]
+    __target: &hosts "{{ query('steadfast.ha.cluster_hosts', 'redis_cluster') }}"
+    __target_is_single: true
+
+- name: Repair the cluster
+  hosts: *hosts
   become: true
-  gather_facts: false
+  gather_facts: true
+  vars:
+    __cluster_is_own_playbook: true
+    redis_cluster_group: "{{ lookup('steadfast.ha.cluster_group', 'redis_cluster') }}"
   tasks:
     - name: Repair the cluster
       ansible.builtin.include_role:

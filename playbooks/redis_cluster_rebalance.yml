@@ -5,13 +5,18 @@
 # Moves slots until every shard has its exact share by weight. Progress: see /run/steadfast-redis/progress.json on the
 # first host.
 #   ansible-playbook steadfast.ha.redis_cluster_rebalance
-- name: Balance the hash slots between the masters
-  hosts: "{{ __target_found }}"
+- name: Check the inventory
+  ansible.builtin.import_playbook: plays/check_hosts.yml
   vars:
-    __target: "{{ target | default('redis_cluster') }}"
-  vars_files: [vars/target.yml]
+    __target: &hosts "{{ query('steadfast.ha.cluster_hosts', 'redis_cluster') }}"
+
+- name: Balance the hash slots between the masters
+  hosts: *hosts
   become: true
-  gather_facts: false
+  gather_facts: true
+  vars:
+    __cluster_is_own_playbook: true
+    redis_cluster_group: "{{ lookup('steadfast.ha.cluster_group', 'redis_cluster') }}"
   tasks:
     - name: Balance the hash slots between the masters
       ansible.builtin.include_role:

@@ -6,12 +6,15 @@
 - name: Check the inventory
   ansible.builtin.import_playbook: plays/check_hosts.yml
   vars:
-    __target: &hosts "{{ target | default('redis_cluster') }}"
+    __target: &hosts "{{ query('steadfast.ha.cluster_hosts', 'redis_cluster') }}"
 
 - name: Restart the Redis cluster, one node at a time
   hosts: *hosts
   become: true
-  gather_facts: false
+  gather_facts: true
+  vars:
+    __cluster_is_own_playbook: true
+    redis_cluster_group: "{{ lookup('steadfast.ha.cluster_group', 'redis_cluster') }}"
   tasks:
     - name: Plan and run the verb restart
       ansible.builtin.import_role: {name: steadfast.ha.redis_cluster, tasks_from: verb}

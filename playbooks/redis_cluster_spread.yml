@@ -4,13 +4,18 @@
 
 # Fails masters over, one after the other, until no machine has more than its share.
 #   ansible-playbook steadfast.ha.redis_cluster_spread
-- name: Spread masters over machines
-  hosts: "{{ __target_found }}"
+- name: Check the inventory
+  ansible.builtin.import_playbook: plays/check_hosts.yml
   vars:
-    __target: "{{ target | default('redis_cluster') }}"
-  vars_files: [vars/target.yml]
+    __target: &hosts "{{ query('steadfast.ha.cluster_hosts', 'redis_cluster') }}"
+
+- name: Spread masters over machines
+  hosts: *hosts
   become: true
-  gather_facts: false
+  gather_facts: true
+  vars:
+    __cluster_is_own_playbook: true
+    redis_cluster_group: "{{ lookup('steadfast.ha.cluster_group', 'redis_cluster') }}"
   tasks:
     - name: Spread masters over machines
       ansible.builtin.include_role:

@@ -7,12 +7,15 @@
 - name: Check the inventory
   ansible.builtin.import_playbook: plays/check_hosts.yml
   vars:
-    __target: &hosts "{{ target | default('redis_cluster') }}"
+    __target: &hosts "{{ query('steadfast.ha.cluster_hosts', 'redis_cluster') }}"
 
 - name: Health of the Redis cluster
   hosts: *hosts
   become: true
-  gather_facts: false
+  gather_facts: true
+  vars:
+    __cluster_is_own_playbook: true
+    redis_cluster_group: "{{ lookup('steadfast.ha.cluster_group', 'redis_cluster') }}"
   tasks:
     - name: Run the health checks
       ansible.builtin.include_role:

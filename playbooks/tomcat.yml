@@ -5,13 +5,19 @@
 # Sets up the hosts of the group "tomcat" with Tomcats that replicate their sessions, and those of the group "mod_jk" with an Apache in
 # front of them. Run it again after every change of variables: running Tomcats are drained and changed one at a time.
 # A host that is down on purpose: -e '{"tomcat_absent_members": ["app1"]}'.
-- name: Tomcats and balancers
-  hosts: "{{ __target_found }}"
+- name: Check the inventory
+  ansible.builtin.import_playbook: plays/check_hosts.yml
   vars:
-    __target: "{{ target | default('tomcat') }}{{ ',' if ',' in target | default('') else ':' }}{{ balancers | default('mod_jk') }}"
-  vars_files: [vars/target.yml]
+    __target: &hosts "{{ query('steadfast.ha.cluster_hosts', 'tomcat') }}"
+
+- name: Tomcats and balancers
+  hosts: *hosts
   become: true
-  gather_subset: ['!all', '!min', distribution, network, platform, selinux]
+  gather_facts: true
+  vars:
+    __cluster_is_own_playbook: true
+    tomcat_group: "{{ lookup('steadfast.ha.cluster_group', 'tomcat') }}"
+    mod_jk_group: "{{ lookup('steadfast.ha.cluster_group', 'mod_jk') }}"
   roles:
     - role: steadfast.ha.node
       vars:

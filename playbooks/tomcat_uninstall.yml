@@ -6,12 +6,16 @@
 - name: Check the inventory
   ansible.builtin.import_playbook: plays/check_hosts.yml
   vars:
-    __target: &hosts "{{ target | default('tomcat') }}{{ ',' if ',' in target | default('') else ':' }}{{ balancers | default('mod_jk') }}"
+    __target: &hosts "{{ query('steadfast.ha.cluster_hosts', 'tomcat') }}"
 
 - name: Uninstall the Tomcats and balancers
   hosts: *hosts
   become: true
-  gather_facts: false
+  gather_facts: true
+  vars:
+    __cluster_is_own_playbook: true
+    tomcat_group: "{{ lookup('steadfast.ha.cluster_group', 'tomcat') }}"
+    mod_jk_group: "{{ lookup('steadfast.ha.cluster_group', 'mod_jk') }}"
   tasks:
     - name: Plan and run the verb uninstall
       ansible.builtin.import_role: {name: steadfast.ha.tomcat, tasks_from: verb}

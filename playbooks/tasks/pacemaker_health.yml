@@ -16,7 +16,7 @@
       services: "{{ pacemaker_services | default(omit) }}"
   register: operation_state
 
-- name: Show where the resources run
+- name: Check the health of the cluster
   steadfast.ha.cluster_health:
     system: pacemaker
     state: "{{ operation_state }}"
@@ -37,3 +37,10 @@
   steadfast.ha.cluster_stop:
     msg: "{{ operation_failures[0].msg }}"
   when: operation_failures | length > 0 and not ansible_check_mode
+
+- name: Show where the resources run
+  steadfast.ha.cluster_verdict:
+    title: pacemaker
+    msg: "{{ ansible_play_hosts | map('extract', hostvars, 'operation_health') | reject('skipped') | map(attribute='msg') | first | default('') }}"
+    release: "{{ ansible_play_hosts_all }}"
+  run_once: true

@@ -14,6 +14,13 @@
     msg: Name one node with -e ha_node=NAME. NAME has to be a host of the inventory.
   when: ha_node is defined and ha_node not in hostvars
 
+- name: Lock the cluster
+  ansible.builtin.include_role:
+    name: steadfast.ha.cluster
+    tasks_from: lock_cluster
+  vars:
+    cluster_locked: {system: pacemaker, hosts: "{{ ansible_play_hosts }}"}
+
 - name: Read the state of the node
   steadfast.ha.pacemaker_info:
     layout:

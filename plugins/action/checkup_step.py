@@ -20,7 +20,6 @@ from typing import Any, Literal, Optional, TypedDict, Union
 import jinja2
 from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
-from ansible.utils.display import Display
 
 from ..module_utils.catalogue.finding import Level
 from ..module_utils.catalogue.machine import subtract_clock
@@ -66,6 +65,9 @@ class TaskResult(TypedDict, total=False):
     #: whether the hosts have to be read a second time
     is_in_doubt: bool
     result: object
+    #: for the last task, which prints them
+    title: str
+    text: str
     _ansible_no_log: bool
 
 
@@ -160,21 +162,26 @@ class ActionModule(ActionBase):
 
     def _write_report(self) -> TaskResult:
         settings = self._settings
-        report = build_report(self._collect_estate())
+        estate = self._collect_estate()
+        report = build_report(estate)
         directory = Path(settings["report_dir"])
         content = json.dumps(dataclasses.asdict(report), indent=1)
         directory.mkdir(parents=True, exist_ok=True)
         (directory / "report.json").write_text(f"{content}\n", encoding="utf-8")
         (directory / "report.html").write_text(render_page(report), encoding="utf-8")
-        Display().display(f"\n{format_report(report, str(directory / 'report.html'))}\n")
+        text = format_report(report, str(directory / "report.html"))
         fails = settings["fail_on"] != "never" and (report.list_open(settings["fail_on"]) or not report.clusters)
         error = f"checkup_fail_on is {settings['fail_on']}. {format_summary(report)} See {directory / 'report.html'}"
-        return {"result": json.loads(content), "error": error if fails else ""}
+        if not estate.surveys:
+            fails = True
+            error = "No host could be read, so nothing was checked. The report has the reason for each."
+        return {"result": json.loads(content), "title": "check-up", "text": text, "error": error if fails else ""}
 
     def _adopt_clusters(self) -> TaskResult:
         estate = self._collect_estate()
         errors = []
         notes = {}
+        texts = []
         for cluster in estate.find_clusters():
             directory = Path(self._settings["adopt_dir"], cluster.name)
             try:
@@ -190,12 +197,12 @@ class ActionModule(ActionBase):
                     directory, {**files, "README.md": f"# {cluster.name}\n\n{instructions}"}
                 )
             verb = "Would write" if self._task.check_mode else "Wrote"
-            Display().display(
-                f"\n{verb} {directory} for {', '.join(cluster.hosts)}. No host was changed.\n{instructions}"
-            )
+            texts.append(f"{verb} {directory} for {', '.join(cluster.hosts)}. No host was changed.\n{instructions}")
             notes[str(directory)] = adoption.notes
-        raise_errors(errors if errors or notes else ["No cluster was found. steadfast.ha.checkup shows what was read"])
-        return {"result": {"directories": notes}}
+        if not (errors or notes):
+            errors.append("No cluster was found. steadfast.ha.checkup shows what was read")
+        refusal = to_printable(format_list("No host was changed.", errors)) if errors else ""
+        return {"result": {"directories": notes}, "title": "adopt", "text": "\n".join(texts), "error": refusal}
 
     def _encrypt(self, text: str) -> str:
         encrypted = encrypt_with_vault(self, text)

@@ -14,11 +14,12 @@ from ..module_utils.catalogue.finding import FindingData
 from ..module_utils.catalogue.output import format_findings, format_not_checked
 from ..module_utils.catalogue.rules.members import MEMBER_DRAINED
 from ..module_utils.pipeline.assessment import list_absent, verify_cluster
+from ..module_utils.pipeline.baseline import HEALTHY, is_inherited
 from ..module_utils.pipeline.errors import ValidationError, format_list
 from ..module_utils.pipeline.policy import Verdict, list_warnings
 from ..module_utils.pipeline.types import AnyCluster
 from ..plugin_utils.clients import collect_clients
-from ..plugin_utils.output import print_section
+from ..plugin_utils.output import INHERITED_OUTAGE
 from ..plugin_utils.results import collect_cluster
 from ..plugin_utils.step import StepAction
 from ..plugin_utils.variables import Option
@@ -31,7 +32,7 @@ PAUSE_S = 0.5
 class TaskResult(TypedDict, total=False):
     """See RETURN in ``modules/cluster_health.py``."""
 
-    verdict: Literal["healthy", "unhealthy", "again"]
+    verdict: Literal["healthy", "unhealthy", "inherited", "again"]
     msg: str
     tries: int
     #: The warnings. Ansible would take a key of that name out of the result.
@@ -44,6 +45,7 @@ class ActionModule(StepAction):
     options: ClassVar[Mapping[str, Option]] = {
         "state": {"type": "dict"},
         "last": {"type": "dict", "default": {}},
+        "baseline": {"type": "dict", "default": HEALTHY},
         "strict": {"type": "bool", "default": False},
     }
 
@@ -76,9 +78,6 @@ class ActionModule(StepAction):
 
     def _report_health(self, cluster: AnyCluster, verdict: Verdict) -> TaskResult:
         summary = self.system.describe_cluster(cluster.states)
-        # A verb and verify go on, and end with the action cluster_result.
-        if not (self.arguments["strict"] or self.request.verb):
-            print_section(f"Result: {self.system.name}", summary)
         findings = [finding.to_data() for finding in verdict.findings]
         drained = (MEMBER_DRAINED.name, self._get_drained_node())
         verdict.warnings = [finding for finding in verdict.warnings if (finding.rule, finding.host) != drained]
@@ -100,10 +99,13 @@ class ActionModule(StepAction):
         # A warning may name the cause, such as a member that was stopped by hand.
         for warning in list_warnings(verdict):
             Display().warning(warning)
+        if all(is_inherited(finding, self.arguments["baseline"]) for finding in verdict.errors):
+            Display().warning(f"{self.title}: {INHERITED_OUTAGE}")
+            return {"verdict": "inherited", "msg": format_list("The cluster is changed, but not healthy.", problems)}
         transient = {rule.name for rule in self.system.rules if rule.is_transient}
         lasting = [finding for finding in verdict.errors if finding.rule not in transient]
         lines = [
-            format_list(f"The {self.system.name} cluster is not healthy.", problems),
+            format_list(f"The {self.title} cluster is not healthy.", problems),
             f"See {self.system.logs} on these nodes.",
             self.request.acceptance.format_advice([finding for finding in lasting if finding.refusal != "consent"]),
         ]

@@ -17,6 +17,7 @@ from ansible.utils.display import Display
 from ..module_utils.catalogue.facts import Machine
 from ..module_utils.catalogue.output import format_findings
 from ..module_utils.pipeline.assessment import Decision, decide_plan
+from ..module_utils.pipeline.baseline import HEALTHY, take_baseline
 from ..module_utils.pipeline.errors import ValidationError, format_list, group_by_message, raise_errors
 from ..module_utils.pipeline.members import check_all_present
 from ..module_utils.pipeline.plan import Plan, Step, format_steps, merge_steps
@@ -29,15 +30,16 @@ from ..plugin_utils import prerequisites
 from ..plugin_utils.clients import collect_clients
 from ..plugin_utils.footprints import add_recording
 from ..plugin_utils.no_log import Result
-from ..plugin_utils.output import print_section
-from ..plugin_utils.results import collect_cluster, raise_host_errors, read_results
+from ..plugin_utils.output import CHECK_MODE_OUTCOME, INHERITED_OUTAGE, NOTHING_CHANGED, print_section
+from ..plugin_utils.partial_plan import check_batch
+from ..plugin_utils.results import collect_cluster, list_hosts, raise_host_errors, read_results
 from ..plugin_utils.step import StepAction
 from ..plugin_utils.systems import SYSTEMS
 from ..plugin_utils.variables import to_builtin
 from ..plugin_utils.verb_plan import describe_earlier_steps, print_verb_plan
 
 #: The keys that the role reads from every plan.
-_NOTHING_TO_DO: Result = {"error": "", "install_tasks": [], "tasks": [], "verify": False, "installed": []}
+_NOTHING_TO_DO: Result = {"error": "", "install_tasks": [], "tasks": [], "installed": [], "baseline": HEALTHY}
 
 
 class DryRunResult(TypedDict):
@@ -65,11 +67,12 @@ class ActionModule(StepAction):
         self._secrets: list[str] = []
         is_dry_run = prerequisites.is_dry_run(self.task_vars)
         tags = self.selected_tags
-        # With the tag config, the plan ends with the health check anyway.
-        result = {**_NOTHING_TO_DO, "verify": "verify" in tags and "config" not in tags and not is_dry_run}
+        result = {**_NOTHING_TO_DO, "hosts": list_hosts(self)}
         if not self.may_change:
             return result
         try:
+            if self.others:
+                return {**result, "outcome": check_batch(self)}
             cluster = self._collect_results()
             errors, warnings = self._read_validations(cluster)
             states = {host: cluster.states[host] for host in cluster.validations}
@@ -175,7 +178,7 @@ class ActionModule(StepAction):
     def _list_installed(self) -> list[str]:
         """Return the steps that this system has carried out in this play before the present plan."""
         if first_plan := self._plan_before_install:
-            tried_hosts = self.task_vars["ansible_play_batch"] if first_plan.get("tried_tasks") else []
+            tried_hosts = list_hosts(self) if first_plan.get("tried_tasks") else []
             failed = [host for host in tried_hosts if self.task_vars["hostvars"][host]["__cluster_install_failed"]]
             steps = [
                 {**step, "action": f"try to {step['action']}"} if step["node"] in failed else step
@@ -195,7 +198,7 @@ class ActionModule(StepAction):
         done = [step for plan in other_plans if plan.get("play") == self._play_id for step in plan[key]]
         done += [*self._list_installed(), *later_steps]
         if not done:
-            return "No configuration was changed on any node."
+            return NOTHING_CHANGED
         return f"This check came after other changes. The run has done only this: {'; '.join(done)}."
 
     @property
@@ -216,7 +219,7 @@ class ActionModule(StepAction):
         if first_plan := self._plan_before_install:
             shown = _describe_steps(first_plan["steps"])
             later_steps = [step for step in plan.steps if f"{step.node}: {step.action}" not in shown]
-            self._print(f"{self.system.name}, further steps", [], later_steps)
+            self._print(f"{self.title}, further steps", [], later_steps)
             return
         paragraphs = []
         if self._task.diff:
@@ -225,29 +228,24 @@ class ActionModule(StepAction):
         paragraphs.append(plan.report)
         if any(state["running"] for state in states.values()) and not plan.report:
             paragraphs += [f"{host} is new." for host in decision.new_hosts]
-        if problems:
+        if problems and (plan.install_steps or plan.steps or plan.tasks):
             headline = f"Before this run, the {self.system.name} cluster is not healthy."
             paragraphs.append(format_list(headline, format_findings(problems)))
-        elif not (plan.report or plan.install_steps or plan.steps or plan.tasks or decision.health.errors):
-            summary = self.system.describe_cluster(states)
-            paragraphs.append(summary and f"Nothing to do. {summary}")
         steps = plan.steps if plan.turns else merge_steps(plan.steps)
         if plan.steps and "config" not in self.selected_tags:
             paragraphs.append(f"{len(plan.steps)} more steps are left out. They need the tag config.")
             steps = []
-        subject = "prerequisites of the nodes" if self.system.name == "node" else self.system.name
+        subject = "prerequisites of the nodes" if self.system.name == "node" else self.title
         self._print(subject, paragraphs, [*merge_steps(plan.install_steps), *steps])
 
     def _print(self, subject: str, paragraphs: Sequence[str], steps: Sequence[Step]) -> None:
         texts = [*paragraphs, format_steps(steps) if steps else ""]
-        if steps and self.task_vars["ansible_check_mode"]:
-            texts.append("Nothing was changed. To carry out this plan, run without --check.")
         print_section(f"Plan: {subject}", *(mask_secrets(text, self._secrets) for text in texts))
 
     def _to_dry_run_result(self, plan: Plan) -> DryRunResult:
         """Return a plan that installs only what the program needs to test the files."""
         installs = prerequisites.can_install_first(self) and not self._plan_before_install
-        self._print(f"packages for {self.system.name}", [], merge_steps(plan.package_steps if installs else ()))
+        self._print(f"packages for {self.title}", [], merge_steps(plan.package_steps if installs else ()))
         tasks = list(plan.package_tasks) if installs else []
         tried_tasks = []
         if tasks and "network" in prerequisites.list_pending(self):
@@ -264,17 +262,35 @@ class ActionModule(StepAction):
             "dry_run_play": self._play_id,
         }
 
+    def _describe_outcome(self, cluster: AnyCluster, plan: Plan, health: Verdict) -> str:
+        """Return the verdict of a run that does not end with the health check."""
+        if self._task.check_mode and (plan.install_steps or plan.steps or cluster.pending_prerequisites):
+            return CHECK_MODE_OUTCOME
+        if plan.install_steps or plan.steps or plan.tasks or self._list_installed():
+            return "The plan was carried out." if "config" in self.selected_tags else "The tag config was left out."
+        if health.errors:
+            return format_list("Nothing to change, but the cluster is not healthy.", format_findings(health.errors))
+        summary = self.system.describe_cluster({host: cluster.states[host] for host in cluster.configs})
+        return f"Nothing to do. {summary}".strip()
+
     def _to_result(self, cluster: AnyCluster, plan: Plan, health: Verdict) -> Result:
         result = {**to_builtin(dataclasses.asdict(plan)), "logs": self.system.logs}
         installed = self._list_installed()
         is_configuring = "config" in self.selected_tags
+        has_work = bool(plan.install_tasks or installed or plan.tasks)
+        result["outcome"] = self._describe_outcome(cluster, plan, health)
+        if not self.is_own_playbook:
+            baseline = take_baseline(self.system, cluster.states, health.errors)
+            result["baseline"] = to_builtin(self._plan_before_install.get("baseline", baseline))
+            if health.errors and not has_work:
+                Display().warning(f"{self.title}: {INHERITED_OUTAGE}")
         if self._task.check_mode:
             # Only now, so that a refused run reports no change.
             is_pending = any(validation["is_pending"] for validation in cluster.validations.values())
             result.update(install_tasks=[], tasks=[], performed=[])
             result["tasks" if is_configuring else "install_tasks"] = ["report_change"] if is_pending else []
             return result
-        if plan.ends_with_health and (plan.install_tasks or installed or plan.tasks or health.errors):
+        if plan.ends_with_health and (has_work or (health.errors and self.is_own_playbook)):
             result["tasks"].append("health")
         # What later roles of this play name in a refusal, since it will have been done by then.
         performed = [*installed, *self._plan_before_install.get("performed", [])]

@@ -1,13 +1,15 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Action cluster_result: print how a verb has ended, and return that as data."""
+"""Action cluster_result: record how the work on one cluster has ended, and release its lock."""
 
 from __future__ import annotations
 
 from typing import TypedDict
 
 from ..module_utils.pipeline.verbs import VerbResult
-from ..plugin_utils.output import print_section
+from ..plugin_utils.locks import release_locks
+from ..plugin_utils.output import CHECK_MODE_OUTCOME
+from ..plugin_utils.prerequisites import is_dry_run
 from ..plugin_utils.step import StepAction
 from ..plugin_utils.variables import to_builtin
 
@@ -17,16 +19,32 @@ class TaskResult(TypedDict):
 
     changed: bool
     result: VerbResult
+    #: ``Stage.id`` -> title and text, of this cluster and those before it
+    verdicts: dict[str, list[str]]
 
 
 class ActionModule(StepAction):
     _requires_connection = False
 
     def run_step(self) -> TaskResult:
-        result = self._describe_verb() if self.request.verb else self._describe_verify()
-        if "__maintain_node" not in self.task_vars:
-            print_section(f"Result: {self.system.name} {result['verb']}", result["health"], result["outcome"])
-        return {"changed": result["check_mode"] and bool(result["steps"]), "result": result}
+        if self.request.verb:
+            result = self._describe_verb()
+        elif self.task_vars.get("__cluster_is_verifying"):
+            result = self._describe_verify()
+        else:
+            result = self._describe_run()
+        verdicts = to_builtin(self.task_vars.get("__cluster_result", {}).get("verdicts", {}))
+        # The roles maintain and node go on with this cluster.
+        if self.stage and "__maintain_stage" not in self.task_vars and not is_dry_run(self.task_vars):
+            release_locks(self.stage["hosts"])
+            verdicts[self.stage["id"]] = [f"{self.title} {result['verb']}".strip(), result["health"], result["outcome"]]
+        return {"changed": bool(self._task.check_mode and result["steps"]), "result": result, "verdicts": verdicts}
+
+    def _describe_run(self) -> VerbResult:
+        plan = self.get_result("plan")
+        if "health" in plan["tasks"] and "config" in self.selected_tags:
+            return {"verb": "", "steps": [], "health": str(self.task_vars["__cluster_health"]["msg"]), "outcome": ""}
+        return {"verb": "", "steps": [], "health": "", "outcome": str(plan.get("outcome", ""))}
 
     def _describe_verify(self) -> VerbResult:
         health = to_builtin(self.task_vars["__cluster_health"])
@@ -47,9 +65,7 @@ class ActionModule(StepAction):
         plan = to_builtin(self.get_result("plan"))
         is_check = bool(self._task.check_mode)
         would_change = is_check and bool(plan["all_steps"])
-        outcome = (
-            "Nothing was changed. To carry out this plan, run without --check." if would_change else plan["outcome"]
-        )
+        outcome = CHECK_MODE_OUTCOME if would_change else plan["outcome"]
         return {
             "system": self.system.name,
             "verb": self.request.verb,

@@ -56,8 +56,9 @@ class ActionModule(StepAction):
         """The role node has no reader: it compares its own record."""
         if self.system.name == "node":
             return {}
-        first_host = list_hosts(self)[0]
-        params = read_results(self, f"__{self.system.name}_params", [first_host]).get(first_host, {})
+        # The other members are read first.
+        hosts = [*self.read_others("params"), *list_hosts(self)][:1] if self.stage else [self.host]
+        params = read_results(self, f"__{self.system.name}_params", hosts).get(hosts[0], {})
         return {"parts": self.arguments["parts"], "salt": params.get("salt", "")}
 
     def _read_removal(self) -> Arguments:

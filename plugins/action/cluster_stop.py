@@ -11,15 +11,14 @@ from typing import NoReturn, Optional, TypedDict
 
 from ansible.plugins.action import ActionBase
 
-from ..module_utils.pipeline.maintenance import Stage, list_batch
 from ..plugin_utils.ansible_internals import StopError
-from ..plugin_utils.output import STOPS_ON_ALL_HOSTS
+from ..plugin_utils.locks import release_locks
+from ..plugin_utils.output import STOPS_ON_ALL_HOSTS, stop_with_reason
 
-_PlayVariables = TypedDict(
-    "_PlayVariables",
-    {"inventory_hostname": str, "ansible_play_batch": list[str], "__maintain_stage": Stage},
-    total=False,
-)
+
+class _PlayVariables(TypedDict):
+    inventory_hostname: str
+    ansible_play_batch: list[str]
 
 
 class ActionModule(ActionBase):
@@ -32,9 +31,10 @@ class ActionModule(ActionBase):
         arguments = self.validate_argument_spec(argument_spec=spec)[1]
         reason = arguments["msg"]
         if task_vars is None or self._task.run_once:
-            raise StopError(reason)
+            stop_with_reason(self, reason)
         # Ansible starts the hosts in order, and drops those that have failed from the batch. All see the same last one.
-        batch = list_batch(arguments["batch"] or task_vars["ansible_play_batch"], task_vars.get("__maintain_stage"))
+        batch = arguments["batch"] or task_vars["ansible_play_batch"]
         if batch and task_vars["inventory_hostname"] != batch[-1]:
             raise StopError(f"{STOPS_ON_ALL_HOSTS} {batch[-1]} has the reason.")
-        raise StopError(reason)
+        release_locks(arguments["batch"] or None)
+        stop_with_reason(self, reason)

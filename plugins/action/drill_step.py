@@ -8,7 +8,7 @@ import os
 import socket
 import time
 from collections.abc import Mapping
-from typing import Any, NoReturn, Optional, TypedDict
+from typing import Any, Optional, TypedDict
 
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from ansible.plugins.action import ActionBase
@@ -23,13 +23,15 @@ from ..module_utils.pipeline.clients import parse_client_ports
 from ..module_utils.pipeline.drill import DrillQuery
 from ..module_utils.pipeline.errors import ValidationError
 from ..module_utils.pipeline.types import CommonParams, StateQuery
-from ..plugin_utils.ansible_internals import StopError, forget_remote_directory, list_extra_names
+from ..plugin_utils.ansible_internals import forget_remote_directory, list_extra_names
+from ..plugin_utils.connection import watch_connection
 from ..plugin_utils.drill_clock import measure_clock
 from ..plugin_utils.drill_health import assess_states
 from ..plugin_utils.drill_settings import DrillVariables
 from ..plugin_utils.drill_store import load_machine, save_machine
+from ..plugin_utils.locks import release_locks
 from ..plugin_utils.no_log import run_hidden
-from ..plugin_utils.output import print_section
+from ..plugin_utils.output import print_section, stop_with_reason
 from ..plugin_utils.systems import SYSTEMS
 from ..plugin_utils.variables import to_builtin
 
@@ -43,6 +45,9 @@ _RETRY_S = 1
 class _Result(TypedDict, total=False):
     changed: bool
     skipped: bool
+    system: str
+    hosts: list[str]
+    may_break: bool
     verdicts: dict[str, str]
     report_dir: str
     #: the Python that Ansible has found on the host, so that it does not search again
@@ -53,11 +58,13 @@ class ActionModule(ActionBase):
     def run(self, tmp: Optional[str] = None, task_vars: Any = None) -> _Result:
         """Run one phase of the drill on one host. Raises AnsibleActionFail if the drill is refused or has failed."""
         super().run(tmp, task_vars)
-        choices = [*_BEGINNINGS, *(phase.value for phase in Phase)]
+        choices = ["find", *_BEGINNINGS, *(phase.value for phase in Phase)]
         name = self.validate_argument_spec({"phase": {"type": "str", "required": True, "choices": choices}})[1]["phase"]
         self._variables = DrillVariables(self._templar, task_vars, list_extra_names(self))
         self._task_vars = task_vars
         self._result = _Result()
+        if name == "find":
+            return self._find_cluster()
         if name in _BEGINNINGS:
             return self._begin_series(is_gameday=name == "gameday")
         self._machine = load_machine()
@@ -79,20 +86,29 @@ class ActionModule(ActionBase):
             return self._end_series(self._machine)
         return self._result
 
-    def _begin_series(self, is_gameday: bool) -> _Result:
+    def _find_cluster(self) -> _Result:
         if self._task_vars.get("ansible_limit"):
-            _stop_play(
-                "A drill needs all nodes of its cluster. Remove --limit. To choose a cluster, add -e target=GROUP."
+            stop_with_reason(
+                self,
+                "A drill needs all nodes of its cluster. Remove --limit. To choose a cluster, add -e target=GROUP.",
             )
+        try:
+            system, nodes = self._variables.find_cluster()
+        except ValidationError as error:
+            stop_with_reason(self, str(error))
+        return {"system": system or "drill", "hosts": list(nodes)}
+
+    def _begin_series(self, is_gameday: bool) -> _Result:
         try:
             settings = self._variables.read_settings(is_gameday=is_gameday, is_check_mode=self._is_check_mode())
             parse_client_ports(self._variables.get_host_variable(settings.nodes[0], clients.VARIABLE))
             save_machine(begin_series(settings))
         except (ValidationError, DrillError) as error:
-            _stop_play(str(error))
-        return {}
+            stop_with_reason(self, str(error))
+        return {"may_break": settings.may_break}
 
     def _end_series(self, machine: Machine) -> _Result:
+        release_locks(machine.settings.nodes)
         if machine.verdicts:
             # Only here and in the phase JUDGE: Jinja and the templates take time to load.
             from ..plugin_utils.drill_report import render_summary  # noqa: PLC0415
@@ -101,19 +117,18 @@ class ActionModule(ActionBase):
                 "Result: drill", render_summary(machine.report_dir, None if machine.progress else machine.verdicts)
             )
         if failure := find_failure(machine):
-            _stop_play(failure)
+            stop_with_reason(self, failure)
         if not machine.settings.may_break and not self._is_check_mode():
-            _stop_play("Nothing was broken, and nothing is proven. To run these drills, add -e drill_confirm=yes.")
+            stop_with_reason(
+                self, "Nothing was broken, and nothing is proven. To run these drills, add -e drill_confirm=yes."
+            )
         return {"verdicts": machine.verdicts, "report_dir": machine.report_dir}
 
     def _watch_connection(self) -> None:
-        """Keep SSH from waiting for hours for a node that is reset in the middle of a call."""
-        connection = self._connection
-        if connection.transport == "ssh":
-            options = connection.get_option("ssh_extra_args") or ""
-            connection.set_option("ssh_extra_args", f"{options} -o ServerAliveInterval=10")
-            if self._machine.phase is Phase.CHECK and not self._machine.measurement_count:
-                connection.reset()  # An earlier run may have left a shared connection without that option.
+        watch_connection(self)
+        is_first = self._machine.phase is Phase.CHECK and not self._machine.measurement_count
+        if is_first and self._connection.transport == "ssh":
+            self._connection.reset()  # An earlier task may have left a shared connection that is not watched.
 
     def _is_check_mode(self) -> bool:
         return bool(self._task.check_mode or self._task_vars["ansible_check_mode"])
@@ -194,7 +209,3 @@ def _is_this_machine(facts: NodeFacts) -> bool:
 def _format_error(error: Exception) -> str:
     """Return an error as one line. It is never empty, because that would mean success."""
     return " ".join(str(error).split()) or type(error).__name__
-
-
-def _stop_play(message: str) -> NoReturn:
-    raise StopError(message) from None

@@ -20,6 +20,7 @@ from ..module_utils.pipeline.plan import format_steps
 from ..module_utils.pipeline.types import Variables
 from ..module_utils.pipeline.verbs import VerbResult
 from ..plugin_utils.ansible_internals import list_extra_names
+from ..plugin_utils.locks import release_locks
 from ..plugin_utils.output import print_section
 from ..plugin_utils.request import check_extra_names
 from ..plugin_utils.systems import SYSTEMS
@@ -167,5 +168,6 @@ class ActionModule(ActionBase):
         return {"changed": is_check, "stages": stages, "result": result}
 
     def _print_result(self) -> TaskResult:
+        release_locks()
         print_section("Result: maintain", str(self._variables["__maintain_plan"]["result"]["outcome"]))
         return {}

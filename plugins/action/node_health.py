@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import contextlib
 from collections.abc import Mapping
-from typing import ClassVar
+from typing import ClassVar, Union
 
 from ansible.errors import AnsibleError
 from ansible.utils.display import Display
@@ -15,7 +15,7 @@ from ..module_utils.pipeline.errors import format_list
 from ..module_utils.systems.node import health
 from ..module_utils.systems.node.types import State
 from ..plugin_utils.output import print_section
-from ..plugin_utils.results import read_results
+from ..plugin_utils.results import list_hosts, read_results
 from ..plugin_utils.step import StepAction
 from ..plugin_utils.variables import Option, to_builtin
 
@@ -24,10 +24,10 @@ class ActionModule(StepAction):
     _requires_connection = False
     options: ClassVar[Mapping[str, Option]] = {"strict": {"type": "bool", "default": False}}
 
-    def run_step(self) -> dict[str, str]:
+    def run_step(self) -> dict[str, Union[str, list[str]]]:
         states: dict[str, State] = to_builtin(read_results(self, "__node_state"))
         if not states:
-            return {"error": ""}
+            return {"error": "", "summary": ""}
         problems = health.find_problems(states)
         if self.arguments["strict"]:
             for host, state in states.items():
@@ -36,10 +36,12 @@ class ActionModule(StepAction):
                     missing = health.find_never_applied(self.task_vars["hostvars"][host], state)
                     problems += [f"{host}: {problem}" for problem in missing]
         fatal = problems if self.arguments["strict"] else health.find_fatal_problems(states)
-        if "__maintain_node" not in self.task_vars:
-            is_last = self.arguments["strict"] and "__cluster_is_verifying" not in self.task_vars
-            print_section("Result: node verify" if is_last else "Nodes", health.summarize(states))
+        summary = health.summarize(states)
+        is_verdict = self.arguments["strict"] and not self.stage and not fatal
+        if "__maintain_node" not in self.task_vars and not is_verdict:
+            print_section("Nodes", summary)
         for problem in problems:
             if problem not in fatal:
                 Display().warning(problem)
-        return {"error": format_list("The nodes are not healthy.", fatal) if fatal else ""}
+        error = format_list("The nodes are not healthy.", fatal) if fatal else ""
+        return {"error": error, "summary": summary, "hosts": list_hosts(self)}

@@ -16,6 +16,10 @@ description:
 author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.reading.step]
 options:
+  baseline:
+    description: The health before the run, from the plan. If no error is new, the verdict is V(inherited).
+    type: dict
+    version_added: 2.0.0
   state:
     description:
       - The state of this node, to judge the cluster as it alone sees it.

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: cluster_result
-short_description: Report how a verb has ended
+short_description: Record how the work on a cluster has ended, and release its lock
 version_added: 1.0.0
 description:
   - Internal. The roles of this collection use it.

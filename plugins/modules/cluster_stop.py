@@ -25,7 +25,7 @@ options:
     required: true
   batch:
     description:
-      - C(ansible_play_batch), as it was before this task. Without it, O(msg) can be printed twice after a rescue.
+      - The hosts that run this task, if they are not all of the batch. The locks of the run on them are released.
       - With C(any_errors_fatal), Ansible drops hosts from the batch that still run. They may find it empty.
     type: list
     elements: str

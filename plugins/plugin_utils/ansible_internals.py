@@ -13,9 +13,10 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from typing import Any, Optional
 
-from ansible import context
+from ansible import constants, context
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
+from ansible.plugins.loader import callback_loader
 from ansible.release import __version__ as ansible_version
 from ansible.template import Templar
 from ansible.vars.clean import namespace_facts
@@ -65,6 +66,34 @@ def get_strategy(action: ActionBase) -> str:
     return str(action._task.get_play().strategy).rpartition(".")[2]
 
 
+def get_task_id(action: ActionBase) -> str:
+    """Return a text that is the same for exactly the hosts that run this task together."""
+    return str(action._task._uuid)
+
+
+def get_play_id(action: ActionBase) -> str:
+    """Return a text that differs between plays, also if their names are equal."""
+    return str(action._task.get_play()._uuid)
+
+
+def has_rescue(action: ActionBase) -> bool:
+    """Return whether a block around this task has a ``rescue``."""
+    parent = action._task._parent
+    while parent is not None and not getattr(parent, "rescue", None):
+        parent = parent._parent
+    return parent is not None
+
+
+def prints_json() -> bool:
+    """Return whether Ansible's default callback prints each result as one line of JSON."""
+    name = constants.DEFAULT_STDOUT_CALLBACK
+    if name.rpartition(".")[2] != "default":
+        return False
+    callback = callback_loader.get(name)
+    callback.set_options()
+    return bool(callback.get_option("result_format") == "json")
+
+
 def list_extra_names(action: ActionBase) -> list[str]:
     """Return the names of the variables that were given with ``-e``."""
     return list(action._task.get_variable_manager().extra_vars)
@@ -82,7 +111,9 @@ def get_raw_variables(hostvars: Any, host: str) -> Any:
 
 def add_facts(templar: Templar, facts: object) -> None:
     """Let templates see the ``ansible_facts`` of a module at once. Ansible does so only from the next task on."""
-    templar.available_variables = {**templar.available_variables, **namespace_facts(facts)}
+    variables = templar.available_variables
+    merged = {**variables.get("ansible_facts", {}), **namespace_facts(facts)["ansible_facts"]}
+    templar.available_variables = {**variables, "ansible_facts": merged}
 
 
 def mark_as_data(value: Any) -> Any:

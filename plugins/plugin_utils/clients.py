@@ -20,8 +20,8 @@ from .step import StepAction
 from .variables import to_builtin
 
 
-def list_endpoints(action: StepAction, state_variable: str) -> list[Endpoint]:
-    """Return what this host has to ask as a client."""
+def list_endpoints(action: StepAction, state_variable: str, client: str) -> list[Endpoint]:
+    """Return what a host has to ask as a client."""
     if not (action.system.list_offers or action.system.list_client_ports):
         return []
     try:
@@ -30,18 +30,20 @@ def list_endpoints(action: StepAction, state_variable: str) -> list[Endpoint]:
         return []  # The step that judges the answers reports it, once.
     if action.system.list_offers:
         states = to_builtin(read_results(action, state_variable))
-        return clients.list_endpoints(action.host, _list_offers(action, states), declared)
+        return clients.list_endpoints(client, _list_offers(action, states), declared)
     ports = node_ports.read_preceding_ports(
-        action.host,
+        client,
         list_hosts(action),
         lambda host: _list_ports(action, to_builtin(read_results(action, state_variable, [host]))),
     )
-    return node_ports.list_endpoints(action.host, ports, declared)
+    return node_ports.list_endpoints(client, ports, declared)
 
 
 def ask_services(action: StepAction, state_variable: str) -> list[Answer]:
     """Return what this host gets as a client. No module runs if it has nothing to ask."""
-    endpoints = list_endpoints(action, state_variable)
+    # The first host asks for the members that are not in the batch.
+    hosts = [action.host, *action.others] if action.others and action.host == list_hosts(action)[0] else [action.host]
+    endpoints = [endpoint for host in hosts for endpoint in list_endpoints(action, state_variable, host)]
     if not endpoints:
         return []
     result = action.run_module("steadfast.ha.cluster_client", {"endpoints": endpoints})
@@ -56,6 +58,7 @@ def collect_clients(action: StepAction, states: Mapping[str, CommonState], answe
     if not (action.system.list_offers or action.system.list_client_ports):
         return None
     answers = {host: result["answers"] for host, result in read_results(action, answers_variable).items()}
+    answers.update(dict.fromkeys(action.others, next(iter(answers.values()), [])))
     return Clients(_read_client_ports(action), answers, _list_offers(action, states), _list_ports(action, states))
 
 

@@ -50,7 +50,7 @@ class DrillVariables:
 
     def read_settings(self, *, is_gameday: bool, is_check_mode: bool) -> Settings:
         """Return the settings. Raises ValidationError."""
-        system, nodes = self._find_cluster()
+        system, nodes = self.find_cluster()
         # Not only drill_: a slip in the prefix of drill_fault would widen one drill to the whole series.
         names = [
             name for name in {*self._task_vars, *get_raw_variables(self._hostvars, nodes[0])} if name.startswith("d")
@@ -87,7 +87,8 @@ class DrillVariables:
         raise_errors([*check_removed_switches(["drill"], variables, template), *check_accepted_names(acceptance.names)])
         return acceptance
 
-    def _find_cluster(self) -> tuple[str, Sequence[str]]:
+    def find_cluster(self) -> tuple[str, Sequence[str]]:
+        """Return the system, which may be empty, and its nodes. Raises ValidationError."""
         system, target, nodes = (
             to_builtin(self._templar.template(self._task_vars.get(name) or "")) for name in (*_SHARED, "drill_nodes")
         )

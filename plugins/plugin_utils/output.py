@@ -4,10 +4,21 @@
 
 from __future__ import annotations
 
+from typing import NoReturn
+
+from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
+
+from .ansible_internals import StopError, has_rescue, prints_json
 
 #: How the error of a host begins that stops only because another one does
 STOPS_ON_ALL_HOSTS = "The run stops on all hosts."
+#: The headline of a refusal. Other roles, and the turns of other clusters, may have changed something.
+NOTHING_CHANGED = "No configuration was changed on any node of this cluster by this role."
+CHECK_MODE_OUTCOME = "Nothing was changed. To carry out this plan, run without --check."
+INHERITED_OUTAGE = (
+    "The cluster is not healthy, and was not before this role. The play goes on, so that it can repair that."
+)
 _WIDTH = 80
 
 
@@ -19,3 +30,14 @@ def print_section(title: str, *paragraphs: str, color: str = "bright cyan") -> N
         Display().display(heading, color=color, screen_only=True)
         Display().display(heading, log_only=True)
         Display().display(text)
+
+
+def stop_with_reason(action: ActionBase, reason: str) -> NoReturn:
+    """Fail the task. If Ansible would print the reason as JSON on one line, print it as text instead.
+
+    A rescue still needs it in ``ansible_failed_result.msg``.
+    """
+    if prints_json() and not has_rescue(action):
+        print_section("Stopped", reason, color="red")
+        raise StopError("The reason is above.") from None
+    raise StopError(reason) from None

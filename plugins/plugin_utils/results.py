@@ -7,24 +7,33 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping
 from typing import Optional
 
-from ..module_utils.pipeline.errors import ValidationError, group_by_message, raise_errors
-from ..module_utils.pipeline.maintenance import list_batch
+from ..module_utils.pipeline.errors import group_by_message, raise_errors
 from ..module_utils.pipeline.members import check_all_present
 from ..module_utils.pipeline.types import AnyCluster, Cluster, Variables
-from .ansible_internals import get_raw_variables, get_strategy
+from .ansible_internals import get_raw_variables
 from .no_log import Result
 from .step import StepAction
 from .variables import to_builtin
 
-#: With these strategies, hosts do not reach a task together.
-_FREE_STRATEGIES = ("free", "host_pinned")
 #: What the inventory may say about the address of a host that is down.
 _ADDRESS_VARIABLES = ("ansible_host", "node_cluster_address")
 
 
+def list_role_hosts(action: StepAction) -> list[str]:
+    """Return the hosts that have entered the role together. A condition may have left some of the batch out."""
+    variable = f"__{action.system.name}_membership"
+    task = action.task_vars[variable]["task"]
+    hostvars = action.task_vars["hostvars"]
+    batch = map(str, action.task_vars["ansible_play_batch"])
+    return [host for host in batch if get_raw_variables(hostvars, host).get(variable, {}).get("task") == task]
+
+
 def list_hosts(action: StepAction) -> list[str]:
-    """Return the hosts that run this task together."""
-    return list_batch(action.task_vars["ansible_play_batch"], action.task_vars.get("__maintain_stage"))
+    """Return the hosts that run this task together, and then the other members that were read for them."""
+    if not action.stage:
+        return list_role_hosts(action)
+    batch = set(action.task_vars["ansible_play_batch"])
+    return [*(host for host in action.stage["hosts"] if host in batch), *action.read_others("state")]
 
 
 def read_results(action: StepAction, variable: str, hosts: Optional[Iterable[str]] = None) -> dict[str, Result]:
@@ -33,6 +42,9 @@ def read_results(action: StepAction, variable: str, hosts: Optional[Iterable[str
     hosts = list_hosts(action) if hosts is None else hosts
     # A result has no templates. Searching it for them takes long in a large cluster.
     results = {str(host): get_raw_variables(hostvars, host).get(variable) for host in hosts if host in hostvars}
+    # What an earlier batch has registered for the other members is out of date.
+    of_others = action.read_others(variable.removeprefix(f"__{action.system.name}_"))
+    results.update({host: of_others.get(host) for host in action.others if host in results})
     return {
         host: to_builtin(result)
         for host, result in results.items()
@@ -51,23 +63,19 @@ def collect_cluster(action: StepAction, state_variable: str) -> AnyCluster:
     Raises ValidationError if a host has invalid variables, or if a member is missing without being declared absent.
     """
     name = action.system.name
-    task_vars = action.task_vars
     if not action.system.needs_all_members:
         return _collect_batch(action, state_variable)
-    strategy = get_strategy(action)
-    if strategy in _FREE_STRATEGIES:
-        raise ValidationError(
-            f"strategy: remove '{strategy}' from the play, since the plan needs all hosts at the same task"
-        )
-    if set(task_vars["ansible_play_hosts"]) - set(task_vars["ansible_play_batch"]):
-        raise ValidationError(
-            "serial: remove it from the play. The role changes one node at a time where that is needed"
-        )
     results = read_results(action, f"__{name}_params")
     raise_host_errors(results)
     states = read_results(action, state_variable)
     params = {host: result["params"] for host, result in results.items() if host in states}
     members = results[action.host]["params"]["members"]
+    if action.others:
+        unread = [host for host in action.others if host not in params]
+        # In the order of a run with all members, which may decide who coordinates.
+        params = {host: params[host] for host in dict.fromkeys([*members, *params]) if host in params}
+        for host_params in params.values():
+            host_params["absent_members"] += unread
     # If the members are in several inventory groups, each group may name its own absent ones.
     absent = [member for host_params in params.values() for member in host_params["absent_members"]]
     if not action.request.verb or action.system.verbs[action.request.verb].needs_all_members:

@@ -9,7 +9,7 @@ from collections.abc import Collection, Mapping
 from functools import cached_property
 from typing import ClassVar, Optional, TypedDict
 
-from ansible.errors import AnsibleActionFail
+from ansible.errors import AnsibleActionFail, AnsibleError
 from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.plugins.action import ActionBase
 
@@ -62,6 +62,27 @@ class StepResult(TypedDict, total=False):
     machine: object
 
 
+class Stage(TypedDict):
+    """``__cluster_stage``: a task file, and the hosts of one cluster that run it."""
+
+    #: equal for the stages of one cluster in one run of a role
+    id: str
+    system: str
+    #: for headings: the system, and the group if the play has several
+    title: str
+    hosts: list[str]
+    #: The members that --limit, serial or a condition leaves out. If there are any, the run only compares.
+    others: list[str]
+    #: see ``StepAction.selected_tags``
+    tags: list[str]
+    #: whether the user has asked for any_errors_fatal
+    is_fatal: bool
+    #: for the task file refuse
+    error: str
+    #: below the directory of all roles
+    file: str
+
+
 #: The result of a step that cannot run, because an earlier one has errors or the tags leave it out.
 SKIPPED: StepResult = {"skipped": True}
 
@@ -75,6 +96,8 @@ class StepAction(ActionBase):
     system: AnySystem
     arguments: Variables
     task_vars: Variables
+    #: None in the role node
+    stage: Optional[Stage]
 
     def run(self, tmp: Optional[str] = None, task_vars: Optional[Variables] = None) -> Result:
         """Check the arguments, and run the step."""
@@ -83,7 +106,47 @@ class StepAction(ActionBase):
         self.arguments = to_builtin(self.validate_argument_spec(argument_spec=spec)[1])
         self.system = SYSTEMS[self.arguments["system"]]
         self.task_vars = task_vars or {}
+        self._module_vars = self.task_vars
+        self.stage = to_builtin(self.task_vars.get("__cluster_stage"))
+        if self._task.delegate_to in self.others:
+            return {**result, **self._run_for_other(str(self._task.delegate_to))}
         return {**result, **self.run_step()}
+
+    def _run_for_other(self, host: str) -> Arguments:
+        """Run the step with the variables of a member that is not in the batch. It may be down, so this never fails."""
+        self.task_vars = {
+            **self.task_vars["ansible_delegated_vars"][host],
+            "inventory_hostname": host,
+            "hostvars": self.task_vars["hostvars"],
+            f"__{self.system.name}_params": self.read_others("params").get(host, {}),
+        }
+        self._templar = self._templar.copy_with_new_env(available_variables=self.task_vars)
+        try:
+            result = dict(self.run_step())
+        except AnsibleError as error:
+            return {"skipped": True, "msg": str(error)}
+        result.pop("ansible_facts", None)
+        return SKIPPED if result.get("failed") or result.get("errors") else result
+
+    def read_others(self, step: str) -> dict[str, Result]:
+        """Return host -> result of the step params or state, for those of ``others`` that could be read."""
+        results = self._module_vars.get(f"__cluster_other_{step}", {}).get("results", []) if self.others else []
+        return {str(result["__cluster_other"]): result for result in results if not result.get("skipped")}
+
+    @property
+    def others(self) -> list[str]:
+        """See ``Stage.others``."""
+        return self.stage["others"] if self.stage else []
+
+    @property
+    def title(self) -> str:
+        """See ``Stage.title``."""
+        return self.stage["title"] if self.stage else self.system.name
+
+    @property
+    def is_own_playbook(self) -> bool:
+        """Whether the play is one of the collection. Then no later role can repair a service."""
+        return "__cluster_is_own_playbook" in self.task_vars
 
     @abc.abstractmethod
     def run_step(self) -> Arguments:
@@ -97,6 +160,8 @@ class StepAction(ActionBase):
     @property
     def selected_tags(self) -> list[str]:
         """Those of the tags install, config and verify that this run includes."""
+        if self.stage:
+            return self.stage["tags"]
         return select_tags(self._task.tags, self.task_vars["ansible_run_tags"], self.task_vars["ansible_skip_tags"])
 
     @property
@@ -121,7 +186,7 @@ class StepAction(ActionBase):
 
     def run_module(self, name: str, arguments: Arguments) -> Result:
         """Run a module on the node. Its arguments may contain secrets."""
-        return run_hidden(self, name, arguments, self.task_vars)
+        return run_hidden(self, name, arguments, self._module_vars)
 
     def gather_missing_facts(self) -> StepResult:
         """Gather the facts that the defaults use, unless the play has done so. Return them for the result."""

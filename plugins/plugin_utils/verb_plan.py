@@ -27,7 +27,7 @@ def print_verb_plan(action: StepAction, plan: Plan, warnings: Sequence[str], sec
     warnings = [mask_secrets(warning, secrets) for warning in (*warnings, *plan.warnings)]
     for warning in warnings:
         Display().warning(warning)
-    title = f"Plan: {action.system.name} {request.verb}{', further steps' if earlier_steps else ''}"
+    title = f"Plan: {action.title} {request.verb}{', further steps' if earlier_steps else ''}"
     table = format_steps(steps if plan.turns else merge_steps(steps)) if steps else ""
     print_section(title, mask_secrets(plan.report, secrets), table or ("" if earlier_steps else "Nothing to do."))
     if plan.consent and not request.confirm:

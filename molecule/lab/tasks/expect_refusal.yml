@@ -22,6 +22,9 @@
       ansible.builtin.include_role:
         name: steadfast.ha.{{ scenario_system }}
         tasks_from: "{{ step.tasks_from | default('main') }}"
+      vars:
+        # An outage that was there before fails, too.
+        __cluster_is_own_playbook: true
 
     - name: Record that the role passed
       ansible.builtin.set_fact:

@@ -8,6 +8,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 
 from .errors import ValidationError
+from .scopes import Membership
 
 #: system -> its roles. By default, the hosts of a role are in the group of its name.
 ROLES = {
@@ -73,6 +74,22 @@ def choose_cluster(inventory: Inventory, system: str, hosts: Sequence[str]) -> I
         )
     choices = [f"{_format_choice(cluster, clusters)} ({', '.join(cluster.nodes)})" for cluster in clusters]
     raise ValidationError(f"The inventory has {len(clusters)} clusters. Name one: {'; or '.join(choices)}")
+
+
+def list_memberships(inventory: Inventory, role: str) -> dict[str, Membership]:
+    """Return host -> its cluster, for all members of a role. ``service_name`` is '' unless the inventory sets it."""
+    memberships = {}
+    for host in inventory.groups.get("all", ()):
+        members = _list_members(inventory, host, role)
+        if host in members:
+            memberships[host] = Membership(
+                group=str(inventory.get_variable(host, f"{role}_group") or role),
+                members=members,
+                partners=members,
+                absent=[],
+                service_name=str(inventory.get_variable(host, f"{role}_service_name") or ""),
+            )
+    return memberships
 
 
 def _list_members(inventory: Inventory, host: str, role: str) -> list[str]:

@@ -46,12 +46,6 @@ class Stage(Members):
     advice: str
 
 
-def list_batch(batch: Sequence[str], stage: Stage | None) -> list[str]:
-    """Return the hosts that run a task together: those of the stage, or without one that is left, the whole batch."""
-    hosts = [str(host) for host in batch]
-    return [host for host in hosts if stage and host in stage["hosts"]] or hosts
-
-
 def find_clusters(hostvars: Mapping[str, MemberLists], groups: Mapping[str, Sequence[str]]) -> list[Members]:
     """Return the clusters that these hosts are members of, as the defaults of the roles find them."""
     clusters: list[Members] = []

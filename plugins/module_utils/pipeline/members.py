@@ -40,5 +40,14 @@ def check_all_present(system: str, members: Sequence[str], absent: Sequence[str]
         return []
     return [
         f"{', '.join(missing)}: not in this play, not reached, or failed above. All members are needed, because they "
-        f"are planned together. Run without --limit. If a member is down on purpose, name it in {system}_absent_members"
+        f"are planned together. {format_whole_cluster_advice(system)}"
     ]
+
+
+def format_whole_cluster_advice(system: str) -> str:
+    """Return how to run with all members. To remove --limit or serial would also widen what the other roles do."""
+    return (
+        f"Use the playbook of steadfast.ha without --limit, or give this role a play of its own with all members "
+        f"and no serial. Keep --limit and serial for your other roles. If a member is down, name it in "
+        f"{system}_absent_members"
+    )

@@ -9,8 +9,9 @@
     aggregate: false
   run_once: true
 
-- name: Fail if the result calls for it
-  steadfast.ha.cluster_stop:
-    msg: "{{ __checkup_outcome.error }}"
-  when: __checkup_outcome.error | length > 0
+- name: Show the result, and fail if it calls for that
+  steadfast.ha.cluster_verdict:
+    title: "{{ __checkup_outcome.title | default('') }}"
+    msg: "{{ __checkup_outcome.text | default('') }}"
+    error: "{{ __checkup_outcome.error }}"
   run_once: true

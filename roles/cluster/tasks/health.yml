@@ -20,6 +20,7 @@
   steadfast.ha.cluster_health:
     system: "{{ cluster_system }}"
     last: "{{ __cluster_health | default({}) }}"
+    baseline: "{{ __cluster_plan.baseline | default(omit) }}"
     strict: "{{ __cluster_is_verifying | default(false) }}"
   register: __cluster_health
   run_once: true
@@ -27,6 +28,6 @@
 - name: Repeat the health check, or fail
   ansible.builtin.include_tasks:
     file: "{{ __cluster_shared_tasks }}/{{ (__cluster_health.verdict == 'again') | ternary('health', 'fail') }}.yml"
-  when: __cluster_health.verdict != 'healthy'
+  when: __cluster_health.verdict in ['again', 'unhealthy']
   vars:
     cluster_error: "{{ __cluster_health.msg }}"

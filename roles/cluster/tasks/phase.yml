@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Read the cluster, and print the plan
-  ansible.builtin.include_tasks: "{{ __cluster_system_tasks }}/{{ __cluster_plan_file | default('plan') }}.yml"
+  ansible.builtin.include_tasks: "{{ __cluster_system_tasks }}/{{ cluster_plan_file | default('plan') }}.yml"
 
 - name: Carry out the plan
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/main.yml"

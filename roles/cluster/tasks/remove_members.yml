@@ -58,4 +58,4 @@
   ansible.builtin.include_tasks: "{{ __cluster_shared_tasks }}/remove_secrets.yml"
   vars:
     cluster_hosts: "{{ __cluster_plan.details.former_members | map(attribute='host') | list }}"
-  when: inventory_hostname == ansible_play_batch[0]
+  when: inventory_hostname == __cluster_plan.hosts[0]

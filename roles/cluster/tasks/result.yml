@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Show the result
+- name: Record the result, and release the lock
   steadfast.ha.cluster_result:
     system: "{{ cluster_system }}"
   register: __cluster_result

@@ -20,17 +20,8 @@
 
 # Every host fails. If only one did, and the caller rescued it, the others would go on.
 - name: Stop if a host has failed
+  ansible.builtin.include_tasks: "{{ role_path | dirname }}/cluster/tasks/fail.yml"
   vars:
+    cluster_error: "STOPPED: the change failed {{ __cluster_failures | join('; ') }} -- {{ cluster_note }}"
     __cluster_failures: "{{ cluster_hosts | steadfast.ha.cluster_failures(ansible_play_hosts, hostvars) }}"
   when: __cluster_failures | length > 0
-  block:
-    # Before the stop, since the hosts that it has ended look like lost ones.
-    - name: Record why the run stops
-      ansible.builtin.set_fact:
-        __cluster_stop_batch: "{{ ansible_play_batch }}"
-        __cluster_stop_reason: "STOPPED: the change failed {{ __cluster_failures | join('; ') }} -- {{ cluster_note }}"
-
-    - name: Stop if a host has failed
-      steadfast.ha.cluster_stop:
-        msg: "{{ __cluster_stop_reason }}"
-        batch: "{{ __cluster_stop_batch }}"

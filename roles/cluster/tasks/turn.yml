@@ -20,17 +20,8 @@
 
 # Every host fails. If only one did, and the caller rescued it, the others would go on to the next turn.
 - name: Stop the rolling change
+  ansible.builtin.include_tasks: "{{ role_path | dirname }}/cluster/tasks/fail.yml"
   vars:
+    cluster_error: "STOPPED: the change of {{ __cluster_turn.name }} failed {{ __cluster_failures | join('; ') }} -- {{ __cluster_progress }}"
     __cluster_failures: "{{ __cluster_turn.hosts | steadfast.ha.cluster_failures(ansible_play_hosts, hostvars, cluster_system) }}"
   when: __cluster_failures | length > 0
-  block:
-    # Before the stop, since the hosts that it has ended look like lost ones.
-    - name: Record why the run stops
-      ansible.builtin.set_fact:
-        __cluster_stop_batch: "{{ ansible_play_batch }}"
-        __cluster_stop_reason: "STOPPED: the change of {{ __cluster_turn.name }} failed {{ __cluster_failures | join('; ') }} -- {{ __cluster_progress }}"
-
-    - name: Stop the rolling change
-      steadfast.ha.cluster_stop:
-        msg: "{{ __cluster_stop_reason }}"
-        batch: "{{ __cluster_stop_batch }}"

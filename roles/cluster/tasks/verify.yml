@@ -17,3 +17,5 @@
 
 - name: Report the result
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/result.yml"
+  vars:
+    __cluster_is_verifying: true

@@ -5,4 +5,6 @@
 - name: Verify network, time and the other prerequisites of the nodes
   ansible.builtin.include_role:
     name: steadfast.ha.node
-    tasks_from: verify
+    tasks_from: check_health
+  vars:
+    __node_is_verifying: true

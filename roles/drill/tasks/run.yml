@@ -3,9 +3,34 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # The state machine is in module_utils/drill/engine. It says which hosts have something to do in each task.
-- name: Find the cluster, and check the variables
+- name: Find the cluster
+  steadfast.ha.drill_step:
+    phase: find
+  register: __drill_cluster
+
+- name: Gather facts, which the variables of the cluster may use
+  ansible.builtin.include_role:
+    name: steadfast.ha.cluster
+    tasks_from: gather_facts
+    apply:
+      become: "{{ drill_become }}"
+  vars:
+    cluster_fact_hosts: "{{ __drill_cluster.hosts }}"
+
+- name: Check the variables
   steadfast.ha.drill_step:
     phase: "{{ __drill_kind }}"
+  register: __drill_beginning
+
+- name: Lock the cluster
+  ansible.builtin.include_role:
+    name: steadfast.ha.cluster
+    tasks_from: lock_cluster
+    apply:
+      become: "{{ drill_become }}"
+  vars:
+    cluster_locked: "{{ __drill_cluster }}"
+  when: __drill_beginning.may_break
 
 - name: Check the cluster before the first fault
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/check.yml"

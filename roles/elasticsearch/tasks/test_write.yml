@@ -18,8 +18,9 @@
          | reject('skipped') | rejectattr('is_done', 'defined') | list }}
 
 - name: Stop if the test write has failed on a node
-  steadfast.ha.cluster_stop:
-    msg: >-
+  ansible.builtin.include_tasks: "{{ role_path | dirname }}/cluster/tasks/fail.yml"
+  vars:
+    cluster_error: >-
       Clients are not served: {{ __elasticsearch_failed | map(attribute='msg', default='a module has crashed') | unique | join('; ') }}.
       See GET _cluster/settings.
   when: __elasticsearch_failed | length > 0

@@ -3,42 +3,25 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # This file and plan.yml are alike in the roles of all systems. See docs/systems/cluster.md.
-- name: Check the cluster, and plan the change
-  ansible.builtin.import_tasks: "{{ role_path }}/tasks/plan.yml"
-  # No tag can skip these checks.
+- name: Find the cluster of the host
+  steadfast.ha.cluster_membership:
+    system: heartbeat
+  register: __heartbeat_membership
   tags: [always]
 
-- name: Install packages, users and support files
-  ansible.builtin.include_role:
-    name: steadfast.ha.cluster
-    rolespec_validate: false
-    apply: {tags: [always]}
+- name: Stop if the first task was left out
+  steadfast.ha.cluster_stop:
+    msg: The checks of the role cannot be skipped. {{ __heartbeat_advice }}
   vars:
-    cluster_system: heartbeat
-    cluster_tasks: "{{ __heartbeat_plan.install_tasks }}"
-  when:
-    - &has_plan __heartbeat_plan is defined or undef('the checks of the role cannot be skipped. Remove always from --skip-tags')
-    - __heartbeat_plan.install_tasks | length > 0
-  tags: [install]
+    __heartbeat_advice: "{{ 'Remove always from --skip-tags.' if 'always' in ansible_skip_tags else 'Start at the task: Find the cluster of the host' }}"
+  when: __heartbeat_membership is undefined
+  tags: [install, config, verify]
 
-- name: Apply the configuration, and check the health of the cluster
-  ansible.builtin.include_role:
-    name: steadfast.ha.cluster
-    rolespec_validate: false
-    apply: {tags: [always]}
-  vars:
-    cluster_system: heartbeat
-    cluster_tasks: "{{ __heartbeat_plan.tasks }}"
-  when:
-    - *has_plan
-    - __heartbeat_plan.tasks | length > 0
-  tags: [config]
-
-- name: Verify the cluster without applying the configuration
+- name: Plan, apply and verify, for one cluster after the other
   ansible.builtin.include_tasks:
-    file: "{{ role_path }}/tasks/verify.yml"
+    file: "{{ role_path | dirname }}/{{ __heartbeat_membership.file }}"
     apply: {tags: [always]}
-  when:
-    - *has_plan
-    - __heartbeat_plan.verify
-  tags: [verify]
+  vars:
+    cluster_entry: main
+  when: __heartbeat_membership | default(undef('a task is missing. Start at the task Find the cluster of the host')) is not skipped
+  tags: [always]

@@ -2,10 +2,15 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
+- name: Find the cluster of the host
+  steadfast.ha.cluster_membership:
+    system: keepalived
+  register: __keepalived_membership
+
 - name: Run the verb in ha_verb
-  ansible.builtin.include_role:
-    name: steadfast.ha.cluster
-    tasks_from: verb
-    rolespec_validate: false
+  ansible.builtin.include_tasks:
+    file: "{{ role_path | dirname }}/{{ __keepalived_membership.file }}"
+    apply: {tags: [always]}
   vars:
-    cluster_system: keepalived
+    cluster_entry: verb
+  when: __keepalived_membership is not skipped

@@ -2,16 +2,15 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Check the variables of keepalived
-  steadfast.ha.cluster_params:
+- name: Find the cluster of the host
+  steadfast.ha.cluster_membership:
     system: keepalived
-    # The name of the group may be known only to the play that built the cluster.
-    members: "{{ ansible_play_hosts_all }}"
-  register: __keepalived_params
+  register: __keepalived_membership
 
-- name: Verify the cluster
-  ansible.builtin.include_role:
-    name: steadfast.ha.cluster
-    tasks_from: verify
+- name: Verify one cluster after the other
+  ansible.builtin.include_tasks:
+    file: "{{ role_path | dirname }}/{{ __keepalived_membership.file }}"
+    apply: {tags: [always]}
   vars:
-    cluster_system: keepalived
+    cluster_entry: verify
+  when: __keepalived_membership is not skipped

@@ -13,6 +13,20 @@
     msg: "{{ __maintain_settings.error }}"
   when: __maintain_settings.error | length > 0
 
+- name: Gather facts, which the variables of a cluster may use
+  ansible.builtin.gather_facts:
+  when: inventory_hostname in __maintain_settings.clusters | map(attribute='hosts') | flatten
+
+- name: Lock each cluster
+  ansible.builtin.include_role:
+    name: steadfast.ha.cluster
+    tasks_from: lock_cluster
+  vars:
+    cluster_locked: "{{ __maintain_cluster }}"
+  loop: "{{ __maintain_settings.clusters }}"
+  loop_control:
+    loop_var: __maintain_cluster
+
 - name: Verify each cluster
   ansible.builtin.include_tasks: stage.yml
   loop: "{{ __maintain_settings.stages }}"

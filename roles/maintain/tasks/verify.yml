@@ -18,4 +18,5 @@
 - name: Stop if a node does not run
   steadfast.ha.cluster_stop:
     msg: "{{ __maintain_status.error }}"
+    batch: "{{ ansible_play_hosts_all | select('in', __maintain_stage.hosts) | list }}"
   when: __maintain_status.error | length > 0

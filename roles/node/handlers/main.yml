@@ -5,3 +5,5 @@
 - name: Close the firewall for former members
   steadfast.ha.node_apply:
     change: "{{ __node_config.changes['last'] }}"
+  # After a refusal, they are still members.
+  when: __cluster_stop_reason | default('') | length == 0

@@ -17,8 +17,7 @@
   vars:
     cluster_system: node
     cluster_tasks: "{{ __node_plan.install_tasks }}"
-  when: __node_plan.install_tasks | length > 0
-  tags: [install]
+  when: __node_plan.install_tasks | length > 0 and 'install' in __node_membership.tags
 
 # This also installs their packages, since some mistakes are found only by the installed program.
 - name: Run the checks of the cluster roles before the nodes are configured
@@ -36,5 +35,4 @@
   vars:
     cluster_system: node
     cluster_tasks: "{{ __node_plan.tasks }}"
-  when: __node_plan.tasks | length > 0
-  tags: [config]
+  when: __node_plan.tasks | length > 0 and 'config' in __node_membership.tags

@@ -16,6 +16,8 @@
   run_once: true
 
 - name: Stop unless the nodes are healthy
-  steadfast.ha.cluster_stop:
-    msg: "{{ __node_health.error }}"
+  ansible.builtin.include_tasks: "{{ role_path | dirname }}/cluster/tasks/fail.yml"
+  vars:
+    cluster_error: "{{ __node_health.error }}"
+    cluster_stopping_hosts: "{{ __node_health.hosts }}"
   when: __node_health.error | length > 0

@@ -2,6 +2,10 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
+- name: Forget a refusal that the play has rescued
+  ansible.builtin.set_fact:
+    __cluster_stop_reason: ""
+
 - name: Close the firewall for former members at the end of the play
   ansible.builtin.debug:
     msg: Hosts that left the cluster can reach its ports until the end of this play.

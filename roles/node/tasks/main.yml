@@ -3,22 +3,25 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # This file and plan.yml are alike in the roles of all systems. See docs/systems/cluster.md.
-- name: Check the nodes, and plan the change
-  ansible.builtin.import_tasks: "{{ role_path }}/tasks/plan.yml"
-  # No tag can skip these checks.
+- name: Find the cluster of the host
+  steadfast.ha.cluster_membership:
+    system: node
+  register: __node_membership
   tags: [always]
 
-# In a file of its own, because each skipped task takes time on each host. Its tasks have the tags install and config.
-- name: Install packages, and apply the configuration
-  ansible.builtin.include_tasks: "{{ role_path }}/tasks/change.yml"
-  when: (__node_plan.install_tasks + __node_plan.tasks) | length > 0
-  tags: [always]
+- name: Stop if the first task was left out
+  steadfast.ha.cluster_stop:
+    msg: The checks of the role cannot be skipped. {{ __node_advice }}
+  vars:
+    __node_advice: "{{ 'Remove always from --skip-tags.' if 'always' in ansible_skip_tags else 'Start at the task: Find the cluster of the host' }}"
+  when: __node_membership is undefined
+  tags: [install, config, verify]
 
-- name: Verify the nodes without applying the configuration
+- name: Plan, apply and verify the prerequisites
   ansible.builtin.include_tasks:
-    file: "{{ role_path }}/tasks/verify.yml"
+    file: "{{ role_path | dirname }}/{{ __node_membership.file }}"
     apply: {tags: [always]}
-  when:
-    - __node_plan is defined or undef('the checks of the role cannot be skipped. Remove always from --skip-tags')
-    - __node_plan.verify
-  tags: [verify]
+  vars:
+    cluster_entry: main
+  when: __node_membership | default(undef('a task is missing. Start at the task Find the cluster of the host')) is not skipped
+  tags: [always]

@@ -42,6 +42,8 @@
   run_once: true
 
 - name: Stop if the change is refused
-  steadfast.ha.cluster_stop:
-    msg: "{{ __node_plan.error }}"
+  ansible.builtin.include_tasks: "{{ role_path | dirname }}/cluster/tasks/fail.yml"
+  vars:
+    cluster_error: "{{ __node_plan.error }}"
+    cluster_stopping_hosts: "{{ __node_plan.hosts }}"
   when: __node_plan.error | length > 0

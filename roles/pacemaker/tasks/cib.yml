@@ -15,11 +15,12 @@
   when: inventory_hostname == __pacemaker_coordinator
 
 - name: Stop if a declared resource could not be started
-  steadfast.ha.cluster_stop:
-    msg: "The cluster has the new configuration. {{ __pacemaker_not_started | join('. ') }}"
-  when: __pacemaker_not_started | length > 0
+  ansible.builtin.include_tasks: "{{ role_path | dirname }}/cluster/tasks/fail.yml"
   vars:
+    cluster_error: "The cluster has the new configuration. {{ __pacemaker_not_started | join('. ') }}"
     __pacemaker_not_started: "{{ hostvars[__pacemaker_coordinator]['__pacemaker_cib'].not_started | default([]) }}"
+  # Otherwise the health check tells whether the failure is new.
+  when: __pacemaker_not_started | length > 0 and not __pacemaker_plan.baseline.is_down
 
 - name: Remove former members from the CIB
   steadfast.ha.pacemaker_node:

@@ -47,6 +47,7 @@
   run_once: true
 
 - name: Stop if the change is refused
-  steadfast.ha.cluster_stop:
-    msg: "{{ __pacemaker_plan.error }}"
+  ansible.builtin.include_tasks: "{{ role_path | dirname }}/cluster/tasks/fail.yml"
+  vars:
+    cluster_error: "{{ __pacemaker_plan.error }}"
   when: __pacemaker_plan.error | length > 0

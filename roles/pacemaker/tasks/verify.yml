@@ -2,21 +2,15 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Check the variables of pacemaker
-  steadfast.ha.cluster_params:
+- name: Find the cluster of the host
+  steadfast.ha.cluster_membership:
     system: pacemaker
-    # The name of the group may be known only to the play that built the cluster.
-    members: "{{ ansible_play_hosts_all }}"
-  register: __pacemaker_params
+  register: __pacemaker_membership
 
-- name: Verify the cluster
-  ansible.builtin.include_role:
-    name: steadfast.ha.cluster
-    tasks_from: verify
+- name: Verify one cluster after the other
+  ansible.builtin.include_tasks:
+    file: "{{ role_path | dirname }}/{{ __pacemaker_membership.file }}"
+    apply: {tags: [always]}
   vars:
-    cluster_system: pacemaker
-    # Unlike a run, verify fails for what would spoil a takeover, and for a maintenance that is not declared.
-    cluster_expected:
-      tolerates: "{{ __pacemaker_params.params.tolerates | default([]) }}"
-      expected_resources: "{{ __pacemaker_params.params.expected_resources | default({}) }}"
-      simulates_failover: true
+    cluster_entry: verify
+  when: __pacemaker_membership is not skipped

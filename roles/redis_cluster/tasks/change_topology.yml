@@ -23,9 +23,9 @@
   failed_when: false
 
 - name: Stop if the change of the topology was refused or has failed
-  steadfast.ha.cluster_stop:
-    msg: "{{ __redis_cluster_result.msg | default('The module redis_cluster has crashed. Run again with -v') }}"
+  ansible.builtin.include_tasks: "{{ role_path | dirname }}/cluster/tasks/fail.yml"
   vars:
+    cluster_error: "{{ __redis_cluster_result.msg | default('The module redis_cluster has crashed. Run again with -v') }}"
     __redis_cluster_result: "{{ hostvars[__redis_cluster_plan.details.coordinator]['__redis_cluster_topology'] | default({}) }}"
   when:
     # Since ansible-core 2.19, a module that has crashed has no msg.

@@ -36,6 +36,7 @@
   run_once: true
 
 - name: Stop if the change is refused
-  steadfast.ha.cluster_stop:
-    msg: "{{ __redis_cluster_plan.error }}"
+  ansible.builtin.include_tasks: "{{ role_path | dirname }}/cluster/tasks/fail.yml"
+  vars:
+    cluster_error: "{{ __redis_cluster_plan.error }}"
   when: __redis_cluster_plan.error | length > 0

@@ -36,6 +36,7 @@
   run_once: true
 
 - name: Stop if the change is refused
-  steadfast.ha.cluster_stop:
-    msg: "{{ __tomcat_plan.error }}"
+  ansible.builtin.include_tasks: "{{ role_path | dirname }}/cluster/tasks/fail.yml"
+  vars:
+    cluster_error: "{{ __tomcat_plan.error }}"
   when: __tomcat_plan.error | length > 0

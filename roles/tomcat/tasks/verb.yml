@@ -2,11 +2,16 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
+- name: Find the cluster of the host
+  steadfast.ha.cluster_membership:
+    system: tomcat
+  register: __tomcat_membership
+
 - name: Run the verb in ha_verb
-  ansible.builtin.include_role:
-    name: steadfast.ha.cluster
-    tasks_from: verb
-    rolespec_validate: false
+  ansible.builtin.include_tasks:
+    file: "{{ role_path | dirname }}/{{ __tomcat_membership.file }}"
+    apply: {tags: [always]}
   vars:
-    cluster_system: tomcat
-    __cluster_plan_file: plan_both_roles
+    cluster_entry: verb
+    cluster_plan_file: plan_both_roles
+  when: __tomcat_membership is not skipped

@@ -1,0 +1,45 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Action cluster_target: fail if a playbook would reach no host. Ansible itself would end with 0."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any, Optional
+
+from ansible.plugins.action import ActionBase
+
+from ..plugin_utils.ansible_internals import get_command_option
+from ..plugin_utils.output import stop_with_reason
+
+
+class ActionModule(ActionBase):
+    _requires_connection = False
+
+    def run(self, tmp: Optional[str] = None, task_vars: Any = None) -> dict[str, bool]:
+        """Raises AnsibleActionFail."""
+        super().run(tmp, task_vars)
+        names = {"type": "list", "elements": "str", "required": True}
+        spec = {"patterns": names, "hosts": names, "is_single": {"type": "bool", "default": False}}
+        arguments = self.validate_argument_spec(argument_spec=spec)[1]
+        patterns = ", ".join(f"'{pattern}'" for pattern in arguments["patterns"])
+        if not arguments["hosts"]:
+            stop_with_reason(
+                self,
+                f"The inventory has no hosts in {patterns}. Name your inventory with -i FILE.\n"
+                "If your group has another name, add -e target=GROUP, or say it once in the variables of that group, "
+                "as in 'keepalived_group: web'.",
+            )
+        if arguments["is_single"] and len(arguments["patterns"]) > 1:
+            stop_with_reason(self, f"This playbook works on one cluster. Choose one of {patterns}: -e target=GROUP")
+        limit = task_vars.get("ansible_limit")
+        if limit and set(arguments["hosts"]).isdisjoint(task_vars["ansible_play_hosts_all"]) and not _is_imported():
+            stop_with_reason(self, f"--limit {limit} leaves no host of {patterns}. Nothing was done. Remove --limit.")
+        return {"changed": False}
+
+
+def _is_imported() -> bool:
+    """In a playbook of the user, --limit may be meant for the other plays."""
+    directory = Path(__file__).resolve().parents[2] / "playbooks"
+    playbooks = get_command_option("args") or ()
+    return not all(name.startswith("steadfast.ha.") or Path(name).resolve().parent == directory for name in playbooks)

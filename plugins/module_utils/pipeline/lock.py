@@ -1,0 +1,88 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The lock that allows one change of a cluster at a time: a file on each member, which its holder keeps fresh.
+
+The commands are for the shell, so that they need nothing on the node, and cost no start of Python. Only the clock of
+the node counts. The first line of the file identifies the run, and the second describes it.
+"""
+
+from __future__ import annotations
+
+import re
+import shlex
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+#: Not /run, so that the lock lasts through a reboot.
+DIRECTORY = "/var/lib"
+#: A lock that was not renewed for this long has ended.
+LEASE_S = 120
+RENEWAL_S = 20
+
+#: The loop is for a file that another run removes while this one waits for it.
+_OPEN = """umask 077
+while :; do
+  exec 9>>"$file"
+  flock -w 10 9 || exit 1
+  [ "$file" -ef /dev/fd/9 ] && break
+done
+owner=$(head -n 1 "$file")
+"""
+_TAKE = """age=$(($(date +%s) - $(stat -c %Y "$file")))
+if [ "$owner" = "$run" ]; then
+  touch "$file"
+elif [ -n "$owner" ] && [ "${age#-}" -lt "$lease" ]; then
+  echo "held by $(tail -n 1 "$file")"
+else
+  printf '%s\\n' "$run" "$holder" >"$file"
+fi
+"""
+_RELEASE = """if [ "${owner:-$run}" = "$run" ]; then
+  rm "$file"
+fi
+"""
+
+
+@dataclass(frozen=True)
+class Lock:
+    """The lock of one system, as one run wants it."""
+
+    system: str
+    #: differs between all runs of all controllers
+    run: str
+    #: who, what, and since when; one line
+    holder: str
+    directory: str = DIRECTORY
+
+    @property
+    def path(self) -> str:
+        """The file on each member."""
+        return f"{self.directory}/steadfast-lock-{self.system}"
+
+    def format_take(self) -> str:
+        """Return the command that takes or renews the lock. ``parse_holder`` reads its output."""
+        return self._format(_TAKE)
+
+    def format_release(self) -> str:
+        """Return the command that removes the lock, unless another run has it."""
+        return self._format(_RELEASE)
+
+    def format_refusal(self, holder: str, hosts: Sequence[str]) -> str:
+        """Return the message for a run that did not get the lock."""
+        return (
+            f"Another run holds the lock of this {self.system} cluster, so this one has left the cluster as it is.\n"
+            f"- Held by {holder}.\n"
+            "- Wait until that run has ended, and run this again.\n"
+            f"- If its controller was killed, the lock ends by itself within {LEASE_S} s.\n"
+            f"- To end it now, run on each of {', '.join(hosts)}: sudo rm -f {self.path}"
+        )
+
+    def _format(self, body: str) -> str:
+        values = {"file": self.path, "run": self.run, "holder": self.holder, "lease": str(LEASE_S)}
+        return "".join(f"{name}={shlex.quote(value)}\n" for name, value in values.items()) + _OPEN + body.rstrip()
+
+
+def parse_holder(output: str) -> str:
+    """Return who else has the lock, or ''. A login script or sudo may have printed something before."""
+    match = re.search(r"(?m)^held by (.*)", output)
+    return match[1].strip() if match else ""

@@ -1,0 +1,35 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# The files of a host depend on all members. So those that are not in the batch are read, and never changed.
+- name: Read the members that are not in the batch
+  vars:
+    __cluster_lost: "{{ ansible_play_hosts_all | difference(ansible_play_hosts) }}"
+    __cluster_others: "{{ __cluster_stage.others | select('in', groups.all) | reject('in', __cluster_lost) | list }}"
+  block:
+    - name: Gather their facts
+      ansible.builtin.include_tasks: "{{ role_path | dirname }}/cluster/tasks/gather_facts.yml"
+      vars:
+        cluster_fact_hosts: "{{ __cluster_others }}"
+      when: inventory_hostname == __cluster_stage.hosts[0]
+
+    - name: Check the variables of the other members
+      steadfast.ha.cluster_params:
+        system: "{{ __cluster_stage.system }}"
+      delegate_to: "{{ __cluster_other }}"
+      loop: "{{ __cluster_others | difference(__cluster_facts.results | selectattr('unreachable', 'defined') | map(attribute='__cluster_member')) }}"
+      loop_control:
+        loop_var: __cluster_other
+      register: __cluster_other_params
+      run_once: true
+
+    - name: Read the state of the other members
+      steadfast.ha.cluster_state:
+        system: "{{ __cluster_stage.system }}"
+      delegate_to: "{{ __cluster_other }}"
+      loop: "{{ __cluster_others }}"
+      loop_control:
+        loop_var: __cluster_other
+      register: __cluster_other_state
+      run_once: true

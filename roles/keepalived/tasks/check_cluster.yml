@@ -1,0 +1,17 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Check the variables of keepalived
+  steadfast.ha.cluster_params:
+    system: keepalived
+    # The name of the group may be known only to the play that built the cluster.
+    members: "{{ ansible_play_hosts_all }}"
+  register: __keepalived_params
+
+- name: Verify the cluster
+  ansible.builtin.include_role:
+    name: steadfast.ha.cluster
+    tasks_from: verify
+  vars:
+    cluster_system: keepalived
