@@ -37,7 +37,7 @@ def get_page_path(role: Path) -> Path:
 
 
 def read_entry_points(role: Path) -> dict[str, Spec]:
-    """Return the argument specs of a role, ``main`` first; empty when it has none.
+    """Return the argument specs of a role, ``main`` first and with the options of ``variables``.
 
     Raises yaml.YAMLError for a file that is not YAML.
     """
@@ -45,6 +45,8 @@ def read_entry_points(role: Path) -> dict[str, Spec]:
     if not path.exists():
         return {}
     specs = (yaml.safe_load(path.read_text(encoding="utf-8")) or {}).get("argument_specs") or {}
+    if "variables" in specs:
+        specs["main"]["options"] = specs.pop("variables")["options"]
     return dict(sorted(specs.items(), key=lambda item: (item[0] != "main", item[0])))
 
 

@@ -43,7 +43,7 @@
         mod_jk_balancer_options: "{{ case.variables.mod_jk_balancer_options | default({'recover_time': 2}) }}"
       loop:
         - {refusal: "unknown name 'maxThread'; did you mean 'maxThreads", variables: {tomcat_ajp_options: {maxThread: 5}}}
-        - {refusal: "tomcat_manager must be one of. delta, backup, got. delat", variables: {tomcat_manager: delat}}
+        - {refusal: "tomcat_manager. unknown value .delat.; did you mean .delta", variables: {tomcat_manager: delat}}
         - {refusal: the ajp port of main and the http port of more are both 8009, variables: {instances: [{name: main}, {name: more, ports: {http: 8009}}]}}
         - {refusal: app2.*the ajp port 8209 is used by another program, variables: {ports: {ajp: 8209}}}
         # only Tomcat detects this

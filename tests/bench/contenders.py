@@ -74,7 +74,7 @@ def read_role_timers() -> dict[str, Setup]:
         for role in ("heartbeat", "keepalived")
         for name, option in yaml.safe_load((ROOT / f"roles/{role}/meta/argument_specs.yml").read_text())[
             "argument_specs"
-        ]["main"]["options"].items()
+        ]["variables"]["options"].items()
     }
     advert_ms = round(1000 * options["keepalived_instances"]["options"]["advert_interval"]["default"])
     priority = options["keepalived_priority_start"]["default"] - options["keepalived_priority_step"]["default"]

@@ -9,6 +9,11 @@ argument_specs:
       - Installs the program, writes its configuration and a hardened unit, and forms a cluster if there is none.
       - Prints a plan and tests the new configuration first. Changes a running cluster one node at a time, the elected master last.
       - Needs all members in the play.
+      - The entry point C(variables) lists the variables.
+  # Under main, Ansible would check them before the role's first task. See docs/decisions.md.
+  variables:
+    short_description: The variables of the role
+    description: Do not call this entry point. The role checks these variables itself.
     options:
       elasticsearch_version:
         type: str
@@ -424,4 +429,3 @@ argument_specs:
   verify:
     short_description: Check that the cluster is healthy
     description: The playbook C(steadfast.ha.elasticsearch_verify) calls it.
-    options: {}

@@ -10,6 +10,11 @@ argument_specs:
       - The change is planned for all nodes, and the plan is shown before any node is changed. A running cluster is changed one node at a time, the
         holder last.
       - Needs all members in the play, because each node's files depend on the others.
+      - The entry point C(variables) lists the variables.
+  # Under main, Ansible would check them before the role's first task. See docs/decisions.md.
+  variables:
+    short_description: The variables of the role
+    description: Do not call this entry point. The role checks these variables itself.
     options:
       heartbeat_group:
         type: str
@@ -542,26 +547,3 @@ argument_specs:
     short_description: Check that the cluster is healthy
     description:
       - Asks every member and fails unless all are active, agree on one holder for each group and run the same configuration. Changes nothing.
-    options:
-      heartbeat_group:
-        type: str
-        default: heartbeat
-        description: Inventory group whose hosts form the cluster.
-      heartbeat_members:
-        type: list
-        default: "{{ groups[heartbeat_group] | default([]) }}"
-        elements: str
-        description:
-          - Inventory names of all nodes of the cluster, in the order of the C(node) lines.
-          - The order has no effect.
-      heartbeat_absent_members:
-        type: list
-        default: []
-        elements: str
-        description:
-          - Members that are known to be down and stay in the configuration. The role goes on without them.
-          - Any other member that does not answer, or that C(--limit) leaves out, stops the role before anything is changed.
-      heartbeat_settle_timeout:
-        type: int
-        default: 120
-        description: Seconds that a node gets to become active, and a cluster to settle. More than C(heartbeat_initdead).

@@ -11,17 +11,22 @@ argument_specs:
       - The configuration is checked on every node before any node is changed; a running group is then changed one node at a time, the master
         last, by a reload where that is safe.
       - Needs all members in the play, because each node's configuration depends on the others.
+      - The entry point C(variables) lists the variables.
+  # Under main, Ansible would check them before the role's first task. See docs/decisions.md.
+  variables:
+    short_description: The variables of the role
+    description: Do not call this entry point. The role checks these variables itself.
     options:
-      keepalived_group: &keepalived_group
+      keepalived_group:
         type: str
         default: keepalived
         description: Inventory group whose hosts share the addresses.
-      keepalived_members: &keepalived_members
+      keepalived_members:
         type: list
         elements: str
         default: '{{ groups[keepalived_group] | default([]) }}'
         description: Inventory names of all nodes. The order is that of the priorities, highest first, unless an instance sets its own.
-      keepalived_absent_members: &keepalived_absent_members
+      keepalived_absent_members:
         type: list
         elements: str
         default: []
@@ -649,7 +654,3 @@ argument_specs:
     description:
       - Fails unless every instance has exactly one master, the addresses answer with its hardware address, and the shared configuration is the
         same everywhere.
-    options:
-      keepalived_group: *keepalived_group
-      keepalived_members: *keepalived_members
-      keepalived_absent_members: *keepalived_absent_members

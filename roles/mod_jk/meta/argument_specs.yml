@@ -9,6 +9,11 @@ argument_specs:
       - Installs Apache and mod_jk from the distribution and writes the workers from the inventory group of Tomcat hosts, virtual hosts with their
         mounts, and a status worker.
       - Runs the role C(tomcat), which has one plan for both. Needs all Tomcat hosts and balancers in one play.
+      - The entry point C(variables) lists the variables.
+  # Under main, Ansible would check them before the role's first task. See docs/decisions.md.
+  variables:
+    short_description: The variables of the role
+    description: Do not call this entry point. The role checks these variables itself.
     options:
       mod_jk_group:
         type: str
@@ -357,4 +362,3 @@ argument_specs:
     short_description: Check the health of Tomcats and balancers
     description:
       - Takes the variables above. Needs all Tomcat hosts and balancers in the play.
-    options: {}

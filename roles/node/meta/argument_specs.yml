@@ -9,6 +9,11 @@ argument_specs:
       - Gives each host the name that the cluster knows it by, lets all of them find each other without DNS, and opens the firewall for
         what runs between them.
       - System roles declare their ports, e.g. C(heartbeat_firewall_openings); this role opens them.
+      - The entry point C(variables) lists the variables.
+  # Under main, Ansible would check them before the role's first task. See docs/decisions.md.
+  variables:
+    short_description: The variables of the role
+    description: Do not call this entry point. The role checks these variables itself.
     options:
       node_members:
         type: list

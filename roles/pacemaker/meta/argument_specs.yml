@@ -11,18 +11,23 @@ argument_specs:
       - Everything is checked on every node before any node is changed. A change of C(corosync.conf) is reloaded where corosync can do
         that, else carried out while resources are unmanaged, so that none of them stops.
       - Needs all members in the play, because each node's configuration depends on the others.
+      - The entry point C(variables) lists the variables.
+  # Under main, Ansible would check them before the role's first task. See docs/decisions.md.
+  variables:
+    short_description: The variables of the role
+    description: Do not call this entry point. The role checks these variables itself.
     options:
       # Members
-      pacemaker_group: &group
+      pacemaker_group:
         type: str
         default: pacemaker
         description: Inventory group whose hosts form the cluster.
-      pacemaker_members: &members
+      pacemaker_members:
         type: list
         elements: str
         default: "{{ groups[pacemaker_group] | default([]) }}"
         description: Inventory names of all nodes of the cluster.
-      pacemaker_absent_members: &absent
+      pacemaker_absent_members:
         type: list
         elements: str
         default: []
@@ -1100,7 +1105,7 @@ argument_specs:
         type: bool
         default: false
         description: Replace a C(corosync.conf) of this cluster that the role did not write? A dated copy is kept.
-      pacemaker_settle_timeout: &settle
+      pacemaker_settle_timeout:
         type: int
         default: 180
         description: Seconds that nodes get to come online, and the cluster to settle.
@@ -1114,24 +1119,6 @@ argument_specs:
       - Asks every member and fails unless the cluster is quorate, all nodes are online, no action has failed, everything runs where it may and
         nothing twice, clones run on every node that they may run on and promotable ones have a promoted instance, fencing is on unless it was
         disabled by O(pacemaker_without_fencing), every fence device runs and every member is one that a device fences, and no link is down. Changes nothing.
-    options:
-      pacemaker_group: *group
-      pacemaker_members: *members
-      pacemaker_absent_members: *absent
-      pacemaker_properties:
-        type: dict
-        default: {}
-        description: Properties that are declared. Without C(maintenance-mode) among them, a cluster that leaves its resources alone is not healthy;
-          nor is one with C(enable-startup-probes) off and not among them.
-      pacemaker_maintenance:
-        type: bool
-        default: false
-        description: Is the cluster in maintenance mode on purpose?
-      pacemaker_without_fencing:
-        type: str
-        default: ''
-        choices: ['', I accept that data may be lost]
-        description: The sentence that disables fencing. Without it, a cluster whose fencing is off is not healthy.
   qnetd:
     short_description: Run qnetd, the server of the quorum device
     description:

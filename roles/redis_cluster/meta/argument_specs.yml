@@ -11,6 +11,11 @@ argument_specs:
       - Everything is checked on every machine, with a test start of the real server, before anything is changed. A running cluster is changed
         one instance at a time, replicas first.
       - Needs all members in the play, because where masters and replicas belong depends on all of them.
+      - The entry point C(variables) lists the variables.
+  # Under main, Ansible would check them before the role's first task. See docs/decisions.md.
+  variables:
+    short_description: The variables of the role
+    description: Do not call this entry point. The role checks these variables itself.
     options:
       redis_cluster_group:
         type: str
@@ -21,7 +26,7 @@ argument_specs:
         default: "{{ groups[redis_cluster_group] | default([]) }}"
         elements: str
         description: Inventory names of all machines of the cluster.
-      redis_cluster_absent_members: &absent
+      redis_cluster_absent_members:
         type: list
         default: []
         elements: str
@@ -420,23 +425,23 @@ argument_specs:
     short_description: Check that the cluster is healthy
     description:
       - Fails unless every slot has a master that takes a write, with its replicas in sync on other machines. Uses the variables above.
-    options:
-      redis_cluster_absent_members: *absent
   reconcile:
     short_description: One operation on a running cluster
     description: The playbooks for a running cluster use this. It also takes the variables of the role.
-    options:
-      redis_cluster_state:
-        type: str
-        required: true
-        choices: [present, spread, balanced]
-        description:
-          - V(present) repairs and completes, V(spread) hands masters over until no machine has more than its share, V(balanced) moves slots until
-            each shard has its exact share.
   verb:
     short_description: Run a verb, such as drain or restore
     description: The playbooks C(redis_cluster_VERB) use this. The role C(cluster) lists the variables that all systems share.
+  verb_variables:
+    short_description: More variables for C(reconcile) and C(verb)
+    description: Do not call this entry point. The role checks these variables itself.
     options:
+      redis_cluster_state:
+        type: str
+        choices: [present, spread, balanced]
+        description:
+          - C(reconcile) requires it.
+          - V(present) repairs and completes, V(spread) hands masters over until no machine has more than its share, V(balanced) moves slots until
+            each shard has its exact share.
       redis_cluster_restore_replaces:
         type: bool
         default: false

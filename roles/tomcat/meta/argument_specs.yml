@@ -9,6 +9,11 @@ argument_specs:
       - Installs Tomcat from the distribution or from an archive, one CATALINA_BASE per instance, and renders server.xml from a template.
         Ports, routes and peers come from the inventory.
       - Also sets up the balancers, by the variables of the role C(mod_jk). Needs all Tomcat hosts and balancers in one play.
+      - The entry point C(variables) lists the variables.
+  # Under main, Ansible would check them before the role's first task. See docs/decisions.md.
+  variables:
+    short_description: The variables of the role
+    description: Do not call this entry point. The role checks these variables itself.
     options:
       tomcat_group:
         type: str
@@ -381,4 +386,3 @@ argument_specs:
     short_description: Check the health of Tomcats and balancers
     description:
       - Takes the variables above. Needs all Tomcat hosts and balancers in the play.
-    options: {}

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-import yaml
+import role_docs
 from module_utils.pipeline.errors import check_unique_names
 
 SPECS = sorted(Path(__file__).resolve().parents[3].glob("roles/*/meta/argument_specs.yml"))
@@ -28,7 +28,7 @@ def lists_with_names(options: dict[str, Any], second: str) -> Iterator[tuple[str
 
 @pytest.mark.parametrize("second", ["shop", "cart"])
 def test_a_name_is_refused_exactly_when_it_is_there_twice(second: str) -> None:
-    specs = [yaml.load(path.read_text(encoding="utf-8"), yaml.CSafeLoader)["argument_specs"]["main"] for path in SPECS]
+    specs = [role_docs.read_entry_points(path.parents[1])["main"] for path in SPECS]
     cases = [case for spec in specs for case in lists_with_names(spec["options"], second)]
     refused = [case for case in cases if "shop is listed twice" in str(check_unique_names(*case))]
     assert cases

@@ -209,7 +209,7 @@ def unchanged_pair(tmp_path_factory: pytest.TempPathFactory) -> ServingPair:
 
 def test_every_variable_has_a_case() -> None:
     specs = yaml.safe_load((ROOT / "roles/heartbeat/meta/argument_specs.yml").read_text(encoding="utf-8"))
-    variables = [name.removeprefix("heartbeat_") for name in specs["argument_specs"]["main"]["options"]]
+    variables = [name.removeprefix("heartbeat_") for name in specs["argument_specs"]["variables"]["options"]]
     assert sorted([*EFFECTS, *OTHERS]) == sorted(variables)
 
 

@@ -231,7 +231,7 @@ def group(unchanged_group: ServingGroup) -> ServingGroup:
 
 def test_every_variable_has_a_case() -> None:
     specs = yaml.safe_load((ROOT / "roles/keepalived/meta/argument_specs.yml").read_text(encoding="utf-8"))
-    options = specs["argument_specs"]["main"]["options"]
+    options = specs["argument_specs"]["variables"]["options"]
     assert sorted([*EFFECTS, *OTHERS]) == sorted(name.removeprefix("keepalived_") for name in options)
     assert sorted(INSTANCE_EFFECTS) == sorted(options["keepalived_instances"]["options"])
 

@@ -52,7 +52,7 @@ def test_machines_may_add_a_tenth_of_a_second() -> None:
 
 def test_the_defaults_are_those_of_the_role() -> None:
     spec = yaml.safe_load((ROOT / "roles/keepalived/meta/argument_specs.yml").read_text(encoding="utf-8"))
-    options = spec["argument_specs"]["main"]["options"]
+    options = spec["argument_specs"]["variables"]["options"]
     assert options["keepalived_priority_start"]["default"] == timing.PRIORITY_START
     assert options["keepalived_priority_step"]["default"] == timing.PRIORITY_STEP
     assert options["keepalived_scripts"]["options"]["interval"]["default"] == timing.SCRIPT_INTERVAL_S

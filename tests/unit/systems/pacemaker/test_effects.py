@@ -136,7 +136,7 @@ WITHOUT_CASE = {
 
 def test_every_variable_has_a_case() -> None:
     specs = yaml.safe_load((ROOT / "roles/pacemaker/meta/argument_specs.yml").read_text(encoding="utf-8"))
-    variables = {name.removeprefix("pacemaker_") for name in specs["argument_specs"]["main"]["options"]}
+    variables = {name.removeprefix("pacemaker_") for name in specs["argument_specs"]["variables"]["options"]}
     node_variables = [name for names, _plan in NODE_EFFECTS.values() for name in names.split()]
     assert sorted([*CIB_EFFECTS, *COROSYNC_EFFECTS, *node_variables, *WITHOUT_CASE]) == sorted(variables)
     assert set(CONFIGURATION_KEYS) <= set(CIB_EFFECTS)

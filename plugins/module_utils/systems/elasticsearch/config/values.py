@@ -29,6 +29,12 @@ SHARED_VARIABLES = ("ca_dir", "leaving")
 
 def compute_values(cluster: ElasticsearchCluster) -> dict[str, Values]:
     """Return the values of each host. Raises ValidationError."""
+    # Not in the params, because verify and the verbs do without it.
+    if not cluster.request.verb:
+        error = "elasticsearch_version: is required. Set it to the version that the nodes shall run, such as 9.5.3"
+        raise_errors(
+            group_by_message({host: [error] for host, entry in cluster.params.items() if not entry["version"]})
+        )
     members = [
         _describe_present_member(cluster.params[host], cluster.states[host])
         if host in cluster.params

@@ -91,7 +91,7 @@ def test_fencing_is_on_with_a_device_and_off_only_with_consent() -> None:
     assert compose({}).properties.declared["stonith-enabled"] == "false"
     with pytest.raises(ValidationError, match="Without fencing"):
         compose_variables({}, {}, {}, ExistingObjects())
-    with pytest.raises(ValidationError, match="must be one of"):
+    with pytest.raises(ValidationError, match="unknown value"):
         compose_variables({"without_fencing": "yes"}, {}, {}, ExistingObjects())
     # an undeclared device in the CIB counts, too
     existing = ExistingObjects(fence_devices={"old": None})
@@ -122,9 +122,9 @@ def make_rule_configuration(expression: dict[str, Any]) -> dict[str, Any]:
         ({"resurces": []}, "unknown key 'resurces'; did you mean 'resources'?"),
         (
             {"resources": [{"name": "vip", "vpi": {}}]},
-            "pacemaker_resources.vpi. Supported parameters include: agent",
+            "unknown key 'vpi'; did you mean 'vip'",
         ),
-        ({"resources": [{"vip": {"address": "192.0.2.1"}}]}, "pacemaker_resources: missing required arguments: name"),
+        ({"resources": [{"vip": {"address": "192.0.2.1"}}]}, "pacemaker_resources[0]: add the key name"),
         (
             {"resources": [{"name": "1st", "agent": "systemd:x"}]},
             "pacemaker_resources[1st].name: invalid name '1st'",
@@ -159,7 +159,7 @@ def make_rule_configuration(expression: dict[str, Any]) -> dict[str, Any]:
         ),
         (
             {"resources": [{**VIP, "operations": [{"action": "moniter"}]}]},
-            "got: moniter found in pacemaker_resources -> operations",
+            "'moniter'; did you mean 'monitor'",
         ),
         (
             {"resources": [{**VIP, "operations": [{"action": "monitor", "interval": "often"}]}]},
@@ -248,7 +248,7 @@ def make_rule_configuration(expression: dict[str, Any]) -> dict[str, Any]:
             {"web_servers": [{"name": "web", "address": "192.0.2.1", "unit": "x", "meta": {"priorty": 1}}]},
             "pacemaker_web_servers[web].meta: unknown option 'priorty'; did you mean 'priority'?",
         ),
-        ({"without_fencing": "yes"}, "pacemaker_without_fencing must be one of"),
+        ({"without_fencing": "yes"}, "pacemaker_without_fencing: unknown value"),
         ({"resources": [VIP], "absent": ["vip"]}, "pacemaker_absent: vip is also declared"),
         (
             {"node_attributes": {"node9": {"a": 1}}},
@@ -272,8 +272,8 @@ def make_rule_configuration(expression: dict[str, Any]) -> dict[str, Any]:
             make_rule_configuration({"rule": {"expressions": [{"dat": {}}]}}),
             "expressions[0].rule.expressions[0]: dat. Supported",
         ),
-        ({"resources": "vip"}, "pacemaker_resources: "),
-        ({"resources": [{**VIP, "parameters": ["ip"]}]}, "'parameters' is of type"),
+        ({"resources": "vip"}, "pacemaker_resources[0]: must be a dictionary"),
+        ({"resources": [{**VIP, "parameters": ["ip"]}]}, "parameters: must be a dictionary"),
     ],
 )
 def test_an_invalid_variable_is_refused_with_its_path(
