@@ -54,7 +54,7 @@
   become: true
   gather_facts: false
   vars:
-    __members: "{{ query('ansible.builtin.inventory_hostnames', query('steadfast.ha.cluster_hosts', 'pacemaker')) }}"
+    __members: "{{ query('ansible.builtin.inventory_hostnames', *query('steadfast.ha.cluster_hosts', 'pacemaker')) }}"
   roles:
     - role: steadfast.ha.node
       vars:

@@ -12,7 +12,7 @@
     - name: Check that the playbook has hosts
       steadfast.ha.cluster_target:
         patterns: "{{ [__target] | flatten }}"
-        hosts: "{{ query('ansible.builtin.inventory_hostnames', __target) }}"
+        hosts: "{{ query('ansible.builtin.inventory_hostnames', *([__target] | flatten)) }}"
         is_single: "{{ __target_is_single | default(false) }}"
       run_once: true
       tags: [always]

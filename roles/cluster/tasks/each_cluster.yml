@@ -17,8 +17,6 @@
   loop_control:
     loop_var: __cluster_stage
     label: "{{ __cluster_stage.title }}"
-  # Ansible includes the files in the order in which the hosts answer.
-  throttle: 1
 
 - name: Show the result
   steadfast.ha.cluster_verdict:
