@@ -50,7 +50,7 @@ def measure_role(role: str, count: int) -> tuple[float, float]:
         directory,
         *(sys.executable, "-c", _MEASURE, BIN / "ansible-playbook", "--check", "-i", "inventory.json", "play.json"),
         STAND_INS=str(directory),
-        ANSIBLE_CALLBACK_PLUGINS=str(ROOT / "tests" / "bench" / "callback"),
+        ANSIBLE_CALLBACK_PLUGINS=str(ROOT / "tests" / "unit" / "callback"),
         ANSIBLE_COLLECTIONS_PATH=str(ROOT / "collection"),
         ANSIBLE_LOG_PATH=str(directory / "log"),
         # Otherwise the time for polling depends on the load of the machine.

@@ -96,6 +96,7 @@ class Nodes:
             balancer_hosts={host: places[host] for host in balancers},
             **shared,
         )
+        self.variables = run.hosts
         self.cluster = run.render()
         self.expected = {host: config["expected"] for host, config in self.cluster.configs.items()}
         for host in tomcats:

@@ -40,6 +40,12 @@ POWER = {
     "ports": {"node1": "1", "node2": "2"},
     "parameters": {"ip": "192.0.2.1"},
 }
+VARIABLES = {
+    "web_servers": [WEB],
+    "fence_devices": [POWER],
+    "secrets": {"power": {"password": SECRET}},
+    "totem": {"token": 3000},
+}
 DISK = {"name": "data", "filesystem": {"device": "/dev/vdb", "directory": "/srv", "type": "ext4"}}
 WITHOUT_FENCING = "I accept that data may be lost"
 ONE_LINK = {f"node{number}": {"addresses": [f"10.0.1.1{number}"]} for number in (1, 2)}
@@ -123,8 +129,7 @@ def build_cluster(
     **variables: Any,
 ) -> Any:
     """Return a running cluster. ``conf`` and ``cib`` replace a text, and the functions change states."""
-    defaults = {"web_servers": [WEB], "fence_devices": [POWER], "secrets": {"power": {"password": SECRET}}}
-    variables = {**defaults, "totem": {"token": 3000}, **variables}
+    variables = {**VARIABLES, **variables}
     cluster = make_run(**variables).render()
     if conf[0]:
         text = cluster.configs["node1"]["corosync_conf"]["text"]

@@ -19,7 +19,7 @@ from redis_servers import Servers
 Hosts = dict[str, str]
 #: for each host in turn: its variables, and module -> result
 StandIns = Iterator[tuple[dict[str, Any], dict[str, Any]]]
-_VALIDATION = {
+VALIDATION = {
     "errors": [], "findings": [], "warnings": [], "diffs": [], "unmet": [], "is_pending": True, "is_installed": True,
 }  # fmt: skip
 
@@ -46,10 +46,13 @@ def _start_redis(hosts: Hosts) -> Servers:
     return Servers("\n".join(lines), names=names)
 
 
-def build_redis(hosts: Hosts) -> StandIns:
+def build_redis(hosts: Hosts, write_error: str = "") -> StandIns:
     """All instances have to restart."""
     change = {**redis_world.UNCHANGED, "action": "restart", "reasons": ["a change"]}
-    for host, state in _start_redis(hosts).read().states.items():
+    servers = _start_redis(hosts)
+    for server in servers.by_name.values():
+        server.write_error = write_error
+    for host, state in servers.read().states.items():
         instances = {port: {**change, "id": entry["id"]} for port, entry in state["instances"].items()}
         variables = {"address": hosts[host], "bind": [hosts[host]], "password": redis_world.PASSWORD}
         variables["instances"] = [{"port": int(port)} for port in instances]
@@ -77,13 +80,10 @@ def _build_elasticsearch_state(host: str, hosts: Hosts) -> dict[str, Any]:
 def build_elasticsearch(hosts: Hosts) -> StandIns:
     """One cluster whose nodes are all master-eligible. All have to restart."""
     validations = elasticsearch_world.FakeCluster(list(hosts)).validations
-    ring = sorted(hosts)
     for host, address in hosts.items():
-        answer = {"address": hosts[ring[ring.index(host) - 1]], "port": 9200, "error": "", "is_local": False}
         results = {
             "elasticsearch_info": _build_elasticsearch_state(host, hosts),
-            "elasticsearch_step": {"validation": {**_VALIDATION, **validations[host]}},
-            "cluster_client": {"answers": [answer]},
+            "elasticsearch_step": {"validation": {**VALIDATION, **validations[host]}},
             "cluster_machine": {"machine": _build_machine(host, hosts)},
         }
         yield {"version": "7.17.28", "address": address}, results

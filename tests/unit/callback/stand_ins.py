@@ -1,0 +1,88 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Callback: no module runs. Its result comes from the file HOST.json in the directory STAND_INS.
+
+That file maps the short name of a module to its result. Other modules succeed. Further keys: ``files`` (path -> text,
+for what the roles read with the shell), ``client_error`` (what each request as a client gets), and ``unreachable``
+(true, or the module from which on the host is lost). Each call adds "HOST MODULE" to the file ``journal``.
+Only the commands of the lock really run, on the controller; the journal calls them ``lock``.
+"""
+
+from __future__ import annotations
+
+import base64
+import json
+import os
+import tempfile
+import time
+from pathlib import Path
+from typing import Any
+
+from ansible.errors import AnsibleConnectionFailure
+from ansible.executor.task_executor import TaskExecutor
+from ansible.plugins.action import ActionBase
+from ansible.plugins.callback import CallbackBase
+
+_SUCCESS = {"rc": 0, "stdout": "", "stderr": ""}
+_run_task = TaskExecutor.run
+_run_command = ActionBase._low_level_execute_command
+
+
+def _note_host(executor: Any) -> Any:
+    """Each task runs in a process of its own."""
+    os.environ["STAND_IN_HOST"] = executor._host.name
+    return _run_task(executor)
+
+
+def _reach_host(action: ActionBase, call: str) -> Any:
+    host = action._task.delegate_to or os.environ["STAND_IN_HOST"]
+    path = Path(os.environ["STAND_INS"], f"{host}.json")
+    results = json.loads(path.read_bytes()) if path.exists() else {}
+    if results.get("unreachable") == call:
+        path.write_text(json.dumps({"unreachable": True}))
+    if results.get("unreachable") in (True, call):
+        raise AnsibleConnectionFailure("no route to host")
+    if call:
+        with path.with_name("journal").open("a") as journal:
+            journal.write(f"{host} {call}\n")
+    return results
+
+
+def _answer_module(action: ActionBase, module_name: str = "", module_args: Any = None, **_options: object) -> object:
+    module = (module_name or action._task.action).rpartition(".")[2]
+    results = _reach_host(action, module)
+    if module == "cluster_client" and module not in results:
+        answer = {"error": results.get("client_error", ""), "is_local": False}
+        return {"answers": [{**endpoint, **answer} for endpoint in module_args["endpoints"]]}
+    if module == "node_info":
+        return {"now": time.time(), **results[module]}
+    return results.get(module, {**_SUCCESS, "changed": False})
+
+
+def _answer_command(action: ActionBase, cmd: str, *arguments: Any, **options: Any) -> object:
+    if "steadfast-lock" in cmd:
+        _reach_host(action, "lock")
+        return _run_command(action, cmd, *arguments, **options)
+    text = "".join(text for path, text in _reach_host(action, "").get("files", {}).items() if f" {path} " in cmd)
+    return {**_SUCCESS, "stdout": base64.b64encode(text.encode()).decode()}
+
+
+def _make_directory(action: ActionBase, *_arguments: object) -> object:
+    action._connection._shell.tmpdir = tempfile.mkdtemp(dir=os.environ["STAND_INS"])
+    return action._connection._shell.tmpdir
+
+
+class CallbackModule(CallbackBase):
+    """Takes effect when it is loaded."""
+
+    CALLBACK_VERSION = 2.0
+    CALLBACK_TYPE = "aggregate"
+    CALLBACK_NAME = "stand_ins"
+    CALLBACK_NEEDS_ENABLED = False
+
+    def __init__(self) -> None:
+        super().__init__()
+        TaskExecutor.run = _note_host
+        ActionBase._make_tmp_path = _make_directory
+        ActionBase._execute_module = _answer_module
+        ActionBase._low_level_execute_command = _answer_command
