@@ -203,7 +203,7 @@ def run_plays(
     everything = {
         "hosts": {name: host.variables for name, host in hosts.items()},
         "children": groups or default_groups,
-        "vars": {"ansible_connection": "local", "ansible_become": False, "__cluster_lock_dir": str(directory)},
+        "vars": {"ansible_connection": "local", "ansible_become": False},
     }
     (directory / "inventory.json").write_text(json.dumps({"all": everything}))
     (directory / "plays.json").write_text(json.dumps(plays))

@@ -5,6 +5,7 @@
 That file maps the short name of a module to its result. Other modules succeed. Further keys: ``files`` (path -> text,
 for what the roles read with the shell), ``client_error`` (what each request as a client gets), and ``unreachable``
 (true, or the module from which on the host is lost). Each call adds "HOST MODULE" to the file ``journal``.
+``full_facts`` are those that only a full gathering finds.
 Only the commands of the lock really run, on the controller; the journal calls them ``lock``.
 """
 
@@ -54,6 +55,8 @@ def _answer_module(action: ActionBase, module_name: str = "", module_args: Any =
     if module == "cluster_client" and module not in results:
         answer = {"error": results.get("client_error", ""), "is_local": False}
         return {"answers": [{**endpoint, **answer} for endpoint in module_args["endpoints"]]}
+    if module == "setup" and "full_facts" in results and "!all" not in (module_args or {}).get("gather_subset", ()):
+        return {"ansible_facts": {**results[module]["ansible_facts"], **results["full_facts"]}}
     if module == "node_info":
         return {"now": time.time(), **results[module]}
     return results.get(module, {**_SUCCESS, "changed": False})

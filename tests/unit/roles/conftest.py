@@ -18,7 +18,7 @@ HERE = Path(__file__).resolve().parent
 def ansible_playbook(*arguments: str | Path, cwd: Path, **environment: str) -> subprocess.CompletedProcess[str]:
     """Run ansible-playbook of this Python, with the collection of this checkout. Fail if its output has a fault."""
     result = subprocess.run(
-        [Path(sys.executable).with_name("ansible-playbook"), *arguments, f"--extra-vars=__cluster_lock_dir={cwd}"],
+        [Path(sys.executable).with_name("ansible-playbook"), f"--extra-vars=__cluster_lock_dir={cwd}", *arguments],
         cwd=cwd,
         env={
             **os.environ,
