@@ -7,7 +7,7 @@
 #   ansible-playbook -i inventory.yml steadfast.ha.drill -e drill_confirm=yes
 - name: Failover drill
   # --limit would skip a play for localhost, and the run would be green. So it gets to the role, which refuses it.
-  hosts: "{{ 'all,localhost' if ansible_limit is defined else 'localhost' }}"
+  hosts: "{{ 'all' if ansible_limit is defined else 'localhost' }}"
   gather_facts: false
   tasks:
     - name: Run the drills

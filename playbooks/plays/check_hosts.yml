@@ -6,7 +6,7 @@
 # Only after a first play does Ansible show the variables of the hosts to the pattern of the next one.
 - name: Check the inventory
   # --limit would skip a play for localhost.
-  hosts: "{{ 'all,localhost' if ansible_limit is defined else 'localhost' }}"
+  hosts: "{{ 'all' if ansible_limit is defined else 'localhost' }}"
   gather_facts: false
   tasks:
     - name: Check that the playbook has hosts

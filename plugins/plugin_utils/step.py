@@ -15,7 +15,7 @@ from ansible.plugins.action import ActionBase
 
 from ..module_utils.pipeline.system import AnySystem
 from ..module_utils.pipeline.types import Arguments, Request, Variables
-from .ansible_internals import add_facts, list_extra_names
+from .ansible_internals import add_facts, get_raw_variables, list_extra_names
 from .no_log import Result, run_hidden
 from .request import read_request
 from .systems import SYSTEMS
@@ -130,7 +130,11 @@ class StepAction(ActionBase):
 
     def read_others(self, step: str) -> dict[str, Result]:
         """Return host -> result of the step params or state, for those of ``others`` that could be read."""
-        results = self._module_vars.get(f"__cluster_other_{step}", {}).get("results", []) if self.others else []
+        if not self.others:
+            return {}
+        # Not from the variables of the task, in which the result of a running loop is incomplete.
+        registered = get_raw_variables(self._module_vars["hostvars"], self._module_vars["inventory_hostname"])
+        results = registered.get(f"__cluster_other_{step}", {}).get("results", [])
         return {str(result["__cluster_other"]): result for result in results if not result.get("skipped")}
 
     @property

@@ -8,17 +8,21 @@
     __cluster_lost: "{{ ansible_play_hosts_all | difference(ansible_play_hosts) }}"
     __cluster_others: "{{ __cluster_stage.others | select('in', groups.all) | reject('in', __cluster_lost) | list }}"
   block:
-    - name: Gather their facts
-      ansible.builtin.include_tasks: "{{ role_path | dirname }}/cluster/tasks/gather_facts.yml"
-      vars:
-        cluster_fact_hosts: "{{ __cluster_others }}"
-      when: inventory_hostname == __cluster_stage.hosts[0]
+    - name: Gather the facts of the other members
+      steadfast.ha.cluster_facts:
+      delegate_to: "{{ __cluster_other }}"
+      delegate_facts: true
+      loop: "{{ __cluster_others }}"
+      loop_control:
+        loop_var: __cluster_other
+      register: __cluster_facts
+      run_once: true
 
     - name: Check the variables of the other members
       steadfast.ha.cluster_params:
         system: "{{ __cluster_stage.system }}"
       delegate_to: "{{ __cluster_other }}"
-      loop: "{{ __cluster_others | difference(__cluster_facts.results | selectattr('unreachable', 'defined') | map(attribute='__cluster_member')) }}"
+      loop: "{{ __cluster_facts.results | default([]) | rejectattr('is_down') | map(attribute='__cluster_other') | list }}"
       loop_control:
         loop_var: __cluster_other
       register: __cluster_other_params

@@ -9,13 +9,11 @@
   register: __drill_cluster
 
 - name: Gather facts, which the variables of the cluster may use
-  ansible.builtin.include_role:
-    name: steadfast.ha.cluster
-    tasks_from: gather_facts
-    apply:
-      become: "{{ drill_become }}"
-  vars:
-    cluster_fact_hosts: "{{ __drill_cluster.hosts }}"
+  steadfast.ha.cluster_facts:
+  delegate_to: "{{ item }}"
+  delegate_facts: true
+  loop: "{{ __drill_cluster.hosts }}"
+  become: "{{ drill_become }}"
 
 - name: Check the variables
   steadfast.ha.drill_step:

@@ -97,6 +97,9 @@ def find_unprefixed_variables(role: Path) -> list[str]:
             names = list(content or {}) if directory in ("defaults", "vars") else list(list_assigned_names(content))
             # The role cluster runs as a part of the system's role, and may reset a result of that role.
             names = [name.replace("__{{ cluster_system }}_", "__cluster_") for name in names]
+            if directory == "tasks":
+                # The arguments of the task files that the role cluster shares.
+                names = [name for name in names if not name.startswith("cluster_")]
             errors += [f"{path.relative_to(role)}: {name}" for name in names if lacks_role_prefix(role.name, name)]
     return errors
 
@@ -302,7 +305,7 @@ def test_a_play_without_the_role_whose_defaults_it_uses_is_found(project: Path) 
 
 def test_steps_of_a_plan_include_files_by_their_whole_path(project: Path) -> None:
     """They run in the role cluster. Ansible looks for a bare name there, and then beside the operator's playbook."""
-    mains = [path for path in project.glob("roles/*/tasks/main.yml") if "cluster_system:" in path.read_text("utf-8")]
+    mains = [path for path in project.glob("roles/*/tasks/main.yml") if "cluster_entry:" in path.read_text("utf-8")]
     assert mains
     errors = [
         f"{path.relative_to(project)}: {task['name']}"

@@ -259,8 +259,8 @@ def test_a_play_that_would_give_a_wrong_plan_is_refused(tmp_path: Path) -> None:
     output = " ".join(
         copy.run([{**copy.role("main"), "strategy": "free"}, {**copy.role("main"), "vars": wrong}]).split()
     )
-    assert "strategy: remove 'free' from the play" in output
-    assert "n2: not in this play, not reached, or failed above" in output
+    assert "with the strategy linear" in output
+    assert "leaves out n2" in output
     assert "keepalived_instnces has no effect: did you mean keepalived_instances?" in output
     assert "keepalived_vip" not in output
     assert not (copy.etc / "keepalived.conf").exists()

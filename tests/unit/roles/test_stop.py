@@ -45,3 +45,29 @@ def test_no_stop_looks_for_errors_among_the_hosts_that_it_removes(project: Path)
     stops = [task for path in paths for task in path.read_text().split("- name: ") if ".cluster_stop:" in task]
     assert len(stops) > 10
     assert [task for task in stops if re.search(r"ansible_play_(hosts|batch)\b", task)] == []
+
+
+def test_the_default_callback_gets_readable_lines_and_a_rescue_gets_the_reason(tmp_path: Path) -> None:
+    rescued = {
+        "block": [{"steadfast.ha.cluster_stop": {"msg": "for the mail"}}],
+        "rescue": [{"debug": {"msg": "sent: {{ ansible_failed_result.msg }}"}}],
+    }
+    tasks = [rescued, {"steadfast.ha.cluster_stop": {"msg": 'It is full.\n- Run "df".'}}]
+    (tmp_path / "play.json").write_text(json.dumps([{"hosts": "all", "gather_facts": False, "tasks": tasks}]))
+    output = conftest.ansible_playbook(
+        "-i", "a,b", "play.json", cwd=tmp_path, ANSIBLE_CALLBACK_RESULT_FORMAT="json"
+    ).stdout
+    assert "sent: for the mail" in output
+    assert '\nIt is full.\n- Run "df".\n' in output.rpartition("TASK [")[2]
+    assert output.count("It is full") == 1
+
+
+def test_each_stop_of_a_system_runs_the_handlers_first(project: Path) -> None:
+    paths = [path for path in project.glob("roles/*/tasks/*.yml") if ".cluster_stop:" in path.read_text()]
+    # The entry points refuse only a wrong call. These two roles have plays of their own.
+    others = [
+        path
+        for path in paths
+        if path.stem not in ("main", "reconcile") and path.parts[-3] not in ("checkup", "maintain")
+    ]
+    assert others == [project / "roles/cluster/tasks/fail.yml"]

@@ -1,0 +1,43 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The lock of a real ansible-playbook lasts through a long task, and ends however the run ends."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+import pytest
+from play_sandbox import conftest
+
+TAKE = {
+    "include_role": {"name": "steadfast.ha.cluster", "tasks_from": "lock_cluster"},
+    "vars": {"cluster_locked": {"system": "web", "hosts": ["dead", "web1"]}},
+}
+HOSTS = {"web1": {"ansible_connection": "local"}, "dead": {"ansible_host": "127.0.0.1", "ansible_port": 1}}
+PID = r"$(sed -n 's/.*process \([0-9]*\).*/\1/p' steadfast-lock-web)"
+
+
+def run_tasks(directory: Path, *tasks: object) -> str:
+    (directory / "hosts.json").write_text(json.dumps({"all": {"hosts": HOSTS}}))
+    (directory / "play.json").write_text(json.dumps([{"hosts": "web1", "gather_facts": False, "tasks": tasks}]))
+    result = conftest.ansible_playbook("-i", "hosts.json", "play.json", cwd=directory)
+    return str(result.stdout + result.stderr)
+
+
+def wait_for(condition: str) -> dict[str, object]:
+    return {"raw": f"timeout 90 sh -c 'until {condition}; do sleep 0.1; done'", "changed_when": False}
+
+
+def test_the_lock_is_renewed_during_one_long_task_and_is_no_change(tmp_path: Path) -> None:
+    make_old = {"raw": "test -s steadfast-lock-web && touch -d @0 steadfast-lock-web", "changed_when": False}
+    output = run_tasks(tmp_path, TAKE, make_old, wait_for("[ steadfast-lock-web -nt play.json ]"))
+    assert "changed=0 unreachable=0 failed=0" in " ".join(output.split()), output
+
+
+@pytest.mark.parametrize("ending", ["false", f"kill -INT {PID}", f"kill -KILL {PID}"], ids=["fails", "INT", "KILL"])
+def test_the_lock_ends_with_the_run(tmp_path: Path, ending: str) -> None:
+    output = run_tasks(tmp_path, TAKE, {"raw": f"cp steadfast-lock-web seen && {ending}"})
+    assert "play.json" in (tmp_path / "seen").read_text(), output
+    assert "failed=0" not in output
+    assert "failed=0" in run_tasks(tmp_path, wait_for("[ ! -e steadfast-lock-web ]"))
