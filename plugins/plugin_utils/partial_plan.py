@@ -12,7 +12,7 @@ from ..module_utils.pipeline.errors import ValidationError, format_list, group_b
 from ..module_utils.pipeline.members import format_whole_cluster_advice
 from . import prerequisites
 from .clients import collect_clients
-from .results import collect_cluster, raise_host_errors, read_results
+from .results import collect_cluster, read_results
 from .step import StepAction
 
 
@@ -28,7 +28,10 @@ def check_batch(action: StepAction) -> str:
     if prerequisites.is_dry_run(action.task_vars):
         results = read_results(action, "__node_validation", hosts)
         pending += [host for host, result in results.items() if result["validation"]["is_pending"]]
-    errors = action.task_vars[f"__{name}_values"]["errors"]
+    errors = list(action.task_vars[f"__{name}_values"]["errors"])
+    errors += group_by_message(
+        {host: entry["errors"] for host, entry in read_results(action, f"__{name}_render").items()}
+    )
     is_built = all(cluster.states[host]["running"] for host in hosts)
     if errors and unread and is_built and not (pending or action.is_own_playbook):
         outcome = f"Nothing was changed or compared, because {', '.join(unread)} cannot be read. {notice}"
@@ -36,7 +39,6 @@ def check_batch(action: StepAction) -> str:
         return outcome
     if errors:
         raise ValidationError(*errors, f"{left_out}. {format_whole_cluster_advice(name)}")
-    raise_host_errors(read_results(action, f"__{name}_render"))
     validations = {host: result["validation"] for host, result in read_results(action, f"__{name}_validation").items()}
     pending += [host for host, validation in validations.items() if validation["is_pending"] and host not in pending]
     if pending:

@@ -45,7 +45,9 @@ def test_an_operation_with_an_unknown_node_fails(name: str, tmp_path: Path) -> N
         "web1,",
         playbook,
         "-e",
-        "ha_node=wbe1 target=web1 ansible_connection=local ansible_become=no ansible_python_interpreter=/usr/bin/python3",
+        "ha_node=wbe1 target=web1 ansible_connection=local ansible_become=no",
+        "-e",
+        "ansible_python_interpreter=/usr/bin/python3",
         cwd=tmp_path,
     )
     assert result.returncode != 0
