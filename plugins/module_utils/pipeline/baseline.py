@@ -27,6 +27,7 @@ SERVICE_RULES = (
     "service-cannot-start",
     "service-config-invalid",
     "service-down",
+    "vip-not-answering",
     "vip-not-on-one-host",
 )
 

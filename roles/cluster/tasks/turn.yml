@@ -4,6 +4,8 @@
 
 - name: Apply the rolling change to the next node
   when: inventory_hostname in __cluster_turn.hosts
+  # The next task stops the hosts of this cluster, and no others.
+  any_errors_fatal: false
   vars:
     cluster_turn: "{{ __cluster_turn.hosts[inventory_hostname] }}"
   block:

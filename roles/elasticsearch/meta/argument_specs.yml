@@ -34,7 +34,7 @@ argument_specs:
         elements: str
         description:
           - Members that are known to be down. The role goes on without them; their C(elasticsearch_address) has to be in the inventory.
-          - Any other member that does not answer, or that C(--limit) leaves out, stops the role before anything is changed.
+          - Any other member that does not answer, or that C(--limit) leaves out, stops a change before it begins.
       elasticsearch_leaving:
         type: list
         default: []

@@ -32,7 +32,7 @@ argument_specs:
         default: []
         description:
           - Members that are known to be down and stay in the configuration. The role goes on without them.
-          - Any other member that does not answer, or that C(--limit) leaves out, stops the role before anything is changed.
+          - Any other member that does not answer, or that C(--limit) leaves out, stops a change before it begins.
       keepalived_instances:
         type: list
         elements: dict

@@ -32,7 +32,7 @@ argument_specs:
         elements: str
         description:
           - Members that are known to be down. The role goes on without them and leaves their instances in the cluster alone.
-          - Any other member that does not answer, or that C(--limit) leaves out, stops the role before anything is changed.
+          - Any other member that does not answer, or that C(--limit) leaves out, stops a change before it begins.
       redis_cluster_mode:
         type: str
         default: cluster

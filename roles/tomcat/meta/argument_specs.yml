@@ -30,7 +30,7 @@ argument_specs:
         default: []
         description:
           - Tomcat hosts or balancers that are known to be down and stay in the configuration. The role goes on without them.
-          - Any other member that does not answer, or that C(--limit) leaves out, stops the role before anything is changed.
+          - Any other member that does not answer, or that C(--limit) leaves out, stops a change before it begins.
       tomcat_version:
         type: int
         description: Major version of the packages. By default 10, and 9 on Ubuntu 22.04. Debian 13 also has 11.

@@ -224,3 +224,20 @@ SITUATIONS = (
 )
 def test_a_role_among_others(system: str, situation: Callable[[Site], None], tmp_path: Path) -> None:
     situation(Site(system, tmp_path))
+
+
+def test_a_failed_turn_stops_only_its_cluster_and_releases_the_lock(tmp_path: Path) -> None:
+    site = Site("keepalived", tmp_path)
+    members = site.add("blue", changing="c1n2")
+    site.hosts["c1n2"].results["systemd_service"] = FAILS
+    run = site.run()
+    assert (run.code, has_text(run, "the change of c1n2 failed")) == (2, True), run.output
+    assert (list_hosts(run, HANDLER), list_hosts(run, LATER_TASK)) == ([*members, "other"], ["other"])
+    assert run.journal[-3].endswith(" lock")
+
+
+def test_start_at_task_names_the_first_task(tmp_path: Path) -> None:
+    site = Site("keepalived", tmp_path)
+    site.add("blue")
+    run = site.run("--start-at-task=Plan, apply and verify*")
+    assert (run.code, has_text(run, "Start at the task Find the cluster of the host")) == (2, True), run.output
