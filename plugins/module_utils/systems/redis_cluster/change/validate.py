@@ -17,6 +17,7 @@ from ....host.packages import read_versions
 from ....host.process import Run
 from ....pipeline.errors import ValidationError
 from ....pipeline.types import Unmet
+from ....uninstall.record import read_record
 from ..config.desired import parse_desired_topology
 from ..read.arguments import build_credentials
 from ..read.discovery import read_views
@@ -157,12 +158,26 @@ def _validate_node_files(run: Run, config: NodeConfig, validation: Validation) -
     is_enabled = is_unit_enabled(config["layout"], server["package_unit"])
     is_new = not list_ports(config["layout"])
     is_active = (is_enabled or is_new) and run(["systemctl", "is-active", server["package_unit"]])[0] == 0
-    validation["disables_package_unit"] = is_enabled and not is_active
+    validation["disables_package_unit"] = is_enabled and not is_active and must_disable_package_unit(config, is_new)
     if is_new and is_active and not config["foreign_ports"]:
         validation["errors"].append(
             f"{server['package_unit']} runs here, with data that this role does not manage. "
             "Stop and disable it, or run the cluster on another machine"
         )
+
+
+def must_disable_package_unit(config: NodeConfig, is_new: bool) -> bool:
+    """Return whether it would take the port of an instance at boot, or has come with an interrupted first run.
+
+    Otherwise it is somebody's server, which is only stopped.
+    """
+    package = config["server"]["package_unit"].removesuffix(".service")
+    flavour = package.removesuffix("-server")
+    ports = re.findall(r"(?mi)^\s*port\s+(\d+)", read_text(f"/etc/{flavour}/{flavour}.conf")) or ["6379"]
+    if any(instance["port"] == int(ports[-1]) for instance in config["instances"]):
+        return True
+    record = read_record()
+    return is_new and package in record.requested_packages and package not in record.foreign_packages
 
 
 def _validate_foreign(
