@@ -75,6 +75,7 @@ def build_params(host: str, os_family: str = "Debian", **variables: Any) -> Para
     defaults = {name.removeprefix("node_"): value for name, value in DEFAULTS.items()}
     defaults.update(host=host, name=host, members=["a", "b"], addresses=addresses, firewall_addresses=addresses)
     play = {"needs": {}, "openings": [], "is_limited": False, "client_ports": None, "errors": [], **variables}
+    play = {"clusters": {}, "owners": {}, "play_variables": [], **play}
     files = ROOT / "roles" / "node" / "files"
     defaults["__node_distribution"] = {"package_names": read_package_names(os_family)}
     merged = {**defaults, **variables, "play": play}
@@ -94,7 +95,7 @@ def render_plan(platform: str) -> str:
     """Return the plan of all prerequisites, and what each does."""
     state = build_state(platform)
     addresses = [address.partition("/")[0] for link in state["links"].values() for address in link["primary_addresses"]]
-    params = build_params("a", state["os_family"], addresses=addresses, **SPEC["variables"])
+    params = build_params("a", state["os_family"], addresses=addresses, manage_hosts=True, **SPEC["variables"])
     plan, configs = plan_hosts(["a"], {"a": params}, {"a": state})
     node = configs["a"]
     lines = [format_steps(plan.steps), f"packages: {' '.join(node['packages']) or 'none'}"]

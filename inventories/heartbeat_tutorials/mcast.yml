@@ -16,6 +16,7 @@ all:
           ansible_host: 172.16.1.12
       vars:
         node_manage_hostname: true
+        node_manage_hosts: true
         node_manage_ssh_trust: true
         node_time_servers: [172.16.0.1]
         # on Debian: apache2

@@ -20,6 +20,7 @@ all:
           node_cluster_address: 10.0.0.21/24
       vars:
         node_manage_hostname: true
+        node_manage_hosts: true
         node_cluster_interfaces: [eth1]
         node_manage_firewall: true
         node_firewall_openings:

@@ -159,8 +159,8 @@ class ActionModule(StepAction):
         }
         results = read_results(self, "__node_params")
         params = {host: result.get("params") or {} for host, result in results.items()}
-        addresses = {host: entry["addresses"] for host, entry in params.items() if entry.get("manage_hosts")}
-        return check_node_addresses(addresses, vips)
+        addresses = {host: entry["addresses"] for host, entry in params.items() if entry}
+        return check_node_addresses(addresses, vips) if prerequisites.writes_hosts_file(self) else []
 
     def _check_programs(self, cluster: AnyCluster, plan: Plan) -> list[str]:
         """Raise ValidationError if a user's unit names a missing program. Return warnings if it may still come."""

@@ -28,7 +28,9 @@ class ActionModule(StepAction):
         states: dict[str, State] = to_builtin(read_results(self, "__node_state"))
         if not states:
             return {"error": "", "summary": ""}
-        problems = health.find_problems(states)
+        results = read_results(self, "__node_params")
+        params = {host: result["params"] for host, result in results.items() if "params" in result}
+        problems = health.find_problems(states, params)
         if self.arguments["strict"]:
             for host, state in states.items():
                 # A value may need facts or variables that only the provisioning play has.

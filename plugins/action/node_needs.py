@@ -4,17 +4,22 @@
 
 from __future__ import annotations
 
+import contextlib
 import hashlib
 import json
 import os
-from typing import Any
+from collections.abc import Sequence
+from typing import Any, Optional
 
 from ansible import constants
+from ansible.errors import AnsibleError
 
 from ..module_utils.host.files import write_atomically
-from ..module_utils.pipeline.types import Arguments
+from ..module_utils.pipeline.inventory import ROLES
+from ..module_utils.pipeline.types import Arguments, Variables
 from ..module_utils.systems.node.params import PlayInput
-from ..plugin_utils.play import list_systems
+from ..plugin_utils.ansible_internals import get_raw_variables
+from ..plugin_utils.play import PlaySystem, add_role_variables, list_systems
 from ..plugin_utils.step import SKIPPED, StepAction
 from ..plugin_utils.variables import to_builtin
 
@@ -27,48 +32,105 @@ class ActionModule(StepAction):
         task_variables = self._templar.available_variables
         play: PlayInput = {
             "needs": {},
+            "clusters": {},
             "openings": list(self._resolve("__node_openings_of_play")),
+            "owners": {},
+            "play_variables": self._list_play_variables(),
             "is_limited": bool(self.task_vars.get("ansible_limit")),
             "client_ports": self._resolve("ha_client_ports") if "ha_client_ports" in task_variables else None,
             "errors": [],
         }
-        # For each system the variables that the play gives to it alone, or None if it does not run on this host.
+        systems = list_systems(self)
+        # For each system the variables that the play gives to it alone, or None if it is not checked first.
         system_variables = []
-        for name, role in list_systems(self):
-            self._templar.available_variables = {**task_variables, **role.variables}
-            try:
-                is_included = role.is_included(self._templar)
-                given = {variable: self._resolve(variable) for variable in role.variables} if is_included else None
-                system_variables.append(given)
-                if is_included:
-                    play["needs"][name] = self._resolve(f"__{name}_needs")
-                if is_included and self.host in self._resolve(f"{name}_members"):
-                    play["openings"] += self._resolve(f"{name}_firewall_openings")
-            except Exception as error:  # A template can raise anything.
+        for system in systems:
+            variables = add_role_variables(self, system.name, task_variables)
+            self._templar.available_variables = {**variables, **system.entry.variables}
+            system_variables.append(self._add_system(system, play))
+        clusters = list(play["clusters"].values()) if systems else self._find_clusters(task_variables)
+        self._templar.available_variables = task_variables
+        return {
+            **facts,
+            "play": play,
+            "members": list(dict.fromkeys(host for cluster in clusters for host in cluster)) or [self.host],
+            "system_variables": system_variables,
+            "dry_run_file": self._write_dry_run_tasks(systems),
+            "_ansible_no_log": self.is_hidden,
+        }
+
+    def _add_system(self, system: PlaySystem, play: PlayInput) -> Optional[Variables]:
+        """Add the needs of a system, if this host runs it. Return the variables for its dry run, if it can have one."""
+        name = system.name
+        try:
+            if not system.entry.is_included(self._templar):
+                return None
+            is_certain = True
+        except AnsibleError:
+            # A later task decides. A member gets the needs, since it must not start behind a closed firewall.
+            is_certain = False
+        try:
+            members = self._list_members(name)
+            if not members:
+                return None
+            needs = self._resolve(f"__{name}_needs")
+            is_server = self.host in self._resolve(f"{name}_members")
+            openings = self._resolve(f"{name}_firewall_openings") if is_server else []
+            play["owners"].update({opening["name"]: name for opening in openings})
+        except Exception as error:  # A template can raise anything.
+            if is_certain:
                 advice = "If another role sets the value, list that role before steadfast.ha.node"
                 play["errors"].append(f"a variable of the role {name} is invalid: {error}. {advice}")
-        self._templar.available_variables = task_variables
-        result = {"play": play, "system_variables": system_variables, "dry_run_file": self._write_dry_run_tasks()}
-        return {**facts, **result, "_ansible_no_log": self.is_hidden}
+            return None
+        play["needs"][name] = needs
+        play["clusters"][name] = members
+        play["openings"] += [opening for opening in openings if opening not in play["openings"]]
+        if is_certain and not system.may_get_variables:
+            # A later task may register what one of these variables needs.
+            with contextlib.suppress(AnsibleError):
+                return {variable: self._resolve(variable) for variable in system.entry.variables}
+        return None
+
+    def _list_members(self, system: str) -> list[str]:
+        """Return the members of this host's cluster, or none. A balancer does not trust the Tomcats behind it."""
+        for role in ROLES[system]:
+            members = self._resolve(f"{role}_members")
+            members = members.split(",") if isinstance(members, str) else list(members)
+            if self.host in members:
+                return [*members, *(self._resolve("tomcat_balancers") if role == "tomcat" else ())]
+        return []
+
+    def _find_clusters(self, task_variables: Variables) -> list[list[str]]:
+        """For a play without systems: return this host's clusters in the inventory, or else the hosts of the play."""
+        clusters = []
+        for system in ROLES:
+            self._templar.available_variables = add_role_variables(self, system, task_variables)
+            with contextlib.suppress(AnsibleError):
+                clusters.append(self._list_members(system))
+        return clusters if any(clusters) else [to_builtin(task_variables["ansible_play_hosts_all"])]
+
+    def _list_play_variables(self) -> list[str]:
+        inventory = get_raw_variables(self.task_vars["hostvars"], self.host)
+        return [name for name in ("sysctl", "firewall_openings") if f"node_{name}" not in inventory]
 
     def _resolve(self, variable: str) -> Any:
         return to_builtin(self._templar.template(self._templar.available_variables.get(variable, {})))
 
-    def _write_dry_run_tasks(self) -> str:
+    def _write_dry_run_tasks(self, systems: Sequence[PlaySystem]) -> str:
         """Return the path of a task file that runs each system of the play up to its plan.
 
         It cannot be a file of the role, because ``vars`` takes no names that are known only at run time. It refers to
         the values, so it contains no secrets. Ansible removes its directory at the end of the run.
         """
         tasks = []
-        for number, (name, role) in enumerate(list_systems(self)):
+        for number, system in enumerate(systems):
             values = f"__node_needs.system_variables[{number}]"
-            variables = {variable: f"{{{{ {values}['{variable}'] }}}}" for variable in role.variables}
+            variables = {variable: f"{{{{ {values}['{variable}'] }}}}" for variable in system.entry.variables}
+            switches = {"__node_is_checking": True, "__node_has_tasks_between": system.has_tasks_between}
             tasks.append(
                 {
-                    "name": f"Check {name} before the first change",
-                    "ansible.builtin.include_role": {"name": role.name},
-                    "vars": {**variables, "__node_is_checking": True},
+                    "name": f"Check {system.name} before the first change",
+                    "ansible.builtin.include_role": {"name": f"steadfast.ha.{system.name}"},
+                    "vars": {**variables, **switches},
                     "when": f"{values} is mapping",
                 }
             )

@@ -12,7 +12,7 @@ short_description: Collect what the systems of a play need of the role node
 version_added: 1.0.0
 description:
   - Internal. The roles of this collection use it.
-  - Reads C(__SYSTEM_needs) and C(SYSTEM_firewall_openings) of each system under C(roles). The result is not printed.
+  - Reads C(__SYSTEM_needs) and C(SYSTEM_firewall_openings) of each system of the play. The result is not printed.
 author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.reading.step]
 """
@@ -28,6 +28,11 @@ RETURN = r"""
 play:
   description: The needs and the openings of the systems.
   type: dict
+  returned: success
+members:
+  description: The members of the clusters of this host.
+  type: list
+  elements: str
   returned: success
 dry_run_file:
   description: A task file that runs each system up to its plan.

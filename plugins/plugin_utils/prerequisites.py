@@ -13,8 +13,6 @@ from ..module_utils.pipeline.types import Prerequisite, Variables
 from ..module_utils.systems.node.member_ports import judge_exposure
 from ..module_utils.systems.node.plan import Details
 from ..module_utils.systems.node.prerequisites.networks import predict_interfaces
-from .ansible_internals import list_roles
-from .play import PREFIX, list_systems
 from .results import read_results
 from .step import StepAction
 from .variables import to_builtin
@@ -45,7 +43,7 @@ def list_pending(action: StepAction) -> list[str]:
         # It installs its own packages after a change of the network.
         configs = [result["config"] for result in read_results(action, "__node_render").values()]
         return ["network"] if any("network" in config["changes"] for config in configs) else []
-    if is_dry_run(action.task_vars) and _has_roles_between(action):
+    if is_dry_run(action.task_vars) and _has_tasks_between(action):
         return list(get_args(Prerequisite))
     return _get_pending(action)["pending"]
 
@@ -55,16 +53,18 @@ def can_install_first(action: StepAction) -> bool:
 
     The program may need ``node_packages``, such as a repository or Java, or what other roles do before.
     """
-    return not (action._task.check_mode or _get_pending(action)["lacks_user_packages"] or _has_roles_between(action))
+    return not (action._task.check_mode or _get_pending(action)["lacks_user_packages"] or _has_tasks_between(action))
 
 
-def _has_roles_between(action: StepAction) -> bool:
-    """Return whether other roles run between node and this system. They may provide anything that is missing now."""
-    names = [role.name for role in list_roles(action)]
-    own_names = [f"{PREFIX}{name}" for name in (action.system.name, *action.system.other_roles)]
-    after_node = names[names.index(f"{PREFIX}node") + 1 :] if f"{PREFIX}node" in names else names
-    last = max((number for number, name in enumerate(after_node) if name in own_names), default=0)
-    return any(name not in own_names for name in after_node[:last])
+def _has_tasks_between(action: StepAction) -> bool:
+    """Return whether other tasks run between node and this system. They may provide anything that is missing now."""
+    return bool(action.task_vars.get("__node_has_tasks_between"))
+
+
+def writes_hosts_file(action: StepAction) -> bool:
+    """Return whether the role node keeps the members in /etc/hosts on any host."""
+    values = action.task_vars.get("__node_values", {}).get("by_host", {})
+    return any("hosts" in entry["wanted"] for entry in values.values())
 
 
 def predict_state(action: StepAction, host: str, state: Any) -> Any:
@@ -83,15 +83,25 @@ def predict_state(action: StepAction, host: str, state: Any) -> Any:
 def check_role_in_play(action: StepAction) -> list[str]:
     """Return a warning if the system needs settings from the role node, and that role does not see the system."""
     name = action.system.name
-    if name == "node" or (_get_node_plan(action) and name in dict(list_systems(action))):
+    results = read_results(action, "__node_needs").values()
+    if name == "node" or any(name in result["play"]["needs"] for result in results):
         return []
+    if _get_node_plan(action).get("play") == action.task_vars["ansible_play_name"]:
+        return [
+            f"steadfast.ha.node could not see that {name} follows, so it has not opened its ports or made its "
+            "settings. Name both roles in one file, after the tasks that set their variables and conditions"
+        ]
     needs = to_builtin(action._templar.template(action.task_vars.get(f"__{name}_needs", {})))
-    settings = [setting for setting, value in needs.items() if value and setting not in ("addresses", "firewall")]
+    settings = [
+        setting
+        for setting, value in needs.items()
+        if value and setting not in ("addresses", "firewall", "names", "own_name")
+    ]
     if not settings:
         return []
     return [
         f"{name} needs settings that this play does not make: {', '.join(settings)}. "
-        f"List steadfast.ha.node and then steadfast.ha.{name} under 'roles:', or make these settings yourself"
+        f"List steadfast.ha.node and then steadfast.ha.{name} in this play, or make these settings yourself"
     ]
 
 

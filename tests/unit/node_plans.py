@@ -13,6 +13,7 @@ from module_utils.catalogue.finding import Finding
 from module_utils.pipeline.plan import Plan
 from module_utils.pipeline.refusal import require_acceptance
 from module_utils.systems.node.gates import GATES
+from module_utils.systems.node.prerequisites import members
 
 EVERY_GATE = [gate.name for gate in GATES]
 
@@ -23,3 +24,27 @@ def plan_hosts(hosts: list[str], params: Any, states: Any, accepted: Sequence[st
     findings = [Finding(**data) for config in configs.values() for data in config["findings"]]
     require_acceptance(findings, Acceptance(accepted, is_extra=True))
     return plan, configs
+
+
+def run_steps(state: dict[str, Any], others: dict[str, Any] | None = None, **variables: Any) -> tuple[Plan, Any]:
+    accepted = variables.pop("accept", ())
+    states = {"a": state, **(others or {})}
+    params = {host: node_platforms.build_params(host, **{"manage_hosts": False, **variables}) for host in states}
+    return plan_hosts(["a"], params, states, accepted)
+
+
+def make_plan(state: dict[str, Any], others: dict[str, Any] | None = None, **variables: Any) -> Plan:
+    return run_steps(state, others, **variables)[0]
+
+
+def simulate_run(state: dict[str, Any], others: dict[str, Any] | None = None, **variables: Any) -> dict[str, Any]:
+    """Bring files and record to where a run leaves them; return its changes."""
+    node = run_steps(state, others, **variables)[1]["a"]
+    for prerequisite, change in node["changes"].items():
+        state["files"] = {path: text for path, text in {**state["files"], **change["files"]}.items() if text}
+        state["record"].pop(prerequisite, None)
+        if change["wanted"]:
+            state["record"][prerequisite] = {"before": change["before"], "wanted": change["wanted"]}
+    if "firewall" in node["changes"]:
+        state.update({key: [*state[key], members.FIREWALL_UNIT] for key in ("active", "enabled")})
+    return node["changes"]

@@ -3,6 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 node_manage_hostname: true
+node_manage_hosts: true
 node_manage_ssh_trust: true
 node_time_servers: [192.168.122.1]
 node_manage_firewall: true

@@ -10,6 +10,9 @@ __elasticsearch_needs:
   sysctl: "{{ elasticsearch_sysctl }}"
   selinux_rules: "{{ __elasticsearch_distribution.selinux_rules }}"
   addresses: "{{ ansible_facts | steadfast.ha.node_other_sources([elasticsearch_transport_address]) }}"
+  names: ["{{ elasticsearch_address }}", "{{ elasticsearch_transport_address }}"]
+  # Java looks it up at its start.
+  own_name: "{{ ansible_facts.nodename | default('') }}"
   firewall:
     member_ports: {openings: [elasticsearch transport], files: "{{ elasticsearch_config_dir }}/jvm.options.d/steadfast.options"}
     optional_openings: [elasticsearch http]

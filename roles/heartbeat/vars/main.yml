@@ -10,6 +10,7 @@ __heartbeat_node: "{{ __heartbeat_validation.validation }}"
 __heartbeat_needs:
   watchdog: "{{ heartbeat_watchdog in ['/dev/watchdog', '/dev/watchdog0'] }}"
   addresses: "{{ heartbeat_link_addresses.values() | flatten }}"
+  names: "{{ (heartbeat_link_addresses.values() | list + heartbeat_links | map(attribute='peer_addresses', default=[]) | list) | flatten }}"
   firewall:
     multicast: "{{ 'mcast' in heartbeat_links | map(attribute='type', default='') }}"
     has_services: "{{ heartbeat_vip_groups | map(attribute='services', default=[]) | select | list | length > 0 }}"

@@ -18,8 +18,10 @@ argument_specs:
       node_members:
         type: list
         elements: str
-        default: "{{ ansible_play_hosts_all }}"
-        description: Inventory names of all nodes of the cluster.
+        default: "{{ __node_needs.members | default(ansible_play_hosts_all) }}"
+        description:
+          - Inventory names of all nodes of the cluster. By default the members of this host's clusters, for the systems of the play.
+          - In a play without a system, those of its clusters in the inventory. If it has none, the hosts of the play.
       node_name:
         type: str
         default: "{{ inventory_hostname }}"
@@ -53,11 +55,11 @@ argument_specs:
         description: Rename the host to O(node_name)? Off by default, since other programs of the host may know it by its name.
       node_manage_hosts:
         type: bool
-        default: true
         description:
-          - Keep a block with all members in C(/etc/hosts)?
+          - Keep a block with all members in C(/etc/hosts)? If it is not set, only where a system needs the name of a member that does not
+            resolve to that member, and where an earlier run has written the block.
           - Other lines are left alone, except those that give one of the members another address (such as Debian's C(127.0.1.1)); these
-            become comments, because the first match wins. When turned off again, the file is restored.
+            become comments, because the first match wins. V(false) restores the file.
       node_manage_ssh_trust:
         type: bool
         default: false

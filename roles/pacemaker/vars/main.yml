@@ -17,6 +17,7 @@ __pacemaker_needs:
   # Without it, stopping a VIP removes all later addresses of its subnet.
   sysctl: {net.ipv4.conf.all.promote_secondaries: 1}
   addresses: "{{ pacemaker_addresses }}"
+  names: "{{ [pacemaker_addresses] | flatten }}"
   firewall:
     optional_openings: [pcsd]
     has_services: "{{ pacemaker_web_servers | length > 0 }}"

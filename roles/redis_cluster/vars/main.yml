@@ -13,6 +13,7 @@ __redis_cluster_prefix: "{{ redis_cluster_source_prefix }}/{{ __redis_cluster_na
 __redis_cluster_needs:
   sysctl: "{{ redis_cluster_sysctl }}"
   addresses: "{{ ansible_facts | steadfast.ha.node_other_sources([redis_cluster_address]) }}"
+  names: ["{{ redis_cluster_address }}"]
   firewall:
     member_ports: {openings: [redis bus], files: "{{ redis_cluster_config_dir }}/*.acl"}
     client_ports: "{{ redis_cluster_firewall_openings | selectattr('name', 'eq', 'redis clients') | map(attribute='port') | flatten }}"

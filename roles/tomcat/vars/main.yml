@@ -17,6 +17,9 @@ __tomcat_needs: >-
   {{ __mod_jk_needs | combine(__tomcat_sources, __tomcat_own_needs if inventory_hostname in tomcat_members else {}, recursive=true, list_merge='append') }}
 __tomcat_sources:
   addresses: "{{ ansible_facts | steadfast.ha.node_other_sources(__tomcat_targets) }}"
+  names: ["{{ tomcat_address | default('') }}", "{{ tomcat_cluster_address | default('') }}"]
+  # Java and Apache look it up at their start.
+  own_name: "{{ ansible_facts.nodename | default('') }}"
 __tomcat_targets: >-
   {{ [tomcat_address | default(''), tomcat_cluster_address | default('')]
      + tomcat_members | select('in', hostvars) | map('extract', hostvars) | map(attribute='tomcat_address', default='') | list }}

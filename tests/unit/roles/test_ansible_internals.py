@@ -33,11 +33,14 @@ class ActionModule(ActionBase):
     def call(self, **arguments):
         return self._execute_module("echo", arguments, task_vars=self.variables)
 
-    def try_list_roles(self):
-        return [[role.name, role.variables] for role in internals.list_roles(self)]
+    def try_list_entries(self):
+        return [[entry.role or entry.action, entry.variables] for entry in internals.list_entries(self)][:3]
 
-    def try_PlayRole(self):
-        return [role.is_included(self._templar) for role in internals.list_roles(self)]
+    def try_PlayEntry(self):
+        return [entry.is_included(self._templar) for entry in internals.list_entries(self) if entry.role]
+
+    def try_load_yaml_file(self):
+        return self._templar.template(internals.load_yaml_file(self, "sum.yml"))
 
     def try_get_strategy(self):
         return internals.get_strategy(self)
@@ -103,8 +106,9 @@ class CallbackModule(CallbackBase):
             json.dump([task.action, host.name, "on purpose" in data["msg"]], file)
 """
 EXPECTED = {
-    "list_roles": [["empty", {"port": "{{ 80 }}", "size": 1}], ["empty", {}]],
-    "PlayRole": [True, False],
+    "list_entries": [["node", {"port": "{{ 80 }}", "size": 1}], ["include_role", {}], ["try_internal", {}]],
+    "PlayEntry": [False, True],
+    "load_yaml_file": {"sum": "is 2"},
     "get_strategy": "free",
     "list_extra_names": ["ansible_python_interpreter", "overridden"],
     "get_command_option": [["play.json"], "operator", False, None],
@@ -127,10 +131,10 @@ def run_play(directory: Path, names: list[str], *arguments: str) -> None:
         "strategy": "ansible.builtin.free",
         "vars": {"reads_fact": "{{ ansible_facts.colour }}", "reads_password": "is {{ password }}"},
         "roles": [
-            {"role": "empty", "size": 1, "vars": {"port": "{{ 80 }}", "overridden": 1}, "when": "overridden == '2'"},
-            {"role": "empty", "when": ["true", "overridden == '1'"]},
+            {"role": "steadfast.ha.node", "size": 1, "vars": {"port": "{{ 80 }}"}, "when": "overridden == '1'"},
         ],
         "tasks": [{"include_role": {"name": "empty"}}, *({"try_internal": {"name": name}} for name in names)],
+        "post_tasks": [{"include_role": {"name": "steadfast.ha.node"}, "when": "overridden == '2'", "tags": "never"}],
     }
     files = {
         "action_plugins/try_internal.py": ACTION,
@@ -139,6 +143,7 @@ def run_play(directory: Path, names: list[str], *arguments: str) -> None:
         "roles/empty/tasks/main.yml": "[]",
         "hosts.json": json.dumps({"all": {"hosts": {"node": {"sum": "{{ 1 + 1 }}"}}}}),
         "play.json": json.dumps([play]),
+        "sum.yml": "sum: is {{ 1 + 1 }}",
         "password": "secret",
     }
     for name, text in files.items():
@@ -192,4 +197,4 @@ def test_a_stop_is_printed_once(directory: Path) -> None:
 def test_each_interface_is_tried(project: Path) -> None:
     tree = ast.parse((project / "plugins/plugin_utils/ansible_internals.py").read_text())
     names = {node.name for node in tree.body if isinstance(node, (ast.FunctionDef, ast.ClassDef))}
-    assert names == {*EXPECTED, *OTHERS}
+    assert {name for name in names if not name.startswith("_")} == {*EXPECTED, *OTHERS}

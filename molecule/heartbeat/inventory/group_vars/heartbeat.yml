@@ -33,4 +33,5 @@ heartbeat_pings: ["{{ lab_networks.service.router }}"]
 heartbeat_ipfail_enabled: true
 heartbeat_deadping: "1"
 node_addresses: ["{{ lab_addresses.cluster }}", "{{ lab_addresses6.cluster }}"]
+node_manage_hosts: true
 node_manage_firewall: true

@@ -7,6 +7,7 @@ ansible_become: false
 
 node_name: "{{ inventory_hostname }}.example.com"
 node_manage_hostname: true
+node_manage_hosts: true
 node_manage_ssh_trust: true
 node_manage_firewall: true
 node_firewall_openings:

@@ -56,7 +56,7 @@ def _find_changes(host: NodeHost) -> dict[str, Change]:
     errors = disks.check_shared_disks(params, state, host.values["own_disks"])
     changes = {}
     for name in PREREQUISITES:
-        if not (name in wanted or name in list_recorded(state)):
+        if name not in wanted and (name in host.values["kept"] or name not in list_recorded(state)):
             continue
         try:
             change = compute_change(name, wanted.get(name) or {}, state)

@@ -29,6 +29,10 @@ class FirewallParams(TypedDict):
     #: those of the systems, then those of the inventory
     firewall_openings: list[Opening]
     system_openings: list[Opening]
+    #: the name of an opening -> its system
+    opening_owners: dict[str, str]
+    #: the names of the ``node_firewall_openings`` that the play sets, and not the inventory
+    play_openings: list[str]
     firewall_addresses: list[str]
     #: path -> text of the firewall tool and its unit
     firewall_files: dict[str, str]

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from typing import Optional
 
 from ...pipeline.errors import ValidationError
 from ...pipeline.types import Variables
@@ -12,7 +13,7 @@ from .blocks import BEGIN, END, split_block
 from .change import Observation, get_recorded
 from .prerequisites import clock, disks, members, networks, updates
 from .prerequisites.table import VARIABLES, compute_change, list_recorded
-from .types import State
+from .types import Params, State
 
 States = Mapping[str, State]
 
@@ -57,7 +58,7 @@ def find_node_problems(state: State) -> list[str]:
     return find_drift(state) + [problem for entry in describe_status(state).values() for problem in entry.problems]
 
 
-def find_problems(states: States) -> list[str]:
+def find_problems(states: States, params: Optional[Mapping[str, Params]] = None) -> list[str]:
     """Return all that is wrong on the nodes and between them. Verify fails on these."""
     problems = [f"{host}: {problem}" for host, state in states.items() for problem in find_node_problems(state)]
     problems += [
@@ -67,15 +68,13 @@ def find_problems(states: States) -> list[str]:
         for line in split_block(text)[0]
         if line in (BEGIN, END)
     ]
-    hosts_by_time: dict[str, list[str]] = {}
-    for host, state in states.items():
-        hosts_by_time.setdefault(get_recorded(state).get("updates", {}).get("at", ""), []).append(host)
-    problems += [
-        f"{', '.join(hosts)}: all install updates at {time}. Run the playbook on all members"
-        for time, hosts in hosts_by_time.items()
-        if time and len(hosts) > 1
-    ]
-    return problems + clock.compare_clocks(states)
+    times = {host: get_recorded(state).get("updates", {}).get("at") for host, state in states.items()}
+    for host, time in times.items():
+        peers = params[host]["members"] if params and host in params else list(states)
+        hosts = [peer for peer in states if peer in peers and times[peer] == time]
+        if time and len(hosts) > 1:
+            problems.append(f"{', '.join(hosts)}: all install updates at {time}. Run the playbook on all members")
+    return list(dict.fromkeys(problems)) + clock.compare_clocks(states)
 
 
 def find_never_applied(inventory_variables: Variables, state: State) -> list[str]:

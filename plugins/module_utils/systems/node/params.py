@@ -15,7 +15,7 @@ from ...pipeline.clients import parse_client_ports
 from ...pipeline.errors import ValidationError, check_unique, raise_errors, suggest
 from ...pipeline.types import HostInput, Variables, select_keys
 from .firewall_types import FirewallParams, MemberPorts, Opening
-from .prerequisites.hosts import is_address
+from .prerequisites.hosts import is_address, list_needed_names
 from .prerequisites.managers import UNITS, list_devices
 from .prerequisites.members import FIREWALL_TOOL, FIREWALL_UNIT_PATH
 from .prerequisites.services import MODES
@@ -55,9 +55,17 @@ class PlayInput(TypedDict):
     """What the action node_needs has collected from the systems of the play. It arrives as the variable ``play``."""
 
     #: system -> its ``__SYSTEM_needs``: sysctl, selinux_booleans, selinux_ports, selinux_contexts, selinux_rules, time,
-    #: watchdog, the addresses that it sends from, and firewall (see ``_FirewallNeeds``)
+    #: watchdog, the addresses that it sends from, firewall (see ``_FirewallNeeds``), the names (or addresses) by which
+    #: it finds members, and own_name if it looks up the name of its host
     needs: dict[str, Variables]
+    #: system -> the members of this host's cluster
+    clusters: dict[str, list[str]]
     openings: list[Opening]
+    #: the name of an opening -> its system
+    owners: dict[str, str]
+    #: Those of sysctl and firewall_openings that the inventory does not set. If the play does, they belong to its
+    #: systems, so that the play of another system leaves them alone.
+    play_variables: list[str]
     is_limited: bool
     #: ``ha_client_ports``
     client_ports: object
@@ -145,22 +153,30 @@ def _parse_identity(host_input: HostInput) -> IdentityParams:
     if variables["host"] not in variables["members"]:
         # The firewall would shut out the others.
         members = ", ".join(variables["members"]) or "empty"
-        groups = ", ".join(host_input.group_names) or "none"
         raise ValidationError(
-            f"node_members: {variables['host']} is not one of them ({members}). Name the inventory group of your nodes "
-            f"in SYSTEM_group, e.g. heartbeat_group or keepalived_group. Groups of this host: {groups}"
+            f"node_members: {variables['host']} is not one of them ({members}). Add it, or remove the variable"
         )
-    if variables["manage_hosts"]:
-        if not addresses:
-            raise ValidationError(f"node_addresses: no address is known for {name}. Set it for this host")
+    if variables["manage_hosts"] is not False:
         addresses = [_parse_address("node_addresses", address) for address in addresses]
+    play: PlayInput = variables["play"]
+    own_names = [needs["own_name"] for needs in play["needs"].values() if needs.get("own_name")]
+    is_default = set(variables["members"]) == {host for cluster in play["clusters"].values() for host in cluster}
     return {
         "name": _check_format("node_name", "host name", name) if variables["manage_hostname"] else name,
         "addresses": addresses,
         "aliases": [_check_format("node_aliases", "name", alias) for alias in variables["aliases"]],
         "systems": sorted(variables["play"]["needs"]),
-        "is_limited": variables["play"]["is_limited"],
+        "clusters": play["clusters"] if is_default else dict.fromkeys(play["needs"], variables["members"]),
+        "needed_names": list_needed_names(play["needs"]) + _list_member_names(variables["time_servers"], variables),
+        "own_names": [name] if variables["manage_hostname"] else own_names,
+        "is_limited": play["is_limited"],
     }
+
+
+def _list_member_names(names: list[str], variables: Variables) -> list[str]:
+    """Only these are looked up: a lookup of a name on the internet can take long."""
+    short_names = {member.partition(".")[0] for member in variables["members"]}
+    return [name for name in names if name.partition(".")[0] in short_names]
 
 
 def _parse_firewall(host_input: HostInput) -> FirewallParams:
@@ -190,7 +206,11 @@ def _parse_firewall(host_input: HostInput) -> FirewallParams:
         ports = [
             entry["port"] for entry in declared if entry["port"] in ports or (has_services and not entry["address"])
         ]
+    owners = {**play["owners"], **{f"{system} igmp": system for system in multicast_systems}}
+    is_of_play = bool(needs) and "firewall_openings" in play["play_variables"]
     return {
+        "opening_owners": owners,
+        "play_openings": [opening["name"] for opening in user_openings if is_of_play],
         "firewall_openings": [*system_openings, *user_openings],
         "system_openings": system_openings,
         "firewall_addresses": variables["firewall_addresses"],
@@ -294,6 +314,10 @@ def _parse_needs(host_input: HostInput) -> NeedsParams:
         module = _check_format("node_watchdog_module", "name", variables["watchdog_module"])
         own_needs["watchdog"] = [module.replace("-", "_")]
     needs = {system: _parse_role_needs(system, declared) for system, declared in variables["play"]["needs"].items()}
+    if own_needs.get("sysctl") and "sysctl" in variables["play"]["play_variables"]:
+        for entry in needs.values():
+            for name in variables["sysctl"] or ():
+                entry.setdefault("sysctl", {})[name] = own_needs["sysctl"][name]
     return {"own_needs": own_needs, "needs": needs}
 
 

@@ -37,7 +37,7 @@ def plan_change(cluster: NodeCluster) -> Plan:
     configs = cluster.configs
     pending = sorted({name for config in configs.values() for name in config["changes"]})
     install_steps = [
-        Step(host, f"install {', '.join(config['packages'])}", "needed by the steps below")
+        Step(host, f"install {', '.join(config['packages'])}", _explain_packages(config))
         for host, config in configs.items()
         if config["packages"]
     ]
@@ -67,17 +67,37 @@ def plan_change(cluster: NodeCluster) -> Plan:
         install_steps=install_steps,
         install_tasks=install_tasks,
         package_steps=steps_before_replan,
-        steps=_list_steps(cluster, lambda _change: True),
+        steps=_drop_repeated(cluster, _list_steps(cluster, lambda _change: True), bool(install_steps)),
         tasks=tasks,
         details=Details(
             pending=pending + (["repositories"] if _installs_repository(cluster) else []),
             new_networks={host: change["guard"]["coming"] for host, change in changes.items()},
             lacks_user_packages=any("packages" in config["install"] for config in configs.values()),
         ),
-        warnings=[] if "check_health" in tasks else compare_clocks(states) if tasks else health.find_problems(states),
+        warnings=[]
+        if "check_health" in tasks
+        else compare_clocks(states)
+        if tasks
+        else health.find_problems(states, cluster.params),
         findings=find_risks(cluster),
         ends_with_health=False,
     )
+
+
+def _drop_repeated(cluster: NodeCluster, steps: list[Step], has_install_steps: bool) -> list[Step]:
+    """Leave out ``node_packages`` where an install step names them, or has just installed them."""
+    repeated = []
+    for host, config in cluster.configs.items():
+        change = config["changes"].get("packages")
+        has_begun = cluster.states[host]["record"].get("packages", {}).get("is_open")
+        if change and (has_install_steps if change["packages"] else has_begun):
+            repeated.append((host, change["action"]))
+    return [step for step in steps if (step.node, step.action) not in repeated]
+
+
+def _explain_packages(config: Config) -> str:
+    reasons = ["in node_packages" if name == "packages" else "needed by the steps below" for name in config["install"]]
+    return ", or ".join(dict.fromkeys(reasons))
 
 
 def _installs_repository(cluster: NodeCluster) -> bool:

@@ -20,17 +20,23 @@ from .types import NodeCluster
 
 def find_risks(cluster: NodeCluster) -> list[Finding]:
     """Return findings that a plan only warns of."""
-    physical_ids = {host: state["machine_id"] for host, state in cluster.states.items()}
+    groups = {frozenset(params["members"]) for params in cluster.params.values()}
+    largest = sorted(sorted(group) for group in groups if not any(group < other for other in groups))
+    shared = [finding for members in largest for finding in _check_members(cluster, members)]
+    return [*shared, *_check_client_sources(cluster), *_check_qnetd(cluster)]
+
+
+def _check_members(cluster: NodeCluster, members: list[str]) -> list[Finding]:
+    states = {host: state for host, state in cluster.states.items() if host in members}
+    physical_ids = {host: state["machine_id"] for host, state in states.items()}
     update_times = {
         host: "the default"
-        for host, state in cluster.states.items()
+        for host, state in states.items()
         if state["has_automatic_updates"] and not cluster.params[host]["stagger_updates"]
     }
     return [
         *map(machines.ONE_MACHINE.complete, machines.find_shared_machines(physical_ids)),
         *map(machines.SIMULTANEOUS_UPDATES.complete, machines.find_equal_update_times(update_times)),
-        *_check_client_sources(cluster),
-        *_check_qnetd(cluster),
     ]
 
 

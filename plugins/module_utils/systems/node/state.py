@@ -14,10 +14,12 @@ import shutil
 import socket
 import time
 from collections.abc import Collection, Iterable, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from typing import TypedDict
 
 from ...host import listeners, network, packet_filter, systemd
 from ...host.files import read_text
+from ...host.inspection import resolve_name
 from ...host.machine import list_update_timers, read_machine_id
 from ...host.packages import detect_os_family, find_missing
 from ...host.process import PATH, Run
@@ -25,7 +27,7 @@ from ...host.selinux import has_selinux, read_path_aliases
 from ...pipeline.types import StateQuery
 from . import apply, host_firewall
 from .change import get_recorded
-from .prerequisites import clock, disks, kernel, managers, members, networks, selinux, updates
+from .prerequisites import clock, disks, hosts, kernel, managers, members, networks, selinux, updates
 from .types import Clock, Connection, Disk, Link, Needs, Params, Selinux, State
 
 #: has the scripts of a network change that is not confirmed yet
@@ -70,12 +72,22 @@ def build_state_arguments(query: StateQuery[Params]) -> StateArguments:
     requested.update({name: [] for name, is_on in switches.items() if is_on})
     names = {
         "disks": [disk["wwid"] for disk in params["shared_disks"]],
+        "host_names": _list_host_names(query, params) if params["manage_hosts"] is None else [],
         "packages": params["packages"],
         "services": list(params["services"]),
         "time_servers": params["time_servers"],
         "member_files": [entry["files"] for entry in params["member_ports"].values()],
     }
     return {"requested": {**requested, **{name: entries for name, entries in names.items() if entries}}}
+
+
+def _list_host_names(query: StateQuery[Params], params: Params) -> list[str]:
+    """A name in the variables of one member has to resolve on all."""
+    names = {*params["own_names"], *params["needed_names"]}
+    for member in params["members"]:
+        result = query.get_variable(member, "__node_needs") or {}
+        names.update(hosts.list_needed_names(result.get("play", {}).get("needs", {})))
+    return sorted(names)
 
 
 def _list_needed_names(all_needs: Iterable[Needs]) -> dict[str, list[str]]:
@@ -137,6 +149,11 @@ def read_state(run: Run, requested: Mapping[str, Sequence[str]]) -> State:
 
 
 def _add_requested(run: Run, state: State, names: Mapping[str, Collection[str]]) -> None:
+    if "host_names" in names:
+        with ThreadPoolExecutor() as pool:
+            state["resolved_names"] = dict(zip(names["host_names"], pool.map(resolve_name, names["host_names"])))
+        entries = [entry for link in network.read_links(run) for entry in link.get("addr_info", ())]
+        state["local_addresses"] = [entry["local"] for entry in entries if entry.get("scope") != "host"]
     if "member_files" in names:
         sockets = listeners.read_tcp_listeners(run)
         state["listening_ports"] = sorted({entry["port"] for entry in sockets if not _LOOPBACK.match(entry["address"])})

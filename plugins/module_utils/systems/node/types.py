@@ -61,6 +61,12 @@ class IdentityParams(TypedDict):
     aliases: list[str]
     #: the systems of this play
     systems: list[str]
+    #: system -> its members
+    clusters: dict[str, list[str]]
+    #: the host names by which its systems find members
+    needed_names: list[str]
+    #: names of this host that have to resolve on it, to any address
+    own_names: list[str]
     #: whether the run has --limit
     is_limited: bool
 
@@ -102,7 +108,8 @@ class PlainParams(CommonParams):
     """The variables that are taken as they are."""
 
     manage_hostname: bool
-    manage_hosts: bool
+    #: None: only where a name is needed, or the block is there
+    manage_hosts: Optional[bool]
     manage_ssh_trust: bool
     #: None: open the ports only in a firewalld or ufw that is switched on
     manage_firewall: Optional[bool]
@@ -212,6 +219,9 @@ class _OptionalState(TypedDict, total=False):
     time: Clock
     #: the time servers whose names do not resolve
     unknown_names: list[str]
+    #: each name that a member needs -> its addresses on this node
+    resolved_names: dict[str, list[str]]
+    local_addresses: list[str]
     watchdog: Watchdog
     iscsi: Iscsi
     #: by WWID
@@ -368,6 +378,8 @@ class Values(TypedDict):
     """What depends on other members."""
 
     wanted: Wanted
+    #: the prerequisites that are off in this play, and stay for another system
+    kept: list[str]
     #: the addresses that this role gives to the other members
     peer_addresses: list[str]
     #: the WWIDs of disks that a member has taken before

@@ -8,8 +8,10 @@ import ipaddress
 from collections.abc import Iterable
 
 from ...catalogue.finding import Finding
+from ...catalogue.peers import is_loopback
 from ...pipeline.errors import ValidationError, group_by_message, raise_errors
 from . import member_ports, probes
+from .blocks import split_block
 from .change import get_recorded
 from .firewall_types import FirewallWanted, Probe
 from .outgoing import check_outgoing
@@ -37,6 +39,7 @@ def compute_values(cluster: NodeCluster) -> dict[str, Values]:
         recorded_disks = [get_recorded(cluster.states[peer]).get("disks", {}).get("names", {}) for peer in peers]
         values[host] = {
             "wanted": wanted,
+            "kept": _list_kept(cluster.params[host], cluster.states[host]),
             "peer_addresses": [
                 ip for peer, params in peers.items() if peer != host for ip in _list_declared_addresses(params)
             ],
@@ -57,7 +60,9 @@ def _compute_wanted(cluster: NodeCluster, host: str) -> Wanted:
         wanted["network"] = {"manager": manager, "networks": params["networks"]}
     if params["manage_hostname"]:
         wanted["hostname"] = {"name": params["name"]}
-    if params["manage_hosts"]:
+    if params["manage_hosts"] or (params["manage_hosts"] is None and _needs_hosts_file(cluster, host)):
+        if not params["addresses"]:
+            raise ValidationError(f"node_addresses: no address is known for {params['name']}. Set it for this host")
         peers = list(_get_members(cluster, host).values())
         wanted["hosts"] = {"rows": hosts.build_rows(state["files"].get(members.HOSTS, ""), peers)}
     if params["manage_ssh_trust"]:
@@ -77,6 +82,38 @@ def _compute_wanted(cluster: NodeCluster, host: str) -> Wanted:
     if params["stagger_updates"]:
         wanted["updates"] = _compute_updates(cluster, host)
     return wanted
+
+
+def _needs_hosts_file(cluster: NodeCluster, host: str) -> bool:
+    """Return whether a host has our block, or needs a name that the block would correct. An alias is a request."""
+    params = cluster.params[host]
+    state = cluster.states[host]
+    if "hosts" in state["record"] or split_block(state["files"].get(members.HOSTS, ""))[1]:
+        return True
+    resolved = state.get("resolved_names", {})
+    if params["addresses"] and any(resolved.get(name) == [] for name in hosts.list_names(params)):
+        return True
+    peers = _get_members(cluster, host)
+    if any(peer["aliases"] for peer in peers.values()):
+        return True
+    needed = {name for peer in peers.values() for name in peer["needed_names"]}
+    for member, peer in peers.items():
+        local = {*cluster.states[member].get("local_addresses", ()), *_list_sources(cluster, member)}
+        for name in needed.intersection(hosts.list_names(peer), resolved) - {"localhost"}:
+            if local.isdisjoint(resolved[name]) or any(map(is_loopback, resolved[name])):
+                return True
+    return False
+
+
+def _list_kept(params: Params, state: State) -> list[str]:
+    """Adopt turns the hosts file and the firewall off for its own cluster. Another one on the host may need them."""
+    others = set(members.list_running_systems(state)) - set(params["systems"])
+    if not params["systems"] or not others:
+        return []
+    present = members.read_openings(state).get("openings", ())
+    owners = {system for opening in present for system in opening.get("systems", ())}
+    is_of_others = owners & others and owners.isdisjoint(params["systems"])
+    return ["hosts", "firewall"] if is_of_others and params["manage_firewall"] is False else ["hosts"]
 
 
 def _get_members(cluster: NodeCluster, host: str) -> dict[str, Params]:
@@ -106,16 +143,21 @@ def _list_sources(cluster: NodeCluster, host: str) -> list[str]:
     return list(dict.fromkeys([address for address in candidates if address not in declared + earlier] + declared))
 
 
-def _list_probes(cluster: NodeCluster, host: str) -> tuple[list[Probe], list[Finding]]:
-    """Return what this host sends to the other hosts of the play, and what its own firewall would not let out.
+def _list_related(cluster: NodeCluster, host: str) -> list[str]:
+    """Return the hosts of the play that are members for this one, or for which it is one."""
+    own_members = cluster.params[host]["members"]
+    return [name for name in cluster.members if name in own_members or host in cluster.params[name]["members"]]
 
-    The next host in the play stands for the clients.
+
+def _list_probes(cluster: NodeCluster, host: str) -> tuple[list[Probe], list[Finding]]:
+    """Return what this host sends to the others of its clusters, and what its own firewall would not let out.
+
+    The next host of its cluster stands for the clients.
     """
-    hosts = list(cluster.members)
     own_probes = list[Probe]()
     blocked = list[Finding]()
     own_state = cluster.states[host]
-    for name in hosts:
+    for name in _list_related(cluster, host):
         if name == host:
             continue
         params = cluster.params[name]
@@ -125,6 +167,7 @@ def _list_probes(cluster: NodeCluster, host: str) -> tuple[list[Probe], list[Fin
         sources = {member: _list_sources(cluster, member) for member in _get_members(cluster, name)}
         target = probes.Target(params, state, sources, members.is_firewall_opened(params, state))
         addresses = _list_sources(cluster, host)
+        hosts = _list_related(cluster, name)
         own_probes += probes.list_probes(addresses, target, hosts[hosts.index(host) - 1] == name)
         blocked += check_outgoing(cluster.params[host], own_state, addresses, target)
     return own_probes, blocked
@@ -167,13 +210,22 @@ def _compute_firewall(cluster: NodeCluster, host: str, closed: list[str]) -> Fir
         "openings": params["firewall_openings"],
         "sources": _find_sources(cluster, host),
         "systems": params["systems"],
-        # An opening of the inventory belongs to no system. The play of qnetd has openings and no system.
-        "owners": {opening["name"]: params["systems"] or [opening["name"]] for opening in params["system_openings"]},
+        "owners": _find_owners(params, cluster.states[host]),
         "ignored": params["ignored_systems"],
         "is_exclusive": bool(params["manage_firewall"]),
         "closed": closed,
         "is_closing_only": not members.is_firewall_opened(params, cluster.states[host]),
     }
+
+
+def _find_owners(params: Params, state: State) -> dict[str, list[str]]:
+    """Return opening -> the systems that it belongs to. An opening of the inventory belongs to none."""
+    # The play of qnetd has openings and no system.
+    owners = {opening["name"]: params["systems"] or [opening["name"]] for opening in params["system_openings"]}
+    owners.update({name: [system] for name, system in params["opening_owners"].items()})
+    earlier = {entry["name"]: entry.get("systems", []) for entry in members.read_openings(state).get("openings", ())}
+    owners.update({name: sorted({*earlier.get(name, ()), *params["systems"]}) for name in params["play_openings"]})
+    return owners
 
 
 def _find_sources(cluster: NodeCluster, host: str) -> dict[str, list[str]]:

@@ -15,11 +15,10 @@ from hypothesis import given
 from hypothesis import strategies as st
 from module_utils.host.process import HostError
 from module_utils.pipeline.errors import ValidationError
-from module_utils.pipeline.plan import Plan
 from module_utils.systems.node import apply, health
 from module_utils.systems.node.blocks import BEGIN, END, append_block, remove_block, split_block
 from module_utils.systems.node.prerequisites import managers, members, networks, table, updates
-from node_plans import EVERY_GATE, plan_hosts
+from node_plans import EVERY_GATE, make_plan, plan_hosts, simulate_run
 from node_platforms import SPEC, build_params, build_state, render_files
 from pipeline_run import collection_errors, load_options, resolve_variables
 
@@ -39,30 +38,6 @@ def state() -> dict[str, Any]:
 def make_empty_needs(names: list[str]) -> dict[str, Any]:
     """Return the needs of systems that need nothing."""
     return {name: {} for name in names}
-
-
-def run_steps(state: dict[str, Any], others: dict[str, Any] | None = None, **variables: Any) -> tuple[Plan, Any]:
-    accepted = variables.pop("accept", ())
-    states = {"a": state, **(others or {})}
-    params = {host: build_params(host, **{"manage_hosts": False, **variables}) for host in states}
-    return plan_hosts(["a"], params, states, accepted)
-
-
-def make_plan(state: dict[str, Any], others: dict[str, Any] | None = None, **variables: Any) -> Plan:
-    return run_steps(state, others, **variables)[0]
-
-
-def simulate_run(state: dict[str, Any], others: dict[str, Any] | None = None, **variables: Any) -> dict[str, Any]:
-    """Bring files and record to where a run leaves them; return its changes."""
-    node = run_steps(state, others, **variables)[1]["a"]
-    for prerequisite, change in node["changes"].items():
-        state["files"] = {path: text for path, text in {**state["files"], **change["files"]}.items() if text}
-        state["record"].pop(prerequisite, None)
-        if change["wanted"]:
-            state["record"][prerequisite] = {"before": change["before"], "wanted": change["wanted"]}
-    if "firewall" in node["changes"]:
-        state.update({key: [*state[key], members.FIREWALL_UNIT] for key in ("active", "enabled")})
-    return node["changes"]
 
 
 def test_plans_and_table_are_as_rendered() -> None:

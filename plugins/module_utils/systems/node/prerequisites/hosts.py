@@ -5,9 +5,10 @@
 from __future__ import annotations
 
 import ipaddress
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import TypedDict
 
+from ....pipeline.types import Variables
 from ..blocks import DISABLED, append_block, remove_block, split_block
 
 _MOVED_COMMENT = "  # from a disabled line above"
@@ -35,6 +36,12 @@ def is_address(text: str) -> bool:
     except ValueError:
         return False
     return True
+
+
+def list_needed_names(needs: Mapping[str, Variables]) -> list[str]:
+    """Return the host names in the ``__SYSTEM_needs`` of a host."""
+    entries = {str(entry) for declared in needs.values() for entry in declared.get("names", ()) if entry}
+    return sorted(entry for entry in entries if not is_address(entry))
 
 
 def build_rows(text: str, members: Sequence[Member]) -> list[str]:

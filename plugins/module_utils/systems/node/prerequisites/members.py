@@ -141,7 +141,9 @@ def apply_without_unit(change: Change, state: State) -> Change:
 
 def _describe_action(wanted: FirewallWanted, state: State) -> str:
     if wanted["is_exclusive"]:
-        return "set the firewall openings"
+        name = state["host_firewall"]["name"]
+        place = "your nftables chains that drop by default" if name == "nftables" else name
+        return f"set the firewall openings, also in {place}" if place else "set the firewall openings"
     if wanted["is_closing_only"]:
         return "close the ports of the members to others"
     return f"open ports in {state['host_firewall']['name'] or 'the firewall'}"

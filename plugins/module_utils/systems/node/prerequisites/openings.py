@@ -133,11 +133,12 @@ def find_other_systems_openings(
 ) -> list[ResolvedOpening]:
     """Return the earlier openings that stay, because they belong to systems that are not in this play."""
     names = [opening["name"] for opening in current]
-    kept = []
+    kept: list[ResolvedOpening] = []
     for opening in earlier.get("openings", ()):
         owners = opening.get("systems", systems or ["unknown"])
-        if opening["name"] not in names and owners and not set(owners) & {*systems, *removed}:
-            kept.append(opening)
+        rest = [owner for owner in owners if owner not in (*systems, *removed)]
+        if opening["name"] not in names and rest:
+            kept.append(opening if rest == owners else {**opening, "systems": rest})
     return kept
 
 

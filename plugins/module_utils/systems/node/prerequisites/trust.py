@@ -31,10 +31,12 @@ def merge_clusters(earlier: Mapping[str, list[str]], params: Params) -> dict[str
 
     Systems that had the same members count as one cluster, so a member that leaves it loses its trust at once.
     """
-    former = [earlier.get(system, []) for system in params["systems"]]
-    current = sorted(set(params["members"]).union(*former if params["is_limited"] else ()))
-    clusters = {**earlier, **dict.fromkeys(params["systems"], current)}
-    clusters.update({system: current for system, members in earlier.items() if members in former})
+    clusters = dict(earlier)
+    for system, members in params["clusters"].items():
+        former = earlier.get(system, [])
+        current = sorted({*members, *(former if params["is_limited"] else ())})
+        alike = [other for other in earlier if earlier[other] == former and other not in params["clusters"]]
+        clusters.update(dict.fromkeys([system, *alike], current))
     return {system: members for system, members in clusters.items() if system not in params["ignored_systems"]}
 
 
