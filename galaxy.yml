@@ -59,5 +59,6 @@ build_ignore:
   - tests/[!sc]*
   - tests/security
   - tests/simulation
+  - tests/site
   - tests/soak
   - tests/conftest.py

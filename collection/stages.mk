@@ -17,7 +17,7 @@ DAEMON := simulation short-fuzz short-soak integration-daemon
 CI_TEST := $(TEST) ansible-lint plays-newest simulation short-fuzz $(INTEGRATION:%=short-%) short-soak \
 	$(addprefix core-,pacemaker keepalived redis_cluster)
 CONTROLLER := ansible-lint plays-oldest plays-newest rendered sanity site
-GATE := $(CHECK) $(CONTROLLER) workflows $(DAEMON) $(INTEGRATION) $(addprefix example-,readme $(SYSTEMS)) \
+GATE := $(CHECK) $(CONTROLLER) workflows $(DAEMON) $(INTEGRATION) $(addprefix example-,readme site $(SYSTEMS)) \
 	$(MAIN_SCENARIOS:%=oldest-%) $(MAIN_SCENARIOS:%=newest-%) core-heartbeat_interop matrix-sample
 LONG_LISTS := $(addprefix long-,$(filter-out heartbeat_devices,$(MAIN_SCENARIOS) $(SIDE_SCENARIOS)))
 ROTATION := $(LONG_LISTS) $(LONG_LISTS:long-%=other-debian-%) \
@@ -77,6 +77,9 @@ other-debian-%: ## The same on the Debian release that its lab.yml does not name
 
 example-%: lab ## The first example of a system's page, or of the readme, as a user runs it
 	@$(call in_lab,example-$*) $(LAB_PYTEST) tests/examples --example $* -m "not verbs"
+
+example-site: lab ## The repository in examples/site, as a user runs it
+	@$(call in_lab,example-site) $(LAB_PYTEST) tests/site
 
 verbs-%: lab ## The same with each verb and a patch night, while a client watches
 	@$(call in_lab,example-$*) $(LAB_PYTEST) tests/examples --example $*

@@ -20,6 +20,4 @@
   # that is down: -e '{"elasticsearch_absent_members": ["node3"]}'.
   roles:
     - role: steadfast.ha.node
-      vars:
-        node_members: "{{ elasticsearch_members }}"
     - role: steadfast.ha.elasticsearch

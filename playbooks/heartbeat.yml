@@ -20,6 +20,4 @@
   # itself. A member that is down on purpose: -e '{"heartbeat_absent_members": ["web1"]}'.
   roles:
     - role: steadfast.ha.node
-      vars:
-        node_members: "{{ heartbeat_members }}"
     - role: steadfast.ha.heartbeat

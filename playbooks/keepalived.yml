@@ -20,6 +20,4 @@
   # itself. A member that is down on purpose: -e '{"keepalived_absent_members": ["web1"]}'.
   roles:
     - role: steadfast.ha.node
-      vars:
-        node_members: "{{ keepalived_members }}"
     - role: steadfast.ha.keepalived

@@ -21,8 +21,6 @@
   gather_facts: true
   roles: &roles
     - role: steadfast.ha.node
-      vars:
-        node_members: "{{ pacemaker_members }}"
     - role: steadfast.ha.pacemaker
 
 - name: Set up qnetd

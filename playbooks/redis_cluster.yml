@@ -21,6 +21,4 @@
   # itself. A member that is down: -e '{"redis_cluster_absent_members": ["node3"]}'.
   roles:
     - role: steadfast.ha.node
-      vars:
-        node_members: "{{ redis_cluster_members }}"
     - role: steadfast.ha.redis_cluster

@@ -20,6 +20,4 @@
     mod_jk_group: "{{ lookup('steadfast.ha.cluster_group', 'mod_jk') }}"
   roles:
     - role: steadfast.ha.node
-      vars:
-        node_members: "{{ ((tomcat_members if inventory_hostname in tomcat_members else []) + tomcat_balancers) | unique }}"
     - role: steadfast.ha.tomcat

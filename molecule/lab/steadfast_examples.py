@@ -88,6 +88,11 @@ class Example:
         return [host for hosts in self.groups.values() for host in hosts]
 
     @property
+    def inventories(self) -> list[str]:
+        """What the operator gives with ``--inventory``."""
+        return ["inventory.yml", "lab-inventory.yml"]
+
+    @property
     def uses_ssh(self) -> bool:
         """Whether the operator reaches the nodes by SSH, as the user ``admin`` with sudo."""
         return self.name == "readme"
@@ -144,7 +149,7 @@ class Example:
 
     def start_playbook(self, *arguments: str, by_lab: bool = False) -> subprocess.Popen[str]:
         """Start ansible-playbook as the operator would; or ``by_lab``, from outside and with all machines."""
-        inventories = [str(self._lab_inventory)] if by_lab else ["inventory.yml", "lab-inventory.yml"]
+        inventories = [str(self._lab_inventory)] if by_lab else self.inventories
         network = [] if by_lab else ["nsenter", "--net", f"--target={self.lab.state.nodes['client'].pid}"]
         options = ["-e", "ansible_connection=steadfast_lab ansible_user=root"] if by_lab else self.list_options()
         program = Path(sys.executable).with_name("ansible-playbook")
