@@ -47,12 +47,13 @@ class ActionModule(StepAction):
             variables = add_role_variables(self, system.name, task_variables)
             self._templar.available_variables = {**variables, **system.entry.variables}
             system_variables.append(self._add_system(system, play))
-        clusters = list(play["clusters"].values()) if systems else self._find_clusters(task_variables)
+        clusters = list(play["clusters"].values()) or self._find_clusters(task_variables)
+        without_cluster = [self.host] if systems else to_builtin(task_variables["ansible_play_hosts_all"])
         self._templar.available_variables = task_variables
         return {
             **facts,
             "play": play,
-            "members": list(dict.fromkeys(host for cluster in clusters for host in cluster)) or [self.host],
+            "members": list(dict.fromkeys(host for cluster in clusters for host in cluster)) or without_cluster,
             "system_variables": system_variables,
             "dry_run_file": self._write_dry_run_tasks(systems),
             "_ansible_no_log": self.is_hidden,
@@ -69,26 +70,29 @@ class ActionModule(StepAction):
             # A later task decides. A member gets the needs, since it must not start behind a closed firewall.
             is_certain = False
         try:
-            members = self._list_members(name)
-            if not members:
-                return None
-            needs = self._resolve(f"__{name}_needs")
-            is_server = self.host in self._resolve(f"{name}_members")
-            openings = self._resolve(f"{name}_firewall_openings") if is_server else []
-            play["owners"].update({opening["name"]: name for opening in openings})
+            self._add_needs(name, play)
         except Exception as error:  # A template can raise anything.
             if is_certain:
                 advice = "If another role sets the value, list that role before steadfast.ha.node"
                 play["errors"].append(f"a variable of the role {name} is invalid: {error}. {advice}")
             return None
-        play["needs"][name] = needs
-        play["clusters"][name] = members
-        play["openings"] += [opening for opening in openings if opening not in play["openings"]]
+        # Also for a host that is no member: the role refuses a play that has none.
         if is_certain and not system.may_get_variables:
             # A later task may register what one of these variables needs.
             with contextlib.suppress(AnsibleError):
                 return {variable: self._resolve(variable) for variable in system.entry.variables}
         return None
+
+    def _add_needs(self, system: str, play: PlayInput) -> None:
+        members = self._list_members(system)
+        if not members:
+            return
+        play["needs"][system] = self._resolve(f"__{system}_needs")
+        play["clusters"][system] = members
+        if self.host in self._resolve(f"{system}_members"):
+            openings = self._resolve(f"{system}_firewall_openings")
+            play["owners"].update({opening["name"]: system for opening in openings})
+            play["openings"] += [opening for opening in openings if opening not in play["openings"]]
 
     def _list_members(self, system: str) -> list[str]:
         """Return the members of this host's cluster, or none. A balancer does not trust the Tomcats behind it."""
@@ -100,13 +104,13 @@ class ActionModule(StepAction):
         return []
 
     def _find_clusters(self, task_variables: Variables) -> list[list[str]]:
-        """For a play without systems: return this host's clusters in the inventory, or else the hosts of the play."""
+        """Return this host's clusters in the inventory, for a play that runs none of their systems."""
         clusters = []
         for system in ROLES:
             self._templar.available_variables = add_role_variables(self, system, task_variables)
             with contextlib.suppress(AnsibleError):
                 clusters.append(self._list_members(system))
-        return clusters if any(clusters) else [to_builtin(task_variables["ansible_play_hosts_all"])]
+        return clusters
 
     def _list_play_variables(self) -> list[str]:
         inventory = get_raw_variables(self.task_vars["hostvars"], self.host)

@@ -13,6 +13,7 @@ from ..module_utils.pipeline.types import Prerequisite, Variables
 from ..module_utils.systems.node.member_ports import judge_exposure
 from ..module_utils.systems.node.plan import Details
 from ..module_utils.systems.node.prerequisites.networks import predict_interfaces
+from .ansible_internals import get_play_id
 from .results import read_results
 from .step import StepAction
 from .variables import to_builtin
@@ -86,7 +87,7 @@ def check_role_in_play(action: StepAction) -> list[str]:
     results = read_results(action, "__node_needs").values()
     if name == "node" or any(name in result["play"]["needs"] for result in results):
         return []
-    if _get_node_plan(action).get("play") == action.task_vars["ansible_play_name"]:
+    if action.task_vars.get("__node_membership", {}).get("play") == get_play_id(action):
         return [
             f"steadfast.ha.node could not see that {name} follows, so it has not opened its ports or made its "
             "settings. Name both roles in one file, after the tasks that set their variables and conditions"

@@ -50,7 +50,9 @@ class Site(UserExample):
         inventory = self.directory / "inventory"
         lab = yaml.safe_load(self._lab_inventory.read_text())["all"]
         network = lab["vars"]["lab_networks"]["service"]
-        addresses = dict(zip(["192.0.2.0", "192.0.2.10", "192.0.2.20"], [network["ipv4"].split("/")[0], *network["vips"]]))
+        addresses = dict(
+            zip(["192.0.2.0", "192.0.2.10", "192.0.2.20"], [network["ipv4"].split("/")[0], *network["vips"]])
+        )
         for host, address in re.findall(r"(\w+): {ansible_host: (.*)}", (inventory / "hosts.yml").read_text()):
             addresses[address] = lab["hosts"][host]["lab_addresses"]["service"]
         for path in inventory.rglob("*.yml"):
@@ -138,7 +140,9 @@ def test_a_run_with_limit_passes(site: Site) -> None:
 def test_the_handler_of_the_own_role_repairs_a_502(site: Site, serial: str) -> None:
     site.write_file("repair.yml", (SOURCE / "deploy.yml").read_text().replace("serial: 1", f"serial: {serial}"))
     for node in SHOP:
-        site.shell(node, "sed -i 's/return 200/return 502/' /etc/nginx/sites-available/default; nginx -s reload; sleep 1")
+        site.shell(
+            node, "sed -i 's/return 200/return 502/' /etc/nginx/sites-available/default; nginx -s reload; sleep 1"
+        )
     assert site.fetch("lb_shop").startswith("502")
     assert count_changes(site.check_playbook("repair.yml", "--limit", "lb_shop")) == dict.fromkeys(SHOP, 2)
     assert site.fetch("lb_shop").startswith("200")

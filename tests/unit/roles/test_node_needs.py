@@ -123,7 +123,7 @@ def test_the_members_are_those_of_the_own_cluster_also_outside_the_play(notes: d
 @pytest.mark.parametrize("run", ["roles.other", "skipped.a1", "verify.a1"])
 def test_a_host_gets_nothing_of_a_system_that_it_does_not_run(notes: dict[str, Any], run: str) -> None:
     assert [notes[f"{run}.node"][key] for key in ("needs", "openings", "errors")] == [{}, [], []]
-    assert f"{run}.heartbeat" not in notes
+    assert notes[f"{run}.node"]["members"] == (["other"] if "other" in run else ["a1", "a2"])
 
 
 def test_a_member_gets_the_needs_if_a_later_role_decides(notes: dict[str, Any]) -> None:
