@@ -9,14 +9,14 @@ import hashlib
 import json
 import os
 from collections.abc import Sequence
-from typing import Any, Optional
+from typing import Any
 
 from ansible import constants
 from ansible.errors import AnsibleError
 
 from ..module_utils.host.files import write_atomically
 from ..module_utils.pipeline.inventory import ROLES
-from ..module_utils.pipeline.types import Arguments, Variables
+from ..module_utils.pipeline.types import Arguments
 from ..module_utils.systems.node.params import PlayInput
 from ..plugin_utils.ansible_internals import get_raw_variables
 from ..plugin_utils.play import PlaySystem, add_role_variables, list_systems
@@ -44,10 +44,16 @@ class ActionModule(StepAction):
         # For each system the variables that the play gives to it alone, or None if it is not checked first.
         system_variables = []
         for system in systems:
-            variables = add_role_variables(self, system.name, task_variables)
-            self._templar.available_variables = {**variables, **system.entry.variables}
-            system_variables.append(self._add_system(system, play))
-        clusters = list(play["clusters"].values()) or self._find_clusters(task_variables)
+            add_role_variables(self, system.name)
+            self._templar.available_variables = {**self._templar.available_variables, **system.entry.variables}
+            given = None
+            if self._add_system(system, play):
+                # A later task may register what one of these variables needs.
+                with contextlib.suppress(AnsibleError):
+                    given = {variable: self._resolve(variable) for variable in system.entry.variables}
+            system_variables.append(given)
+            self._templar.available_variables = task_variables
+        clusters = list(play["clusters"].values()) or self._find_clusters()
         without_cluster = [self.host] if systems else to_builtin(task_variables["ansible_play_hosts_all"])
         self._templar.available_variables = task_variables
         return {
@@ -59,12 +65,12 @@ class ActionModule(StepAction):
             "_ansible_no_log": self.is_hidden,
         }
 
-    def _add_system(self, system: PlaySystem, play: PlayInput) -> Optional[Variables]:
-        """Add the needs of a system, if this host runs it. Return the variables for its dry run, if it can have one."""
+    def _add_system(self, system: PlaySystem, play: PlayInput) -> bool:
+        """Add the needs of a system, if this host runs it. Return whether it can be checked first."""
         name = system.name
         try:
             if not system.entry.is_included(self._templar):
-                return None
+                return False
             is_certain = True
         except AnsibleError:
             # A later task decides. A member gets the needs, since it must not start behind a closed firewall.
@@ -75,13 +81,9 @@ class ActionModule(StepAction):
             if is_certain:
                 advice = "If another role sets the value, list that role before steadfast.ha.node"
                 play["errors"].append(f"a variable of the role {name} is invalid: {error}. {advice}")
-            return None
+            return False
         # Also for a host that is no member: the role refuses a play that has none.
-        if is_certain and not system.may_get_variables:
-            # A later task may register what one of these variables needs.
-            with contextlib.suppress(AnsibleError):
-                return {variable: self._resolve(variable) for variable in system.entry.variables}
-        return None
+        return is_certain and not system.may_get_variables
 
     def _add_needs(self, system: str, play: PlayInput) -> None:
         members = self._list_members(system)
@@ -103,11 +105,11 @@ class ActionModule(StepAction):
                 return [*members, *(self._resolve("tomcat_balancers") if role == "tomcat" else ())]
         return []
 
-    def _find_clusters(self, task_variables: Variables) -> list[list[str]]:
+    def _find_clusters(self) -> list[list[str]]:
         """Return this host's clusters in the inventory, for a play that runs none of their systems."""
         clusters = []
         for system in ROLES:
-            self._templar.available_variables = add_role_variables(self, system, task_variables)
+            add_role_variables(self, system)
             with contextlib.suppress(AnsibleError):
                 clusters.append(self._list_members(system))
         return clusters

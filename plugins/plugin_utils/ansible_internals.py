@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any, Optional
 
 from ansible import constants, context
@@ -78,7 +78,7 @@ def list_entries(action: ActionBase) -> list[PlayEntry]:
     for task in tasks:
         if isinstance(task, Block):
             if id(task._role) not in seen_roles and False not in task.when:
-                entries.append(_describe_role(task, task._role.get_name(), task._role._from_files, {}))
+                entries.append(_describe_role(task, task._role.get_name(), task._role._from_files))
             seen_roles.add(id(task._role))
         elif isinstance(task, IncludeRole):
             entries += _describe_include(task, action._templar)
@@ -104,13 +104,13 @@ def _flatten(tasks: Iterable[Any]) -> Iterator[Any]:
             yield task
 
 
-def _describe_role(task: Any, name: str, files: Variables, loop_variables: Variables) -> PlayEntry:
+def _describe_role(task: Any, name: str, files: dict[str, str]) -> PlayEntry:
     is_ours = name.startswith(f"{_COLLECTION}.") or ("." not in name and _COLLECTION in (task.collections or ()))
     if not is_ours or files.get("tasks", "main") not in ("main", "main.yml"):
         return PlayEntry(action="include_role")
     roles = [*(task.get_dep_chain() or ()), *filter(None, [task._role])]
     scopes = [*(role.vars for role in roles), task.get_vars(), *(role.get_role_params() for role in roles)]
-    variables = {variable: value for scope in [*scopes, loop_variables] for variable, value in scope.items()}
+    variables = {variable: value for scope in scopes for variable, value in scope.items()}
     return PlayEntry(name.rpartition(".")[2], variables=variables, conditions=task.when)
 
 
@@ -123,7 +123,8 @@ def _describe_include(task: Any, templar: Templar) -> list[PlayEntry]:
         templar.available_variables = {**task_variables, **task.get_vars()}
         for scope in [{loop_variable: item} for item in templar.template(task.loop)] if task.loop else [{}]:
             templar.available_variables = {**templar.available_variables, **scope}
-            entries.append(_describe_role(task, str(templar.template(task._role_name)), task._from_files, scope))
+            entry = _describe_role(task, str(templar.template(task._role_name)), task._from_files)
+            entries.append(replace(entry, variables={**entry.variables, **scope}))
     except (AnsibleError, TypeError):  # A later task may set the name or the list.
         return [PlayEntry(action="include_role")]
     finally:

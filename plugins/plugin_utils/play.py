@@ -9,7 +9,6 @@ from dataclasses import dataclass, replace
 from ansible.plugins.action import ActionBase
 
 from ..module_utils.pipeline.inventory import ROLES as ROLES_BY_SYSTEM
-from ..module_utils.pipeline.types import Variables
 from .ansible_internals import PlayEntry, list_entries, list_extra_names, load_yaml_file
 from .variables import ROLES
 
@@ -47,11 +46,12 @@ def list_systems(action: ActionBase) -> list[PlaySystem]:
     return systems
 
 
-def add_role_variables(action: ActionBase, system: str, variables: Variables) -> Variables:
-    """Return the variables with those of a system's roles. Under ``include_role``, the play does not have them."""
+def add_role_variables(action: ActionBase, system: str) -> None:
+    """Let templates see the variables of a system's roles. Under ``include_role``, the play does not have them."""
+    variables = action._templar.available_variables
     if f"__{system}_needs" in variables:
-        return variables
+        return
     for role in ROLES_BY_SYSTEM[system]:
         defaults = load_yaml_file(action, str(ROLES / role / "defaults" / "main.yml"))
         variables = {**defaults, **variables, **load_yaml_file(action, str(ROLES / role / "vars" / "main.yml"))}
-    return variables
+    action._templar.available_variables = variables

@@ -8,7 +8,6 @@ import ipaddress
 from collections.abc import Mapping, Sequence
 from typing import TypedDict
 
-from ....pipeline.types import Variables
 from ..blocks import DISABLED, append_block, remove_block, split_block
 
 _MOVED_COMMENT = "  # from a disabled line above"
@@ -38,7 +37,7 @@ def is_address(text: str) -> bool:
     return True
 
 
-def list_needed_names(needs: Mapping[str, Variables]) -> list[str]:
+def list_needed_names(needs: Mapping[str, Mapping[str, Sequence[object]]]) -> list[str]:
     """Return the host names in the ``__SYSTEM_needs`` of a host."""
     entries = {str(entry) for declared in needs.values() for entry in declared.get("names", ()) if entry}
     return sorted(entry for entry in entries if not is_address(entry))
