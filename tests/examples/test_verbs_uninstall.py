@@ -45,6 +45,7 @@ def test_keepalived_that_has_crashed(machines: UserExample) -> None:
 def test_heartbeat_beside_a_second_system_with_a_replaced_file(machines: UserExample) -> None:
     instances = [{"name": "other", "virtual_router_id": 52, "addresses": [{"ip": VIP, "prefix": 24}]}]
     machines.add_variables(keepalived_group="heartbeat", keepalived_instances=instances, node_manage_firewall=True)
+    machines.add_variables(node_manage_hosts=True)
     for node in machines.nodes:
         machines.shell(node, "apt-get install -y --no-install-recommends keepalived nftables")
         machines.shell(node, "useradd --system keepalived_script; echo '192.0.2.99 web1 mine' >>/etc/hosts")

@@ -3,6 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 node_manage_firewall: true
+node_manage_hosts: true
 
 elasticsearch_version: 9.5.3
 elasticsearch_cluster_name: imooc-es-cluster

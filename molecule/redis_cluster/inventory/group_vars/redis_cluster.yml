@@ -25,6 +25,8 @@ redis_cluster_sysctl:
 redis_cluster_transparent_hugepages: unmanaged
 redis_cluster_limit_nofile: 10000
 node_addresses: ["{{ lab_addresses.service }}"]
+# The commands of the drills look up their target.
+node_manage_hosts: true
 node_manage_firewall: true
 # For the scenario's own queries.
 scenario_nodes:
