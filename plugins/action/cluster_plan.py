@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import dataclasses
 from collections.abc import Mapping, Sequence
+from functools import partial
 from typing import TypedDict
 
 from ansible.utils.display import Display
@@ -30,6 +31,7 @@ from ..plugin_utils import prerequisites
 from ..plugin_utils.clients import collect_clients
 from ..plugin_utils.footprints import add_recording
 from ..plugin_utils.no_log import Result
+from ..plugin_utils.other_clusters import read_other_clusters
 from ..plugin_utils.output import CHECK_MODE_OUTCOME, INHERITED_OUTAGE, NOTHING_CHANGED, print_section
 from ..plugin_utils.partial_plan import check_batch
 from ..plugin_utils.results import collect_cluster, list_hosts, raise_host_errors, read_results
@@ -124,6 +126,7 @@ class ActionModule(StepAction):
             pending_prerequisites=prerequisites.list_pending(self),
             is_check_mode=bool(self._task.check_mode),
             request=self.request,
+            find_other_clusters=partial(read_other_clusters, self, cluster.members),
         )
         return dataclasses.replace(cluster, machines=self._predict_machines(cluster, validations))
 

@@ -8,7 +8,7 @@ Ansible, and ``tests/unit/project/test_private_interfaces.py`` refuses them in o
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from typing import Any, Optional
@@ -97,6 +97,17 @@ def prints_json() -> bool:
 def list_extra_names(action: ActionBase) -> list[str]:
     """Return the names of the variables that were given with ``-e``."""
     return list(action._task.get_variable_manager().extra_vars)
+
+
+@contextmanager
+def hide_extra_variables(action: ActionBase, names: Iterable[str]) -> Iterator[None]:
+    """Let ``hostvars`` show these variables as the inventory has them, also if ``-e`` overrides them."""
+    extra_vars = action._task.get_variable_manager().extra_vars
+    hidden = {name: extra_vars.pop(name) for name in names if name in extra_vars}
+    try:
+        yield
+    finally:
+        extra_vars.update(hidden)
 
 
 def get_command_option(name: str) -> Any:

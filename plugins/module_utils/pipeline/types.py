@@ -15,6 +15,7 @@ from ..catalogue.acceptance import Acceptance
 from ..catalogue.facts import Machine
 from ..catalogue.finding import FindingData
 from ..catalogue.reader import StateParts
+from .other_clusters import OtherCluster
 
 #: Variables of the inventory and of a role, as Ansible delivers them.
 Variables = Mapping[str, Any]
@@ -190,6 +191,8 @@ class Cluster(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     #: In check mode, earlier tasks of the play have not installed what they would.
     is_check_mode: bool = False
     request: Request = field(default_factory=Request)
+    #: Only for the step plan. Takes the former members, and returns those that it must not touch.
+    find_other_clusters: Callable[[Sequence[str]], Mapping[str, OtherCluster]] = lambda _hosts: {}
 
     @property
     def shared_params(self) -> ParamsT:

@@ -10,6 +10,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from ..catalogue.finding import Finding
 from ..catalogue.rule import Gate
 from ..host.network import AddressProbe, Interfaces
+from . import endings
 from .plan import shorten_reasons
 from .types import Action
 
@@ -28,10 +29,9 @@ SPLIT_DURING_CHANGE = Gate(
     "Old and new nodes would not hear each other",
     "All nodes are changed at once, and clients are interrupted",
 )
-REMOVES_ALL_VIPS = Gate("removes-all-vips", "The new files have no address", "All VIPs are removed")
 VIP_IS_GATEWAY = Gate("vip-is-gateway", "A new VIP is the default gateway", "The nodes lose their route", "always")
 VIP_IN_USE = Gate("vip-in-use", "Another machine answers at a new VIP", "Two machines have the address", "never")
-GATES = (RESTART_WITHOUT_STANDBY, SPLIT_DURING_CHANGE, REMOVES_ALL_VIPS, VIP_IS_GATEWAY, VIP_IN_USE)
+GATES = (RESTART_WITHOUT_STANDBY, SPLIT_DURING_CHANGE, *endings.GATES, VIP_IS_GATEWAY, VIP_IN_USE)
 
 
 def order_nodes(members: Sequence[str], actions: Mapping[str, Action], held: Held) -> list[str]:
@@ -63,18 +63,6 @@ def check_takeover(restarts: Mapping[str, Sequence[str]], held: Held, ready: Seq
         for node, reasons in restarts.items()
         if held[node] and not set(ready) - {node}
     ]
-
-
-def check_not_emptied(source: str, held: Held) -> list[Finding]:
-    """Return a finding if a cluster serves and its new files have no address. Most likely variables were not loaded.
-
-    Call it only for such files. ``source`` is the variable or the template that should have the addresses.
-    """
-    removed = [name for names in held.values() for name in names]
-    if not removed:
-        return []
-    text = f"{source} is empty, so this run would remove {', '.join(removed)}"
-    return [REMOVES_ALL_VIPS.refuse("", text, "Check that Ansible finds your group_vars")]
 
 
 def check_new_addresses(source: str, probes: Iterable[AddressProbe], members: Iterable[Interfaces]) -> list[Finding]:

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from typing import Optional
 
 from ....daemon.config.model import Configuration, Failback, Group, KeyRing, Mcast, Medium, Ucast
@@ -128,11 +129,35 @@ def _check_group_keys(old: Configuration, new: Configuration) -> list[str]:
     ]
 
 
+def _list_groups_at_stake(new: Configuration, status: Status) -> list[GroupStatus]:
+    """Return the groups of this node, and those of former members, which no run asks."""
+    members = (status["node"], *new.settings.nodes)
+    of_former = [group for group in status["groups"] if group.get("holder") and group["holder"] not in members]
+    return [*list_held_groups(status), *of_former]
+
+
+def find_removed_addresses(new: Configuration, status: Status) -> list[str]:
+    """Return the addresses that are up here or on a former member, and that no group will have."""
+    remaining = {address.bare_ip() for group in new.groups for address in group.addresses()}
+    held = [address for group in _list_groups_at_stake(new, status) for address in list_addresses(group)]
+    return [address for address in held if address not in remaining]
+
+
 def find_ending_services(new: Configuration, status: Status) -> list[str]:
-    """Return the services that run here, and that no group will have. They are named without their arguments."""
-    names = {make_service_id(strip_arguments(service.label())) for group in new.groups for service in group.services()}
-    running = [service["name"] for group in list_held_groups(status) for service in group.get("services", ())]
-    return list(dict.fromkeys(name for name in map(strip_arguments, running) if make_service_id(name) not in names))
+    """Return the same for services, named without their arguments.
+
+    Other arguments are a restart, unless fewer services of that name remain: one of two filesystems, for example.
+    """
+    labels = [service.label() for group in new.groups for service in group.services()]
+    known = [service["name"] for group in status["groups"] for service in group.get("services", ())]
+    before, after = (Counter(make_service_id(strip_arguments(name)) for name in names) for names in (known, labels))
+    changed = [
+        strip_arguments(service["name"])
+        for group in _list_groups_at_stake(new, status)
+        for service in group.get("services", ())
+        if not any(_has_label(service, label) for label in labels)
+    ]
+    return [name for name in dict.fromkeys(changed) if make_service_id(name) in before - after]
 
 
 def find_starting_services(new: Configuration, status: Status) -> list[str]:

@@ -8,8 +8,7 @@ from collections.abc import Iterator, Sequence
 from typing import TypedDict
 
 from ....catalogue.finding import Finding
-from ....daemon.config.haresources import parse_haresources
-from ....pipeline import vips
+from ....pipeline import endings, vips
 from ....pipeline.errors import group_by_message
 from ....pipeline.plan import Plan, Step, Turn, shorten_reasons
 from ....pipeline.refusal import RefusalError
@@ -50,7 +49,9 @@ def plan_change(cluster: HeartbeatCluster) -> Plan:
         [state["interfaces"] for state in cluster.states.values()],
     )
     splits = _check_splits(cluster)
-    findings = [*new_addresses, *(splits or _check_takeover(cluster)), *_check_not_emptied(cluster)]
+    former_members, findings = _find_former_members(cluster)
+    findings += [*new_addresses, *(splits or _check_takeover(cluster))]
+    findings += endings.refuse_endings(_name_vip_source(cluster), _list_ending(cluster))
     if errors := _check_foreign_files(cluster):
         raise RefusalError(findings, cluster.request.acceptance, errors)
     is_all_at_once = bool(splits) or not any(validation["is_running"] for validation in validations.values())
@@ -58,7 +59,6 @@ def plan_change(cluster: HeartbeatCluster) -> Plan:
     order = vips.order_nodes(cluster.members, actions, _get_held(cluster))
     # If a new service does not start, its group moves to a node that still has the files that work.
     order.sort(key=lambda host: not (actions[host] == "reload" and validations[host]["starting_services"]))
-    former_members = _find_former_members(cluster)
     install_steps = [
         Step(
             host,
@@ -70,7 +70,7 @@ def plan_change(cluster: HeartbeatCluster) -> Plan:
         if validation["missing"]
     ]
     removal_steps = [
-        Step(name, "stop heartbeat", vips.FORMER_MEMBER, _describe_effect(_list_held_by(cluster, name), []))
+        Step(name, "stop heartbeat", vips.FORMER_MEMBER, _describe_removal(cluster, name))
         for name in (member["name"] for member in former_members)
     ]
     metrics_steps = [
@@ -157,11 +157,16 @@ def _check_takeover(cluster: HeartbeatCluster) -> list[Finding]:
     return vips.check_takeover(restarts, _get_held(cluster), ready)
 
 
-def _check_not_emptied(cluster: HeartbeatCluster) -> list[Finding]:
-    texts = [config["rendered"]["haresources"]["text"] for config in cluster.configs.values() if config["rendered"]]
-    if texts and not any(parse_haresources(text, ()).groups for text in texts):
-        return vips.check_not_emptied(_name_vip_source(cluster), _get_held(cluster))
-    return []
+def _list_ending(cluster: HeartbeatCluster) -> list[str]:
+    """Return the addresses and services that clients lose. MailTo has no clients."""
+    validations = cluster.validations.values()
+    names = [name for entry in validations for name in (*entry["removed_addresses"], *entry["ending_services"])]
+    return [name for name in names if name != "MailTo"]
+
+
+def _describe_removal(cluster: HeartbeatCluster, node_name: str) -> str:
+    held = _list_held_by(cluster, node_name)
+    return _describe_effect(held, [name for name in held if name in _list_ending(cluster)])
 
 
 def _find_lost_peers(cluster: HeartbeatCluster) -> Iterator[str]:
@@ -177,14 +182,17 @@ def _find_lost_peers(cluster: HeartbeatCluster) -> Iterator[str]:
             yield f"{host} would send only to {', '.join(targets)}, which no member has"
 
 
-def _find_former_members(cluster: HeartbeatCluster) -> list[FormerMember]:
-    """Return the nodes that a daemon knows, and that the new configuration does not have."""
+def _find_former_members(cluster: HeartbeatCluster) -> tuple[list[FormerMember], list[Finding]]:
+    """Return the nodes that a daemon knows and the new files lack. One in another cluster gets a finding instead."""
     states: dict[str, str] = {}
     for validation in cluster.validations.values():
         for name, state in validation["former_members"].items():
             states[name] = "active" if "active" in (state, states.get(name)) else state
     hosts = next(iter(cluster.values.values()))["other_hosts"]
-    return [{"name": name, "state": state, "host": hosts.get(name, name)} for name, state in states.items()]
+    former = [FormerMember(name=name, state=state, host=hosts.get(name, name)) for name, state in states.items()]
+    others = cluster.find_other_clusters([member["host"] for member in former])
+    findings = [endings.refuse_other_member(host, other) for host, other in others.items()]
+    return [member for member in former if member["host"] not in others], findings
 
 
 def _list_absent(cluster: HeartbeatCluster, host: str) -> list[str]:

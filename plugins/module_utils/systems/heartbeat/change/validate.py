@@ -11,7 +11,7 @@ from __future__ import annotations
 import os
 import shutil
 import tempfile
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Optional
 
@@ -30,7 +30,7 @@ from ....host.process import Run, read_arguments
 from ....host.trust import describe_unsafe_files, format_refusal
 from ....pipeline.types import Action, Prerequisite, Unmet
 from ..config.render import MARK, SECRET_DIRECTIVE
-from ..config.status import Ask, Status, get_peer_states, list_addresses, list_held_groups, read_status
+from ..config.status import Ask, Status, get_peer_states, read_status
 from ..read.boot_units import find_boot_units
 from ..read.files import Places, describe_files
 from ..read.state import find_linux_ha_pid
@@ -39,6 +39,7 @@ from . import support
 from .changes import (
     find_ending_services,
     find_moving_addresses,
+    find_removed_addresses,
     find_restarted_services,
     find_split_brain_risks,
     find_starting_services,
@@ -166,7 +167,7 @@ def validate_node(run: Run, ask: Ask, config: Config, is_installed: bool) -> Val
         "split_brain_risks": find_split_brain_risks(*changes, status) if changes else [],
         "new_targets": list_new_targets(*changes) if changes else [],
         "former_members": _find_former_members(*changes, status) if changes else {},
-        "removed_addresses": _find_removed_addresses(new, status) if new and status else [],
+        "removed_addresses": find_removed_addresses(new, status) if new and status else [],
         "moving_addresses": find_moving_addresses(new, status, running) if new and status else {},
         "ending_services": find_ending_services(new, status) if new and status else [],
         "starting_services": find_starting_services(new, status) if new and status else [],
@@ -299,8 +300,3 @@ def _list_vips(configuration: Optional[Configuration]) -> set[str]:
 def _find_former_members(old: Configuration, new: Configuration, status: Optional[Status]) -> dict[str, str]:
     peer_states = get_peer_states(status) if status else {}
     return {name: peer_states.get(name, "unknown") for name in old.settings.nodes if name not in new.settings.nodes}
-
-
-def _find_removed_addresses(new: Configuration, status: Status) -> list[str]:
-    held: Collection[str] = [address for group in list_held_groups(status) for address in list_addresses(group)]
-    return [address for address in held if address not in _list_vips(new)]

@@ -94,8 +94,9 @@ def _list_regrouped_instances(new_document: Document, existing_names: set[str]) 
 
 
 def _list_servers_and_routes(document: Document) -> set[str]:
-    """Return the virtual servers, the real servers, and the routes and rules of all instances."""
+    """Return the virtual servers that have real servers, these, and the routes and rules of all instances."""
     servers = find_all(document.statements, "virtual_server")
+    servers = [server for server in servers if find_all(server.block, "real_server")]
     names = {" ".join(entry.words) for server in servers for entry in (server, *find_all(server.block, "real_server"))}
     names |= {
         f"virtual_server {' '.join(line.words)}" for line in merge_blocks(document.statements, "virtual_server_group")

@@ -11,7 +11,7 @@ from typing import TypedDict
 from ....catalogue.finding import Finding
 from ....catalogue.rule import Gate
 from ....host.availability import PackageRequest, build_request
-from ....pipeline import vips
+from ....pipeline import endings, vips
 from ....pipeline.plan import Plan, Step, Turn, add_packages, shorten_reasons
 from ....pipeline.refusal import RefusalError
 from ..config.render import CONF
@@ -75,7 +75,8 @@ def plan_change(cluster: KeepalivedCluster) -> Plan:
     interruptions = _check_order(cluster)
     if any(state["is_foreign"] for state in cluster.states.values()):
         interruptions = [replace(finding, remedy=f"{finding.remedy}. {_KEEP_VALUES}") for finding in interruptions]
-    findings = [*check_understood(cluster), *new_addresses, *interruptions, *_check_not_emptied(cluster)]
+    former_members, findings = _find_former_members(cluster)
+    findings += [*check_understood(cluster), *new_addresses, *interruptions, *_check_endings(cluster)]
     if errors := [*_check_foreign_files(cluster), *_check_drained(cluster)]:
         raise RefusalError(findings, cluster.request.acceptance, errors)
     is_synchronized = any(validation["synchronized_changes"] for validation in validations.values())
@@ -83,8 +84,6 @@ def plan_change(cluster: KeepalivedCluster) -> Plan:
     is_all_at_once = is_new or is_synchronized or any(_is_for_all_nodes(finding) for finding in interruptions)
     actions = {host: validation["action"] for host, validation in validations.items()}
     order = vips.order_nodes(cluster.members, actions, _get_held_instances(cluster))
-    known_members = dict.fromkeys(name for state in cluster.states.values() for name in state["members"])
-    former_members = [name for name in known_members if name not in cluster.members]
     # Only an installed keepalived can test the configuration.
     package_steps = [
         Step(host, "install keepalived", add_packages("it is not installed", cluster.configs[host]["packages"]))
@@ -157,10 +156,50 @@ def _is_for_all_nodes(finding: Finding) -> bool:
     return finding.rule in (vips.SPLIT_DURING_CHANGE.name, RESTARTS_ALL.name)
 
 
-def _check_not_emptied(cluster: KeepalivedCluster) -> list[Finding]:
-    if any(validation["routers"] for validation in cluster.validations.values()):
-        return []
-    return vips.check_not_emptied(_describe_vip_source(cluster), _get_held_instances(cluster))
+def _find_former_members(cluster: KeepalivedCluster) -> tuple[list[str], list[Finding]]:
+    """Return the hosts to stop, and the findings about those that are in another cluster."""
+    known = dict.fromkeys(name for state in cluster.states.values() for name in state["members"])
+    former = [name for name in known if name not in cluster.members]
+    others = cluster.find_other_clusters(former)
+    # A host that has left its old cluster in order is stopped, and may still have the file.
+    in_use = {name for state in cluster.states.values() if state["pid"] for name in state["members"]}
+    findings = [endings.refuse_other_member(host, other) for host, other in others.items() if host in in_use]
+    return [host for host in former if host not in others], findings
+
+
+def _list_ending_vips(cluster: KeepalivedCluster) -> list[str]:
+    """Return the VIPs that are up, and that no running node will have. An instance without one counts by its name."""
+    running = [entry for host, entry in cluster.validations.items() if not cluster.states[host]["manual_stop"]]
+    routers = [router for validation in running for router in validation["routers"]]
+    ending = []
+    for state in cluster.states.values():
+        for name, instance in state["instances"].items():
+            # A backup hears a master, which may be outside of this run.
+            if instance["state"] not in ("master", "backup"):
+                continue
+            ending += vips.list_missing_vips(instance["addresses"], list_vips(routers))
+            if not instance["addresses"] and not any(
+                router["name"] == name or router["virtual_router_id"] == instance["virtual_router_id"]
+                for router in routers
+            ):
+                ending.append(name)
+    return ending
+
+
+def _check_endings(cluster: KeepalivedCluster) -> list[Finding]:
+    servers = [
+        ":".join(entry.split()[1:])
+        for host, validation in cluster.validations.items()
+        if cluster.states[host]["held_here"] or not cluster.states[host]["instances"]
+        for entry in validation["removed"]
+        # The addresses of a group have entries of their own.
+        if entry.startswith("virtual_server ") and not entry.startswith("virtual_server group ")
+    ]
+    source = _describe_vip_source(cluster)
+    return [
+        *endings.refuse_endings(source, _list_ending_vips(cluster)),
+        *endings.refuse_endings(source.replace("keepalived_instances", "keepalived_virtual_servers"), servers),
+    ]
 
 
 def _check_order(cluster: KeepalivedCluster) -> list[Finding]:
@@ -260,10 +299,15 @@ def _list_returning_instances(cluster: KeepalivedCluster, host: str, names: Sequ
 
 
 def _describe_removal(cluster: KeepalivedCluster) -> str:
-    """Return what clients notice when former members stop: the instances move that no current member holds."""
+    """Return what clients notice when former members stop: it concerns the instances that no member holds."""
     held = {name for names in _get_held_instances(cluster).values() for name in names}
-    names = sorted({name for state in cluster.states.values() for name in state["instances"]} - held)
-    return f"{', '.join(names)} moves" if names else "nothing"
+    instances = {name: entry for state in cluster.states.values() for name, entry in state["instances"].items()}
+    ending = set(_list_ending_vips(cluster))
+    effects: dict[str, list[str]] = {}
+    for name in sorted(instances.keys() - held):
+        effect = "ends" if ending.issuperset(instances[name]["addresses"] or [name]) else "moves"
+        effects.setdefault(effect, []).append(name)
+    return "; ".join(f"{', '.join(names)} {effect}" for effect, names in effects.items()) or "nothing"
 
 
 def _build_turn(cluster: KeepalivedCluster, host: str) -> Turn:

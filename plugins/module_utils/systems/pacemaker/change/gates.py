@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 from ....catalogue.rule import Gate
-from ....pipeline import vips
+from ....pipeline import endings, vips
 
 WRONG_UNIT_NAME = Gate(
     "wrong-unit-name",
@@ -82,6 +82,7 @@ GATES = (
     STARTS_OUTSIDE_CLUSTER,
     VERB_WITHOUT_QUORUM,
     NO_HAND_OVER,
+    *endings.GATES,
     vips.VIP_IS_GATEWAY,
     vips.VIP_IN_USE,
 )

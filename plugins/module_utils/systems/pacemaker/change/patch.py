@@ -129,9 +129,9 @@ class CibPatcher:
         if new_errors := [error for error in errors if error not in old_errors]:
             raise ValidationError(f"crm_verify refuses the new CIB: {'; '.join(new_errors)}")
         moves = self._list_new_moves(live, merged)
-        managed = _end_maintenance(merged)
+        managed = end_maintenance(merged)
         if to_text(managed) != to_text(merged):
-            for move in self._list_new_moves(_end_maintenance(live), managed):
+            for move in self._list_new_moves(end_maintenance(live), managed):
                 if move not in moves:
                     moves.append({**move, "message": f"{move['message']} when the maintenance ends"})
         return moves
@@ -143,11 +143,7 @@ class CibPatcher:
 
     def predict_join(self, cib: Element, nodes: Mapping[str, str]) -> list[Move]:
         """Return what happens to running resources when nodes (id -> name) come online."""
-        joined = copy.deepcopy(cib)
-        section = ensure_section(joined, "nodes")
-        for node_id, name in nodes.items():
-            if all(node.get("uname") != name for node in section):
-                SubElement(section, "node", id=node_id, uname=name)
+        joined = add_nodes(cib, nodes)
         moves = self._list_new_moves(cib, joined, *(f"--node-up={name}" for name in nodes.values()))
         return [move for move in moves if move["action"] != "start"]
 
@@ -158,7 +154,17 @@ class CibPatcher:
         return new_values | describe.read_parameter_values(live, declared)
 
 
-def _end_maintenance(cib: Element) -> Element:
+def add_nodes(cib: Element, nodes: Mapping[str, str]) -> Element:
+    """Return a copy of a CIB that has these nodes (id -> name)."""
+    result = copy.deepcopy(cib)
+    section = ensure_section(result, "nodes")
+    for node_id, name in nodes.items():
+        if all(node.get("uname") != name for node in section):
+            SubElement(section, "node", id=node_id, uname=name)
+    return result
+
+
+def end_maintenance(cib: Element) -> Element:
     """Return a copy of a CIB in which the cluster manages all resources."""
     result = copy.deepcopy(cib)
     for name, is_on in (("maintenance-mode", False), ("maintenance", False), ("is-managed", True)):

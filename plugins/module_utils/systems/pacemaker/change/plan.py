@@ -218,7 +218,7 @@ def _plan_node_removals(change: ClusterChange) -> Iterator[_PhaseStep]:
     reason = "it is no longer a member"
     for node in change.config["change"]["removed_nodes"]:
         # without consent an offline machine is left alone: it may be in another cluster by now
-        if node["host"] in change.config["params"]["removed_members"]:
+        if change.may_stop(node["host"]):
             resources = ", ".join(list_resources_on(change.state, node["name"]))
             clients = f"{resources} moves" if resources else "nothing"
             yield Phase.REMOVE, Step(node["host"], "stop, and set its files aside", reason, clients)
@@ -276,7 +276,7 @@ def _report_undeclared(change: ClusterChange, *, has_work: bool) -> str:
 def _list_warnings(change: ClusterChange) -> Iterator[str]:
     """Yield the warnings of a plan: nodes that are renamed or absent, and resources that run twice."""
     for node in change.config["change"]["removed_nodes"]:
-        if node["host"] not in change.config["params"]["removed_members"]:
+        if not change.may_stop(node["host"]):
             yield f"{node['name']} is not touched, and keeps its secrets. Run steadfast.ha.pacemaker_rotate"
     cluster = change.cluster
     for host, config in cluster.configs.items():

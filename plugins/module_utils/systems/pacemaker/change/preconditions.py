@@ -5,11 +5,13 @@
 from __future__ import annotations
 
 import ipaddress
-from collections.abc import Collection, Iterator
-from dataclasses import dataclass
+from collections.abc import Collection, Iterator, Mapping
+from dataclasses import dataclass, replace
 from functools import cached_property
 
 from ....catalogue.finding import Finding
+from ....pipeline.endings import refuse_other_member
+from ....pipeline.other_clusters import OtherCluster
 from ....pipeline.templates import format_location
 from ..config.corosync.options import has_quorum
 from ..config.corosync.parser import Keys, find_value_line, index_nodes
@@ -46,6 +48,16 @@ class ClusterChange:
     def keys(self) -> Keys:
         """The settings of the new corosync.conf, by their keys in corosync-cmapctl."""
         return parse_rendered(self.config["corosync_conf"]).keys
+
+    @cached_property
+    def other_clusters(self) -> Mapping[str, OtherCluster]:
+        """The former members that the inventory has in another cluster."""
+        nodes = self.config["change"]["removed_nodes"]
+        return self.cluster.find_other_clusters([node["host"] for node in nodes if node["host"]])
+
+    def may_stop(self, host: str) -> bool:
+        """Return whether the run may stop a former member, and remove its secrets."""
+        return host in self.config["params"]["removed_members"] and host not in self.other_clusters
 
     def is_online(self, name: str) -> bool:
         """Return whether the cluster sees a node as online."""
@@ -202,6 +214,12 @@ def _check_removed_nodes(change: ClusterChange) -> Iterator[Finding]:
         name = node["name"]
         host = node["host"]
         resources = list_resources_on(state, name)
+        if host in change.other_clusters:
+            finding = refuse_other_member(host, change.other_clusters[host])
+            if change.is_online(name):
+                yield replace(finding, refusal="always")
+                continue
+            yield finding
         # an interrupted run has passed this check before it stopped the cluster
         if not state["running"] and not state["cib"]["in_run_maintenance"]:
             yield gates.REMOVED_NODE_MAY_RUN.refuse(

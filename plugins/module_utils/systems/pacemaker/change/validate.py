@@ -18,6 +18,7 @@ from ....host import network
 from ....host.files import diff_texts, read_text
 from ....host.packages import detect_os_family, find_missing
 from ....host.process import HostError, read_environment
+from ....pipeline.endings import refuse_endings
 from ....pipeline.errors import ValidationError
 from ....pipeline.templates import RenderedFile, format_location
 from ..config import daemons
@@ -36,6 +37,7 @@ from ..read.local import read_local_resources
 from ..read.status import Move
 from ..rules.local import find_starts_beside_unit
 from ..types import Config, Validation
+from .endings import find_endings
 from .gates import STARTS_OUTSIDE_CLUSTER
 from .patch import CibPatcher
 from .pcs import check_pcs_setup, find_new_password
@@ -224,16 +226,15 @@ def compare_cib(patcher: CibPatcher, live: Element, config: Config, validation: 
         move["message"] for move in report["moves"] if move not in visible_moves
     ]
     validation["cib_moves"] = [move["message"] for move in visible_moves]
-    validation["cib_moves"] += [
-        f"{address} ends" for address in sorted(_list_addresses(live) - _list_addresses(merged))
-    ]
+    leaving = [node["name"] for node in config["change"]["removed_nodes"]]
+    if (report["changed"] or leaving) and live.findall("status/*") and are_tools_installed():
+        ending = find_endings(patcher.cli, live, merged, config["joining_nodes"], leaving)
+        validation["cib_moves"] += [f"{name} ends" for name in ending]
+        findings = refuse_endings("its resource, target-role and constraints in the variables", ending)
+        validation["findings"] = [*validation["findings"], *(finding.to_data() for finding in findings)]
     validation["join_moves"] = [move["message"] for move in join_moves if _affects_clients(move, merged)]
     validation["undeclared"] = report["left_alone"]
     validation["diffs"] += report["diffs"]
-
-
-def _list_addresses(cib: Element) -> set[str]:
-    return {primitive.address for primitive in list_primitives(cib.findall("configuration/resources/*"))} - {""}
 
 
 def _affects_clients(move: Move, *cibs: Element) -> bool:

@@ -120,12 +120,18 @@ class Cli:
 
     def simulate(self, cib: Element, *events: str) -> list[Move]:
         """Return what the cluster would do with a CIB. ``events`` are options such as ``--node-fail=NAME``."""
+        return parse_moves(self._run_simulation(cib, *events))
+
+    def report_simulation(self, cib: Element, *events: str) -> Element:
+        """Return the whole result of the same, which has the status before and afterwards."""
+        return parse_tool_output("crm_simulate", self._run_simulation(cib, *events))
+
+    def _run_simulation(self, cib: Element, *events: str) -> str:
         with self.write_temporary_file(to_text(cib)) as path:
             if events:
                 # A call of its own: in Pacemaker 3.0, the XML output ends after the first event.
                 self.check_output("crm_simulate", "--quiet", "--xml-file", path, "--save-input", path, *events)
-            output = self.check_output("crm_simulate", "--simulate", "--output-as=xml", "--xml-file", path)
-        return parse_moves(output)
+            return self.check_output("crm_simulate", "--simulate", "--output-as=xml", "--xml-file", path)
 
     def settle(self, cib: Element) -> Element:
         """Return a CIB as it would be after the cluster has acted on it."""

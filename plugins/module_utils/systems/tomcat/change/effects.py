@@ -69,15 +69,9 @@ def list_reload_effects(cluster: TomcatCluster, host: str) -> Iterator[str]:
     if not state or not config["balancer"] or not config["expected"]["balancer"]:
         return
     parsed = parse_rendered(config["balancer"]["steps"][0])
-    pages = [page for page in state["pages"] if page["members"]]
-    if cluster.params[host]["former_units"] and not any(site.mounts for site in parsed.sites):
-        # The adoption has left the mounts where they were.
-        pages = []
+    pages = _list_mounted_pages(cluster, host, parsed)
     unserved = [
-        f"{name or page['address']}:{page['port']}{page['path'].rstrip('/')}"
-        for page in pages
-        for name in page["names"]
-        if not _is_page_served(parsed, page, name)
+        _format_page(page, name) for page in pages for name in page["names"] if not _is_page_served(parsed, page, name)
     ]
     if unserved := list(dict.fromkeys(unserved)):
         yield f"no answer for {', '.join(unserved[:2])}{' and more' if unserved[2:] else ''}"
@@ -99,6 +93,48 @@ def list_reload_effects(cluster: TomcatCluster, host: str) -> Iterator[str]:
         is_same = page["sticky"] and (page["path"], page["cookie"]) in sticky
         if was_sticky and not is_same and not page["replicated"]:
             yield "sessions without a copy end"
+
+
+def list_ending_paths(rollout: Rollout) -> list[str]:
+    """Return the context paths that a Tomcat serves now, and that none will have."""
+    remaining = {path for target in rollout.targets.values() for path in target["paths"]}
+    # An adoption leaves applications where they are.
+    own = {name: state for name, state in rollout.instances.items() if not is_found_unit(name)}
+    declared = {path for state in own.values() for path in state["paths"]}
+    return sorted(rollout.list_served_paths(list(own)) & declared - remaining)
+
+
+def list_ending_pages(cluster: TomcatCluster, rollout: Rollout) -> Iterator[str]:
+    """Yield the pages that a balancer serves now, and that none will pass on, although their application stays."""
+    balancers = {
+        host: parse_rendered(balancer["steps"][0])
+        for host, config in cluster.configs.items()
+        if (balancer := config["balancer"]) and not balancer["is_stopped_by_hand"]
+    }
+    paths = {path for state in rollout.instances.values() for path in state["paths"]}
+    staying = rollout.list_served_paths(list(rollout.instances)).difference(list_ending_paths(rollout))
+    for host, parsed in balancers.items():
+        state = cluster.states[host]["balancer"]
+        for page in _list_mounted_pages(cluster, host, parsed) if state and state["running"] else ():
+            owners = [path for path in paths if f"{page['path']}/".startswith(f"{path}/")]
+            if max(owners, key=len, default=ANY_PATH) not in staying:
+                continue
+            for name in page["names"]:
+                if not any(_is_page_served(balancer, page, name) for balancer in balancers.values()):
+                    yield _format_page(page, name)
+
+
+def _list_mounted_pages(cluster: TomcatCluster, host: str, parsed: ParsedBalancer) -> list[Page]:
+    """Return the present pages of a balancer that depend on its new files."""
+    state = cluster.states[host]["balancer"]
+    # An adoption may leave the mounts where they were.
+    if not state or (cluster.params[host]["former_units"] and not any(site.mounts for site in parsed.sites)):
+        return []
+    return [page for page in state["pages"] if page["members"]]
+
+
+def _format_page(page: Page, host_name: str) -> str:
+    return f"{host_name or page['address']}:{page['port']}{page['path'].rstrip('/')}"
 
 
 def _is_page_served(balancer: ParsedBalancer, page: Page, host_name: str) -> bool:

@@ -8,6 +8,7 @@ from collections.abc import Collection, Iterator, Sequence
 
 from ....catalogue.finding import Finding
 from ....catalogue.rule import Gate
+from ....pipeline import endings
 from ..config.ajp_settings import hash_secret, round_packet_size
 from ..config.attributes import list_refused_attributes
 from ..config.catalina.types import InstanceState
@@ -20,6 +21,7 @@ from ..config.states import list_carried_pages, list_peers_lacking_writes
 from ..read.members import describe_rendered_balancer
 from ..rules.workers import find_config_errors, find_mount_errors, find_shadowed_sites
 from ..types import TomcatCluster
+from .effects import list_ending_pages, list_ending_paths
 from .mod_jk.check import check_balancer
 
 _ALL_AT_ONCE = "All Tomcats restart at once. The service is interrupted, and sessions end"
@@ -66,7 +68,14 @@ GATES = (
     SESSION_WRITES_LOST,
     MEMBERS_UNKNOWN,
     SESSION_FILTER_ADDED,
+    *endings.GATES,
 )
+
+
+def check_endings(cluster: TomcatCluster, rollout: Rollout) -> Iterator[Finding]:
+    """Yield the applications and the mounts that clients lose."""
+    yield from endings.refuse_endings("tomcat_applications", (path or "/" for path in list_ending_paths(rollout)))
+    yield from endings.refuse_endings("the sites and mounts of mod_jk", list_ending_pages(cluster, rollout))
 
 
 def check_removals(rollout: Rollout, leaving: Sequence[str]) -> Iterator[Finding]:

@@ -12,6 +12,7 @@ from collections.abc import Mapping, Sequence
 from typing import Optional, TypedDict
 
 from ....catalogue.finding import Finding
+from ....pipeline.endings import refuse_other_member
 from ....pipeline.plan import Step, Turn, shorten_reasons
 from ..config.catalina.types import Peer, Restart
 from ..config.mod_jk.parser import parse_rendered
@@ -166,8 +167,15 @@ class RollingChange:
         self.findings += gates.check_removals(self.rollout, list(leaving))
         self.findings += gates.check_active_workers(self._cluster, self.rollout)
         self.findings += gates.check_firewall(self._cluster, self.rollout)
+        self.findings += gates.check_endings(self._cluster, self.rollout)
         self._plan_stopped_instances()
-        return leaving
+        hosts = {name.rpartition("/")[0] for name in leaving}
+        others = self._cluster.find_other_clusters(sorted(hosts.difference(self._cluster.members)))
+        # A host that has left its old cluster in order is stopped, and still has its record.
+        running = [state for state in self._cluster.states.values() if state["running"]]
+        in_use = {known["host"] for state in running for known in state["tomcats"].values()}
+        self.findings += [refuse_other_member(host, other) for host, other in others.items() if host in in_use]
+        return {name: address for name, address in leaving.items() if name.rpartition("/")[0] not in others}
 
     def _plan_stopped_instances(self) -> None:
         """Add turns that write the files of instances that an operator has stopped, without starting them."""
