@@ -36,13 +36,13 @@
   block:
     # A file that was reviewed is not overwritten.
     - name: Write the Pacemaker variables to a file for review
-      ansible.builtin.copy:
-        content: "{{ from_heartbeat_conversion.text }}"
-        dest: "{{ from_heartbeat_file }}"
-        mode: "0600"
-        force: false
-      become: false
-      delegate_to: localhost
+      steadfast.ha.on_controller:
+        module: ansible.builtin.copy
+        arguments:
+          content: "{{ from_heartbeat_conversion.text }}"
+          dest: "{{ from_heartbeat_file }}"
+          mode: "0600"
+          force: false
 
     - name: Show the next steps of the migration
       ansible.builtin.debug:

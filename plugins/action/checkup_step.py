@@ -29,6 +29,7 @@ from ..module_utils.checkup.readers import READERS
 from ..module_utils.checkup.report import Report, build_report
 from ..module_utils.checkup.text import format_members, format_report, format_summary
 from ..module_utils.host.inspection import to_printable
+from ..module_utils.pipeline.controller import check_writable
 from ..module_utils.pipeline.errors import ValidationError, format_list, group_by_message, raise_errors, suggest
 from ..plugin_utils import adopt_directory
 from ..plugin_utils.acceptance import check_accepted_names, check_removed_switches, read_acceptance
@@ -113,6 +114,10 @@ class ActionModule(ActionBase):
             report_dir=os.path.expanduser(values["checkup_report_dir"]),
             adopt_dir=os.path.expanduser(values.get("adopt_dir") or "adopted"),
         )
+        if not self._variables.get("__checkup_adopts"):
+            raise_errors(check_writable("checkup_report_dir", settings["report_dir"]))
+        elif not self._task.check_mode:
+            raise_errors(check_writable("adopt_dir", settings["adopt_dir"]))
         return {"settings": settings, "_ansible_no_log": True}
 
     def _read_accepted(self) -> dict[str, list[str]]:

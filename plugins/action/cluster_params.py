@@ -10,7 +10,7 @@ import shlex
 from collections.abc import Mapping
 from typing import ClassVar
 
-from ansible.errors import AnsibleActionFail, AnsibleError
+from ansible.errors import AnsibleActionFail
 from ansible.utils.display import Display
 
 from ..module_utils.pipeline.errors import NEEDS_ROOT, ValidationError, raise_errors
@@ -19,6 +19,7 @@ from ..module_utils.pipeline.types import HostInput, Variables
 from ..plugin_utils.acceptance import check_accepted_names, check_removed_switches
 from ..plugin_utils.ansible_internals import hide_output, list_extra_names
 from ..plugin_utils.distributions import check_family, list_distribution_options
+from ..plugin_utils.local_files import check_local_files
 from ..plugin_utils.step import SKIPPED, StepAction, StepResult
 from ..plugin_utils.variables import NODE_OPTIONS, Option, find_misspelt, load_options, resolve_variables, to_builtin
 
@@ -99,12 +100,7 @@ class ActionModule(StepAction):
         raise AnsibleActionFail(f"cannot read {path}: {output or result['stderr'].strip()}. {NEEDS_ROOT}")
 
     def _read_local_file(self, name: str) -> bytes:
-        try:
-            path = self._loader.get_real_file(self._find_needle("files", name))
-        except AnsibleError:
-            raise ValidationError(
-                f"the file {name} was not found on the controller. Put it into files/ beside your playbook, or give "
-                "its absolute path"
-            ) from None
+        raise_errors(check_local_files(self, [name]))
+        path = self._loader.get_real_file(self._find_needle("files", name))
         with open(path, "rb") as file:
             return file.read()

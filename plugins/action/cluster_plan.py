@@ -30,6 +30,7 @@ from ..module_utils.pipeline.vips import check_node_addresses
 from ..plugin_utils import prerequisites
 from ..plugin_utils.clients import collect_clients
 from ..plugin_utils.footprints import add_recording
+from ..plugin_utils.local_files import check_local_files
 from ..plugin_utils.no_log import Result
 from ..plugin_utils.other_clusters import read_other_clusters
 from ..plugin_utils.output import CHECK_MODE_OUTCOME, INHERITED_OUTAGE, NOTHING_CHANGED, print_section
@@ -81,6 +82,7 @@ class ActionModule(StepAction):
             clients = collect_clients(self, states, f"__{self.system.name}_validation") if states else None
             decision = decide_plan(self.system, cluster, clients, errors)
             plan = decision.plan
+            raise_errors(check_local_files(self, plan.local_files))
             warnings = [*decision.warnings, *warnings]
             if self.request.verb:
                 # A run that changes something ends with the health check, which warns of the rules.

@@ -23,7 +23,7 @@ from ..module_utils.pipeline.clients import parse_client_ports
 from ..module_utils.pipeline.drill import DrillQuery
 from ..module_utils.pipeline.errors import ValidationError
 from ..module_utils.pipeline.types import CommonParams, StateQuery
-from ..plugin_utils.ansible_internals import forget_remote_directory, list_extra_names
+from ..plugin_utils.ansible_internals import connect_to_controller, forget_remote_directory, list_extra_names
 from ..plugin_utils.connection import watch_connection
 from ..plugin_utils.drill_clock import measure_clock
 from ..plugin_utils.drill_health import assess_states
@@ -71,6 +71,8 @@ class ActionModule(ActionBase):
         phase = Phase(name)
         host = str(self._task.delegate_to or CONTROLLER)
         if self._machine.phase is phase and self._machine.pending[:1] == [host]:
+            if host == CONTROLLER and host not in self._machine.settings.nodes:
+                self._task_vars = connect_to_controller(self, task_vars)
             self._watch_connection()
             handle_reply(self._machine, self._execute_request(build_request(self._machine), host), self._assess)
             for message in self._machine.messages:

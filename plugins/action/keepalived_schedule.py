@@ -8,7 +8,16 @@ import time
 from collections.abc import Mapping
 from typing import ClassVar, TypedDict
 
-from ..module_utils.systems.keepalived.change.synchronized import Clock, check_clocks, check_timers, choose_reload_time
+from ansible.utils.display import Display
+
+from ..module_utils.systems.keepalived.change.synchronized import (
+    Clock,
+    Timers,
+    check_clocks,
+    check_timers,
+    choose_reload_time,
+    judge_cancellation,
+)
 from ..plugin_utils.results import read_results
 from ..plugin_utils.step import StepAction
 from ..plugin_utils.variables import Option
@@ -23,18 +32,30 @@ class Schedule(TypedDict, total=False):
 
 class ActionModule(StepAction):
     _requires_connection = False
-    options: ClassVar[Mapping[str, Option]] = {"moment": {"type": "int"}}
+    options: ClassVar[Mapping[str, Option]] = {
+        "step": {"type": "str", "required": True, "choices": ["clocks", "timers", "cancellation"]}
+    }
 
     def run_step(self) -> Schedule:
         hosts = [str(host) for host in self.get_result("plan")["details"]["reloading"]]
         present = [host for host in hosts if host in self.task_vars["ansible_play_hosts"]]
-        now = int(time.time())
-        if self.arguments["moment"] is None:
+        if self.arguments["step"] == "clocks":
+            now = int(time.time())
             readings = read_results(self, "__keepalived_clock", present)
             clocks = {host: Clock(*map(int, result["stdout"].split())) for host, result in readings.items()}
-            return {"moment": choose_reload_time(hosts, now), "error": check_clocks(clocks, now)}
-        failures = {
-            host: None if result.get("rc") == 0 else str(result.get("stderr") or result.get("msg")).rstrip(".")
+            return {"moment": choose_reload_time(clocks, now), "error": check_clocks(clocks, now)}
+        moment = int(self.get_result("schedule")["moment"])
+        timers: Timers = {
+            host: int(result["stdout"])
+            if result.get("rc") == 0
+            else str(result.get("stderr") or result.get("msg")).rstrip(".")
             for host, result in read_results(self, "__keepalived_timer_set", present).items()
         }
-        return {"error": check_timers(hosts, failures, self.arguments["moment"], now)}
+        if self.arguments["step"] == "timers":
+            return {"error": check_timers(hosts, timers, moment)}
+        answers = read_results(self, "__keepalived_cancelled", present)
+        cancelled = {host: result["stdout"] == "cancelled" for host, result in answers.items() if result.get("stdout")}
+        must_load, message = judge_cancellation(hosts, timers, moment, cancelled)
+        if must_load:
+            Display().warning(message)
+        return {"error": "" if must_load else message}

@@ -15,17 +15,21 @@ description:
 author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.reading.step]
 options:
-  moment:
+  step:
     description:
-      - Without it, the clocks of the nodes are checked and a moment is chosen.
-      - With it, the action checks that all nodes have set their timers in time.
-    type: int
+      - V(clocks) checks the clocks of the nodes, and chooses a moment.
+      - V(timers) checks that all nodes have set their timers in time.
+      - V(cancellation) checks whether a node loads the change although it was cancelled. Then all have to.
+    type: str
+    required: true
+    choices: [clocks, timers, cancellation]
 """
 
 EXAMPLES = r"""
 - name: Choose the moment of the reload
   steadfast.ha.keepalived_schedule:
     system: keepalived
+    step: clocks
   register: __keepalived_schedule
   run_once: true
 """
@@ -34,7 +38,7 @@ RETURN = r"""
 moment:
   description: The time of the reload, in seconds since 1970.
   type: int
-  returned: without O(moment)
+  returned: with O(step=clocks)
 error:
   description: Why the nodes must not reload; empty if they may.
   type: str

@@ -8,6 +8,7 @@ Ansible, and ``tests/unit/project/test_private_interfaces.py`` refuses them in o
 
 from __future__ import annotations
 
+import sys
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -16,7 +17,7 @@ from typing import Any, Optional
 from ansible import constants, context
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
-from ansible.plugins.loader import callback_loader
+from ansible.plugins.loader import callback_loader, connection_loader
 from ansible.release import __version__ as ansible_version
 from ansible.template import Templar
 from ansible.vars.clean import namespace_facts
@@ -140,6 +141,20 @@ def encrypt_with_vault(action: ActionBase, text: str) -> Optional[str]:
     """Return the text, encrypted with the vault password of this run. None if the run has none."""
     vault = action._loader._vault
     return str(vault.encrypt(text).decode()) if vault.secrets else None
+
+
+def connect_to_controller(action: ActionBase, task_vars: Variables) -> dict[str, Any]:
+    """Let an action run its modules on the controller, with the user and the Python of Ansible. Return their variables.
+
+    No keyword can do that: localhost inherits ``ansible_become`` and the like from ``all`` and ``-e``, and they win.
+    """
+    connection = connection_loader.get("ansible.builtin.local", action._play_context)
+    connection.set_options()
+    connection._shell.set_options()
+    action._connection = connection
+    python = {"ansible_python_interpreter": sys.executable}
+    delegated = {host: {**entry, **python} for host, entry in task_vars.get("ansible_delegated_vars", {}).items()}
+    return {**task_vars, **python, "ansible_delegated_vars": delegated}
 
 
 def forget_remote_directory(action: ActionBase) -> None:

@@ -17,6 +17,7 @@ from ansible.template import Templar
 from ..module_utils.catalogue.acceptance import Acceptance
 from ..module_utils.drill.engine.series import group_steps
 from ..module_utils.drill.engine.types import CONTROLLER, Commands, Drill, Settings
+from ..module_utils.pipeline.controller import check_writable
 from ..module_utils.pipeline.errors import ValidationError, raise_errors, suggest
 from ..module_utils.pipeline.inventory import ROLES, Inventory, choose_cluster
 from .acceptance import check_accepted_names, check_removed_switches, read_acceptance
@@ -61,6 +62,8 @@ class DrillVariables:
             raise ValidationError("drill_target has no effect without drill_fault. Add -e drill_fault=service_stop")
         plain = {field.name: values[field.name] for field in dataclasses.fields(Settings) if field.name in values}
         report_dir = os.path.abspath(values["report_dir"] or f"build/{'gameday' if is_gameday else 'drill'}")
+        if values["confirm"]:
+            raise_errors(check_writable("drill_report_dir", report_dir))
         budgets = {} if values["budget_ms"] is None else {"*": values["budget_ms"]}
         return dataclasses.replace(
             Settings(id=f"{time.strftime('%Y%m%dT%H%M%S', time.gmtime())}-{os.getpid()}", **plain),

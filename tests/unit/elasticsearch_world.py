@@ -80,7 +80,7 @@ class FakeCluster:
         validation: Data = {
             key: [] for key in ("install", "finish", "left_behind", "objects", "changed_settings", "removed_plugins")
         }
-        validation.update(errors=[], findings=[], in_memory=[])
+        validation.update(errors=[], findings=[], in_memory=[], downloads=[])
         validation.update(action="restart", reasons=["a change"], is_different=True, has_other_ca=False)
         self.validations = {
             host: {**validation, "identity": {"node_id": f"id-{host}", "accepted": 7}} for host in hosts

@@ -66,6 +66,8 @@ class Plan:
     possible_refusals: Sequence[str] = ()
     #: Hosts that the system was never set up on, beside those of ``package_steps``. They are not called unhealthy.
     new_hosts: Sequence[str] = ()
+    #: files that the tasks copy from the controller, as ``src`` names them
+    local_files: Sequence[str] = ()
     #: printed before the steps
     report: str = ""
     #: Whether the run ends with the health check. That is left out if nothing changes and the cluster is healthy.

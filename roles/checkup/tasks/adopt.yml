@@ -4,6 +4,8 @@
 
 - name: Prepare the run
   ansible.builtin.import_tasks: settings.yml
+  vars:
+    __checkup_adopts: true
 
 - name: Read each host
   steadfast.ha.checkup_step:

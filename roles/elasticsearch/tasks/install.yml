@@ -60,14 +60,14 @@
       loop_control: *file
 
     - name: Issue the TLS certificate of the node
-      steadfast.ha.elasticsearch_certificate:
-        directory: "{{ elasticsearch_ca_dir }}"
-        cluster: "{{ elasticsearch_cluster_name }}"
-        name: "{{ inventory_hostname }}"
-        names: "{{ __elasticsearch_values.by_host[inventory_hostname].names }}"
-        days: "{{ elasticsearch_certificate_days }}"
-      delegate_to: localhost
-      become: false
+      steadfast.ha.on_controller:
+        module: steadfast.ha.elasticsearch_certificate
+        arguments:
+          directory: "{{ elasticsearch_ca_dir }}"
+          cluster: "{{ elasticsearch_cluster_name }}"
+          name: "{{ inventory_hostname }}"
+          names: "{{ __elasticsearch_values.by_host[inventory_hostname].names }}"
+          days: "{{ elasticsearch_certificate_days }}"
       # the first one creates the CA
       throttle: 1
       when: __elasticsearch_config.renewal | length > 0

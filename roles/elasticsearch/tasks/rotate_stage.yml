@@ -3,15 +3,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Make a new key and certificate for the node
-  steadfast.ha.elasticsearch_certificate:
-    directory: "{{ elasticsearch_ca_dir }}"
-    cluster: "{{ elasticsearch_cluster_name }}"
-    name: "{{ inventory_hostname }}"
-    names: "{{ __elasticsearch_values.by_host[inventory_hostname].names }}"
-    days: "{{ elasticsearch_certificate_days }}"
-    stage: "{{ __elasticsearch_stage }}"
-  delegate_to: localhost
-  become: false
+  steadfast.ha.on_controller:
+    module: steadfast.ha.elasticsearch_certificate
+    arguments:
+      directory: "{{ elasticsearch_ca_dir }}"
+      cluster: "{{ elasticsearch_cluster_name }}"
+      name: "{{ inventory_hostname }}"
+      names: "{{ __elasticsearch_values.by_host[inventory_hostname].names }}"
+      days: "{{ elasticsearch_certificate_days }}"
+      stage: "{{ __elasticsearch_stage }}"
   # The first one changes the CA.
   throttle: 1
 

@@ -5,71 +5,101 @@
 # Until all nodes have loaded this change, some drop the adverts of the others. A backup tolerates that for three adverts,
 # which can be less than a second. Tasks reach the nodes further apart, so a timer on each node waits for the same second.
 
-- name: Read the clock of the node
-  ansible.builtin.command:
-    # The second argument only records the time of the controller before the task.
-    argv: [date, "+%s {{ now(fmt='%s') }}"]
-  register: __keepalived_clock
-  changed_when: false
-
-- name: Check the clocks, and choose the moment of the reload
-  steadfast.ha.keepalived_schedule:
-    system: keepalived
-  register: __keepalived_schedule
-  run_once: true
-
-- name: Reload keepalived at the chosen time
+- name: Reload keepalived at one moment
   vars:
     __keepalived_moment: "{{ __keepalived_schedule.moment }}"
     __keepalived_timer: steadfast-keepalived-{{ __keepalived_moment }}
-    __keepalived_next_file: "{{ __keepalived_config.conf.path }}.next"
+    __keepalived_file: "{{ __keepalived_config.conf.path }}"
+    # Takes the new file as its argument.
+    __keepalived_load: >-
+      mv {{ now(fmt='--backup=simple --suffix=.%Y-%m-%d@%H:%M:%S~') if __keepalived_node.needs_backup else '' }}
+      "$@" {{ __keepalived_file | quote }} && exec systemctl reload {{ keepalived_service_name | quote }}
   block:
-    - name: Stop if the clock of a node is wrong
-      ansible.builtin.fail:
-        msg: "{{ __keepalived_schedule.error }}"
-      when: __keepalived_schedule.error | length > 0
-
     - name: Write the new configuration beside the present one
       steadfast.ha.node_files:
         files:
-          - {path: ["{{ __keepalived_next_file }}"], content: "{{ __keepalived_config.conf.content }}", mode: "0600"}
+          - {path: ["{{ __keepalived_file }}.next"], content: "{{ __keepalived_config.conf.content }}", mode: "0600"}
       diff: false
 
-    - name: Set a timer that loads the new keepalived.conf
+    - name: Read the clock of the node
       ansible.builtin.command:
-        argv: >-
-          {{ ['systemd-run', '--unit=' ~ __keepalived_timer, '--on-calendar=@' ~ __keepalived_moment, '--timer-property=AccuracySec=1ms',
-              '/bin/sh', '-c', 'mv "$@" && exec systemctl reload ' ~ keepalived_service_name | quote, 'sh']
-             + (['--backup=simple', '--suffix=.' ~ now(fmt='%Y-%m-%d@%H:%M:%S') ~ '~'] if __keepalived_node.needs_backup else [])
-             + [__keepalived_next_file, __keepalived_config.conf.path] }}
-      register: __keepalived_timer_set
-      changed_when: true
-      failed_when: false
+        # The second argument only records the time of the controller before the task.
+        argv: [date, "+%s {{ now(fmt='%s') }}"]
+      register: __keepalived_clock
+      changed_when: false
 
-    - name: Check that all nodes have set their timers in time
+    - name: Check the clocks, and choose the moment of the reload
       steadfast.ha.keepalived_schedule:
         system: keepalived
-        moment: "{{ __keepalived_moment }}"
-      register: __keepalived_timers
+        step: clocks
+      register: __keepalived_schedule
       run_once: true
 
-    - name: Cancel the reload on all nodes
-      when: __keepalived_timers.error | length > 0
+    - name: Set the timers, or cancel all
+      when: __keepalived_schedule.error | length == 0
+      # If a lost node ended the play, the timers of the others would still run.
+      ignore_unreachable: true
+      any_errors_fatal: false
       block:
-        - name: Stop the reload timer
-          ansible.builtin.command:
-            argv: [systemctl, stop, "{{ __keepalived_timer }}.timer"]
-          changed_when: false
+        - name: Set a timer that loads the new keepalived.conf
+          ansible.builtin.shell: >-
+            systemd-run --unit={{ __keepalived_timer }} --on-calendar=@{{ __keepalived_moment }} --timer-property=AccuracySec=1ms
+            /bin/sh -c {{ __keepalived_load | quote }} sh {{ __keepalived_file | quote }}.next >&2 && date +%s
+          register: __keepalived_timer_set
+          changed_when: true
           failed_when: false
 
+        - name: Check that all nodes have set their timers in time
+          steadfast.ha.keepalived_schedule:
+            system: keepalived
+            step: timers
+          register: __keepalived_timers
+          run_once: true
+
+        - name: Cancel the reload on all nodes
+          when: __keepalived_timers.error | length > 0
+          block:
+            # A timer that has fired has started its service. When that has ended, the file shows what it did.
+            - name: Stop the reload timer, and read whether that came in time
+              ansible.builtin.shell: |
+                timer={{ __keepalived_timer }}
+                systemctl stop "$timer.timer"
+                while systemctl is-active --quiet "$timer.timer" "$timer.service"; do sleep 0.1; done
+                if [ -e {{ __keepalived_file | quote }}.next ]; then echo cancelled; else echo loaded; fi
+              register: __keepalived_cancelled
+              changed_when: false
+              failed_when: false
+
+            - name: Check whether a node loads the change anyway
+              steadfast.ha.keepalived_schedule:
+                system: keepalived
+                step: cancellation
+              register: __keepalived_cancellation
+              run_once: true
+
+            - name: Load the new keepalived.conf, because another node does
+              ansible.builtin.shell: |
+                while [ "$(date +%s)" -lt {{ __keepalived_moment }} ]; do sleep 0.05; done
+                set -- {{ __keepalived_file | quote }}.next
+                {{ __keepalived_load }}
+              changed_when: true
+              when: __keepalived_cancellation.error | length == 0 and __keepalived_cancelled.stdout | default('') == 'cancelled'
+
+    - name: Give up the reload
+      vars:
+        __keepalived_error: "{{ __keepalived_schedule.error or __keepalived_cancellation.error | default('') }}"
+      when: __keepalived_error | length > 0
+      block:
         - name: Remove the new configuration
           steadfast.ha.node_files:
             files:
-              - {path: ["{{ __keepalived_next_file }}"], state: absent}
+              - {path: ["{{ __keepalived_file }}.next"], state: absent}
+          ignore_unreachable: true
+          any_errors_fatal: false
 
         - name: Report that the reload was cancelled
           ansible.builtin.fail:
-            msg: "{{ __keepalived_timers.error }}"
+            msg: "{{ __keepalived_error }}"
 
     # Otherwise the next task prints "FAILED - RETRYING" in each good run.
     - name: Wait for the chosen time

@@ -35,6 +35,7 @@
         msg: >-
           The network change was rolled back:
           {{ (__node_network_test.problems + __node_kept.problems) | join('; ') or 'it failed on another node' }}.
+          {{ 'Only this node is known to be back on its former network: the others may have kept the change.' if not __node_problems else '' }}
           The step was: {{ __node_config.changes.network.action }}.
           Check addresses, interfaces and cables. If the network only needs more time, raise node_rollback_seconds.
       when: (__node_problems + __node_kept.problems) | length > 0

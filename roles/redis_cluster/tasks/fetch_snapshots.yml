@@ -4,12 +4,12 @@
 
 # A former backup in this directory stays as it is until all new files are on the controller.
 - name: Create the backup directory
-  ansible.builtin.file:
-    path: "{{ __redis_cluster_plan.details.directory }}/.steadfast-incomplete"
-    state: directory
-    mode: "0700"
-  delegate_to: localhost
-  become: false
+  steadfast.ha.on_controller:
+    module: ansible.builtin.file
+    arguments:
+      path: "{{ __redis_cluster_plan.details.directory }}/.steadfast-incomplete"
+      state: directory
+      mode: "0700"
   run_once: true
 
 - name: Fetch a temporary copy of each snapshot
@@ -35,36 +35,36 @@
       loop: "{{ (__redis_cluster_saved.snapshots | default({})).values() | list }}"
 
 - name: Make the snapshots readable for their owner only
-  ansible.builtin.file:
-    path: "{{ __redis_cluster_plan.details.directory }}/.steadfast-incomplete/{{ inventory_hostname }}-{{ item }}.rdb"
-    mode: "0600"
+  steadfast.ha.on_controller:
+    module: ansible.builtin.file
+    arguments:
+      path: "{{ __redis_cluster_plan.details.directory }}/.steadfast-incomplete/{{ inventory_hostname }}-{{ item }}.rdb"
+      mode: "0600"
   loop: "{{ __redis_cluster_saved.snapshots | list }}"
-  delegate_to: localhost
-  become: false
 
 # A restore takes only the snapshots that this file names. A directory that is used again may have older ones.
 - name: Write the list of shards into the backup directory
-  ansible.builtin.copy:
-    content: "{{ {'shards': __redis_cluster_plan.details.shards} | to_nice_json }}\n"
-    dest: "{{ __redis_cluster_plan.details.directory }}/.steadfast-incomplete/shards.json"
-    mode: "0600"
-  delegate_to: localhost
-  become: false
+  steadfast.ha.on_controller:
+    module: ansible.builtin.copy
+    arguments:
+      content: "{{ {'shards': __redis_cluster_plan.details.shards} | to_nice_json }}\n"
+      dest: "{{ __redis_cluster_plan.details.directory }}/.steadfast-incomplete/shards.json"
+      mode: "0600"
   run_once: true
 
 - name: Move the complete backup into place
-  ansible.builtin.command:
-    argv: "{{ ['mv', '-f', '--'] + __redis_cluster_plan.details.files + ['shards.json', '..'] }}"
-    chdir: "{{ __redis_cluster_plan.details.directory }}/.steadfast-incomplete"
+  steadfast.ha.on_controller:
+    module: ansible.builtin.command
+    arguments:
+      argv: "{{ ['mv', '-f', '--'] + __redis_cluster_plan.details.files + ['shards.json', '..'] }}"
+      chdir: "{{ __redis_cluster_plan.details.directory }}/.steadfast-incomplete"
   changed_when: true
-  delegate_to: localhost
-  become: false
   run_once: true
 
 - name: Remove the directory for incomplete backups
-  steadfast.ha.node_files:
-    files:
-      - {path: ["{{ __redis_cluster_plan.details.directory }}/.steadfast-incomplete"], state: absent, is_recursive: true}
-  delegate_to: localhost
-  become: false
+  steadfast.ha.on_controller:
+    module: steadfast.ha.node_files
+    arguments:
+      files:
+        - {path: ["{{ __redis_cluster_plan.details.directory }}/.steadfast-incomplete"], state: absent, is_recursive: true}
   run_once: true

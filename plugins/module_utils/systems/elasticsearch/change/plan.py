@@ -150,6 +150,12 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
             "arguments": _format_arguments(cluster, sorted(voters.values()) if is_new else []),
         },
         expected={host: {"absent": [*params["absent_members"], *stopped]} for host in states if stopped},
+        local_files=[
+            source["file"]
+            for entry in cluster.validations.values()
+            for source in entry["downloads"]
+            if "file" in source
+        ],
         findings=findings,
         warnings=_list_warnings(cluster, staying)
         + _list_untested_templates(cluster, [host for host in starting if host not in running]),

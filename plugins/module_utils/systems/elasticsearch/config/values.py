@@ -7,6 +7,7 @@ from __future__ import annotations
 import os
 
 from ....host.files import hash_file
+from ....pipeline.controller import check_readable
 from ....pipeline.errors import ValidationError, group_by_message, raise_errors
 from ..types import ElasticsearchCluster, Member, Params, State, Values
 from . import certificate
@@ -50,6 +51,8 @@ def compute_values(cluster: ElasticsearchCluster) -> dict[str, Values]:
         except ValidationError as error:
             errors[host] = error.messages
     raise_errors(_check_shared_variables(cluster) + group_by_message(errors) + _check_local_files(cluster))
+    if not cluster.request.verb and any(entry["renewal"] for entry in values.values()):
+        certificate.check_can_sign(cluster.shared_params["ca_dir"])
     return values
 
 
@@ -97,8 +100,9 @@ def _compute_host_values(params: Params, state: State, members: list[Member], ab
     heap = compute_heap_bytes(params["heap"], params["memory_percent"], memory["bytes"], memory["source"])
     names = [host, params["node_name"], address, transport_address, "localhost", "127.0.0.1"]
     names += params["certificate_names"]
-    renewal = certificate.list_renewal_reasons(ca_dir, host, names) if ca_dir else []
     files = {"ca.crt": "ca.crt", "node.key": f"{host}.key", "node.crt": f"{host}.crt"} if ca_dir else {}
+    raise_errors(check_readable("elasticsearch_ca_dir", [f"{ca_dir}/{file}" for file in files.values()]))
+    renewal = certificate.list_renewal_reasons(ca_dir, host, names) if ca_dir else []
     machines = [member["transport"].rpartition(":")[0] for member in members if is_data_node(member)]
     return {
         "config": {
@@ -152,7 +156,7 @@ def _check_shared_variables(cluster: ElasticsearchCluster) -> list[str]:
 def _check_local_files(cluster: ElasticsearchCluster) -> list[str]:
     """Return an error for each source file on the controller that is missing or has a wrong checksum.
 
-    Ansible searches for a relative path later. The node checks every file again.
+    The step plan searches for a relative path. The node checks every file again.
     """
     sources = [
         params["source"]
@@ -161,7 +165,8 @@ def _check_local_files(cluster: ElasticsearchCluster) -> list[str]:
     ]
     sources += [plugin for params in cluster.params.values() for plugin in params["plugins"]]
     files = {(source["file"], source["checksum"]) for source in sources if os.path.isabs(source.get("file", ""))}
-    return [error for path, checksum in sorted(files) for error in check_checksum(path, checksum, path)]
+    unreadable = check_readable("elasticsearch_source or elasticsearch_plugins", sorted(dict(files)))
+    return unreadable or [error for path, checksum in sorted(files) for error in check_checksum(path, checksum, path)]
 
 
 def check_foreign(params: Params, state: State) -> list[str]:

@@ -8,6 +8,7 @@ from ....pipeline.errors import ValidationError, group_by_message, raise_errors
 from ....pipeline.plan import Plan, Step
 from ....pipeline.verbs import select_secrets
 from ..change.check import is_secured
+from ..config.certificate import check_can_sign
 from ..types import ElasticsearchCluster
 from .plans import find_master
 from .secret_change import BOOTSTRAP_PASSWORD
@@ -40,6 +41,7 @@ def plan_rotate(cluster: ElasticsearchCluster) -> Plan:
             raise ValidationError("ha_secrets: rotate the password in a run of its own")
         return _plan_password(cluster, master, hosts)
     _check_own_ca(cluster, hosts)
+    check_can_sign(params["ca_dir"])
     stages = ["renew"]
     outcome = f"Each node has a new key. To make the former ones invalid: {_COMMAND} -e ha_secrets=ca"
     if "ca" in names:

@@ -11,6 +11,7 @@ import re
 from collections.abc import Iterator
 from typing import TypedDict
 
+from ....pipeline.controller import check_readable, check_writable
 from ....pipeline.errors import ValidationError, check_single_line, check_unique, raise_errors
 from ....pipeline.members import check_members
 from ....pipeline.types import HostInput, select_keys
@@ -131,6 +132,8 @@ def parse_params(host_input: HostInput) -> Params:
     request = host_input.request
     # Ansible would take a relative path as one in the collection.
     backup_dir = request.backup and posixpath.abspath(posixpath.expanduser(request.backup))
+    if backup_dir and request.verb == "backup":
+        raise_errors(check_writable("ha_backup", backup_dir))
     derived = {
         "backup_dir": backup_dir,
         "backup_files": _list_backup_files(host_input, backup_dir) if backup_dir and request.verb == "restore" else [],
@@ -185,6 +188,7 @@ def _list_backup_files(host_input: HostInput, directory: str) -> list[str]:
     except (ValidationError, OSError, ValueError, KeyError, TypeError):
         raise ValidationError(f"ha_backup: cannot read {directory}/shards.json. {advice}") from None
     raise_errors(f"ha_backup: {path} is missing. {advice}" for path in paths if not posixpath.isfile(path))
+    raise_errors(check_readable("ha_backup", paths))
     return paths
 
 

@@ -1,0 +1,31 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Action on_controller: run a module on the controller, whatever the inventory says about connections and sudo."""
+
+from __future__ import annotations
+
+from typing import Optional
+
+from ansible.plugins.action import ActionBase
+
+from ..module_utils.pipeline.types import Variables
+from ..plugin_utils.ansible_internals import connect_to_controller
+from ..plugin_utils.no_log import Result, run_hidden
+
+
+class ActionModule(ActionBase):
+    _requires_connection = False
+
+    def run(self, tmp: Optional[str] = None, task_vars: Optional[Variables] = None) -> Result:
+        variables = connect_to_controller(self, task_vars or {})
+        super().run(tmp, variables)
+        module = self._task.args["module"]
+        if module != "ansible.builtin.copy":
+            return run_hidden(self, module, self._task.args["arguments"], variables)
+        task = self._task.copy()
+        task.args = dict(self._task.args["arguments"])
+        copy = self._shared_loader_obj.action_loader.get(
+            module, task, self._connection, self._play_context, self._loader, self._templar, self._shared_loader_obj
+        )
+        result: Result = copy.run(task_vars=variables)
+        return result
