@@ -8,7 +8,8 @@ ansible:
       ansible_playbook:
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/build/lab/${MOLECULE_SCENARIO_NAME}/inventory.yml
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/lab/inventory
-        - --extra-vars=${STEADFAST_EXTRA:-lab_has_extra=false}
+        # side_effect.yml removes an address, and a consent counts only from here.
+        - --extra-vars=${STEADFAST_EXTRA:-ha_accept=service-ends}
         - --inventory=${MOLECULE_SCENARIO_DIRECTORY}/inventory
   playbooks:
     prepare: prepare.yml

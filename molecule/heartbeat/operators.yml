@@ -43,6 +43,7 @@
           with:
             <<: *running
             heartbeat_deadtime: "6"
+            ha_accept: [service-ends]
             heartbeat_vip_groups:
               - "{{ hostvars.node1.heartbeat_vip_groups[0] }}"
               - "{{ hostvars.node1.heartbeat_vip_groups[1] | combine({'services': []}) }}"

@@ -73,7 +73,7 @@ def test_vrrp_passes_ufw_and_firewalld(cluster: Cluster) -> None:
 
 
 def test_a_synchronized_reload_changes_only_the_vips(cluster: Cluster) -> None:
-    cluster.play("synchronized_reload.yml")
+    cluster.play("synchronized_reload.yml", accept=["service-ends"])
     for record, vip_count in (("vip_added", 2), ("vip_removed", 1)):
         assert_no_move_and_no_restart(cluster, "before_new_vip", record)
         for name in NODES:

@@ -14,7 +14,7 @@
     steps:
       - {name: Make a resource and stop a node, at: node3, shell: "pcs resource create deleted ocf:pacemaker:Dummy --wait; pcs cluster stop"}
       - name: Remove the node while it is down, and the resource
-        with: {target: "node1,node2", pacemaker_members: [node1, node2], pacemaker_absent: [deleted]}
+        with: {target: "node1,node2", pacemaker_members: [node1, node2], pacemaker_absent: [deleted], ha_accept: [service-ends]}
       - name: Start the removed node with its old files
         at: node3
         shell: systemctl start pacemaker; timeout 120 sh -c 'until crm_mon -1 | grep "DC. node3"; do sleep 1; done'

@@ -36,5 +36,5 @@
       - name: Simulate a run that was interrupted between stop and start
         at: node1
         shell: crm_attribute -t crm_config -n maintenance-mode --id=steadfast-maintenance-mode -v true; crm_resource --wait; pcs cluster stop --all
-      - {name: Finish that run, with: {pacemaker_absent: [extra]}, prints: an interrupted run has left it on}
+      - {name: Finish that run, with: {pacemaker_absent: [extra], ha_accept: [service-ends]}, prints: an interrupted run has left it on}
       - {name: Verify the cluster, playbook: pacemaker_verify}

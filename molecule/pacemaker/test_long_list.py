@@ -47,7 +47,7 @@ def assert_only_declared_resources(cluster: Cluster, record: str) -> None:
 
 
 def test_the_scope_decides_whether_an_undeclared_resource_is_kept_refused_or_removed(cluster: Cluster) -> None:
-    part = cluster.play("scopes.yml")
+    part = cluster.play("scopes.yml", accept=["service-ends"])
     assert list(part.drills) == ["A resource made by hand, in each scope"]
     for state in read_states(cluster, "undeclared_resource"):
         assert state["resources"]["by-hand"]["active"]
@@ -55,7 +55,7 @@ def test_the_scope_decides_whether_an_undeclared_resource_is_kept_refused_or_rem
 
 
 def test_each_kind_of_cib_object_works_and_is_exported_and_removed(cluster: Cluster) -> None:
-    part = cluster.play("cib_objects.yml")
+    part = cluster.play("cib_objects.yml", accept=["service-ends"])
     assert list(part.drills) == ["One CIB object of each kind"]
     # The second fence level is used when the first fails.
     log = cluster.read_record("fence_levels")["log"]

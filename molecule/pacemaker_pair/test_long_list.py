@@ -42,7 +42,7 @@ def test_the_serving_host_is_renamed_without_an_outage(cluster: Cluster) -> None
 
 
 def test_an_nfs_export_loses_no_write_in_a_failover_and_is_removed_alone(cluster: Cluster) -> None:
-    part = cluster.play("nfs.yml")
+    part = cluster.play("nfs.yml", accept=["service-ends"])
     assert list(part.drills) == ["Power loss of the node that exports", "Return of the node that exported"]
     states = cluster.read_record("nfs_removed")
     assert len(states) == 2

@@ -9,6 +9,7 @@ import json
 from pathlib import Path
 
 import pytest
+from stand_in_clusters import build_cluster, run_plays
 
 HERE = Path(__file__).resolve().parent
 TASKS = HERE.parents[2] / "roles" / "cluster" / "tasks" / "remove_members.yml"
@@ -41,3 +42,14 @@ def test_a_node_that_cannot_be_reached(tmp_path: Path, state: str) -> None:
     assert (result.returncode == 0) is (state == "dead"), output
     assert ("gone: no longer a member, but heartbeat runs there" in output) is (state == "active")
     assert ("steadfast.ha.heartbeat_rotate" in output) is (state == "dead")
+
+
+def test_a_group_from_the_command_line_hides_no_other_cluster(tmp_path: Path) -> None:
+    hosts = build_cluster("keepalived", tmp_path)
+    hosts["c1n1"].results["keepalived_info"]["members"].append("moved")
+    groups = {"web": {"hosts": dict.fromkeys(hosts)}, "db": {"hosts": {"moved": {"keepalived_group": "db"}}}}
+    plays = [{"hosts": "web", "roles": ["steadfast.ha.keepalived"]}]
+    run = run_plays(tmp_path, hosts, plays, "-e", "keepalived_group=web", groups=groups)
+    assert "the inventory has moved in 'db' (moved)" in " ".join(run.output.split())
+    assert run.code
+    assert [call for call in run.journal if call.startswith("moved")] == []

@@ -27,7 +27,7 @@ from module_utils.pipeline.types import AnyCluster
 from module_utils.systems.heartbeat.change import support, validate
 from module_utils.systems.heartbeat.rules.node import Expected, find_node_problems
 from module_utils.systems.heartbeat.system import HEARTBEAT
-from pipeline_run import ROOT, list_messages
+from pipeline_run import ROOT, consent, list_messages
 
 WEB = {"node": "n1", "addresses": [{"ip": VIP}], "services": ["nginx"]}
 RUNNING = {"vip_groups": [WEB], "key": "first-secret", "pings": ["192.0.2.1"]}
@@ -48,7 +48,7 @@ EFFECTS: dict[str, list[tuple[Any, ...]]] = {
     "link_addresses": [({"eth0": "192.0.2.99"}, DEAF), ({"eth0": "192.0.2.12"}, NOTHING)],
     "udpport": [(695, DEAF)],
     "vip_groups": [
-        ([], "^refused: heartbeat_vip_groups is empty"),
+        ([], f"{VIP}, nginx ends$"),
         ([{**WEB, "services": []}], "n1 reload: nginx ends$"),
         ([{**WEB, "services": ["systemd:nginx"]}], "n1 reload: .*nginx"),
         ([{**WEB, "addresses": [{"ip": "192.0.2.101"}]}], f"n1 reload: {VIP} ends; restart of nginx$"),
@@ -197,9 +197,13 @@ class ServingPair(Pair):
     def describe_plan(self) -> str:
         """Return each step with what clients will notice, or the refusal."""
         try:
-            return "; ".join(f"{node} {step}: {clients}" for node, step, clients in self.list_steps())
+            plan = self.plan(acceptance=consent("service-ends"))
         except ValidationError as error:
             return f"refused: {error}"
+        text = "; ".join(f"{step.node} {step.action}: {step.clients}" for step in (*plan.install_steps, *plan.steps))
+        # Whatever the variable: consent is needed if, and only if, the plan ends something.
+        assert any(finding.rule == "service-ends" for finding in plan.findings) == (" ends" in text)
+        return text
 
 
 @pytest.fixture(scope="module")

@@ -82,17 +82,20 @@ def test_the_holder_comes_last_and_hands_over() -> None:
 def test_the_plan_names_an_address_that_ends() -> None:
     pair = Pair()
     pair.validations["n1"] = {"action": "reload", "removed_addresses": [VIP]}
-    assert pair.list_steps() == [("n1", "reload", f"{VIP} ends")]
-    assert "hand_over" not in pair.plan().turns[0].tasks
+    assert pair.list_steps(acceptance=consent("service-ends")) == [("n1", "reload", f"{VIP} ends")]
+    assert pair.get_refusal().endswith(f"-e ha_accept=service-ends:{VIP}")
+    assert "hand_over" not in pair.plan(acceptance=consent("service-ends")).turns[0].tasks
     pair.states["n1"]["status"]["groups"][0]["addresses"].append("192.0.2.101/24")
     pair.validations["n1"]["action"] = "restart"
-    assert pair.list_steps() == [("n1", "restart", f"192.0.2.101 handed over; {VIP} ends")]
+    assert pair.list_steps(acceptance=consent("service-ends")) == [
+        ("n1", "restart", f"192.0.2.101 handed over; {VIP} ends")
+    ]
 
 
 def test_the_plan_names_the_services_that_stop() -> None:
     pair = Pair()
     pair.validations["n1"] = {"action": "reload", "ending_services": ["web"], "restarted_services": ["db"]}
-    assert pair.list_steps() == [("n1", "reload", "web ends; restart of db")]
+    assert pair.list_steps(acceptance=consent("service-ends")) == [("n1", "reload", "web ends; restart of db")]
 
 
 def test_a_new_service_is_tried_while_another_node_still_has_the_old_files() -> None:
@@ -214,7 +217,6 @@ def test_a_hook_is_a_program_of_any_kind(tmp_path: Path) -> None:
         ({"vip_groups": [{**GROUP, "addresses": [{"ip": "192.0.2.12"}]}]}, "address of n2 itself"),
         ({"vip_groups": [{**GROUP, "addresses": [{"ip": "192.0.2.9/24"}]}]}, "ip: 192.0.2.9, prefix: 24"),
         ({"vip_groups": [{**GROUP, "node": "n3"}]}, "haresources:1 .*writes haresources from heartbeat_vip_groups"),
-        ({"vip_groups": []}, "heartbeat_vip_groups is empty.*group_vars"),
         ({"key": "two words"}, "heartbeat_key contains a blank"),
         ({"notify_hooks": [{"name": "x"}]}, "heartbeat_notify_hooks x: needs either src or content"),
         (
@@ -234,10 +236,6 @@ def test_a_hook_is_a_program_of_any_kind(tmp_path: Path) -> None:
 )
 def test_a_wrong_variable_is_refused(variables: dict[str, Any], error: str) -> None:
     assert re.search(error, Pair(**variables).get_refusal())
-
-
-def test_all_addresses_can_be_removed_on_purpose() -> None:
-    assert Pair(vip_groups=[]).plan(acceptance=consent("removes-all-vips")).tasks == []
 
 
 @pytest.mark.parametrize(

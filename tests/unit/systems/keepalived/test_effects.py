@@ -82,7 +82,7 @@ INSTANCE_EFFECTS: dict[str, tuple[Any, str]] = {
 #: variable -> a new value and the plan. A third entry has more variables that the new value needs.
 EFFECTS: dict[str, list[tuple[Any, ...]]] = {
     "instances": [
-        ([], "^refused: keepalived_instances is empty"),
+        ([], "web.* ends"),
         *(([{**INSTANCE, key: value}], plan) for key, (value, plan) in INSTANCE_EFFECTS.items()),
     ],
     "members": [(["n1"], "^n2 stop keepalived: nothing"), (["n2"], "^n1 stop keepalived: web moves;")],
@@ -213,9 +213,12 @@ class ServingGroup(Group):
     def describe_plan(self) -> str:
         """Return each step with what clients will notice, or the refusal."""
         try:
-            plan = self.plan()
+            plan = self.plan("service-ends")
         except ValidationError as error:
             return f"refused: {error}"
+        # Whatever the variable: consent is needed if, and only if, the plan ends an address or a virtual server.
+        ending = r"(^(web|192[\d.]+)(, .*)?|virtual_server .*) ends(;|$)"
+        assert ("service-ends" in self.rules) == any(re.search(ending, step.clients) for step in plan.steps)
         return "; ".join(f"{step.node} {step.action}: {step.clients}" for step in (*plan.install_steps, *plan.steps))
 
 

@@ -48,14 +48,14 @@ def test_a_restart_of_the_master_shows_what_clients_notice() -> None:
 def test_an_address_that_ends_is_shown() -> None:
     group = Group().start()
     group.set_variables(instances=[{**WEB, "name": "other", "addresses": [{"ip": "192.0.2.101"}]}])
-    assert [step.clients for step in group.plan().steps] == ["nothing", "nothing", "web ends"]
+    assert [step.clients for step in group.plan("service-ends").steps] == ["nothing", "nothing", "web ends"]
 
 
 def test_the_removal_of_one_instance_shows_that_the_other_moves() -> None:
     other = {"name": "other", "virtual_router_id": 52, "addresses": [{"ip": "192.0.2.101"}]}
     group = Group(instances=[WEB, other]).start()
     group.set_variables()
-    assert group.plan().steps[-1].clients == "other ends; web moves, up to 0.8 s"
+    assert group.plan("service-ends:192.0.2.101").steps[-1].clients == "other ends; web moves, up to 0.8 s"
 
 
 @pytest.mark.parametrize(("size", "reloads"), [(1, ["n1"]), (2, ["n2", "n1"])])
@@ -118,8 +118,8 @@ def test_an_absent_member_stays_in_the_configuration() -> None:
 def test_variables_that_were_not_loaded_remove_no_address() -> None:
     group = Group().start()
     group.set_variables(instances=[])
-    assert "keepalived_instances is empty" in group.get_error()
-    assert group.plan("removes-all-vips").steps[-1].clients == "web ends"
+    assert group.get_error().endswith("-e ha_accept=service-ends:192.0.2.100")
+    assert group.plan("service-ends").steps[-1].clients == "web ends"
 
 
 def test_the_address_of_another_machine_is_noticed() -> None:

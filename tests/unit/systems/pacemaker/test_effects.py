@@ -20,6 +20,7 @@ from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import format_steps
 from module_utils.pipeline.policy import judge_plan
 from module_utils.systems.pacemaker.change import validate
+from module_utils.systems.pacemaker.change.endings import find_endings
 from module_utils.systems.pacemaker.change.patch import CibPatcher
 from module_utils.systems.pacemaker.config.cib.merge import Scope
 from module_utils.systems.pacemaker.config.cib.types import CONFIGURATION_KEYS
@@ -206,6 +207,8 @@ def describe_effect(cli: Cli, live: Element, cluster: Simulator, **variables: An
     except ValidationError as error:
         return f"refused: {error}"
     assert validation["cib_changes"] or config["joining_nodes"]
+    endings = [move.removesuffix(" ends") for move in validation["cib_moves"] if move.endswith(" ends")]
+    assert [finding["subject"] for finding in validation["findings"]] == endings
     planned = replace(plan_input, validations={**plan_input.validations, "db1": validation})
     verdict = judge_plan(
         apply_rules(PACEMAKER.rules, collect_planned_facts(PACEMAKER, planned)), Results(), [], Acceptance()
@@ -223,7 +226,35 @@ def describe_effect(cli: Cli, live: Element, cluster: Simulator, **variables: An
 @pytest.mark.parametrize("variable", CIB_EFFECTS)
 def test_a_change_of_the_cib(variable: str, running_cib: Element, programs: Cli) -> None:
     value, expected = CIB_EFFECTS[variable]
-    assert re.search(expected, describe_effect(programs, running_cib, Simulator(2, **RUNNING), **{variable: value}))
+    effect = describe_effect(programs, running_cib, Simulator(2, **RUNNING), **{variable: value})
+    assert re.search(expected, effect)
+    assert bool(list_endings(effect)) == bool(re.search("would stop| ends", expected))
+
+
+def list_endings(effect: str) -> list[str]:
+    return re.findall(r"; (\S+) ends", effect)
+
+
+@pytest.mark.parametrize(
+    ("variables", "expected"),
+    [
+        ({"locations": [{"resource": "app", "node": node, "score": "-INFINITY"} for node in ("db1", "db2")]}, ["app"]),
+        ({"web_servers": [{**WEB, "unit": "apache2"}], "maintenance": True}, ["nginx.service"]),
+        ({"web_servers": [{**WEB, "name": "www"}], "locations": [], "scope": "full"}, ["by-hand"]),
+        ({"resources": [{**APP, "name": "renamed"}], "locations": [], "absent": ["app", "location-app-db2"]}, []),
+    ],
+)
+def test_only_what_runs_nowhere_ends(variables: Any, expected: list[str], running_cib: Element, programs: Cli) -> None:
+    effect = describe_effect(programs, running_cib, Simulator(2, **RUNNING), **variables)
+    assert "would stop" in effect
+    assert list_endings(effect) == expected
+
+
+def test_a_resource_ends_with_its_only_node(running_cib: Element, programs: Cli) -> None:
+    constraints = running_cib.find("configuration/constraints")
+    SubElement(constraints, "rsc_location", id="ban", rsc="app", node="db2", score="-INFINITY")
+    assert find_endings(programs, running_cib, running_cib, {}, ["db1"]) == ["app"]
+    assert find_endings(programs, running_cib, running_cib, {}, ["db2"]) == []
 
 
 @pytest.mark.parametrize(

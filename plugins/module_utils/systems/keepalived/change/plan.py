@@ -172,10 +172,10 @@ def _list_ending_vips(cluster: KeepalivedCluster) -> list[str]:
     running = [entry for host, entry in cluster.validations.items() if not cluster.states[host]["manual_stop"]]
     routers = [router for validation in running for router in validation["routers"]]
     ending = []
-    for state in cluster.states.values():
+    for host, state in cluster.states.items():
         for name, instance in state["instances"].items():
             # A backup hears a master, which may be outside of this run.
-            if instance["state"] not in ("master", "backup"):
+            if instance["state"] not in ("master", "backup") or cluster.validations[host]["action"] == "none":
                 continue
             ending += vips.list_missing_vips(instance["addresses"], list_vips(routers))
             if not instance["addresses"] and not any(

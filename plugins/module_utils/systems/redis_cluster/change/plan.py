@@ -13,6 +13,7 @@ from dataclasses import dataclass, field, replace
 from typing import TypedDict
 
 from ....catalogue.finding import Finding
+from ....pipeline.endings import refuse_endings
 from ....pipeline.plan import Plan, Step, Turn, add_packages, shorten_reasons
 from ....pipeline.types import Arguments
 from ..config.passwords import ADVISE_REVOKE, NO_PASSWORD
@@ -140,13 +141,24 @@ def plan_change(cluster: RedisCluster) -> Plan:
         tasks=change.tasks,
         turns=[_plan_turn(cluster, instance, is_forced=is_forced) for instance in restarts],
         details=details,
-        findings=findings,
+        findings=[*findings, *_check_endings(cluster)],
         new_hosts=[host for host, state in cluster.states.items() if _is_new(state)],
         warnings=_list_warnings(cluster, preview, is_healthy=is_healthy),
         possible_refusals=[f"The run stops if this is still so after the starts: {text}" for text in preview["errors"]],
         report=report,
         expected=build_expected(cluster),
     )
+
+
+def _check_endings(cluster: RedisCluster) -> list[Finding]:
+    """No other instance takes the keys of a standalone one that leaves."""
+    names = [
+        f"{host}:{port}"
+        for host, ports in _find_retired_ports(cluster).items()
+        for port in ports
+        if cluster.params[host]["mode"] != "cluster" and cluster.states[host]["other_instances"][str(port)]["running"]
+    ]
+    return refuse_endings("redis_cluster_leaving", names)
 
 
 def _is_new(state: State) -> bool:

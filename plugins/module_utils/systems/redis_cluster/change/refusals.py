@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from ....catalogue.rule import Gate
+from ....pipeline.endings import SERVICE_ENDS
 
 DATA_MOVE = Gate(
     "data-move",
@@ -111,6 +112,7 @@ NO_SUCCESSOR = Gate(
 GATES = (
     DATA_MOVE,
     MEMBER_REMOVAL,
+    SERVICE_ENDS,
     REPAIR_LOSES_DATA,
     RESTART_LOSES_WRITES,
     RESTART_WITHOUT_REPLICA,

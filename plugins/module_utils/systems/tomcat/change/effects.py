@@ -98,10 +98,11 @@ def list_reload_effects(cluster: TomcatCluster, host: str) -> Iterator[str]:
 def list_ending_paths(rollout: Rollout) -> list[str]:
     """Return the context paths that a Tomcat serves now, and that none will have."""
     remaining = {path for target in rollout.targets.values() for path in target["paths"]}
+    restarting = {name for batch in rollout.batches for name in batch.ids}
+    changing = [name for name in rollout.instances if name in restarting or name not in rollout.targets]
     # An adoption leaves applications where they are.
-    own = {name: state for name, state in rollout.instances.items() if not is_found_unit(name)}
-    declared = {path for state in own.values() for path in state["paths"]}
-    return sorted(rollout.list_served_paths(list(own)) & declared - remaining)
+    own = [name for name in changing if not is_found_unit(name)]
+    return sorted(rollout.list_served_paths(own) - remaining - {ANY_PATH})
 
 
 def list_ending_pages(cluster: TomcatCluster, rollout: Rollout) -> Iterator[str]:
@@ -115,7 +116,9 @@ def list_ending_pages(cluster: TomcatCluster, rollout: Rollout) -> Iterator[str]
     staying = rollout.list_served_paths(list(rollout.instances)).difference(list_ending_paths(rollout))
     for host, parsed in balancers.items():
         state = cluster.states[host]["balancer"]
-        for page in _list_mounted_pages(cluster, host, parsed) if state and state["running"] else ():
+        if not (state and state["running"]) or cluster.validations[host]["apache_action"] == "none":
+            continue
+        for page in _list_mounted_pages(cluster, host, parsed):
             owners = [path for path in paths if f"{page['path']}/".startswith(f"{path}/")]
             if max(owners, key=len, default=ANY_PATH) not in staying:
                 continue
