@@ -14,6 +14,7 @@
       loop:
         - name: Remove an address, enable failback, and use a longer dead time
           playbook: heartbeat
+          options: [--extra-vars=ha_accept=service-ends]
           with: &running
             scenario_has_third_address: false
             heartbeat_auto_failback: true

@@ -62,7 +62,7 @@
         - name: Check that there is one backup of the old file
           at: node3
           shell: test "$(grep -l '^# see site.conf' /etc/keepalived/keepalived.conf.*~ | wc -l)" = 1
-        - {name: Return the node to its group, playbook: keepalived}
+        - {name: Return the node to its group, playbook: keepalived, with: {ha_accept: [service-ends]}}
         - name: Start keepalived without the address, then add the address
           at: node3
           shell: |

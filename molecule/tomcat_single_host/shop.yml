@@ -37,7 +37,6 @@
         environment: {shop/mode: inventory}
         resources: [{name: shop/db, type: javax.sql.DataSource, url: "jdbc:none"}]
     tomcat_ajp_options: {secretRequired: false, address: 0.0.0.0}
-    ha_accept: [ajp-without-secret]
     mod_jk_sites:
       - name: shop
         server_name: localhost

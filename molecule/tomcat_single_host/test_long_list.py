@@ -27,7 +27,7 @@ def test_tomcat_9_from_an_archive_keeps_the_sessions_of_a_killed_instance(cluste
 
 
 def test_options_beyond_the_tutorial_take_effect(cluster: Cluster) -> None:
-    part = cluster.play("options.yml")
+    part = cluster.play("options.yml", accept=["service-ends", "not-distributable:/local"])
     # apply, apply again, close the status page, restore
     assert list_changes(part) == [True, False, True, True]
     # The nearer worker serves the downloaded version.
@@ -38,7 +38,7 @@ def test_options_beyond_the_tutorial_take_effect(cluster: Cluster) -> None:
 
 
 def test_an_older_application_with_resources_is_served_by_https(cluster: Cluster) -> None:
-    part = cluster.play("shop.yml")
+    part = cluster.play("shop.yml", accept=["service-ends", "not-distributable:/local", "ajp-without-secret"])
     # apply, apply again, restore
     assert list_changes(part) == [True, False, True]
 

@@ -207,7 +207,7 @@ def describe_effect(cli: Cli, live: Element, cluster: Simulator, **variables: An
     except ValidationError as error:
         return f"refused: {error}"
     assert validation["cib_changes"] or config["joining_nodes"]
-    endings = [move.removesuffix(" ends") for move in validation["cib_moves"] if move.endswith(" ends")]
+    endings = list_endings("; ".join(validation["cib_moves"]))
     assert [finding["subject"] for finding in validation["findings"]] == endings
     planned = replace(plan_input, validations={**plan_input.validations, "db1": validation})
     verdict = judge_plan(
