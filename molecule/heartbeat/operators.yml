@@ -14,6 +14,7 @@
       loop:
         - name: Remove an address, enable failback, and use a longer dead time
           playbook: heartbeat
+          options: [--extra-vars=ha_accept=service-ends]
           with: &running
             scenario_has_third_address: false
             heartbeat_auto_failback: true
@@ -43,6 +44,7 @@
           with:
             <<: *running
             heartbeat_deadtime: "6"
+            ha_accept: [service-ends]
             heartbeat_vip_groups:
               - "{{ hostvars.node1.heartbeat_vip_groups[0] }}"
               - "{{ hostvars.node1.heartbeat_vip_groups[1] | combine({'services': []}) }}"

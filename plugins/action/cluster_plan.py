@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import dataclasses
 from collections.abc import Mapping, Sequence
+from functools import partial
 from typing import TypedDict
 
 from ansible.utils.display import Display
@@ -29,7 +30,9 @@ from ..module_utils.pipeline.vips import check_node_addresses
 from ..plugin_utils import prerequisites
 from ..plugin_utils.clients import collect_clients
 from ..plugin_utils.footprints import add_recording
+from ..plugin_utils.local_files import check_local_files
 from ..plugin_utils.no_log import Result
+from ..plugin_utils.other_clusters import read_other_clusters
 from ..plugin_utils.output import CHECK_MODE_OUTCOME, INHERITED_OUTAGE, NOTHING_CHANGED, print_section
 from ..plugin_utils.partial_plan import check_batch
 from ..plugin_utils.results import collect_cluster, list_hosts, raise_host_errors, read_results
@@ -79,6 +82,7 @@ class ActionModule(StepAction):
             clients = collect_clients(self, states, f"__{self.system.name}_validation") if states else None
             decision = decide_plan(self.system, cluster, clients, errors)
             plan = decision.plan
+            raise_errors(check_local_files(self, plan.local_files))
             warnings = [*decision.warnings, *warnings]
             if self.request.verb:
                 # A run that changes something ends with the health check, which warns of the rules.
@@ -124,6 +128,7 @@ class ActionModule(StepAction):
             pending_prerequisites=prerequisites.list_pending(self),
             is_check_mode=bool(self._task.check_mode),
             request=self.request,
+            find_other_clusters=partial(read_other_clusters, self, cluster.members),
         )
         return dataclasses.replace(cluster, machines=self._predict_machines(cluster, validations))
 
