@@ -14,6 +14,7 @@ from ansible.errors import AnsibleActionFail, AnsibleError
 from ansible.utils.display import Display
 
 from ..module_utils.pipeline.errors import NEEDS_ROOT, ValidationError, raise_errors
+from ..module_utils.pipeline.other_roles import find_other_variables
 from ..module_utils.pipeline.refusal import list_messages
 from ..module_utils.pipeline.types import HostInput, Variables
 from ..plugin_utils.acceptance import check_accepted_names, check_removed_switches
@@ -74,6 +75,8 @@ class ActionModule(StepAction):
         errors = check_removed_switches(roles, self.task_vars, self._templar.template)
         raise_errors([*errors, *check_accepted_names(self.request.acceptance.names)])
         options = load_options(roles)
+        for message in find_other_variables(self.system.name, self.task_vars, options):
+            Display().warning(message)
         names = [name for name in self.task_vars if name.startswith(tuple(f"{role}_" for role in roles))]
         if self.system.misspelt == "ignore":
             names = []

@@ -86,11 +86,12 @@ def main() -> None:
     directory = module.params["config_dir"]
     conversion = convert_files(read_text(f"{directory}/ha.cf"), read_text(f"{directory}/haresources"), ())
     resources = [*module.params["resources"], *conversion.variables.get("pacemaker_resources", ())]
+    vips = [entry.get("vip", entry) for entry in resources]
     node = Node(
         make_cli(module),
         complete_layout(module.params["layout"]),
         directory,
-        addresses=[address for entry in resources if (address := entry.get("vip", entry).get("address"))],
+        addresses=[address for vip in vips if (address := vip if isinstance(vip, str) else vip.get("address"))],
         directories=[entry["filesystem"]["directory"] for entry in resources if "filesystem" in entry],
         timeout_s=module.params["timeout"],
         heartbeat_unit=f"{module.params['service_name']}.service",

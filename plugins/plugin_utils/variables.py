@@ -10,9 +10,11 @@ from typing import Any
 
 from ansible.module_utils.common.yaml import yaml_load
 
+from ..module_utils.pipeline.addresses import strip_prefixes
 from ..module_utils.pipeline.errors import ValidationError, check_unique_names, find_nearest, raise_errors
 from ..module_utils.pipeline.options import Option as Option  # noqa: PLC0414  # The actions take it from here.
 from ..module_utils.pipeline.options import convert_value
+from ..module_utils.pipeline.other_roles import check_other_shape
 from ..module_utils.pipeline.types import Variables
 
 ROLES = Path(__file__).parents[2] / "roles"
@@ -62,17 +64,19 @@ def resolve_variables(options: Mapping[str, Option], task_vars: Variables, templ
     """
     variables = {}
     errors = []
+    template_errors = []
     for name, option in options.items():
         if name not in task_vars:
             continue
         if _is_final(option, task_vars[name]):
-            variables[name] = to_builtin(task_vars[name])
+            variables[name] = strip_prefixes(name, to_builtin(task_vars[name]))
             continue
         try:
             value = to_builtin(template(task_vars[name]))
         except Exception as error:  # A template can raise anything. The name of its variable is what helps.
-            errors.append(f"{name}: {error}")
+            template_errors.append(f"{name}: {error}")
             continue
+        raise_errors(check_other_shape(name, value))
         errors += check_unique_names(name, value)
         if value is None and option.get("default") in (None, ""):
             variables[name] = option.get("default")
@@ -81,7 +85,8 @@ def resolve_variables(options: Mapping[str, Option], task_vars: Variables, templ
             variables[name] = convert_value(name, option, value)
         except ValidationError as error:
             errors += error.messages
-    raise_errors(errors)
+    # A default that reads a wrong variable fails, too, and in the words of Jinja.
+    raise_errors(errors or template_errors)
     return variables
 
 

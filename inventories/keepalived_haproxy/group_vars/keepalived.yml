@@ -9,7 +9,7 @@ keepalived_instances:
     preferred: lb1
     preempt: true
     preempt_delay: 30
-    addresses: [{ip: 192.0.2.21, prefix: 24}]
+    addresses: [192.0.2.21/24]
     track_scripts: [chk_haproxy]
   - name: front2
     virtual_router_id: 22
@@ -17,7 +17,7 @@ keepalived_instances:
     preferred: lb2
     preempt: true
     preempt_delay: 30
-    addresses: [{ip: 192.0.2.22, prefix: 24}]
+    addresses: [192.0.2.22/24]
     track_scripts: [chk_haproxy]
 keepalived_scripts:
   - {name: chk_haproxy, service: haproxy.service, interval: 2, fall: 2}

@@ -10,8 +10,8 @@ keepalived_instances:
     version: 3
     advert_interval: 0.2
     addresses:
-      - {ip: 192.0.2.10, prefix: 24}
-      - {ip: "2001:db8::10", prefix: 64}
+      - 192.0.2.10/24
+      - "2001:db8::10/64"
     track_scripts: [chk_nginx]
 
 # A high process priority keeps the adverts on time when the machine is busy.

@@ -18,7 +18,7 @@ keepalived_instances:
     # VRRP would send only the first eight characters of a longer password; keep it in a vault
     auth: {password: aminglin}
     addresses:
-      - {ip: 192.168.188.100}
+      - 192.168.188.100
     track_scripts: [chk_nginx]
 keepalived_scripts:
   - {name: chk_nginx, service: nginx.service, interval: 3}

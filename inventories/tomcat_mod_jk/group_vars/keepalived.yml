@@ -11,7 +11,7 @@ keepalived_instances:
     advert_interval: 0.2
     network: 192.0.2.0/24
     addresses:
-      - {ip: 192.0.2.10, prefix: 24}
+      - 192.0.2.10/24
     track_scripts: [chk_apache]
 keepalived_global_options:
   vrrp_priority: -20

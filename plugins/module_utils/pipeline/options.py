@@ -10,6 +10,7 @@ from typing import Any, TypedDict
 
 from ansible.module_utils.common import validation
 
+from .addresses import expand_address, strip_prefixes
 from .errors import ValidationError, raise_errors, suggest
 
 
@@ -42,14 +43,17 @@ def convert_value(path: str, option: Option, value: object) -> Any:
     """Return a value in its declared type. Raises ValidationError, whose messages begin with ``path``.
 
     Sub-options get their defaults. One without a value is left out, so ``is defined`` works.
-    An empty dictionary means "off" and stays empty, unless it is an entry of a list.
+    An empty dictionary means "off" and stays empty, unless it is an entry of a list or lacks a required key.
     """
-    converted = _convert_type(path, option, value)
+    required = [key for key, nested in option.get("options", {}).items() if nested.get("required")]
+    if option.get("type") == "dict" and required in (["ip"], ["address"]):
+        value = expand_address(path, option["options"], value)
+    converted = strip_prefixes(path, _convert_type(path, option, value))
     if option.get("type") == "list":
         element = option.copy()
         element["type"] = option.get("elements", "raw")
         return _convert_all((f"{path}[{index}]", element, entry) for index, entry in enumerate(converted))
-    if "options" in option and (converted or "elements" in option):
+    if "options" in option and (converted or "elements" in option or (required and "default" not in option)):
         return _convert_keys(path, option["options"], converted)
     if "choices" in option:
         for word in (converted, *_WORDS_OF_BOOLEAN.get(converted, ())):

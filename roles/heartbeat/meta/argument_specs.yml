@@ -114,6 +114,7 @@ argument_specs:
             elements: dict
             default: []
             description: Virtual addresses, IPv4 or IPv6. Taken before services start.
+              Write C(192.0.2.10), C(192.0.2.10/24), or a dictionary with the keys below.
             options:
               ip:
                 type: str

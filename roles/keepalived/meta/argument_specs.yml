@@ -56,6 +56,7 @@ argument_specs:
             elements: dict
             default: []
             description: Addresses that the master has.
+              Write C(192.0.2.10), C(192.0.2.10/24), or a dictionary with the keys below.
             options: &address
               ip:
                 type: str

@@ -10,9 +10,10 @@ __keepalived_config: "{{ __keepalived_render.config }}"
 __keepalived_node: "{{ __keepalived_validation.validation }}"
 
 # For the role node.
-__keepalived_vips: >-
+__keepalived_vip_entries: >-
   {{ (keepalived_instances | map(attribute='addresses', default=[]) | list + keepalived_instances | map(attribute='excluded_addresses', default=[]) | list)
-     | flatten | map(attribute='ip', default='') | map('string') | list }}
+     | flatten }}
+__keepalived_vips: "{{ __keepalived_vip_entries | select('string') | list + __keepalived_vip_entries | map(attribute='ip', default='') | map('string') | list }}"
 __keepalived_needs:
   addresses: >-
     {{ keepalived_addresses.values() | flatten

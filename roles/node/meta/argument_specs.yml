@@ -37,7 +37,7 @@ argument_specs:
       node_firewall_addresses:
         type: list
         elements: str
-        default: "{{ (node_addresses + ansible_facts | steadfast.ha.node_own_addresses) | unique }}"
+        default: "{{ ([node_addresses] | flatten | map('regex_replace', '/.*', '') | list + ansible_facts | steadfast.ha.node_own_addresses) | unique }}"
         description:
           - Addresses from which this host's packets come, for the firewalls of the other members. By default O(node_addresses) and the first
             IPv4 address of each interface.

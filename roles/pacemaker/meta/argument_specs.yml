@@ -560,6 +560,7 @@ argument_specs:
           vip:
             type: dict
             description: An address that moves.
+              Write C(192.0.2.10), C(192.0.2.10/24), or a dictionary with the keys below.
             options:
               address:
                 type: str

@@ -248,8 +248,13 @@ def _check_vip_network(address: Address, position: Position, machine: Machine) -
             warnings = list_address_warnings(guessed, "") if address.prefix is None else ()
             return [Diagnostic(Severity.WARNING, *position, message, address.text) for message in warnings]
     if address.device is None and address.prefix is None:
+        networks = ", ".join(
+            f"{local.network} on {local.device}"
+            for local in machine.list_networks()
+            if local.device != "lo" and ipaddress.ip_network(local.network).version == ip.version
+        )
         message = (
-            f"no local network contains {ip}, and neither mask nor interface says where it belongs: write "
+            f"no local network contains {ip} (this machine has {networks or 'none'}). Correct the address, or write "
             f"{address.agent}::{ip}/PREFIX/INTERFACE"
         )
         return [Diagnostic(Severity.ERROR, *position, message, address.text)]

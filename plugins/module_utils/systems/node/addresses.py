@@ -62,7 +62,7 @@ def list_other_sources(facts: Variables, targets: Iterable[object]) -> list[str]
     For IPv4 that is the first address in such a network, and a target that this host has. For IPv6 the kernel may
     choose any global address. Targets that are not addresses are left out.
     """
-    addresses = [ip_address(str(target)) for target in targets if is_address(str(target))]
+    addresses = [ip_address(text) for target in targets if is_address(text := str(target).partition("/")[0])]
     addresses = [address for address in addresses if not address.is_loopback]
     interfaces = [facts.get(_to_fact_name(str(name))) or {} for name in sorted(facts.get("interfaces") or ())]
     entries = [entry for link in interfaces for entry in (link.get("ipv4"), *link.get("ipv4_secondaries", ())) if entry]

@@ -331,6 +331,7 @@ def _parse_role_needs(role: str, declared: Variables) -> Needs:
     if _to_bool(role, declared.get("watchdog")):
         needs["watchdog"] = ["softdog"]
     # A system may also give host names.
-    if addresses := [str(entry) for entry in _to_list(declared.get("addresses")) if is_address(str(entry))]:
+    sources = [str(entry).partition("/")[0] for entry in _to_list(declared.get("addresses"))]
+    if addresses := list(filter(is_address, sources)):
         needs["addresses"] = addresses
     return needs

@@ -221,7 +221,7 @@ def _check_files(
 
     def describe(diagnostic: Diagnostic) -> str:
         finding = places.describe(diagnostic)
-        return f"{finding.location}: {finding.text}"
+        return f"{places.get_source(diagnostic.file) or finding.location}: {finding.text}"
 
     unmet: list[Unmet] = [
         {"prerequisites": _PREREQUISITES, "message": describe(error)}

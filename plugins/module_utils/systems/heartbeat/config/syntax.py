@@ -97,13 +97,10 @@ def check_vip_groups(groups: Sequence[VipGroup]) -> list[str]:
 
 
 def _check_address(variable: str, address: Address) -> list[str]:
-    bare, slash, length = address["ip"].partition("/")
-    if slash:
-        return [f"{variable}: write {address['ip']} as {{ip: {bare}, prefix: {length}}}"]
     try:
-        ip = ipaddress.ip_address(bare)
+        ip = ipaddress.ip_address(address["ip"])
     except ValueError:
-        return [f"{variable}: invalid address {bare!r}. Example: 192.0.2.10"]
+        return [f"{variable}: invalid address {address['ip']!r}. Example: 192.0.2.10/24"]
     errors = []
     if not 0 <= address.get("prefix", 0) <= ip.max_prefixlen:
         errors.append(f"{variable}: prefix {address['prefix']} is not between 0 and {ip.max_prefixlen}")

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 from collections.abc import Iterable, Mapping
 from typing import Optional
 
@@ -48,12 +49,19 @@ class Places:
         path = f"{self.directory}/{name}" if name in ("ha.cf", "authkeys", "haresources") else path
         return f"{path}:{line}" if line else path
 
+    def get_source(self, path: str) -> str:
+        """Return the variables from which the role's own template has made a file, or ''."""
+        file = self.rendered.get(os.path.basename(path))
+        return _SOURCES.get(file["template"], "") if file else ""
+
     def describe(self, diagnostic: Diagnostic) -> Finding:
         """Return a message of the daemon's parser."""
         text = diagnostic.message.replace(os.path.dirname(diagnostic.file), self.directory)
         suggestion = f" (did you mean '{diagnostic.nearest}'?)" if diagnostic.nearest else ""
         name = os.path.basename(diagnostic.file)
-        source = _SOURCES.get(self.rendered[name]["template"]) if name in self.rendered else None
+        source = self.get_source(name)
+        if source:
+            text = re.sub(r"\w+::(\S+)/PREFIX/INTERFACE", r'{ip: "\1", prefix: PREFIX, device: DEVICE}', text)
         remedy = f"The role writes {name} from {source}. Correct it there, not on the nodes" if source else ""
         return Finding("", text + suggestion, self.locate(diagnostic.file, diagnostic.line), remedy=remedy)
 

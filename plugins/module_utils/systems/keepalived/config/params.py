@@ -66,7 +66,9 @@ def parse_params(host_input: HostInput) -> Params:
 def parse_instance(instance: Variables, *, is_weighted: bool = False) -> InstanceParams:
     """Return an entry of ``keepalived_instances``, also one without the role's defaults. Raises ValidationError."""
     where = f"keepalived_instances {instance.get('name')}"
-    addresses = [_parse_address(where, entry.get("ip")) for entry in instance.get("addresses") or ()]
+    entries = instance.get("addresses") or ()
+    entries = entries.split(",") if isinstance(entries, str) else entries
+    addresses = [_parse_address(where, entry if isinstance(entry, str) else entry.get("ip")) for entry in entries]
     try:
         network = instance.get("network") or ""
         if network:

@@ -8,9 +8,8 @@ from collections.abc import Collection, Sequence
 from typing import Optional
 from xml.etree.ElementTree import Element
 
-from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
-
-from .....pipeline.errors import ValidationError, raise_errors
+from .....pipeline.errors import ValidationError
+from .....pipeline.options import Option, convert_value
 from .checks import (
     convert_pairs,
     enumerate_paths,
@@ -26,7 +25,7 @@ from .schema import NESTED_RULE_SCORE
 from .types import Colocation, Configuration, DateExpression, Expression, Location, Order, ResourceSet, Rule
 
 #: Rules nest to any depth, which the role's argument spec cannot describe. So each level is validated here.
-_EXPRESSION_SPEC = {
+_EXPRESSION_SPEC: dict[str, Option] = {
     "attribute": {"type": "str"},
     "operation": {"type": "str", "choices": ["lt", "gt", "lte", "gte", "eq", "ne", "defined", "not_defined"]},
     "value": {"type": "raw"},
@@ -215,19 +214,9 @@ def _build_rule(path: str, entry: Rule, rule_id: str, default_score: Optional[st
     return rule
 
 
-def _drop_nulls(value: object) -> object:
-    """Return nested dictionaries without their None values. The validator refuses None for an option with choices."""
-    if not isinstance(value, dict):
-        return value
-    return {key: _drop_nulls(entry) for key, entry in value.items() if entry is not None}
-
-
 def _build_expression(path: str, unchecked: Expression, expression_id: str) -> Element:
     """Return the XML for one condition of a rule: on a node attribute, on the date, or a nested rule."""
-    result = ArgumentSpecValidator(_EXPRESSION_SPEC).validate(_drop_nulls(unchecked))
-    raise_errors(f"{path}: {message}" for message in result.error_messages)
-    require_scalar(f"{path}.attribute", unchecked.get("attribute"))
-    entry: Expression = result.validated_parameters
+    entry: Expression = convert_value(path, {"type": "dict", "options": _EXPRESSION_SPEC}, unchecked)
     date = entry.get("date")
     rule = entry.get("rule")
     value = entry.get("value")
