@@ -18,6 +18,7 @@ from ..module_utils.catalogue.facts import Machine
 from ..module_utils.catalogue.output import format_findings
 from ..module_utils.pipeline.assessment import Decision, decide_plan
 from ..module_utils.pipeline.baseline import HEALTHY, take_baseline
+from ..module_utils.pipeline.diffs import format_diffs
 from ..module_utils.pipeline.errors import ValidationError, format_list, group_by_message, raise_errors
 from ..module_utils.pipeline.members import check_all_present
 from ..module_utils.pipeline.plan import Plan, Step, format_steps, merge_steps
@@ -223,8 +224,10 @@ class ActionModule(StepAction):
             return
         paragraphs = []
         if self._task.diff:
-            for host, validation in cluster.validations.items():
-                paragraphs.append(f"{host}:\n{''.join(validation['diffs']).rstrip()}" if validation["diffs"] else "")
+            diffs = {host: validation["diffs"] for host, validation in cluster.validations.items()}
+            rendered = read_results(self, f"__{self.system.name}_render").values()
+            user_units = [unit["path"] for result in rendered for unit in result["units"]]
+            paragraphs.append(format_diffs(diffs, user_units, is_verbose=Display().verbosity > 0))
         paragraphs.append(plan.report)
         if any(state["running"] for state in states.values()) and not plan.report:
             paragraphs += [f"{host} is new." for host in decision.new_hosts]

@@ -24,6 +24,7 @@
         dest: "{{ __pacemaker_render.config.boot_delay.path }}"
         content: "{{ __pacemaker_render.config.boot_delay.content }}"
         mode: "0644"
+      diff: false
       register: __pacemaker_boot_delay
 
     - name: Reload systemd  # noqa: no-handler

@@ -131,6 +131,9 @@ def format_report(report: dict[str, Any]) -> str:
     move = report.get("last_move")
     if move:
         parts.append(f"last move, {_format_duration(move['ago_ms'])} ago: {move['why']} [{move['code']}]")
+    for group in report["groups"]:
+        if wait_ms := group.get("failback_in_ms"):
+            parts.append(f"failback: {group['key']} may return to {group['preferred']} in {_format_duration(wait_ms)}")
     parts += [f"fencing: {item['why']}" for item in report.get("fencing", [])]
     parts += [f"duplicate address: {item['why']}" for item in report.get("duplicates", [])]
     parts += [f"files differ: {item['why']}" for item in report.get("differences", [])]

@@ -26,8 +26,6 @@ def render_config(host: NodeHost, _render: Render) -> Config:
     changes = _find_changes(host)
     ordinary = [name for name in changes if name not in ("network", "last")]
     files = {path: text for change in changes.values() for path, text in change.files.items()}
-    # The tool is a program, and not a setting that the operator would want to read.
-    files.pop(members.FIREWALL_TOOL, None)
     diffs = [
         diff_texts(path, host.state["files"].get(path, ""), text, _SECRET_KEYWORDS) for path, text in files.items()
     ]

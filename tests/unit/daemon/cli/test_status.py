@@ -120,3 +120,10 @@ def test_a_daemon_that_does_not_run_is_exit_code_3(tmp_path: Any, capsys: pytest
     for command in (["status"], ["standby"], ["takeover", "local"], ["reload"], ["version", "--daemon"]):
         assert main([*command, "--runtime-dir", str(tmp_path)]) == 3
         assert "not running" in capsys.readouterr().err
+
+
+def test_the_table_shows_the_wait_for_a_failback() -> None:
+    report = complete()
+    assert "failback" not in format_report(report)
+    report["groups"][0].update(failback_in_ms=90_000, preferred="n2")
+    assert "failback: IPaddr::10.0.0.9 may return to n2 in 1 min 30 s" in format_report(report)

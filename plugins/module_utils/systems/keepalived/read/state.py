@@ -147,9 +147,10 @@ def _read_runtime(run: Run, daemon: Daemon, holds: Sequence[str], neighbour_time
     maintenance_file = find_maintenance_file(document)
     links = network.read_links(run)
     manual_stop = systemd.describe_manual_stop(run, name) if header.shared_hash and not pid else ""
+    remedy = f"Start it: systemctl start {name}" if content else "It has no configuration: run steadfast.ha.keepalived"
     state: State = {
         "running": False,
-        "problems": [manual_stop or f"{name} does not run. Start it: systemctl start {name}"],
+        "problems": [manual_stop or f"{name} does not run. {remedy}"],
         "manual_stop": manual_stop,
         "pid": pid,
         "is_enabled": is_enabled,
