@@ -36,7 +36,13 @@ _SLOW_TASK_S = 10
 #: Actions whose failure is about the whole cluster.
 _CLUSTER_ACTIONS = ("steadfast.ha.cluster_stop", "steadfast.ha.drill_step")
 #: If these fail, their message is all that the operator needs.
-_REFUSING_ACTIONS = (*_CLUSTER_ACTIONS, "validate_argument_spec", "ansible.builtin.fail", "ansible.builtin.assert")
+_REFUSING_ACTIONS = (
+    *_CLUSTER_ACTIONS,
+    *(f"steadfast.ha.cluster_{step}" for step in ("params", "state", "validate")),
+    "validate_argument_spec",
+    "ansible.builtin.fail",
+    "ansible.builtin.assert",
+)
 
 
 class CallbackModule(DefaultCallback):

@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping
 from typing import Optional
 
+from ..module_utils.pipeline.addresses import strip_prefixes
 from ..module_utils.pipeline.errors import group_by_message, raise_errors
 from ..module_utils.pipeline.members import check_all_present
 from ..module_utils.pipeline.types import AnyCluster, Cluster, Variables
@@ -107,7 +108,7 @@ def read_inventory(action: StepAction, excluded: Collection[str]) -> dict[str, V
         variables = {"group_names": to_builtin(host_variables.get("group_names", []))}
         for name in [name for name in host_variables if name.startswith(prefix) or name in _ADDRESS_VARIABLES]:
             try:
-                variables[name.removeprefix(prefix)] = to_builtin(host_variables[name])
+                variables[name.removeprefix(prefix)] = strip_prefixes(name, to_builtin(host_variables[name]))
             except Exception:  # noqa: S112 - it may need facts or results that this host lacks
                 continue
         inventory[str(host)] = variables

@@ -198,8 +198,11 @@ class StepAction(ActionBase):
             return {}
         result = self.run_module("ansible.legacy.setup", {"gather_subset": ["!all", "!min", *self.system.facts]})
         if result.get("failed"):
-            # The first module of a run. If sudo or Python is missing, only its standard error says so.
-            reason = " ".join(str(result[key]).strip() for key in ("module_stderr", "msg") if result.get(key))
+            # The first module of a run. If sudo or Python is missing, only its output says so.
+            keys = ("module_stderr", "module_stdout", "msg")
+            reason = " ".join(str(result[key]).strip() for key in keys if result.get(key))
+            if "sudo: not found" in reason or "sudo: command not found" in reason:
+                reason = "the node has no sudo. Install it, or connect as root with 'ansible_user: root'"
             raise AnsibleActionFail(f"cannot gather facts: {reason}")
         add_facts(self._templar, result["ansible_facts"])
         return {"ansible_facts": result["ansible_facts"]}

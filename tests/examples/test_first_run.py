@@ -40,6 +40,16 @@ def find_help_of_the_lab(report: dict[str, Any]) -> set[str]:
     return on_controller | {name for name in HELP_OF_THE_LAB if name in report["module"]}
 
 
+@pytest.mark.only_for("readme")
+def test_the_first_command_prints_a_plan_that_one_reads(machines: UserExample) -> None:
+    machines.write_file("ansible.cfg", "[defaults]\nstdout_callback = steadfast.ha.brief\n")
+    output = machines.check_playbook("steadfast.ha.heartbeat", "--check", "--diff")
+    machines.write_file("ansible.cfg", "")
+    assert len(output.splitlines()) <= 70, output
+    assert output.count("\n+ucast eth0") == 2
+    assert "new: /etc/systemd/system/heartbeat.service" in output
+
+
 def test_the_first_run_changes_only_what_its_plan_names_and_its_own_files(built: UserExample) -> None:
     unplanned = [f"{node}: {change}" for node, run in built.read_first_run().items() for change in find_unplanned(run)]
     assert not unplanned, "\n".join(unplanned[:80])

@@ -58,9 +58,15 @@ def format_problem(finding: Finding) -> str:
 
 def format_findings(findings: Iterable[Finding]) -> list[str]:
     """Return one message for each finding. Those that differ only in their host are one."""
-    members: dict[str, list[str]] = {}
+    groups: dict[tuple[str, str, str], list[Finding]] = {}
     for finding in findings:
-        members.setdefault(f"{format_problem(finding)} [{finding.level}: {finding.name}]", []).append(finding.member)
+        # A member that is the subject has a name of its own for ha_accept.
+        name = finding.rule if finding.subject == finding.member else finding.name
+        groups.setdefault((format_problem(finding), finding.level, name), []).append(finding)
+    members = {}
+    for (problem, level, _name), group in groups.items():
+        names = ",".join(dict.fromkeys(finding.name for finding in group))
+        members[f"{problem} [{level}: {names}]"] = [finding.member for finding in group]
     return _add_members(members)
 
 

@@ -23,7 +23,7 @@ class _NewFile(NamedTuple):
 def format_diffs(diffs: Mapping[str, Sequence[str]], user_units: Collection[str], *, is_verbose: bool) -> str:
     """Return each diff once, below the names of its hosts.
 
-    Unless ``is_verbose``, our own new units and scripts are only named, and a new file that is nearly one above is
+    Unless ``is_verbose``, our own new units and scripts are only named, and a new file that is nearly another one is
     shown by the lines that differ. ``user_units`` are the paths of units from the user's templates.
     """
     hosts_by_text: dict[str, list[str]] = {}
@@ -39,15 +39,10 @@ def format_diffs(diffs: Mapping[str, Sequence[str]], user_units: Collection[str]
             elif file:
                 shown.append(file)
             hosts_by_text.setdefault(texts.setdefault(diff, diff.rstrip("\n")), []).append(host)
-    # In the order of the hosts, so that a file comes before those that are compared with it.
-    lines = []
-    last_hosts: list[str] = []
+    sections: dict[str, list[str]] = {}
     for text, hosts in hosts_by_text.items():
-        if hosts != last_hosts:
-            lines.append(f"{', '.join(hosts)}:")
-        lines.append(text)
-        last_hosts = hosts
-    return "\n".join(lines)
+        sections.setdefault(", ".join(hosts), []).append(text)
+    return "\n".join(line for names, section in sections.items() for line in (f"{names}:", *section))
 
 
 def _parse_new_file(host: str, diff: str) -> Optional[_NewFile]:
@@ -69,6 +64,6 @@ def _compare_with_shown(file: _NewFile, shown: Sequence[_NewFile]) -> str:
         hunks = list(difflib.unified_diff(other.lines, file.lines, n=0, lineterm=""))[2:]
         changes = [line for line in hunks if not line.startswith("@@")]
         if len(changes) <= len(file.lines) * 2 / 3:
-            title = f"new: {file.path}, like {other.path} of {other.host}"
+            title = f"new: {file.path}, like {'that' if other.path == file.path else other.path} of {other.host}"
             return "\n".join([f"{title}, except:", *changes]) if changes else title
     return ""

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from typing import Any
 
 import pytest
@@ -14,7 +14,21 @@ from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.options import convert_value
 from pipeline_run import load_options
 
-SHAPES = (None, True, 7, "a word", [], ["a"], [None], [["a"]], [{"a": 1}], {}, {"a": None}, {"a": ["b"]}, {"a": {"b": 1}})
+SHAPES = (
+    None,
+    True,
+    7,
+    "a word",
+    [],
+    ["a"],
+    [None],
+    [["a"]],
+    [{"a": 1}],
+    {},
+    {"a": None},
+    {"a": ["b"]},
+    {"a": {"b": 1}},
+)
 RAW = re.compile(
     r"_Ansible|<class|NoneType|'(str|int|list|dict|bool)'|object\b.* has no|is undefined|not iterable|unhashable|operand"
     r"|concatenate|filter plugin|could not parse|unable to convert|invalid literal|does not appear to be|\w\(\) "
@@ -32,14 +46,15 @@ def make_entry(options: dict[str, Any]) -> dict[str, Any]:
     return entry
 
 
-def list_values(option: dict[str, Any], example: Any) -> Iterator[Any]:
+def list_values(option: dict[str, Any], example: Any, types: Collection[str] = ()) -> Iterator[Any]:
     """Yield each shape at each depth, in an entry that is otherwise that of the example."""
-    yield from SHAPES
+    if not types or option["type"] in types:
+        yield from SHAPES
     entry = example[0] if example and isinstance(example, list) else example
     if not isinstance(entry, dict):
         entry = make_entry(option.get("options", {}))
     for key, nested in option.get("options", {}).items():
-        for value in list_values(nested, entry.get(key)):
+        for value in list_values(nested, entry.get(key), types):
             yield [{**entry, key: value}] if option["type"] == "list" else {**entry, key: value}
 
 
@@ -74,10 +89,8 @@ def test_a_shape_that_the_spec_allows_breaks_no_later_step(role: str) -> None:
     example = next(iter(make_run(system, make_facts("Debian 13")).hosts.values()))
     problems = {}
     for name, option in load_options([role]).items():
-        if option["type"] not in ("list", "dict", "raw"):
-            continue
         seen = []
-        for value in list_values(option, example.get(name)):
+        for value in list_values(option, example.get(name), ("list", "dict", "raw")):
             try:
                 converted = convert_value(name, option, value)
             except ValidationError:

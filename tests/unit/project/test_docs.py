@@ -67,3 +67,11 @@ def test_each_difference_names_its_test(project: Path) -> None:
     assert len(rows) > 50
     assert [row[0] for row in rows if len(row) != 6 or not all(row)] == []
     assert [row[-1] for row in rows if row[-1].strip("`") not in tests] == []
+
+
+@pytest.mark.parametrize("role", ["mod_jk", *sorted(path.parts[-3] for path in ROOT.glob("roles/*/tasks/plan.yml"))])
+def test_a_page_begins_with_ten_variables_of_its_role(role: str) -> None:
+    [table] = role_docs.COMMON_VARIABLES.findall((ROOT / f"docs/systems/{role}.md").read_text(encoding="utf-8"))
+    names = set(re.findall(r"(?m)^\| `(\w+)`", table))
+    assert len(names) == 10
+    assert names <= set(role_docs.read_entry_points(ROOT / "roles" / role)["main"]["options"])

@@ -17,6 +17,9 @@ AnyFacts = Facts[Any, Any]
 
 def check_stopped(facts: AnyFacts) -> Iterator[Finding]:
     """Yield the members that are configured and do not run. What that costs is for the rules of the system to say."""
+    remedy = ""
+    if not facts.running:
+        remedy = f"If it is not set up yet, run steadfast.ha.{facts.system}. Otherwise read its log, and start it"
     for member in facts.members:
         if member.pid:
             continue
@@ -31,7 +34,7 @@ def check_stopped(facts: AnyFacts) -> Iterator[Finding]:
             is_intended=bool(member.manual_stop and facts.running),
             critical_hosts=(),
             stake=None if facts.running else "service",
-            remedy="Until then it cannot take over" if member.manual_stop else "",
+            remedy="Until then it cannot take over" if member.manual_stop else remedy,
         )
 
 

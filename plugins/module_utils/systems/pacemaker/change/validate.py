@@ -55,6 +55,8 @@ def validate_node(cli: Cli, config: Config, *, check_mode: bool) -> Validation:
         diff_texts(file["path"], read_text(file["path"]), file["content"], secret_keywords=["key"]),
         diff_texts(params["environment_file"], old_block, new_block),
     ]
+    for support in (config["link_agent"], config["link_fence_agent"], config["boot_delay"]):
+        diffs.append(diff_texts(support["path"], read_text(support["path"]), support["content"]))
     test_errors = run_corosync_test(cli, file)
     has_pcs = params["manage_pcs"] and not config["values"]["is_pcsd_stopped"]
     new_password = find_new_password(params) if has_pcs else ""

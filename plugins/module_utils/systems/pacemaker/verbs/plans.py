@@ -175,10 +175,15 @@ def _list_other_changes(cluster: PacemakerCluster, host: str) -> list[str]:
     params = cluster.params[host]
     validation = cluster.validations[host]
     has_new_key = params["current_authkey"] != cluster.values[host]["authkey"]
+    config = cluster.configs[host]
+    # A newer collection brings newer agents, which need no restart.
+    support_files = (config["link_agent"], config["link_fence_agent"], config["boot_delay"])
+    headers = tuple(f"--- {file['path']}\n" for file in support_files)
+    diffs = [diff for diff in validation["diffs"] if not diff.startswith(headers)]
     changes = {
-        "the configuration differs": validation["diffs"] or validation["cib_changes"],
+        "the configuration differs": diffs or validation["cib_changes"],
         "packages have to be installed": validation["missing_packages"] or validation["upgrades"],
-        "the members change": cluster.configs[host]["change"]["removed_nodes"] or cluster.values[host]["reset_reason"],
+        "the members change": config["change"]["removed_nodes"] or cluster.values[host]["reset_reason"],
         "the key changes": has_new_key and "key" not in params["rotates"],
         "the password changes": _has_new_password(cluster, host) and "password" not in params["rotates"],
     }

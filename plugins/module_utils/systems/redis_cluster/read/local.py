@@ -78,6 +78,10 @@ def load_rendered_files(instance: InstanceConfig) -> InstanceFiles:
     return InstanceFiles(parsed, config["content"], instance["acl"]["content"], instance["unit"]["content"])
 
 
+class WrongPassword(CommandError):
+    """The instance answers, and accepts none of the passwords."""
+
+
 class LocalInstance:
     """One instance of this node, with its files and its Unix socket.
 
@@ -212,9 +216,10 @@ class LocalInstance:
             except CommandError as error:
                 if error.code != "WRONGPASS":
                     raise
-        raise CommandError(
+        raise WrongPassword(
             "the instance accepts neither redis_cluster_password nor one of redis_cluster_former_passwords. "
-            "To change the password, run steadfast.ha.redis_cluster_rotate. Or add the present one to that list"
+            "Correct the variable. To change the password, run steadfast.ha.redis_cluster_rotate, "
+            "or add the present one to that list"
         )
 
     def read_if_running(self) -> Optional[RunningInstance]:

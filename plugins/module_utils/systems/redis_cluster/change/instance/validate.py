@@ -20,7 +20,7 @@ from ...config.acl import parse_acl
 from ...config.instance import InstanceFiles, RunningInstance, ServerSettings
 from ...config.parser import Config, FileError
 from ...config.replies import parse_nodes
-from ...read.local import LocalInstance, create_reader, load_rendered_files, read_saved_nodes
+from ...read.local import LocalInstance, WrongPassword, create_reader, load_rendered_files, read_saved_nodes
 from ...read.resp import CommandError, Unreachable
 from ...types import InstanceConfig, InstanceData, InstanceValidation, NodeConfig, TlsSwitch
 from .. import refusals
@@ -54,6 +54,17 @@ class InstanceResult:
 def object_to(gate: Gate, text: str, remedy: str, subject: str = "") -> FindingData:
     """Return an entry of ``InstanceValidation.unsafe``. Without a subject, the plan gives it the instance."""
     return gate.refuse("", text, remedy, subject=subject).to_data()
+
+
+def _report_no_answer(error: Exception, port: int, result: InstanceResult) -> None:
+    result.validation["action"] = "start"
+    result.validation["reasons"] = [str(error)]
+    if isinstance(error, WrongPassword):
+        # No consent helps: after a restart with a mistyped password, all clients would be locked out.
+        result.errors.append(f"port {port}: {error}")
+    else:
+        text = f"{error}. It would be restarted without a failover"
+        result.validation["unsafe"] = [object_to(refusals.RESTART_WITHOUT_ANSWER, text, "Correct that")]
 
 
 def validate_instance(node: NodeConfig, instance: InstanceConfig, *, is_installed: bool) -> InstanceResult:
@@ -110,13 +121,7 @@ def validate_instance(node: NodeConfig, instance: InstanceConfig, *, is_installe
                 with local.connect() as client:
                     result.validation["data"] = read_running_data(client)
     except (CommandError, Unreachable) as error:
-        result.validation["action"] = "start"
-        result.validation["reasons"] = [str(error)]
-        result.validation["unsafe"] = [
-            object_to(
-                refusals.RESTART_WITHOUT_ANSWER, f"{error}. It would be restarted without a failover", "Correct that"
-            )
-        ]
+        _report_no_answer(error, instance["port"], result)
         return result
     if running is None:
         if (
