@@ -63,10 +63,12 @@ class ActionModule(StepAction):
     def _read_membership(self) -> Membership:
         """Raises ValueError."""
         name = self.system.name
+        group = self._read(f"{name}_group")
+        if isinstance(group, (list, dict)):
+            raise ValueError(f"{name}_group: must be a single value, the name of an inventory group")
         members = self._read_hosts(f"{name}_members")
         partners = list(members) if self.host in members else []
         absent = self._read_hosts(f"{name}_absent_members")
-        group = self._read(f"{name}_group")
         if name == "tomcat":
             balancers = self._read_hosts("mod_jk_members")
             absent += self._read_hosts("mod_jk_absent_members")

@@ -53,9 +53,8 @@ def _parse_new_file(host: str, diff: str) -> Optional[_NewFile]:
 def _is_our_program(file: _NewFile) -> bool:
     """A hook that the user has given to a role has no mark of ours."""
     text = "\n".join(file.lines)
-    if _UNIT_OR_PROGRAM.search(file.path) and "/steadfast" in file.path:
-        return True
-    return bool((_UNIT_OR_PROGRAM.search(file.path) or text.startswith("#!")) and _OUR_MARK.search(text))
+    is_ours = _OUR_MARK.search(text) or "/steadfast-" in file.path
+    return bool((_UNIT_OR_PROGRAM.search(file.path) or text.startswith("#!")) and is_ours)
 
 
 def _compare_with_shown(file: _NewFile, shown: Sequence[_NewFile]) -> str:

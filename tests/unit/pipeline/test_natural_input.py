@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from typing import Any
+from unittest import mock
 
 import pytest
 from first_examples import make_facts, make_run
@@ -22,7 +23,9 @@ def observe(system: str, variables: dict[str, Any]) -> tuple[object, object]:
     run = make_run(system, FACTS, **variables)
     for host in run.hosts.values():
         host["ansible_facts"]["eth0"]["ipv6"] = [{"address": f"2001:db8::{end}", "scope": "global"} for end in (10, 11)]
-    return run.render().configs, run.resolve_role_variable(next(iter(run.hosts)), f"__{system}_needs")
+    with mock.patch("secrets.token_bytes", lambda count: bytes(range(count))):
+        configs = run.render().configs
+    return configs, run.resolve_role_variable(next(iter(run.hosts)), f"__{system}_needs")
 
 
 def declare_vip(system: str, vip: object) -> dict[str, Any]:

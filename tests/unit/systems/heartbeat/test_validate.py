@@ -216,3 +216,12 @@ def test_files_of_the_operator_are_named_or_checked_where_they_are(node: Node) -
     assert (node.validate()["foreign_files"], node.list_errors()) == ([], [])
     (node.directory / "ha.cf").write_text(HA_CF + "autojoin any\n")
     assert "ha.cf:5" in node.list_errors()[0]
+
+
+def test_a_vip_outside_of_the_networks_is_explained_in_the_words_that_the_user_wrote(node: Node) -> None:
+    node.set_file("haresources", "n1 IPaddr::203.0.113.77\n")
+    assert "IPaddr::203.0.113.77/PREFIX/INTERFACE" in node.list_errors()[0]
+    node.config["rendered"]["haresources"]["template"] = "haresources.j2"
+    [error] = node.list_errors()
+    assert error.startswith("heartbeat_vip_groups: no local network contains 203.0.113.77 (this machine has ")
+    assert error.endswith('{ip: "203.0.113.77", prefix: PREFIX, device: DEVICE}')
