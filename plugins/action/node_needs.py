@@ -16,7 +16,7 @@ from ..module_utils.pipeline.types import Arguments
 from ..module_utils.systems.node.params import PlayInput
 from ..plugin_utils.play import list_systems
 from ..plugin_utils.step import SKIPPED, StepAction
-from ..plugin_utils.variables import to_builtin
+from ..plugin_utils.variables import explain_failure, to_builtin
 
 
 class ActionModule(StepAction):
@@ -45,8 +45,9 @@ class ActionModule(StepAction):
                 if is_included and self.host in self._resolve(f"{name}_members"):
                     play["openings"] += self._resolve(f"{name}_firewall_openings")
             except Exception as error:  # A template can raise anything.
-                advice = "If another role sets the value, list that role before steadfast.ha.node"
-                play["errors"].append(f"a variable of the role {name} is invalid: {error}. {advice}")
+                play["errors"] += explain_failure(
+                    name, error, self._templar.available_variables, self._templar.template
+                )
         self._templar.available_variables = task_variables
         result = {"play": play, "system_variables": system_variables, "dry_run_file": self._write_dry_run_tasks()}
         return {**facts, **result, "_ansible_no_log": self.is_hidden}

@@ -49,7 +49,8 @@ def tomcat_ports(entries: Sequence[InstanceEntry], first_ports: Attributes, step
 
 def tomcat_balancer_addresses(names: Sequence[str], hostvars: Mapping[str, Mapping[str, Sequence[str]]]) -> list[str]:
     """Return the ``mod_jk_addresses`` of each balancer, or its name, which the role node resolves."""
-    return [str(source) for name in names for source in (hostvars.get(name) or {}).get("mod_jk_addresses") or [name]]
+    declared = [(hostvars.get(name) or {}).get("mod_jk_addresses") or [name] for name in names]
+    return [str(source) for entry in declared for source in (entry.split(",") if isinstance(entry, str) else entry)]
 
 
 def tomcat_discovery(

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Collection, Iterable, Mapping
 from pathlib import Path
 from typing import Any
@@ -12,6 +13,7 @@ from ansible.module_utils.common.yaml import yaml_load
 
 from ..module_utils.pipeline.addresses import strip_prefixes
 from ..module_utils.pipeline.errors import ValidationError, check_unique_names, find_nearest, raise_errors
+from ..module_utils.pipeline.inventory import ROLES as ROLES_OF_SYSTEM
 from ..module_utils.pipeline.options import Option as Option  # noqa: PLC0414  # The actions take it from here.
 from ..module_utils.pipeline.options import convert_value
 from ..module_utils.pipeline.other_roles import check_other_shape
@@ -26,6 +28,8 @@ NODE_OPTIONS: dict[str, Option] = {
     "node_services": {"type": "dict"},
     "__node_opens_for_first_start": {"type": "bool"},
 }
+#: What Ansible puts before the error of one of our filters, which names the user's variable itself.
+_OUR_FILTER = re.compile(r"^.*The filter plugin 'steadfast\.ha\.\w+' failed: ")
 
 
 def to_builtin(value: Any) -> Any:
@@ -65,6 +69,7 @@ def resolve_variables(options: Mapping[str, Option], task_vars: Variables, templ
     variables = {}
     errors = []
     template_errors = []
+    single_values = []
     for name, option in options.items():
         if name not in task_vars:
             continue
@@ -74,10 +79,12 @@ def resolve_variables(options: Mapping[str, Option], task_vars: Variables, templ
         try:
             value = to_builtin(template(task_vars[name]))
         except Exception as error:  # A template can raise anything. The name of its variable is what helps.
-            template_errors.append(f"{name}: {error}")
+            template_errors.append(_OUR_FILTER.sub("", f"{name}: {error}"))
             continue
         raise_errors(check_other_shape(name, value))
         errors += check_unique_names(name, value)
+        if option.get("type") == "list" and not isinstance(value, list):
+            single_values.append(f"{name}: must be a list, not a single value. Put it into [ ]")
         if value is None and option.get("default") in (None, ""):
             variables[name] = option.get("default")
             continue
@@ -86,8 +93,21 @@ def resolve_variables(options: Mapping[str, Option], task_vars: Variables, templ
         except ValidationError as error:
             errors += error.messages
     # A default that reads a wrong variable fails, too, and in the words of Jinja.
+    if not errors and any("undefined" not in error for error in template_errors):
+        errors = single_values
     raise_errors(errors or template_errors)
     return variables
+
+
+def explain_failure(system: str, error: Exception, task_vars: Variables, template: Callable[[Any], Any]) -> list[str]:
+    """Return why the role node cannot evaluate the needs of a system. It does so before the system's own checks."""
+    if "undefined" not in str(error):
+        try:
+            resolve_variables(load_options(ROLES_OF_SYSTEM[system]), task_vars, template)
+        except ValidationError as invalid:
+            return invalid.messages
+    advice = "If another role sets the value, list that role before steadfast.ha.node"
+    return [f"a variable of the role {system} is invalid: {error}. {advice}"]
 
 
 def _is_final(option: Option, value: object) -> bool:

@@ -186,7 +186,7 @@ VARIABLES = [
     ("unit_dir", "{root}/etc", "refused.*runs with another .*redis_cluster_unit_dir"),
     ("runtime_dir", "/run/elsewhere", "refused.*runs with another .*redis_cluster_runtime_dir"),
     ("password_enabled", False, "refused.*a password is declared"),
-    ("password", PASSWORD + "!", "refused.*former_passwords"),
+    ("password", PASSWORD + "!", "refused(?!.*restarted).*former_passwords"),
     ("maxmemory", "1kb", "refused.*less than the instance uses"),
     ("bind", ["127.0.0.1", "192.0.2.77"], "refused.*has no address"),
     ("config", {"maxmemory-polcy": "x"}, "refused.*did you mean maxmemory-policy"),

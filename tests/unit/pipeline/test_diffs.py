@@ -12,6 +12,7 @@ from module_utils.catalogue.finding import Finding
 from module_utils.catalogue.output import format_findings
 from module_utils.host.files import diff_texts
 from module_utils.pipeline.diffs import format_diffs
+from module_utils.systems.node.prerequisites.members import FIREWALL_TOOL, FIREWALL_UNIT_PATH
 from pipeline_run import ROOT
 
 MARK = "# Ansible managed: role steadfast.ha.x\n"
@@ -52,7 +53,8 @@ def list_files(config: object) -> Iterator[tuple[str, str]]:
 @pytest.mark.parametrize("system", [*SYSTEMS, "node"])
 def test_each_new_unit_and_script_of_ours_is_only_named(system: str) -> None:
     if system == "node":
-        files = {f"/etc/{path.name}": path.read_text() for path in ROOT.glob("roles/node/files/steadfast*")}
+        sources = {FIREWALL_TOOL: "steadfast-firewall", FIREWALL_UNIT_PATH: "steadfast-firewall.service"}
+        files = {path: (ROOT / "roles/node/files" / name).read_text() for path, name in sources.items()}
     else:
         files = dict(list_files(make_run(system, make_facts("Debian 13")).render().configs))
     signs = ("#!/", "[Service]", "[Unit]", "\nimport ", "<%@")

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import TypedDict
 
-from ....pipeline.errors import suggest
+from ....pipeline.errors import raise_errors, suggest
 from ....pipeline.types import Variables
 from ..types import ApiObject
 
@@ -33,8 +33,14 @@ VARIABLES = {
 def list_objects(variables: Variables) -> list[ApiObject]:
     """Return the declared templates, repositories, policies, roles and users in the order in which to write them.
 
-    Each comes after those that it may refer to. Those to remove come last, in reverse order.
+    Each comes after those that it may refer to. Those to remove come last, in reverse order. Raises ValidationError.
     """
+    raise_errors(
+        f"elasticsearch_{variable}.{name}: must be a dictionary, as in the API. An empty one removes it"
+        for variable in VARIABLES
+        for name, body in (variables.get(variable) or {}).items()
+        if body and not isinstance(body, dict)
+    )
     rows: list[ApiObject] = [
         {"kind": kind, "name": str(name), "body": dict(body or {})}
         for variable, kind in VARIABLES.items()

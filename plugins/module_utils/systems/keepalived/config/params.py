@@ -38,6 +38,7 @@ def parse_params(host_input: HostInput) -> Params:
         errors += check_single_line(f"keepalived_{name}", variables[name])
     errors += [error for name in ("packages", "script_user") if not variables[name] for error in _report_empty(name)]
     raise_errors(errors)
+    raise_errors(_check_sections(variables))
     instances = []
     for instance in variables["instances"]:
         groups = [group for group in variables["sync_groups"] if instance["name"] in group["instances"]]
@@ -47,7 +48,7 @@ def parse_params(host_input: HostInput) -> Params:
         for instance in variables["instances"]
         for entry in [*instance["addresses"], *instance["excluded_addresses"]]
     ]
-    raise_errors([*check_unique("keepalived_instances", vips), *_check_sections(variables), *_check_lvs(variables)])
+    raise_errors([*check_unique("keepalived_instances", vips), *_check_lvs(variables)])
     passwords = [instance["auth"].get("password", "") for instance in variables["instances"]]
     return {
         **select_keys(RoleParams, variables),
@@ -74,8 +75,11 @@ def parse_instance(instance: Variables, *, is_weighted: bool = False) -> Instanc
         if network:
             ipaddress.ip_network(network, strict=False)
         priorities = {name: int(priority) for name, priority in (instance.get("priorities") or {}).items()}
-    except (ValueError, TypeError) as error:
-        raise ValidationError(f"{where}: {error}. Correct network or priorities") from None
+    except (ValueError, TypeError):
+        given = {key: instance[key] for key in ("network", "priorities") if instance.get(key)}
+        raise ValidationError(
+            f"{where}: cannot read {given}. Correct network or priorities, such as 192.0.2.0/24 and {{web1: 150}}"
+        ) from None
     return {
         "name": str(instance.get("name")),
         "interface": instance.get("interface") or "",
@@ -166,7 +170,8 @@ def _check_sections(variables: Variables) -> Iterator[str]:
             if event not in _EVENTS:
                 yield f"{where}: notify has no event {suggest(event, _EVENTS)}"
         for key in _TRACK_LISTS:
-            if any(isinstance(entry, Mapping) and "name" not in entry for entry in section[key]):
+            tracked = [entry.get("name") if isinstance(entry, Mapping) else entry for entry in section[key]]
+            if not all(isinstance(name, (str, int)) for name in tracked):
                 yield f"{where}, {key}: each entry is a name, or a dictionary with 'name' and 'weight'"
     for script in variables["scripts"]:
         if bool(script.get("service")) == bool(script.get("command")):
