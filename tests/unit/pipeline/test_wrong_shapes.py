@@ -31,7 +31,7 @@ SHAPES = (
 )
 RAW = re.compile(
     r"_Ansible|<class|NoneType|'(str|int|list|dict|bool)'|object\b.* has no|is undefined|not iterable|unhashable"
-    r"|operand|concatenate|filter plugin|could not parse|unable to convert|invalid literal|does not appear to be|\w\(\) "
+    r"|operand|concatenate|filter plugin|could not parse|unable to convert|invalid literal|not appear to be|\w\(\) "
 )
 VALID = {"int": 1, "list": ["a"], "dict": {"a": 1}, "path": "/a"}
 

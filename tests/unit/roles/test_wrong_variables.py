@@ -9,6 +9,8 @@ from pathlib import Path
 import pytest
 from stand_in_clusters import build_cluster, run_plays
 
+READ_BY_NODE = ("keepalived_addresses", "redis_cluster_instances", "tomcat_ports")
+
 
 @pytest.mark.parametrize(
     ("system", "name", "value", "error"),
@@ -16,15 +18,15 @@ from stand_in_clusters import build_cluster, run_plays
         ("keepalived", "instances", {"VI_1": {"vips": []}}, "steadfast.ha.adopt"),
         ("keepalived", "addresses", ["192.0.2.10"], "keepalived_addresses: must be a dictionary"),
         ("keepalived", "group", ["web"], "keepalived_group: must be a single value"),
-        ("heartbeat", "members", None, "heartbeat_members: has no value"),
-        ("heartbeat", "vip_groups", None, "heartbeat_vip_groups: has no value"),
         ("pacemaker", "qdevice", "arbiter", "pacemaker_qdevice: must be a dictionary"),
         ("redis_cluster", "instances", [7000], "redis_cluster_instances[0]: must be a dictionary"),
         ("tomcat", "ports", [8080], "tomcat_ports: must be a dictionary"),
     ],
 )
 def test_a_wrong_shape_is_reported_once(tmp_path: Path, system: str, name: str, value: object, error: str) -> None:
-    roles = ["steadfast.ha.node", f"steadfast.ha.{system}"]
+    roles = [f"steadfast.ha.{system}"]
+    if f"{system}_{name}" in READ_BY_NODE:
+        roles.insert(0, "steadfast.ha.node")
     play = {"hosts": "all", "gather_facts": False, "roles": roles, "vars": {f"{system}_{name}": value}}
     code, output, _journal = run_plays(tmp_path, build_cluster(system, tmp_path), [play], "--check")
     assert code

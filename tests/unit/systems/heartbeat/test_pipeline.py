@@ -212,7 +212,7 @@ def test_a_hook_is_a_program_of_any_kind(tmp_path: Path) -> None:
         ({"members": ["n2", "n2"]}, "n2 is listed twice; .*heartbeat_members: n1 is not one of them"),
         ({"vip_groups": [GROUP, {"node": "n2"}]}, r"entry 2 \(n2\) has no address and no service"),
         ({"vip_groups": [{**GROUP, "addresses": [{"ip": "192.0.2.12"}]}]}, "address of n2 itself"),
-        ({"vip_groups": [{**GROUP, "addresses": [{"ip": "192.0.2.9/24"}]}]}, "ip: 192.0.2.9, prefix: 24"),
+        ({"vip_groups": [{**GROUP, "addresses": [{"ip": "192.0.2.9/33"}]}]}, "prefix 33 is not between"),
         ({"vip_groups": [{**GROUP, "node": "n3"}]}, "haresources:1 .*writes haresources from heartbeat_vip_groups"),
         ({"vip_groups": []}, "heartbeat_vip_groups is empty.*group_vars"),
         ({"key": "two words"}, "heartbeat_key contains a blank"),

@@ -104,7 +104,7 @@ def test_lvs_is_rendered_and_the_unit_may_load_its_module() -> None:
         ({"track_scripts": [{"weight": 1}]}, "a dictionary with 'name' and 'weight'"),
         ({"track_files": [{"name": "flga", "weight": 1}]}, "there is no 'flga'; did you mean 'flag'"),
         ({"track_processes": ["x"]}, "there is no 'x'; known: none"),
-        ({"preempt": "perhaps"}, "'perhaps' is not a valid boolean"),
+        ({"preempt": "perhaps"}, "'perhaps' is not true or false"),
         ({"virtual_routes": ["default via 192.0.2.1 }"]}, "cannot contain"),
         ({"options": {"a {": 1}}, "cannot contain"),
         ({"options": {"a": ["b #"]}}, "cannot contain"),
