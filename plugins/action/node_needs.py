@@ -21,7 +21,7 @@ from ..module_utils.systems.node.params import PlayInput
 from ..plugin_utils.ansible_internals import get_raw_variables
 from ..plugin_utils.play import PlaySystem, add_role_variables, list_systems
 from ..plugin_utils.step import SKIPPED, StepAction
-from ..plugin_utils.variables import to_builtin
+from ..plugin_utils.variables import explain_failure, to_builtin
 
 
 class ActionModule(StepAction):
@@ -79,8 +79,9 @@ class ActionModule(StepAction):
             self._add_needs(name, play)
         except Exception as error:  # A template can raise anything.
             if is_certain:
-                advice = "If another role sets the value, list that role before steadfast.ha.node"
-                play["errors"].append(f"a variable of the role {name} is invalid: {error}. {advice}")
+                play["errors"] += explain_failure(
+                    name, error, self._templar.available_variables, self._templar.template
+                )
             return False
         # Also for a host that is no member: the role refuses a play that has none.
         return is_certain and not system.may_get_variables
