@@ -298,6 +298,8 @@ class ActionModule(StepAction):
             result.update(install_tasks=[], tasks=[], performed=[])
             result["tasks" if is_configuring else "install_tasks"] = ["report_change"] if is_pending else []
             return result
+        if self.system.name == "node" and has_work:
+            result["clusters"] = prerequisites.list_touched_clusters(self, cluster)
         if plan.ends_with_health and (has_work or (health.errors and self.is_own_playbook)):
             result["tasks"].append("health")
         # What later roles of this play name in a refusal, since it will have been done by then.

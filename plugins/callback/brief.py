@@ -34,7 +34,9 @@ if TYPE_CHECKING:
 
 _SLOW_TASK_S = 10
 #: Actions whose failure is about the whole cluster.
-_CLUSTER_ACTIONS = ("steadfast.ha.cluster_stop", "steadfast.ha.drill_step")
+_CLUSTER_ACTIONS = tuple(
+    f"steadfast.ha.{name}" for name in ("cluster_stop", "cluster_target", "cluster_verdict", "drill_step")
+)
 #: If these fail, their message is all that the operator needs.
 _REFUSING_ACTIONS = (
     *_CLUSTER_ACTIONS,

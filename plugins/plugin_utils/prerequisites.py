@@ -9,11 +9,14 @@ from collections.abc import Sequence
 from typing import Any, get_args
 
 from ..module_utils.catalogue.facts import Machine, Member
-from ..module_utils.pipeline.types import Prerequisite, Variables
+from ..module_utils.pipeline.inventory import list_clusters
+from ..module_utils.pipeline.maintenance import Members
+from ..module_utils.pipeline.types import AnyCluster, Prerequisite, Variables
 from ..module_utils.systems.node.member_ports import judge_exposure
 from ..module_utils.systems.node.plan import Details
 from ..module_utils.systems.node.prerequisites.networks import predict_interfaces
 from .ansible_internals import get_play_id
+from .inventory import open_inventory
 from .results import read_results
 from .step import StepAction
 from .variables import to_builtin
@@ -60,6 +63,16 @@ def can_install_first(action: StepAction) -> bool:
 def _has_tasks_between(action: StepAction) -> bool:
     """Return whether other tasks run between node and this system. They may provide anything that is missing now."""
     return bool(action.task_vars.get("__node_has_tasks_between"))
+
+
+def list_touched_clusters(action: StepAction, nodes: AnyCluster) -> list[Members]:
+    """Return the clusters of the hosts that the role node is going to change, each with its hosts in this run."""
+    changing = {host for host, validation in nodes.validations.items() if validation["is_pending"]}
+    return [
+        Members(system=cluster.system, hosts=[host for host in cluster.nodes if host in nodes.members])
+        for cluster in list_clusters(open_inventory(action.task_vars))
+        if not changing.isdisjoint(cluster.nodes)
+    ]
 
 
 def writes_hosts_file(action: StepAction) -> bool:

@@ -2,18 +2,26 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
+# The role of a system that follows releases the locks, or else the last task of this one.
+- name: Lock the clusters of the nodes that change
+  ansible.builtin.include_tasks: "{{ role_path | dirname }}/cluster/tasks/lock_cluster.yml"
+  vars:
+    cluster_locked: "{{ __node_cluster }}"
+    cluster_stopping_hosts: "{{ __node_plan.hosts }}"
+  loop: "{{ __node_plan.clusters | default([]) }}"
+  loop_control:
+    loop_var: __node_cluster
+    label: "{{ __node_cluster.system }}"
+
 - name: Run the checks of the cluster roles before any package is installed
   ansible.builtin.include_tasks:
     file: "{{ __node_needs.dry_run_file }}"
-    apply: {tags: [always]}
   when: __node_plan.install_tasks | length > 0
-  tags: [always]
 
 - name: Install packages
   ansible.builtin.include_role:
     name: steadfast.ha.cluster
     rolespec_validate: false
-    apply: {tags: [always]}
   vars:
     cluster_system: node
     cluster_tasks: "{{ __node_plan.install_tasks }}"
@@ -23,15 +31,12 @@
 - name: Run the checks of the cluster roles before the nodes are configured
   ansible.builtin.include_tasks:
     file: "{{ __node_needs.dry_run_file }}"
-    apply: {tags: [always]}
   when: __node_plan.tasks | length > 0
-  tags: [always]
 
 - name: Apply the configuration, and check the health of the nodes
   ansible.builtin.include_role:
     name: steadfast.ha.cluster
     rolespec_validate: false
-    apply: {tags: [always]}
   vars:
     cluster_system: node
     cluster_tasks: "{{ __node_plan.tasks }}"

@@ -14,6 +14,12 @@
     extra: {play: "{{ __node_needs.play | default({}) }}"}
   register: __node_params
 
+- name: Collect the host names that the members need
+  ansible.builtin.set_fact:
+    __node_needed_names: >-
+      {{ ansible_play_batch | map('extract', hostvars) | map(attribute='__node_params.params.needed_names', default=[]) | flatten | unique }}
+  run_once: true
+
 - name: Read the state of the node
   steadfast.ha.cluster_state:
     system: node

@@ -24,5 +24,6 @@
       steadfast.ha.cluster_verdict:
         title: "{{ 'node verify' if __node_is_verifying | bool else 'node' }}"
         msg: "{{ __node_health.summary if __node_is_verifying | bool else __node_plan.outcome }}"
+        release: "{{ __node_plan.hosts if cluster_entry == 'main' and __maintain_stage is undefined else [] }}"
       run_once: true
-      when: cluster_entry == 'verify' or __node_needs.play.needs | length == 0
+      when: cluster_entry == 'verify' or __node_needs.system_variables | length == 0

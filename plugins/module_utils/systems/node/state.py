@@ -27,7 +27,7 @@ from ...host.selinux import has_selinux, read_path_aliases
 from ...pipeline.types import StateQuery
 from . import apply, host_firewall
 from .change import get_recorded
-from .prerequisites import clock, disks, hosts, kernel, managers, members, networks, selinux, updates
+from .prerequisites import clock, disks, kernel, managers, members, networks, selinux, updates
 from .types import Clock, Connection, Disk, Link, Needs, Params, Selinux, State
 
 #: has the scripts of a network change that is not confirmed yet
@@ -83,11 +83,8 @@ def build_state_arguments(query: StateQuery[Params]) -> StateArguments:
 
 def _list_host_names(query: StateQuery[Params], params: Params) -> list[str]:
     """A name in the variables of one member has to resolve on all."""
-    names = {*params["own_names"], *params["needed_names"]}
-    for member in params["members"]:
-        result = query.get_variable(member, "__node_needs") or {}
-        names.update(hosts.list_needed_names(result.get("play", {}).get("needs", {})))
-    return sorted(names)
+    of_members = query.get_variable(query.host, "__node_needed_names") or ()
+    return sorted({*params["own_names"], *params["needed_names"], *of_members})
 
 
 def _list_needed_names(all_needs: Iterable[Needs]) -> dict[str, list[str]]:
