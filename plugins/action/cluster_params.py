@@ -76,7 +76,7 @@ class ActionModule(StepAction):
         errors = check_removed_switches(roles, self.task_vars, self._templar.template)
         raise_errors([*errors, *check_accepted_names(self.request.acceptance.names)])
         options = load_options(roles)
-        for message in find_other_variables(self.system.name, self.task_vars, options):
+        for message in find_other_variables(self.system.name, self.task_vars.get, options):
             Display().warning(message)
         names = [name for name in self.task_vars if name.startswith(tuple(f"{role}_" for role in roles))]
         if self.system.misspelt == "ignore":

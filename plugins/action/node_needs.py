@@ -79,9 +79,7 @@ class ActionModule(StepAction):
             self._add_needs(name, play)
         except Exception as error:  # A template can raise anything.
             if is_certain:
-                play["errors"] += explain_failure(
-                    name, error, self._templar.available_variables, self._templar.template
-                )
+                play["errors"] += explain_failure(name, error, self._templar)
             return False
         # Also for a host that is no member: the role refuses a play that has none.
         return is_certain and not system.may_get_variables

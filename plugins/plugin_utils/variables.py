@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.common.yaml import yaml_load
+from ansible.template import Templar
 
 from ..module_utils.pipeline.addresses import strip_prefixes
 from ..module_utils.pipeline.errors import ValidationError, check_unique_names, find_nearest, raise_errors
@@ -99,11 +100,11 @@ def resolve_variables(options: Mapping[str, Option], task_vars: Variables, templ
     return variables
 
 
-def explain_failure(system: str, error: Exception, task_vars: Variables, template: Callable[[Any], Any]) -> list[str]:
+def explain_failure(system: str, error: Exception, templar: Templar) -> list[str]:
     """Return why the role node cannot evaluate the needs of a system. It does so before the system's own checks."""
     if "undefined" not in str(error):
         try:
-            resolve_variables(load_options(ROLES_OF_SYSTEM[system]), task_vars, template)
+            resolve_variables(load_options(ROLES_OF_SYSTEM[system]), templar.available_variables, templar.template)
         except ValidationError as invalid:
             return invalid.messages
     advice = "If another role sets the value, list that role before steadfast.ha.node"

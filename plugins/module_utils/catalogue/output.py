@@ -62,7 +62,7 @@ def format_findings(findings: Iterable[Finding]) -> list[str]:
     for finding in findings:
         # A member that is the subject has a name of its own for ha_accept.
         name = finding.rule if finding.subject == finding.member else finding.name
-        groups.setdefault((format_problem(finding), finding.level, name), []).append(finding)
+        groups.setdefault((format_problem(finding), str(finding.level), name), []).append(finding)
     members = {}
     for (problem, level, _name), group in groups.items():
         names = ",".join(dict.fromkeys(finding.name for finding in group))

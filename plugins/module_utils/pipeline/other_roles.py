@@ -4,10 +4,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 
 from .options import Option
-from .types import Variables
 
 _ADVICE = "for a cluster that runs already, the playbook steadfast.ha.adopt writes the variables of this role"
 #: system -> a public role -> variables that its users set, and that we do not have
@@ -47,11 +46,11 @@ def check_other_shape(name: str, value: object) -> list[str]:
     return []
 
 
-def find_other_variables(system: str, variables: Variables, options: Mapping[str, Option]) -> list[str]:
-    """Return a warning if the variables of a host are written for another role, and not for ``options``."""
-    if any(variables.get(name) != options[name].get("default") for name in _OUR_NAMES if name in options):
+def find_other_variables(system: str, get: Callable[[str], object], options: Mapping[str, Option]) -> list[str]:
+    """Return a warning if the variables that ``get`` reads are written for another role, and not for ``options``."""
+    if any(get(name) != options[name].get("default") for name in _OUR_NAMES if name in options):
         return []
     for role, names in _NAMES.get(system, {}).items():
-        if ignored := [name for name in names.split() if name in variables]:
+        if ignored := [name for name in names.split() if get(name) is not None]:
             return [f"steadfast.ha.{system} does not read the variables of {role} ({', '.join(ignored)}): {_ADVICE}"]
     return []

@@ -86,9 +86,9 @@ def test_our_name_in_the_shape_of_another_role_is_one_error(system: str, variabl
 def test_a_name_of_another_role_is_a_warning_until_ours_are_set(system: str, name: str) -> None:
     options = load_options([system])
     defaults = {key: option.get("default") for key, option in options.items()}
-    [warning] = find_other_variables(system, {**defaults, name: "x"}, options)
+    [warning] = find_other_variables(system, {**defaults, name: "x"}.get, options)
     assert name in warning
     assert "steadfast.ha.adopt" in warning
     example = next(iter(make_run(system, FACTS).hosts.values()))
-    assert find_other_variables(system, {**defaults, **example, name: "x"}, options) == []
-    assert find_other_variables(system, defaults, options) == []
+    assert find_other_variables(system, {**defaults, **example, name: "x"}.get, options) == []
+    assert find_other_variables(system, defaults.get, options) == []
