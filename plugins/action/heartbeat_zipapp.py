@@ -10,6 +10,7 @@ from collections.abc import Mapping
 
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
+from ansible.utils.display import Display
 
 from ..module_utils.pipeline.types import Variables
 from ..module_utils.systems.heartbeat.config import zipapp
@@ -41,7 +42,8 @@ class ActionModule(ActionBase):
         version = daemon.version
         copied.pop("diff", None)
         copied.update(version=version, sha256=after, differs=before != after)
-        if self._task.diff and before != after:
+        # As in the plan, a new program of ours needs -v.
+        if self._task.diff and before != after and (before or Display().verbosity):
             copied["diff"] = {
                 "before_header": arguments["dest"],
                 "after_header": arguments["dest"],

@@ -13,7 +13,8 @@ __keepalived_node: "{{ __keepalived_validation.validation }}"
 __keepalived_vip_entries: >-
   {{ (keepalived_instances | map(attribute='addresses', default=[]) | list + keepalived_instances | map(attribute='excluded_addresses', default=[]) | list)
      | flatten }}
-__keepalived_vips: "{{ __keepalived_vip_entries | select('string') | list + __keepalived_vip_entries | map(attribute='ip', default='') | map('string') | list }}"
+__keepalived_vips: >-
+  {{ __keepalived_vip_entries | select('string') | list + __keepalived_vip_entries | map(attribute='ip', default='') | map('string') | list }}
 __keepalived_needs:
   addresses: >-
     {{ keepalived_addresses.values() | flatten

@@ -5,7 +5,8 @@
 node_members: "{{ __node_needs.members | default(ansible_play_hosts_all) }}"
 node_name: "{{ inventory_hostname }}"
 node_addresses: "{{ (ansible_facts | steadfast.ha.node_own_addresses(node_cluster_address))[:1] }}"
-node_firewall_addresses: "{{ ([node_addresses] | flatten | map('regex_replace', '/.*', '') | list + ansible_facts | steadfast.ha.node_own_addresses) | unique }}"
+node_firewall_addresses: >-
+  {{ ([node_addresses] | flatten | map('regex_replace', '/.*', '') | list + ansible_facts | steadfast.ha.node_own_addresses) | unique }}
 node_aliases: []
 node_manage_hostname: false
 node_manage_hosts: null
