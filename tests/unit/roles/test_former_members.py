@@ -30,6 +30,7 @@ def test_a_node_that_cannot_be_reached(tmp_path: Path, state: str) -> None:
         "__cluster_plan": {
             "details": {"former_members": [{"name": "gone", "host": "gone", "state": state}]},
             "footprints": {"stays": {}},
+            "hosts": ["stays"],
         },
         "__cluster_params": {"service_name": "heartbeat"},
     }
