@@ -4,20 +4,20 @@
 
 from __future__ import annotations
 
-from typing import Optional
+from typing import Any, Optional
 
 from ansible.plugins.action import ActionBase
 
-from ..module_utils.pipeline.types import Variables
 from ..plugin_utils.ansible_internals import connect_to_controller
-from ..plugin_utils.no_log import Result, run_hidden
+from ..plugin_utils.no_log import run_hidden
 
 
 class ActionModule(ActionBase):
     _requires_connection = False
 
-    def run(self, tmp: Optional[str] = None, task_vars: Optional[Variables] = None) -> Result:
-        variables = connect_to_controller(self, task_vars or {})
+    def run(self, tmp: Optional[str] = None, task_vars: Any = None) -> object:
+        """Return the result of the module as it is."""
+        variables = connect_to_controller(self, task_vars)
         super().run(tmp, variables)
         module = self._task.args["module"]
         if module != "ansible.builtin.copy":
@@ -27,5 +27,4 @@ class ActionModule(ActionBase):
         copy = self._shared_loader_obj.action_loader.get(
             module, task, self._connection, self._play_context, self._loader, self._templar, self._shared_loader_obj
         )
-        result: Result = copy.run(task_vars=variables)
-        return result
+        return copy.run(task_vars=variables)

@@ -219,7 +219,7 @@ def encrypt_with_vault(action: ActionBase, text: str) -> Optional[str]:
     return str(vault.encrypt(text).decode()) if vault.secrets else None
 
 
-def connect_to_controller(action: ActionBase, task_vars: Variables) -> dict[str, Any]:
+def connect_to_controller(action: ActionBase, task_vars: Any) -> dict[str, object]:
     """Let an action run its modules on the controller, with the user and the Python of Ansible. Return their variables.
 
     No keyword can do that: localhost inherits ``ansible_become`` and the like from ``all`` and ``-e``, and they win.

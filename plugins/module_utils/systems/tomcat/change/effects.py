@@ -101,8 +101,8 @@ def list_ending_paths(rollout: Rollout) -> list[str]:
     restarting = {name for batch in rollout.batches for name in batch.ids}
     changing = [name for name in rollout.instances if name in restarting or name not in rollout.targets]
     # An adoption leaves applications where they are.
-    own = [name for name in changing if not is_found_unit(name)]
-    return sorted(rollout.list_served_paths(own) - remaining - {ANY_PATH})
+    managed = [name for name in changing if not is_found_unit(name)]
+    return sorted(rollout.list_served_paths(managed) - remaining - {ANY_PATH})
 
 
 def list_ending_pages(cluster: TomcatCluster, rollout: Rollout) -> Iterator[str]:
