@@ -12,6 +12,7 @@ from typing import ClassVar, Optional, TypedDict
 from ansible.errors import AnsibleActionFail, AnsibleError
 from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.plugins.action import ActionBase
+from ansible.template import Templar
 
 from ..module_utils.pipeline.system import AnySystem
 from ..module_utils.pipeline.types import Arguments, Request, Variables
@@ -93,6 +94,7 @@ class StepAction(ActionBase):
     #: the arguments beside ``system``
     options: ClassVar[Mapping[str, Option]] = {}
 
+    _templar: Templar
     system: AnySystem
     arguments: Variables
     task_vars: Variables

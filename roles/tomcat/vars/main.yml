@@ -11,7 +11,8 @@ __tomcat_missing: "{{ __tomcat_validation.validation.missing }}"
 # All hosts need the result of the hosts that have restarted instances in this turn.
 __tomcat_restart_results: "{{ cluster_turn.tomcat_hosts | map('extract', hostvars, '__tomcat_turn_result') | list }}"
 __tomcat_restart_failure: "{{ __tomcat_restart_results | map(attribute='failure', default='The restart did not finish.') | select | join(' ') }}"
-__tomcat_discovery: "{{ ansible_play_hosts | select('in', __cluster_stage.hosts) | list | steadfast.ha.tomcat_discovery(hostvars, __tomcat_params.params | default(none)) }}"
+__tomcat_discovery: >-
+  {{ ansible_play_hosts | select('in', __cluster_stage.hosts) | list | steadfast.ha.tomcat_discovery(hostvars, __tomcat_params.params | default(none)) }}
 
 __tomcat_needs: >-
   {{ __mod_jk_needs | combine(__tomcat_sources, __tomcat_own_needs if inventory_hostname in tomcat_members else {}, recursive=true, list_merge='append') }}
