@@ -166,7 +166,7 @@ def _parse_identity(host_input: HostInput) -> IdentityParams:
         "addresses": addresses,
         "aliases": [_check_format("node_aliases", "name", alias) for alias in variables["aliases"]],
         "systems": sorted(variables["play"]["needs"]),
-        "clusters": play["clusters"] if is_default else dict.fromkeys(play["needs"], variables["members"]),
+        "clusters": play["clusters"] if is_default else dict.fromkeys(play["needs"], list(variables["members"])),
         "needed_names": list_needed_names(play["needs"]) + _list_member_names(variables["time_servers"], variables),
         "own_names": [name] if variables["manage_hostname"] else own_names,
         "is_limited": play["is_limited"],
