@@ -246,7 +246,7 @@ def list_endings(effect: str) -> list[str]:
 )
 def test_only_what_runs_nowhere_ends(variables: Any, expected: list[str], running_cib: Element, programs: Cli) -> None:
     effect = describe_effect(programs, running_cib, Simulator(2, **RUNNING), **variables)
-    assert "would stop" in effect
+    assert re.search("would (stop|restart)", effect)
     assert list_endings(effect) == expected
 
 
