@@ -46,8 +46,8 @@ class ActionModule(StepAction):
             file="node/tasks/run.yml" if self.system.name == "node" else "cluster/tasks/each_cluster.yml",
             errors=[],
         )
-        if get_strategy(self) in _FREE_STRATEGIES:
-            return {**result, "file": "cluster/tasks/refuse_strategy.yml"}
+        if errors := self._check_keywords():
+            return {**result, "file": "cluster/tasks/refuse_keyword.yml", "errors": errors}
         if self.system.name == "node":
             return result
         try:
@@ -59,6 +59,20 @@ class ActionModule(StepAction):
             # With a fact cache, no task has noticed yet that it is down.
             self._low_level_execute_command("true", sudoable=False)
         return {**result, "membership": membership, "errors": self._compare_with_earlier(membership)}
+
+    def _check_keywords(self) -> list[str]:
+        """All our tasks inherit them. With run_once or delegate_to, the state of one host would count for all."""
+        errors = [
+            f"{keyword}: remove it from this role, and from the blocks around it. The role has to run on each member."
+            for keyword in ("run_once", "delegate_to")
+            if getattr(self._task, keyword)
+        ]
+        if (strategy := get_strategy(self)) in _FREE_STRATEGIES:
+            errors.append(
+                f"strategy: with {strategy}, the hosts cannot be planned together. Give this role a play of its own, "
+                "with the strategy linear."
+            )
+        return errors
 
     def _read_membership(self) -> Membership:
         """Raises ValueError."""

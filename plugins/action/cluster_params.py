@@ -13,7 +13,7 @@ from typing import ClassVar
 from ansible.errors import AnsibleActionFail
 from ansible.utils.display import Display
 
-from ..module_utils.pipeline.errors import NEEDS_ROOT, ValidationError, raise_errors
+from ..module_utils.pipeline.errors import NEEDS_ROOT, ValidationError, explain_missing_sudo, raise_errors
 from ..module_utils.pipeline.other_roles import find_other_variables
 from ..module_utils.pipeline.refusal import list_messages
 from ..module_utils.pipeline.types import HostInput, Variables
@@ -100,7 +100,8 @@ class ActionModule(StepAction):
             return base64.b64decode(output)
         if output.endswith("No such file or directory"):
             return b""
-        raise AnsibleActionFail(f"cannot read {path}: {output or result['stderr'].strip()}. {NEEDS_ROOT}")
+        reason = output or result["stderr"].strip()
+        raise AnsibleActionFail(f"cannot read {path}: {explain_missing_sudo(reason) or f'{reason}. {NEEDS_ROOT}'}")
 
     def _read_local_file(self, name: str) -> bytes:
         raise_errors(check_local_files(self, [name]))

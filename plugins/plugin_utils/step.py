@@ -14,6 +14,7 @@ from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.plugins.action import ActionBase
 from ansible.template import Templar
 
+from ..module_utils.pipeline.errors import explain_missing_sudo
 from ..module_utils.pipeline.system import AnySystem
 from ..module_utils.pipeline.types import Arguments, Request, Variables
 from .ansible_internals import add_facts, get_raw_variables, list_extra_names
@@ -203,9 +204,7 @@ class StepAction(ActionBase):
             # The first module of a run. If sudo or Python is missing, only its output says so.
             keys = ("module_stderr", "module_stdout", "msg")
             reason = " ".join(str(result[key]).strip() for key in keys if result.get(key))
-            if "sudo: not found" in reason or "sudo: command not found" in reason:
-                reason = "the node has no sudo. Install it, or connect as root with 'ansible_user: root'"
-            raise AnsibleActionFail(f"cannot gather facts: {reason}")
+            raise AnsibleActionFail(f"cannot gather facts: {explain_missing_sudo(reason) or reason}")
         add_facts(self._templar, result["ansible_facts"])
         return {"ansible_facts": result["ansible_facts"]}
 

@@ -36,6 +36,13 @@ def raise_errors(errors: Iterable[str]) -> None:
         raise ValidationError(*messages)
 
 
+def explain_missing_sudo(output: str) -> str:
+    """Return the advice if a command has failed for lack of sudo. Otherwise ''."""
+    if "sudo: not found" in output or "sudo: command not found" in output:
+        return "the node has no sudo. Install it, or connect as root with 'ansible_user: root'"
+    return ""
+
+
 def group_by_message(messages_by_host: Mapping[str, Iterable[str]]) -> list[str]:
     """Return each message once, after the names of the hosts that have it: ``web1, web2: message``."""
     hosts_by_message: dict[str, list[str]] = {}

@@ -26,3 +26,4 @@
 
 - name: Stop with an error
   steadfast.ha.cluster_stop: *stop
+  when: __cluster_stage is undefined or __cluster_stage.is_fatal

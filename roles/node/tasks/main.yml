@@ -20,7 +20,8 @@
 - name: Plan, apply and verify the prerequisites
   ansible.builtin.include_tasks:
     file: "{{ role_path | dirname }}/{{ __node_membership.file }}"
-    apply: {tags: [always]}
+    # A change must not go on after a refusal, or after a node has failed.
+    apply: {tags: [always], ignore_errors: false, ignore_unreachable: false}
   vars:
     cluster_entry: main
   when: __node_membership | default(undef('a task is missing. Start at the task Find the cluster of the host')) is not skipped

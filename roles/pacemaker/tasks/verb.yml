@@ -10,7 +10,8 @@
 - name: Run the verb in ha_verb
   ansible.builtin.include_tasks:
     file: "{{ role_path | dirname }}/{{ __pacemaker_membership.file }}"
-    apply: {tags: [always]}
+    # A change must not go on after a refusal, or after a node has failed.
+    apply: {tags: [always], ignore_errors: false, ignore_unreachable: false}
   vars:
     cluster_entry: verb
   when: __pacemaker_membership is not skipped

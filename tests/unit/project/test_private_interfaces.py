@@ -29,7 +29,7 @@ def is_private(node: ast.AST) -> bool:
         return any(alias.name.startswith(PRIVATE_MODULES) for alias in node.names)
     if not isinstance(node, ast.Attribute) or node.attr in ORDINARY or node.attr.startswith("__"):
         return False
-    return node.attr in PRIVATE or (node.attr.startswith("_") and ast.unparse(node.value) != "self")
+    return node.attr in PRIVATE or (node.attr.startswith("_") and ast.unparse(node.value) not in ("self", "os"))
 
 
 def find_private_uses(source: str) -> list[str]:

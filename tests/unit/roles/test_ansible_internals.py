@@ -110,7 +110,7 @@ EXPECTED = {
     "PlayEntry": [False, True],
     "load_yaml_file": {"sum": "is 2"},
     "get_strategy": "free",
-    "list_extra_names": ["ansible_python_interpreter", "overridden"],
+    "list_extra_names": ["__cluster_lock_dir", "ansible_python_interpreter", "overridden"],
     "get_command_option": [["play.json"], "operator", False, None],
     "get_raw_variables": "{{ 1 + 1 }}",
     "add_facts": "red",

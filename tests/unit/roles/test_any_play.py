@@ -169,7 +169,7 @@ def a_fact_in_a_variable(site: Site) -> None:
 def another_run_holds_the_lock(site: Site) -> None:
     members = site.add("blue")
     site.lock.write_text("run 7\nalice on laptop since noon\n")
-    run = site.run()
+    run = site.run(ignore_errors=True)
     assert (run.code, has_text(run, "alice on laptop since noon")) == (2, True), run.output
     assert (list_hosts(run, "lock"), list_hosts(run, HANDLER)) == (["c1n1"], [*members, "other"])
     assert "alice" in get_last_task(site.run_playbook("drain", "-e", "ha_node=c1n2"))
@@ -193,11 +193,14 @@ def the_tag_of_another_role(site: Site) -> None:
     assert run.output.count(f"TASK [{site.role} ") <= 3
 
 
-def the_strategy_free(site: Site) -> None:
+def keywords_that_would_give_a_wrong_plan(site: Site) -> None:
     site.add("blue")
-    run = site.run(strategy="free")
-    assert (run.code, has_text(run, "with the strategy linear")) == (2, True), run.output
-    assert {line.split()[1] for line in run.journal} == {HANDLER}
+    runs = {"strategy": site.run(strategy="free")}
+    for keyword, value in {"run_once": True, "delegate_to": "c1n1"}.items():
+        runs[keyword] = site.run(hosts="blue*", roles=["web", {"role": site.role, keyword: value}])
+    for keyword, run in runs.items():
+        assert (run.code, has_text(run, f"{keyword}: ")) == (2, True), run.output
+        assert {line.split()[1] for line in run.journal} == {HANDLER}
 
 
 SITUATIONS = (
@@ -214,7 +217,7 @@ SITUATIONS = (
     another_run_holds_the_lock,
     a_member_fails_before_the_plan,
     the_tag_of_another_role,
-    the_strategy_free,
+    keywords_that_would_give_a_wrong_plan,
 )
 
 
@@ -230,7 +233,7 @@ def test_a_failed_turn_stops_only_its_cluster_and_releases_the_lock(tmp_path: Pa
     site = Site("keepalived", tmp_path)
     members = site.add("blue", changing="c1n2")
     site.hosts["c1n2"].results["systemd_service"] = FAILS
-    run = site.run()
+    run = site.run(roles=["web", {"role": site.role, "ignore_errors": True}])
     assert (run.code, has_text(run, "the change of c1n2 failed")) == (2, True), run.output
     assert (list_hosts(run, HANDLER), list_hosts(run, LATER_TASK)) == ([*members, "other"], ["other"])
     assert run.journal[-3].endswith(" lock")

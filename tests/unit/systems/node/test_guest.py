@@ -76,9 +76,8 @@ def test_the_hosts_file_is_written_only_for_a_wrong_name(needs: Any, resolved: A
 
 
 def test_a_node_looks_up_the_names_that_other_members_have_in_their_variables() -> None:
-    results = {"b": {"play": {"needs": {"pacemaker": {"names": ["b", "192.0.2.3"]}}}}}
     params = build_params("a", time_servers=["a", "pool.example.com"])
-    query = StateQuery(params, lambda host, _name: results.get(host), "a", [])
+    query = StateQuery(params, lambda _host, name: {"__node_needed_names": ["b"]}[name], "a", [])
     assert build_state_arguments(query)["requested"]["host_names"] == ["a", "b"]
 
 
