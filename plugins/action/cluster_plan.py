@@ -97,6 +97,10 @@ class ActionModule(StepAction):
                 raise ValidationError(f"the tag install is left out, but these steps are needed: {steps}. Add that tag")
         except ValidationError as error:
             if isinstance(error, RefusalError):
+                if self.task_vars.get("ansible_limit") and self.stage and len(self.stage["hosts"]) == 1:
+                    Display().warning(
+                        "This plan has one host. If group_by makes its group, --limit has hidden the others"
+                    )
                 for warning in list_warnings(error.verdict):
                     Display().warning(mask_secrets(warning, self._secrets))
             return {**result, "error": mask_secrets(format_refusal(self._describe_changes(), error), self._secrets)}

@@ -28,10 +28,10 @@ from ansible_collections.steadfast.ha.plugins.plugin_utils.pacemaker import conv
 
 NOTHING_PENDING = {
     **dict.fromkeys(("missing_packages", "upgrades", "restart_reasons", "cib_changes", "cib_moves", "undeclared"), ()),
-    **dict.fromkeys(("certificate_reason", "diffs", "pcs_reason", "cib")),
+    **dict.fromkeys(("certificate_reason", "pcs_reason", "cib")),
     "findings": (),
     "new_password": "",
-    **dict.fromkeys(("enabled_units", "active_resources", "join_moves", "new_addresses"), ()),
+    **dict.fromkeys(("enabled_units", "active_resources", "join_moves", "new_addresses", "diffs"), ()),
     **dict.fromkeys(("environment_differs", "link_agent_differs", "boot_delay_differs"), False),
 }
 

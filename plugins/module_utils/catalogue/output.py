@@ -63,10 +63,10 @@ def format_findings(findings: Iterable[Finding]) -> list[str]:
         # A member that is the subject has a name of its own for ha_accept.
         name = finding.rule if finding.subject == finding.member else finding.name
         groups.setdefault((format_problem(finding), str(finding.level), name), []).append(finding)
-    members = {}
+    members: dict[str, list[str]] = {}
     for (problem, level, _name), group in groups.items():
         names = ",".join(dict.fromkeys(finding.name for finding in group))
-        members[f"{problem} [{level}: {names}]"] = [finding.member for finding in group]
+        members.setdefault(f"{problem} [{level}: {names}]", []).extend(finding.member for finding in group)
     return _add_members(members)
 
 

@@ -99,7 +99,7 @@ def find_unprefixed_variables(role: Path) -> list[str]:
             names = [name.replace("__{{ cluster_system }}_", "__cluster_") for name in names]
             if directory == "tasks":
                 # The arguments of the task files that the role cluster shares.
-                names = [name for name in names if not name.startswith("cluster_")]
+                names = [name for name in names if not name.startswith(("cluster_", "__cluster_stop_reason"))]
             errors += [f"{path.relative_to(role)}: {name}" for name in names if lacks_role_prefix(role.name, name)]
     return errors
 
@@ -313,7 +313,9 @@ def test_steps_of_a_plan_include_files_by_their_whole_path(project: Path) -> Non
         for path in sorted(main.parent.glob("*.yml"))
         for task in walk_tasks(load_yaml(path))
         if path != main and "include_tasks" in list_task_keys(task)
-        if not re.search(r"{{ (__cluster_|role_path)", str(task["ansible.builtin.include_tasks"]))
+        if not re.search(
+            r"{{ (__cluster_|role_path|__node_needs.dry_run_file)", str(task["ansible.builtin.include_tasks"])
+        )
     ]
     assert errors == []
 

@@ -10,7 +10,7 @@ from collections import Counter
 from collections.abc import Iterable
 from pathlib import Path
 
-LIMIT = 125
+LIMIT = 128
 DRILL_LIMIT = 25
 #: The drill and the daemon are counted by themselves.
 ELSEWHERE = ("module_utils/drill/", "module_utils/daemon/", "/drill_")

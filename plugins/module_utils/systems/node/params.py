@@ -166,16 +166,17 @@ def _parse_identity(host_input: HostInput) -> IdentityParams:
         "addresses": addresses,
         "aliases": [_check_format("node_aliases", "name", alias) for alias in variables["aliases"]],
         "systems": sorted(variables["play"]["needs"]),
-        "clusters": play["clusters"] if is_default else dict.fromkeys(play["needs"], list(variables["members"])),
-        "needed_names": list_needed_names(play["needs"]) + _list_member_names(variables["time_servers"], variables),
+        "clusters": play["clusters"] if is_default else {name: list(variables["members"]) for name in play["needs"]},
+        "needed_names": list_needed_names(play["needs"])
+        + _list_member_names(variables["time_servers"], variables["members"]),
         "own_names": [name] if variables["manage_hostname"] else own_names,
         "is_limited": play["is_limited"],
     }
 
 
-def _list_member_names(names: list[str], variables: Variables) -> list[str]:
+def _list_member_names(names: list[str], members: list[str]) -> list[str]:
     """Only these are looked up: a lookup of a name on the internet can take long."""
-    short_names = {member.partition(".")[0] for member in variables["members"]}
+    short_names = {member.partition(".")[0] for member in members}
     return [name for name in names if name.partition(".")[0] in short_names]
 
 

@@ -45,7 +45,6 @@ def make_pair(directory: Path, file: str, text: str, **variables: Any) -> Pair:
         ("ha.cf", "node n1 n2\nmcast eth0 225.0.0.{{ inventory_hostname[1] }} 694 1 0\n", "n1: ha.cf:2 .*no link"),
         ("haresources", "\n{{ inventory_hostname }} 192.0.2.100\n", "n2 has variant 2 .haresources:2 "),
         ("haresources", "n3 192.0.2.100\n", r"n1, n2: haresources:1 \(rendered from mine\)"),
-        ("haresources", "# nothing\n", r"haresources \(rendered from mine\) is empty"),
         (
             "authkeys",
             "auth 1\n1 sha1 s3cr-{{ inventory_hostname }}\n",
@@ -100,3 +99,9 @@ def test_a_risk_is_named(variables: dict[str, Any], rules: list[str]) -> None:
     for state in pair.states.values():
         state["interfaces"]["eth1"] = []
     assert sorted({finding.rule for finding in pair.decide().verdict.findings if finding.level == "medium"}) == rules
+
+
+def test_the_refusal_of_an_ending_names_the_template(tmp_path: Path) -> None:
+    pair = make_pair(tmp_path, "haresources", "# nothing\n")
+    pair.validations["n1"]["removed_addresses"] = ["192.0.2.100"]
+    assert re.search(r"192.0.2.100 ends.*haresources \(rendered from mine\)", pair.get_refusal())

@@ -36,7 +36,7 @@ CHECKED = {
 def test_the_plan_names_what_ends_on_the_master(before: dict[str, Any], effect: str) -> None:
     group = Group(2, **before).start()
     group.set_variables()
-    assert {step.node: step.clients for step in group.plan().steps} == {"n1": effect, "n2": "nothing"}
+    assert {step.node: step.clients for step in group.plan("service-ends").steps} == {"n1": effect, "n2": "nothing"}
 
 
 @pytest.mark.parametrize(("variables", "count"), [({}, 1), (CHECKED, 0), ({"extra": SERVER}, 0)])
