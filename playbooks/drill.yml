@@ -10,6 +10,12 @@
   hosts: "{{ 'all' if ansible_limit is defined else 'localhost' }}"
   gather_facts: false
   tasks:
+    - name: Check that --tags does not skip the drills
+      steadfast.ha.cluster_target:
+        patterns: [localhost]
+        hosts: "{{ ansible_play_hosts_all }}"
+      tags: [always]
+
     - name: Run the drills
       ansible.builtin.import_role:
         name: steadfast.ha.drill

@@ -8,6 +8,7 @@
   ansible.builtin.import_playbook: plays/check_hosts.yml
   vars:
     __target: &hosts "{{ query('steadfast.ha.cluster_hosts', 'elasticsearch') }}"
+    __target_has_tags: true
 
 - name: Elasticsearch cluster
   hosts: *hosts

@@ -7,6 +7,7 @@
   ansible.builtin.import_playbook: plays/check_hosts.yml
   vars:
     __target: &hosts "{{ target | default('node') }}"
+    __target_has_tags: true
 
 - name: Nodes of a cluster
   hosts: *hosts

@@ -8,6 +8,7 @@
   ansible.builtin.import_playbook: plays/check_hosts.yml
   vars:
     __target: &hosts "{{ query('steadfast.ha.cluster_hosts', 'pacemaker') }}"
+    __target_has_tags: true
 
 - name: Check the cluster before qnetd is changed
   hosts: &with_qnetd "{{ query('steadfast.ha.cluster_hosts', 'pacemaker') if groups[qnetd | default('pacemaker_qnetd')] | default([]) else 'all:!all' }}"

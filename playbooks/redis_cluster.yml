@@ -9,6 +9,7 @@
   ansible.builtin.import_playbook: plays/check_hosts.yml
   vars:
     __target: &hosts "{{ query('steadfast.ha.cluster_hosts', 'redis_cluster') }}"
+    __target_has_tags: true
 
 - name: Redis cluster
   hosts: *hosts

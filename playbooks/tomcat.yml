@@ -9,6 +9,7 @@
   ansible.builtin.import_playbook: plays/check_hosts.yml
   vars:
     __target: &hosts "{{ query('steadfast.ha.cluster_hosts', 'tomcat') }}"
+    __target_has_tags: true
 
 - name: Tomcats and balancers
   hosts: *hosts

@@ -14,5 +14,6 @@
         patterns: "{{ [__target] | flatten }}"
         hosts: "{{ query('ansible.builtin.inventory_hostnames', *([__target] | flatten)) }}"
         is_single: "{{ __target_is_single | default(false) }}"
+        has_tags: "{{ __target_has_tags | default(false) }}"
       run_once: true
       tags: [always]

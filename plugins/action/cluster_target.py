@@ -11,6 +11,7 @@ from ansible.plugins.action import ActionBase
 
 from ..plugin_utils.ansible_internals import get_command_option
 from ..plugin_utils.output import stop_with_reason
+from ..plugin_utils.step import TAGS
 
 
 class ActionModule(ActionBase):
@@ -20,7 +21,12 @@ class ActionModule(ActionBase):
         """Raises AnsibleActionFail."""
         super().run(tmp, task_vars)
         names = {"type": "list", "elements": "str", "required": True}
-        spec = {"patterns": names, "hosts": names, "is_single": {"type": "bool", "default": False}}
+        spec = {
+            "patterns": names,
+            "hosts": names,
+            "is_single": {"type": "bool", "default": False},
+            "has_tags": {"type": "bool", "default": False},
+        }
         arguments = self.validate_argument_spec(argument_spec=spec)[1]
         patterns = ", ".join(f"'{pattern}'" for pattern in arguments["patterns"])
         if not arguments["hosts"]:
@@ -35,11 +41,16 @@ class ActionModule(ActionBase):
         limit = task_vars.get("ansible_limit")
         if limit and set(arguments["hosts"]).isdisjoint(task_vars["ansible_play_hosts_all"]) and not _is_imported():
             stop_with_reason(self, f"--limit {limit} leaves no host of {patterns}. Nothing was done. Remove --limit.")
+        tags = TAGS if arguments["has_tags"] else ()
+        if {"all", *tags}.isdisjoint(task_vars["ansible_run_tags"]) and not _is_imported():
+            stop_with_reason(
+                self, f"--tags selects no task. Remove it. Tags of this playbook: {', '.join(tags) or 'none'}."
+            )
         return {"changed": False}
 
 
 def _is_imported() -> bool:
-    """In a playbook of the user, --limit may be meant for the other plays."""
+    """In a playbook of the user, --limit and --tags may be meant for the other plays."""
     directory = Path(__file__).resolve().parents[2] / "playbooks"
     playbooks = get_command_option("args") or ()
     return not all(name.startswith("steadfast.ha.") or Path(name).resolve().parent == directory for name in playbooks)

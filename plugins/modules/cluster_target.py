@@ -29,6 +29,10 @@ options:
     type: list
     elements: str
     required: true
+  has_tags:
+    description: Whether the playbook has the tags V(install), V(config) and V(verify).
+    type: bool
+    default: false
   is_single:
     description: Whether more than one pattern is refused.
     type: bool

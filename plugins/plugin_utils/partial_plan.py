@@ -43,7 +43,12 @@ def check_batch(action: StepAction) -> str:
     pending += [host for host, validation in validations.items() if validation["is_pending"] and host not in pending]
     if pending:
         reason = f"{', '.join(pending)}: a change is needed, and that takes all members. But {left_out}"
-        raise ValidationError(reason, format_whole_cluster_advice(name))
+        raise ValidationError(
+            reason,
+            f"steadfast.ha.{name} with --check --diff shows the change. "
+            "If it comes back in each run, a task of yours undoes it",
+            format_whole_cluster_advice(name),
+        )
     raise_errors(group_by_message({host: validation["errors"] for host, validation in validations.items()}))
     clients = collect_clients(action, cluster.states, f"__{name}_validation")
     problems = format_findings(verify_cluster(action.system, cluster, clients, is_strict=False).errors)

@@ -85,7 +85,8 @@ class Renderer:
                 template_vars={"computed": mark_as_data(computed)},
                 **({"convert_data": False} if TRUSTS_ALL_STRINGS else {}),
             )
-            text = "" if output is None else str(output)
+            # A template without output gives None or a line break, depending on the version of Ansible.
+            text = "" if output in (None, "\n") else str(output)
         except Exception as error:  # A template can raise anything.
             raise ValidationError(_describe_failure(name, source, error)) from None
         if text and not text.endswith("\n"):

@@ -5,7 +5,7 @@
 # The files of a host depend on all members. So those that are not in the batch are read, and never changed.
 - name: Read the members that are not in the batch
   vars:
-    __cluster_lost: "{{ ansible_play_hosts_all | difference(ansible_play_hosts) }}"
+    __cluster_lost: "{{ ansible_play_hosts_all | reject('in', ansible_play_hosts) | list }}"
     __cluster_others: "{{ __cluster_stage.others | select('in', groups.all) | reject('in', __cluster_lost) | list }}"
   block:
     - name: Gather the facts of the other members

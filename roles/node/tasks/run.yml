@@ -7,8 +7,9 @@
   vars:
     __node_is_verifying: "{{ cluster_entry == 'verify' or __node_membership.tags in [['verify'], ['install', 'verify']] }}"
   block:
+    # For an import, ansible-core 2.16 evaluates the path of this file again, without the variables of the host.
     - name: Check the nodes, and plan the change
-      ansible.builtin.import_tasks: "{{ role_path }}/tasks/plan.yml"
+      ansible.builtin.include_tasks: "{{ role_path }}/tasks/plan.yml"
       when: cluster_entry == 'main'
 
     # In a file of its own, because each skipped task takes time on each host.

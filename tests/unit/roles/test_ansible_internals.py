@@ -42,6 +42,27 @@ class ActionModule(ActionBase):
     def try_load_yaml_file(self):
         return self._templar.template(internals.load_yaml_file(self, "sum.yml"))
 
+    def try_get_task_id(self):
+        return internals.get_task_id(self) not in ("None", internals.get_play_id(self))
+
+    def try_get_play_id(self):
+        return internals.get_play_id(self) not in ("None", self.variables["ansible_play_name"])
+
+    def try_has_rescue(self):
+        return internals.has_rescue(self)
+
+    def try_prints_json(self):
+        return internals.prints_json()
+
+    def try_hide_extra_variables(self):
+        with internals.hide_extra_variables(self, ["overridden"]):
+            inside = "overridden" in self.variables["hostvars"]["node"]
+        return [inside, "overridden" in self.variables["hostvars"]["node"]]
+
+    def try_connect_to_controller(self):
+        self.variables = internals.connect_to_controller(self, {**self.variables, "ansible_python_interpreter": "/no"})
+        return self.call()["is_hidden"]
+
     def try_get_strategy(self):
         return internals.get_strategy(self)
 
@@ -109,6 +130,13 @@ EXPECTED = {
     "list_entries": [["node", {"port": "{{ 80 }}", "size": 1}], ["include_role", {}], ["try_internal", {}]],
     "PlayEntry": [False, True],
     "load_yaml_file": {"sum": "is 2"},
+    "get_task_id": True,
+    "get_play_id": True,
+    # test_stop.py has the other answers of these two.
+    "has_rescue": False,
+    "prints_json": False,
+    "hide_extra_variables": [False, True],
+    "connect_to_controller": False,
     "get_strategy": "free",
     "list_extra_names": ["__cluster_lock_dir", "ansible_python_interpreter", "overridden"],
     "get_command_option": [["play.json"], "operator", False, None],

@@ -92,3 +92,11 @@ def test_each_playbook_checks_its_hosts_and_gives_all_facts_to_a_system() -> Non
                 assert play["vars"]["__cluster_is_own_playbook"], path
                 checked += 1
     assert checked > 50
+
+
+@pytest.mark.parametrize(("name", "tag"), [("heartbeat", "app"), ("heartbeat_verify", "verify"), ("drill", "app")])
+def test_tags_that_select_no_task_fail(name: str, tag: str, tmp_path: Path) -> None:
+    result = conftest.ansible_playbook(
+        "-i", "web1,", f"steadfast.ha.{name}", "-e", "target=web1", "-t", tag, cwd=tmp_path
+    )
+    assert (result.returncode, "--tags selects no task" in result.stdout) == (2, True)
