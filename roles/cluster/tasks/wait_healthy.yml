@@ -18,8 +18,7 @@
   vars: &reason
     # A service that was down before must not stop the play that may repair it.
     __cluster_problems: >-
-      {{ [] if __cluster_plan.baseline.is_idle and __cluster_state.running
-         else __cluster_state.problems | reject('in', __cluster_plan.baseline.problems[inventory_hostname] | default([])) | list }}
+      {{ __cluster_state.problems | reject('in', __cluster_plan.baseline.problems[inventory_hostname] | default([])) | list }}
     __cluster_reason: "{{ __cluster_problems | join('; ') }}. See {{ __cluster_plan.logs }} on this node."
     __cluster_ends_turn: "{{ __cluster_turn_number is defined and __cluster_turn.tasks[-1] == 'wait_healthy' }}"
   when: __cluster_problems | length > 0 and __cluster_ends_turn | bool

@@ -251,6 +251,7 @@ def test_a_member_that_limit_keeps_out_of_its_group_has_not_left(tmp_path: Path)
     site.add("blue")
     instances = [{**entry, "mode": "multicast"} for entry in site.hosts["c1n1"].variables["keepalived_instances"]]
     variables = {"keepalived_members": "{{ ansible_play_hosts }}", "keepalived_instances": instances}
+    site.hosts["c1n2"].variables.clear()
     run = site.run("--limit=c1n1", vars=variables)
     assert (run.code, has_text(run, "c1n2 would be removed")) == (2, True), run.output
     assert not [line for line in run.journal if line.startswith("c1n2 ")]

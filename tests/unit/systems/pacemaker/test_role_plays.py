@@ -12,6 +12,7 @@ from typing import Any
 
 import pytest
 import yaml
+from module_utils.pipeline.baseline import HEALTHY
 from module_utils.systems.pacemaker.config.layout import DEFAULT_LAYOUT
 from pacemaker_simulator import Simulator
 from pacemaker_variables import NOTHING_PENDING
@@ -40,7 +41,12 @@ def make_results(cluster: Simulator, tasks: Sequence[str]) -> dict[str, Any]:
         },
         "__pacemaker_render": {"config": plan_input.configs["db1"]},
         "__pacemaker_validation": {"validation": NOTHING_PENDING},
-        "__pacemaker_plan": {"details": cluster.plan().details, "tasks": tasks, "logs": "the journal"},
+        "__pacemaker_plan": {
+            "details": cluster.plan().details,
+            "tasks": tasks,
+            "logs": "the journal",
+            "baseline": HEALTHY,
+        },
     }
 
 
