@@ -35,6 +35,7 @@ def check_batch(action: StepAction) -> str:
     is_built = all(cluster.states[host]["running"] for host in hosts)
     if errors and unread and is_built and not (pending or action.is_own_playbook):
         outcome = f"Nothing was changed or compared, because {', '.join(unread)} cannot be read. {notice}"
+        outcome += f" It may have no standby now: run steadfast.ha.{name}_verify."
         Display().warning(outcome)
         return outcome
     if errors:

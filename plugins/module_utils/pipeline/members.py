@@ -47,7 +47,7 @@ def check_all_present(system: str, members: Sequence[str], absent: Sequence[str]
 def format_whole_cluster_advice(system: str) -> str:
     """Return how to run with all members. To remove --limit or serial would also widen what the other roles do."""
     return (
-        f"Use the playbook of steadfast.ha without --limit, or give this role a play of its own with all members "
-        f"and no serial. Keep --limit and serial for your other roles. If a member is down, name it in "
-        f"{system}_absent_members"
+        f"Use steadfast.ha.{system}, or the playbook of your verb, without --limit. Or give this role a play of its "
+        "own, with all members and no serial. Keep --limit and serial for your other roles. If a member is down, name "
+        f"it in {system}_absent_members"
     )
