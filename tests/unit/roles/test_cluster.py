@@ -240,7 +240,13 @@ def test_a_password_in_a_users_template_is_not_shown(tmp_path: Path) -> None:
     text = "$PASSWORD={}\nvrrp_instance web {{\nvirtual_router_id 51\nauthentication {{\nauth_pass $PASSWORD\n}}\n}}\n"
     (copy.etc / "keepalived.conf").write_text(text.format("pw42-old"))
     (tmp_path / "my.conf").write_text(text.format("pw42-own"))
-    output = copy.run([{**copy.role("main"), "vars": {"keepalived_config_template": "my.conf"}}], "--diff", "-vvv")
+    output = copy.run(
+        [{**copy.role("main"), "vars": {"keepalived_config_template": "my.conf"}}],
+        "--diff",
+        "-vvv",
+        "-e",
+        "ha_accept=vrrp-open,service-ends",
+    )
     assert "pw42-own" in (copy.etc / "keepalived.conf").read_text(), output.partition("fatal:")[2] or output
     assert "+$PASSWORD=***" in output
     assert [line for line in output.splitlines() if "pw42" in line] == []
