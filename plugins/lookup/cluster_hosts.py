@@ -34,6 +34,7 @@ _list:
 from collections.abc import Sequence
 from typing import Any
 
+from ansible.errors import AnsibleError
 from ansible.plugins.lookup import LookupBase
 
 from ..module_utils.pipeline.targets import list_patterns
@@ -45,6 +46,13 @@ class LookupModule(LookupBase):
 
     def run(self, terms: Sequence[str], variables: Any = None, **_options: object) -> list[str]:
         """See RETURN."""
-        values = [self._templar.template(variables.get(name) or "") for name in ("target", "balancers", "ha_node")]
-        names = [",".join(value) if isinstance(value, list) else str(value) for value in values]
-        return list_patterns(open_inventory(variables), terms[0], *names)
+        try:
+            node = self._read(variables, "ha_node")
+        except AnsibleError:
+            node = ""  # It may need the variables of a host. Then the role finds its cluster.
+        target = self._read(variables, "target")
+        return list_patterns(open_inventory(variables), terms[0], target, self._read(variables, "balancers"), node)
+
+    def _read(self, variables: Any, name: str) -> str:
+        value = self._templar.template(variables.get(name) or "")
+        return ",".join(value) if isinstance(value, list) else str(value)
