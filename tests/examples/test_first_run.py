@@ -76,7 +76,7 @@ def test_an_ordinary_account_runs_an_unpatched_ansible_over_ssh_with_sudo(built:
 def test_a_second_run_changes_nothing(example: UserExample) -> None:
     output = example.check_playbook(f"steadfast.ha.{example.system}")
     changed = dict(re.findall(r"(?m)^(\S+) +: ok=\d+ +changed=(\d+)", output))
-    assert changed == dict.fromkeys(example.nodes, "0")
+    assert changed == dict.fromkeys([*example.nodes, "localhost"], "0")
 
 
 @pytest.mark.only_for(*START_PROGRAMS)

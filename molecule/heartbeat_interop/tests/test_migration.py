@@ -30,7 +30,7 @@ def test_check_mode_and_refusals_touch_nothing(pair: Pair) -> None:
     output = pair.run_playbook("heartbeat_migrate", "--check", "--diff", "-vvv")
     assert "coredumps false dropped" in output
     assert output.count("changed=1") == 2
-    assert pair.run_playbook("heartbeat_migrate", *BACK).count("changed=0") == 2
+    assert pair.run_playbook("heartbeat_migrate", *BACK).count("changed=0") == 3  # with localhost
     assert "steadfast.ha.heartbeat_migrate" in pair.run_playbook("heartbeat", fails=True)
     assert take_fingerprints(pair) == before
     pair.write_key("node2", KEY[::-1])
@@ -88,7 +88,7 @@ def test_migration_with_lost_messages_and_later_operation(pair: Pair, tmp_path: 
     pair.run_playbook("heartbeat_migrate")
     assert not pair.sh("node1", "ls /run/lose-*; true")
     before = take_fingerprints(pair)
-    assert pair.run_playbook("heartbeat_migrate").count("changed=0") == 2
+    assert pair.run_playbook("heartbeat_migrate").count("changed=0") == 3  # with localhost
     # The service of this pair has no port.
     pair.run_playbook("heartbeat_verify", "-e", json.dumps({"ha_client_ports": []}))
     assert "heartbeat_keep_config" in pair.run_playbook("heartbeat", "-e", json.dumps(LINKS), fails=True)

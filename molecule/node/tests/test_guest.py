@@ -93,7 +93,7 @@ def test_a_run_after_a_reboot_changes_nothing(run: Call, guest: Call, client: Ho
     wait_for(
         client, f"timeout 90 {SSH} 'test ! -e /run/before && systemctl is-active multi-user.target && udevadm settle'"
     )
-    assert "changed=0" in run(**ALL)
+    assert run(**ALL).count("changed=0") == 2  # with localhost
 
 
 def test_an_active_backup_bond_survives_its_active_cable(guest: Call, client: Host) -> None:

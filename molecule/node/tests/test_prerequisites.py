@@ -46,7 +46,7 @@ def test_verify_shows_source_and_offset_and_an_hour_for_each(play: Play) -> None
 def test_a_wrong_variable_of_the_system_stops_the_prerequisites(play: Play) -> None:
     output = play("heartbeat", fails=True, heartbeat_deadtime="soon", node_aliases=["new"])
     assert "'soon'" in output
-    assert output.count("changed=0") == 3
+    assert output.count("changed=0") == 4  # with localhost
 
 
 @pytest.mark.parametrize(
@@ -58,7 +58,7 @@ def test_variables_beside_a_role_are_checked_first(wrong: dict[str, object], pla
     (tmp_path / "site.yml").write_text(json.dumps([{"hosts": "node", "roles": roles}]))
     output = play(tmp_path / "site.yml", fails=True, node_aliases=["new"])
     assert "'soon'" in output
-    assert output.count("changed=0") == 3
+    assert output.count("changed=0") == 4  # with localhost
 
 
 def test_verify_finds_a_cable_and_a_setting(play: Play, lab: Lab, hosts: dict[str, Host]) -> None:
@@ -83,7 +83,7 @@ def test_an_opening_that_would_lock_ansible_out_is_refused(play: Play, run_on_al
     run_on_all("apt-get install --yes sudo")
     output = play("node", fails=True, by_ssh=True, node_firewall_openings=[opening], ansible_become=True)
     assert "ssh would close port 22" in output
-    assert output.count("changed=0") == 3
+    assert output.count("changed=0") == 4  # with localhost
 
 
 def test_a_wrong_address_that_cuts_ssh_is_rolled_back_by_the_timer(play: Play, run_on_all: Play) -> None:

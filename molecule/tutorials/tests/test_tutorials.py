@@ -60,7 +60,7 @@ def copy_inventory(inventory: str, replaced: Mapping[str, str], directory: Path)
 
 
 def parse_change_counts(output: str) -> list[int]:
-    return [int(number) for number in re.findall(r" changed=(\d+) ", output)]
+    return [int(number) for number in re.findall(r"(?m)^(?!localhost ).* changed=(\d+) ", output)]
 
 
 def test_every_shipped_tutorial_is_tested() -> None:

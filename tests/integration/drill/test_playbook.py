@@ -90,6 +90,7 @@ def run_drill(
     common = {
         "drill_client": "client",
         "drill_become": False,
+        "__cluster_lock_dir": str(stage),
         "drill_nodes": "pair",
         "drill_probes": [
             {
@@ -220,7 +221,7 @@ def test_it_refuses_before_it_breaks_anything(
 
 def test_a_module_that_crashes_fails_the_drill(project: Path, stage: Path) -> None:
     copy = stage / "collection/ansible_collections/steadfast/ha"
-    for name in ("meta", "playbooks", "plugins", "roles/drill"):
+    for name in ("meta", "playbooks", "plugins", "roles/cluster", "roles/drill"):
         shutil.copytree(project / name, copy / name)
     module = copy / "plugins/modules/drill_fault.py"
     module.write_text(module.read_text().replace("    main()\n", "    raise KeyError('a bug')\n"))
