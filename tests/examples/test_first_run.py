@@ -90,7 +90,7 @@ def test_verify_warns_of_a_missing_program_that_the_next_start_needs(example: Us
     for node, path in paths:
         example.shell(node, f"mv {path}.away {path}")
     for _node, path in paths:
-        assert f"/{Path(path).name} is damaged or missing" in output
+        assert f"/{Path(path).name}: it is damaged or missing" in output
 
 
 @pytest.mark.only_for("heartbeat")
