@@ -169,7 +169,7 @@ def _validate_node_files(run: Run, config: NodeConfig, validation: Validation) -
 def must_disable_package_unit(config: NodeConfig, is_new: bool) -> bool:
     """Return whether it would take the port of an instance at boot, or has come with an interrupted first run.
 
-    Otherwise it is somebody's server, which is only stopped.
+    Otherwise it is the user's server, which is only stopped.
     """
     package = config["server"]["package_unit"].removesuffix(".service")
     flavour = package.removesuffix("-server")
