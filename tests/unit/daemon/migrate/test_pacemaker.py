@@ -65,7 +65,7 @@ def test_what_comes_out_is_a_configuration(name: str) -> None:
     """Everything but the decision about fencing, which the operator has to take."""
     variables = convert_example(name).variables
     keys = ("resource_defaults", "resources", "groups", "clones", "locations")
-    cib_variables = {key: variables.get(f"pacemaker_{key}") for key in keys}
+    cib_variables = {key: variables[f"pacemaker_{key}"] for key in keys if f"pacemaker_{key}" in variables}
     with pytest.raises(ValidationError, match="Without fencing"):
         compose_variables(cib_variables, {}, {}, ExistingObjects())
     existing = ExistingObjects(nodes=variables["pacemaker_members"])
