@@ -37,7 +37,12 @@ class Listener(TypedDict):
     uid: int
 
 
-class Offer(TypedDict):
+class _Pages(TypedDict, total=False):
+    #: the URLs of the health checks. At the same port, verify and drill ask the VIP for the same page.
+    pages: list[str]
+
+
+class Offer(_Pages):
     """What the holder of some VIPs offers to clients."""
 
     #: of the group, instance or resource
@@ -110,7 +115,13 @@ def list_own_addresses(listeners: Iterable[Listener], addresses: Sequence[str]) 
     return [address for address in addresses if address in bound or (has_wildcard and ":" not in address)]
 
 
-def build_offer(name: str, addresses: Collection[str], services: Collection[str], sockets: Iterable[Listener]) -> Offer:
+def build_offer(
+    name: str,
+    addresses: Collection[str],
+    services: Collection[str],
+    sockets: Iterable[Listener],
+    pages: Collection[str] = (),
+) -> Offer:
     """Return the sockets that belong to some VIPs: those of ``services``, and those bound to one of the addresses.
 
     ``services`` are names of units or programs, such as ``nginx``, ``systemd:nginx.service`` or ``/usr/sbin/nginx``.
@@ -133,6 +144,7 @@ def build_offer(name: str, addresses: Collection[str], services: Collection[str]
         "addresses": list(addresses),
         "has_services": bool(services),
         "listeners": listeners,
+        "pages": list(pages),
         "other_listeners": [] if names <= listeners.keys() else others,
         "ports_elsewhere": sorted({entry["port"] for entry in elsewhere} - {entry["port"] for entry in others}),
     }
