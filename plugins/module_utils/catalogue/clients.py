@@ -11,6 +11,7 @@ import ipaddress
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Optional
+from urllib.parse import urlsplit
 
 from ..host.client import SERVER_ERROR, Answer, Endpoint
 from ..host.listeners import Listener, Offer, is_listening_at
@@ -52,6 +53,25 @@ def build_endpoint(address: str, port: int, owners: Sequence[str] = ()) -> Endpo
     scheme = _WEB_PORTS.get(port, "" if _WEB_SERVERS.isdisjoint(owners) else "http")
     endpoint = Endpoint(address=address, port=port)
     return {**endpoint, "url": f"{scheme}:///"} if scheme else endpoint
+
+
+def find_page(offer: Offer, endpoint: Endpoint) -> str:
+    """Return the URL that the user has named for a port, or ''. ``ha_client_ports`` goes before a health check.
+
+    A check at another port is not asked: that port may be closed to clients.
+    """
+    if urlsplit(endpoint.get("url", "")).netloc:
+        return endpoint["url"]
+    for page in offer.get("pages", ()):
+        url = urlsplit(page)
+        if (url.port or (443 if url.scheme == "https" else 80)) == endpoint["port"]:
+            return page
+    return ""
+
+
+def _add_page(offer: Offer, endpoint: Endpoint) -> Endpoint:
+    page = find_page(offer, endpoint)
+    return {**endpoint, "url": page} if page else endpoint
 
 
 def list_endpoints(host: str, offers: Offers, declared: Declared) -> list[Endpoint]:
@@ -99,7 +119,7 @@ def _list_services(holder: str, offers: Sequence[Offer], declared: Declared) -> 
         for entry in declared or ():
             for address in addresses:
                 if entry["address"] in ("", address):
-                    yield _Service(offer["name"], holder, [{**entry, "address": address}])
+                    yield _Service(offer["name"], holder, [_add_page(offer, {**entry, "address": address})])
         if declared is None:
             for name, listeners in _choose_listeners(offer).items():
                 endpoints = {
@@ -109,7 +129,7 @@ def _list_services(holder: str, offers: Sequence[Offer], declared: Declared) -> 
                     if _can_probe(listener) and is_listening_at(listener, address)
                 }
                 if endpoints:
-                    yield _Service(name, holder, [endpoints[key] for key in sorted(endpoints)])
+                    yield _Service(name, holder, [_add_page(offer, endpoints[key]) for key in sorted(endpoints)])
 
 
 def _list_sockets_at_vips(offer: Offer) -> list[Listener]:

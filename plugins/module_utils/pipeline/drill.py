@@ -7,8 +7,9 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Generic, TypeVar
+from urllib.parse import urlsplit
 
-from ..catalogue.clients import Declared
+from ..catalogue.clients import Declared, build_endpoint, find_page
 from ..drill.probe.spec import ProbeOptions
 from ..host.listeners import Offer, is_listening_at
 from .errors import ValidationError
@@ -76,7 +77,10 @@ def choose_vip(offers: Mapping[str, Sequence[Offer]], query: DrillQuery[Any]) ->
     holder, offer, address = min(candidates, key=lambda entry: (not entry[1]["listeners"], ":" in entry[2], entry[2]))
     ports, is_guessed = _list_ports(holder, offer, address, query)
     probes: list[ProbeOptions] = [{"name": "ping", "kind": "icmp", "target": address, "interval_ms": 10}]
-    probes += [_build_probe(address, port, is_first=port == ports[0]) for port in ports]
+    declared = {entry["port"]: entry for entry in query.client_ports or () if entry["address"] in ("", address)}
+    for port in ports:
+        page = find_page(offer, declared.get(port, build_endpoint(address, port)))
+        probes.append(_build_probe(address, port, page, is_first=port == ports[0]))
     required = [] if is_guessed or not ports else [probes[1]["name"]]
     return VipService(
         holder, offer, address, probes, [probe["name"] for probe in probes if probe["name"] not in required]
@@ -115,11 +119,14 @@ def _guess_web_ports(holder: str, offer: Offer, query: DrillQuery[Any]) -> set[i
     return ports
 
 
-def _build_probe(address: str, port: int, is_first: bool) -> ProbeOptions:
+def _build_probe(address: str, port: int, page: str, is_first: bool) -> ProbeOptions:
     probe: ProbeOptions = {"name": f"port-{port}", "kind": "tcp", "target": address, "port": port, "interval_ms": 20}
-    if port in (*_HTTP_PORTS, *_HTTPS_PORTS):
+    url = urlsplit(page)
+    if page:
+        probe.update({"host": url.netloc, "path": (url.path or "/") + (f"?{url.query}" if url.query else "")})
+    if page or port in (*_HTTP_PORTS, *_HTTPS_PORTS):
         probe.update({"name": "page" if is_first else f"page-{port}", "kind": "http", "expect_status": ANY_ANSWER})
-    if port in _HTTPS_PORTS:
+    if url.scheme == "https" or (not page and port in _HTTPS_PORTS):
         # The certificate has a name, and the probe asks an address. It sends no secret.
         probe.update({"tls": True, "verify_tls": False, "interval_ms": 50})
     return probe
