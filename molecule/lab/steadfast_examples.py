@@ -274,6 +274,8 @@ def _replace_addresses(text: str, lab: Any) -> str:
         "192.0.2.10": service["vips"][0],
         "192.0.2.11": node_addresses[0],
         "192.0.2.12": node_addresses[1],
+        # After the addresses that begin like it.
+        "192.0.2.1": service["router"],
         "2001:db8::10": service["vips6"][0],
     }
     return re.sub("|".join(map(re.escape, addresses)), lambda match: addresses[match[0]], text)

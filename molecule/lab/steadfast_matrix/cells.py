@@ -51,6 +51,11 @@ class Cell:
     remedy: str = ""
 
     @property
+    def is_hiccup(self) -> bool:
+        """Whether the fault must move nothing."""
+        return self.fault in HICCUPS.get(self.system.name, ())
+
+    @property
     def name(self) -> str:
         """Unique in its system: ``partition/idle``, or ``partition/idle+fencing``."""
         return f"{self.fault.name}/{self.node}{'+' if self.remedy else ''}{self.remedy}"
@@ -80,6 +85,22 @@ _SINGLE_NGINX = [replace(fault, hits_idle_node=False) for fault in _NGINX]
 _APACHE = [
     replace(fault, hosts=("lb1", "lb2")) for fault in _list_process_faults("apache", "Apache", "apache2.service")
 ]
+
+_NGINX_HICCUPS = (
+    Fault("slow-answer", "nginx answers after 3 s", "pause", {"unit": "nginx", "seconds": 3}, hits_idle_node=False),
+    Fault("service-reload", "nginx is reloaded", "reload", {"unit": "nginx"}, hits_idle_node=False),
+)
+_ROUTER = Fault("router", "No node reaches the router for 30 s", "no_router", {"seconds": 30}, hits_idle_node=False)
+#: A system -> the faults that must move nothing. Their kinds are those of ``hiccups.py``.
+HICCUPS: Mapping[str, Sequence[Fault]] = {
+    "heartbeat": (*_NGINX_HICCUPS, _ROUTER),
+    "keepalived": (*_NGINX_HICCUPS, _ROUTER),
+    "pacemaker": _NGINX_HICCUPS,
+    "elasticsearch": (
+        Fault("pause", "Elasticsearch pauses for 20 s", "pause", {"unit": "elasticsearch", "seconds": 20}),
+        Fault("short-cut", "No peer is reached for 5 s", "no_peers", {"seconds": 5}),
+    ),
+}
 
 SYSTEMS: Mapping[str, System] = {
     system.name: system
@@ -127,7 +148,7 @@ SYSTEMS: Mapping[str, System] = {
 
 def list_cells(system: System) -> Iterator[Cell]:
     """Return the cells of a table, with default variables."""
-    for fault in system.faults:
+    for fault in (*system.faults, *HICCUPS.get(system.name, ())):
         yield Cell(system, fault, SERVING)
         if fault.hits_idle_node:
             yield Cell(system, fault, IDLE)

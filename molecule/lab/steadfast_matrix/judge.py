@@ -26,7 +26,9 @@ def list_failures(cell: Cell, record: Record) -> list[str]:
     """Return why a cell does not hold. A cell under a limit may cost an outage or have two holders, but must say so."""
     is_limited = not cell.remedy and find_limit(cell) is not None
     failures = [] if is_limited else list_harm(record)
-    if not record["steps"]:
+    if cell.is_hiccup:
+        failures += record["moves"]
+    elif not record["steps"]:
         failures.append(f"nothing was measured: {record['error']}")
     elif not record["steps"][0]["has_recovered"]:
         verification = record["verify_during"]

@@ -11,7 +11,7 @@ from pathlib import Path
 import jinja2
 from steadfast_examples import EXAMPLES, ROOT
 
-from .cells import IDLE, SERVING, SYSTEMS, Cell, System
+from .cells import HICCUPS, IDLE, SERVING, SYSTEMS, Cell, System
 from .judge import list_failures, list_harm
 from .limits import LIMITS, find_limit, list_all_cells
 from .records import RECORDS, Record, Step, load_records
@@ -25,6 +25,8 @@ def format_result(cell: Cell, record: Record | None) -> str:
         return "not run"
     parts = [_format_outage(step) for step in record["steps"][:1]]
     parts += [f"at its end {_format_outage(step)}" for step in record["steps"][1:] if step["outage_ms"]]
+    if cell.is_hiccup and not record["moves"]:
+        parts.append("nothing moves")
     if lost_writes := sum(step["lost_writes"] for step in record["steps"]):
         parts.append(f"{lost_writes} writes lost")
     if any(harm.startswith("two nodes") for harm in list_harm(record)):
@@ -62,9 +64,9 @@ def _describe_table(system: System, records: Mapping[str, Record]) -> dict[str, 
     cells = {cell.name: cell for cell in list_all_cells(system)}
     limits = [limit for limit in LIMITS if limit.system == system.name]
 
-    def format_cell(name: str) -> str:
+    def format_cell(name: str, absent: str = "does not run there") -> str:
         if name not in cells:
-            return "does not run there"
+            return absent
         text = format_result(cells[name], records.get(name))
         limit = find_limit(cells[name])
         if limit is None:
@@ -78,6 +80,10 @@ def _describe_table(system: System, records: Mapping[str, Record]) -> dict[str, 
         "rows": [
             (fault.title, fault.name, *(format_cell(f"{fault.name}/{node}") for node in (SERVING, IDLE)))
             for fault in system.faults
+        ],
+        "hiccups": [
+            (fault.title, fault.name, *(format_cell(f"{fault.name}/{node}", "-") for node in (SERVING, IDLE)))
+            for fault in HICCUPS.get(system.name, ())
         ],
         "limits": limits,
         "failures": [

@@ -18,6 +18,7 @@ from module_utils.drill.report.types import Run
 from steadfast_examples import HERE, Example
 
 from .cells import SERVING, Cell
+from .hiccups import play_hiccup
 from .limits import find_drilled_system
 from .records import Record, Step, Verification
 from .watch import watch_holders
@@ -30,10 +31,13 @@ _ENDS = {
 }
 #: seconds in which verify has to become green, after a fault that the drill has not healed itself
 _RECOVERY_S = 60
+_MACHINE = f"{os.cpu_count()} cores, {platform.machine()}, Linux {platform.release().split('-')[0]}"
 
 
 def play_cell(example: Example, cell: Cell) -> Record:
     """Return what was seen. The report of the drill stays in ``build/matrix-reports``."""
+    if cell.is_hiccup:
+        return _record_hiccup(example, cell)
     reports = example.directory.parents[1] / "matrix-reports" / cell.system.name / cell.name.replace("/", "-")
     shutil.rmtree(reports, ignore_errors=True)
     reports.mkdir(parents=True)
@@ -52,13 +56,28 @@ def play_cell(example: Example, cell: Cell) -> Record:
     error = find_error(output) if code else ""
     return {
         "date": time.strftime("%Y-%m-%d"),
-        "machine": f"{os.cpu_count()} cores, {platform.machine()}, Linux {platform.release().split('-')[0]}",
+        "machine": _MACHINE,
         "target": target,
         "steps": steps,
         "error": "" if re.match(r"\d+ of \d+ drills", error) else error,
         "twice_ms": twice_ms,
         "verify_during": verify_during,
         "verify_after": verify_after,
+    }
+
+
+def _record_hiccup(example: Example, cell: Cell) -> Record:
+    target, moves = play_hiccup(example, cell)
+    return {
+        "date": time.strftime("%Y-%m-%d"),
+        "machine": _MACHINE,
+        "target": target,
+        "moves": moves,
+        "steps": [],
+        "error": "",
+        "twice_ms": {},
+        "verify_during": None,
+        "verify_after": run_verify(example, cell),
     }
 
 

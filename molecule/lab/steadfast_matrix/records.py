@@ -37,7 +37,12 @@ class Verification(TypedDict):
     message: str
 
 
-class Record(TypedDict):
+class _Hiccup(TypedDict, total=False):
+    #: What a fault has moved, restarted or evicted, although it must not. Such a record has no steps.
+    moves: list[str]
+
+
+class Record(_Hiccup):
     """What was seen in one cell."""
 
     date: str

@@ -74,6 +74,12 @@ def test_a_limit_excuses_the_outage_but_not_a_green_verify_and_not_the_remedy() 
     assert list_failures(LIMITED, {**record, "verify_during": {**RED, "message": "something is wrong on web1"}})
 
 
+def test_a_hiccup_holds_only_if_nothing_has_moved() -> None:
+    cell = CELLS["router/serving"]
+    assert format_result(cell, make_record(steps=[], moves=[])) == "nothing moves"
+    assert "FAILED" in format_result(cell, make_record(steps=[], moves=["web2 has taken or lost 192.0.2.10"]))
+
+
 def test_each_limit_names_cells_that_exist() -> None:
     for limit in LIMITS:
         assert set(limit.cells) <= {cell.name for cell in list_cells(SYSTEMS[limit.system])}
