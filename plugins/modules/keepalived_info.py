@@ -215,6 +215,20 @@ failed_scripts:
   elements: str
   returned: always
   sample: [chk_nginx]
+script_failures:
+  description: The checks that fail, and the notify scripts that have failed, each with C(name), C(user) and C(error).
+  type: list
+  elements: dict
+  returned: always
+not_primary:
+  description: The instances that are in the state fault only because a check with C(primary_only) fails.
+  type: list
+  elements: str
+  returned: always
+cloud_addresses:
+  description: Each address that a provider has to route to this node, to its C(error) and C(has_status_command).
+  type: dict
+  returned: always
 not_checked:
   description: The lines of the configuration that this module does not understand, each with the reason.
   type: list

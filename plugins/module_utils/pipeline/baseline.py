@@ -21,6 +21,7 @@ SERVICE_RULES = (
     "no-standby",
     "no-takeover",
     "not-one-master",
+    "notify-script-failed",
     "resource-cannot-start",
     "resource-not-as-declared",
     "resource-unhealthy",

@@ -129,6 +129,70 @@ argument_specs:
             type: bool
             default: false
             description: A node that hears no adverts does not become master while another machine answers ARP for the first IPv4 address.
+              Leave it off where the network answers ARP for dead machines.
+          firewall_check:
+            type: bool
+            default: false
+            description: A node gives up the addresses while its own firewall drops all input. The members have to answer pings.
+          health_checks:
+            type: list
+            elements: dict
+            default: []
+            description: Checks of the service, which run on each node. A node on which one fails gives up the addresses, unless all nodes fail.
+              Each has exactly one of C(url), C(tcp) and C(command).
+            options:
+              url:
+                type: str
+                description: A page of this node, such as C(http://127.0.0.1/). It passes with a status below 400. The role installs curl.
+              tcp:
+                type: str
+                description: C(PORT) or C(ADDRESS:PORT). It passes if the connection is accepted.
+              command:
+                type: str
+                description: A program with its full path, and its arguments. It passes with exit code 0. No shell runs it.
+              user:
+                type: str
+                description: Who runs the command. By default O(keepalived_script_user), or C(nobody) if that is root.
+              interval:
+                type: float
+                default: 2
+                description: Seconds from the start of one try to the start of the next. It is rounded up to whole seconds.
+              timeout:
+                type: float
+                default: 1.5
+                description: Seconds after which a try has failed.
+              fall:
+                type: int
+                default: 3
+                description: Failures in a row until the node gives up the addresses.
+              rise:
+                type: int
+                default: 2
+                description: Successes in a row until it may have them again.
+              start_period:
+                type: float
+                default: 30
+                description: Seconds after the start of keepalived in which failures do not count. It ends with the first success, or when
+                  another node is master.
+              primary_only:
+                type: bool
+                default: false
+                description: The check is meant to pass on one node only, such as the primary of a database. It has no start period.
+          cloud_address:
+            type: dict
+            description: An address that the API of a provider moves. O(keepalived_instances[].addresses) may then be empty.
+            options:
+              assign_command:
+                type: str
+                required: true
+                description: Routes the address to the node on which it runs, and is safe to repeat. Root runs it without a shell. Give the full path.
+              status_command:
+                type: str
+                description: Exits with 0 if the address is routed to this node, and with 1 if it is routed elsewhere.
+              timeout:
+                type: float
+                default: 30
+                description: Seconds after which a command is ended.
           auth:
             type: dict
             default: {}

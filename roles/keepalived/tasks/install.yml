@@ -6,6 +6,14 @@
 - name: Install the user and support files
   when: __keepalived_node.missing | length > 0
   block:
+    - name: Install the packages that the checks need
+      ansible.builtin.include_role:
+        name: steadfast.ha.cluster
+        tasks_from: install
+      vars:
+        cluster_packages: "{{ __keepalived_node.check_packages }}"
+      when: __keepalived_node.check_packages | length > 0
+
     - name: Create the group of the user that runs checks
       ansible.builtin.group:
         name: "{{ keepalived_script_user.split() | last }}"

@@ -7,5 +7,5 @@
     name: steadfast.ha.cluster
     tasks_from: install
   vars:
-    cluster_packages: "{{ __keepalived_config.packages }}"
+    cluster_packages: "{{ __keepalived_config.packages + __keepalived_node.check_packages }}"
   when: not __keepalived_node.is_installed

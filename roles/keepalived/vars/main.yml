@@ -23,7 +23,9 @@ __keepalived_needs:
   selinux_contexts: "{{ {keepalived_config_dir: 'keepalived_var_run_t'} if ansible_facts.os_family | default('') == 'RedHat' else {} }}"
   firewall:
     multicast: "{{ 'multicast' in keepalived_instances | map(attribute='mode', default='') }}"
-    has_services: "{{ keepalived_scripts | map(attribute='service', default='') | select | list | length > 0 }}"
+    has_services: >-
+      {{ keepalived_scripts | map(attribute='service', default='') | select | list | length > 0
+         or keepalived_instances | map(attribute='health_checks', default=[]) | select | list | length > 0 }}
 __keepalived_openings:
   - {name: keepalived, protocol: vrrp, from: "{{ keepalived_members }}"}
 __keepalived_ah_openings:

@@ -103,7 +103,7 @@ def test_a_cut_needs_consent_if_heartbeat_manages_storage(service: str) -> None:
 def test_keepalived_may_miss_three_adverts_but_not_twice_as_many(advert_interval: int) -> None:
     states = Group(instances=[{**WEB, "advert_interval": advert_interval}]).start().states
     for state in states.values():
-        state["check_seconds"] = {}
+        state["delays"] = {}
     states["n1"]["offers"] = [make_offer()]
     profile = keepalived.describe_drill(make_query(states))
     assert 3000 * advert_interval < profile.bounds["n1"][Effect.SILENCE].outage_ms < 4500 * advert_interval

@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from typing import Optional, TypedDict
+from typing import Literal, Optional, TypedDict
 
 from ...catalogue.facts import Facts
 from ...catalogue.finding import FindingData
@@ -20,6 +20,25 @@ from .config.routers import Router
 from .config.weights import WeightedCheck
 
 
+class ScriptValues(TypedDict):
+    """One ``vrrp_script`` block for ``health_checks`` or ``cloud_address``. It has to run as root."""
+
+    #: the name of the block, which the instance has to track
+    name: str
+    #: the command line
+    script: str
+    #: in whole seconds
+    interval: int
+    #: in whole seconds; the script ends the user's command earlier
+    timeout: int
+    #: failures until it counts as failed
+    fall: int
+    #: successes until it counts as passed
+    rise: int
+    #: lines for ``virtual_routes`` of the instance, by which the script sees that this node is master
+    routes: list[str]
+
+
 class InstanceParams(TypedDict):
     """The part of an entry of ``keepalived_instances`` that other hosts need. Unset strings are empty."""
 
@@ -31,6 +50,8 @@ class InstanceParams(TypedDict):
     priorities: dict[str, int]
     #: whether it tracks anything with a weight, also through a sync group
     is_weighted: bool
+    #: whether its checks need the addresses of the other members
+    needs_peers: bool
     #: 4, 6, or both
     families: list[int]
 
@@ -67,6 +88,9 @@ class Params(RoleParams):
     options_variable: str
     #: instance, network or interface -> the addresses from which this host sends adverts there
     addresses: dict[str, list[str]]
+    #: as in ``ConfValues``, but without the peers
+    scripts: dict[str, list[ScriptValues]]
+    needs_curl: bool
     #: the units that steadfast-check watches
     services: list[str]
     sysctl: dict[str, str]
@@ -149,6 +173,40 @@ class Export(TypedDict):
     options: list[str]
 
 
+class ScriptFailure(TypedDict):
+    """A check that fails, or a notify script whose last run has failed."""
+
+    #: starting: a health check that has not passed yet. takeover: the notify script of the present master.
+    kind: Literal["check", "starting", "notify", "takeover"]
+    name: str
+    #: without its arguments, which may be secret
+    program: str
+    user: str
+    #: such as ``exit code 1``; '' if it is not known
+    error: str
+    #: for a notify script: the file that has this result
+    result_path: str
+
+
+class CloudRoute(TypedDict):
+    """An address that the provider has to route to this node."""
+
+    #: why it may be routed elsewhere, or ''
+    error: str
+    has_status_command: bool
+
+
+class Delays(TypedDict):
+    """Seconds that an instance needs beside the timers of VRRP; 0 if it does not have that part."""
+
+    #: until its slowest check of a service fails
+    check: float
+    #: until ``firewall_check`` fails
+    firewall: float
+    #: until a call to the provider has ended
+    cloud: float
+
+
 class State(DaemonState):
     """See RETURN of the module keepalived_info."""
 
@@ -168,7 +226,7 @@ class State(DaemonState):
     held_here: list[str]
     offers: list[Offer]
     standby_offers: list[Offer]
-    check_seconds: dict[str, float]
+    delays: dict[str, Delays]
     vips: list[str]
     config_file: str
     is_foreign: bool
@@ -187,6 +245,9 @@ class State(DaemonState):
     has_selinux: bool
     not_checked: list[str]
     failed_scripts: list[str]
+    script_failures: list[ScriptFailure]
+    not_primary: list[str]
+    cloud_addresses: dict[str, CloudRoute]
 
 
 class VrrpValues(TypedDict):
@@ -208,6 +269,8 @@ class VrrpValues(TypedDict):
     unicast_src_ip: str
     #: the addresses of the other members; empty for multicast
     unicast_peers: list[str]
+    #: the addresses of the other members for ``firewall_check`` and ``health_checks``; empty without both
+    peers: list[str]
 
 
 class ConfValues(TypedDict):
@@ -215,6 +278,8 @@ class ConfValues(TypedDict):
 
     #: For the name of each entry of ``keepalived_instances``: its blocks, one for each address family.
     instances: dict[str, list[VrrpValues]]
+    #: For the same names: the scripts that the entry needs.
+    scripts: dict[str, list[ScriptValues]]
 
 
 class UnitValues(TypedDict):
@@ -224,6 +289,8 @@ class UnitValues(TypedDict):
     options_variable: str
     #: whether the rendered keepalived.conf has a ``virtual_server``; included files are not searched
     has_virtual_servers: bool
+    #: whether a script of the rendered keepalived.conf has to read home directories
+    needs_homes: bool
     #: whether SELinux is enforcing or permissive
     has_selinux: bool
 
@@ -261,6 +328,7 @@ class Config(TypedDict):
     sysctl: dict[str, str]
     #: the path units that restart a service when its check asks for that
     restart_units: list[str]
+    needs_curl: bool
     services: list[str]
     user: str
     enabled: bool
@@ -297,6 +365,8 @@ class Validation(CommonValidation, Change, Files):
     """The result of the module keepalived_step."""
 
     is_installed: bool
+    #: the packages that the checks need, and that the node lacks
+    check_packages: list[str]
     #: what the tag install has to add
     missing: list[str]
     new_addresses: list[AddressProbe]

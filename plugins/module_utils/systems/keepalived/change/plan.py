@@ -383,7 +383,8 @@ def _describe_effect(cluster: KeepalivedCluster, host: str, is_all_at_once: bool
 
 def list_packages(_params: Params, config: Config, validation: Validation) -> list[PackageRequest]:
     """Return what the run installs on a node."""
+    for_checks = [(validation["check_packages"], "health_checks")] if validation["check_packages"] else []
     if validation["is_installed"]:
-        return []
+        return [build_request(*for_checks)] if for_checks else []
     variables = "keepalived_packages or keepalived_version" if config["version"] else "keepalived_packages"
-    return [build_request((config["packages"], variables))]
+    return [build_request((config["packages"], variables), *for_checks)]

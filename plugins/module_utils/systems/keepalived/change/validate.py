@@ -24,6 +24,7 @@ from ....host.process import Run
 from ....host.trust import describe_unsafe_files, format_refusal
 from ....pipeline.templates import RenderedFile, format_location, mask_secrets
 from ....pipeline.types import Unmet
+from ..config.calls import CURL
 from ..config.header import parse_header
 from ..config.options import Options, find_daemon, read_options
 from ..config.parser import Document, parse_config
@@ -74,7 +75,8 @@ def validate_node(run: Run, config: Config, is_check_mode: bool) -> Validation:
     test_errors = run_config_test(run, config, options.config_id) if can_test else []
     findings, unmet = _describe_test_errors(config, test_errors)
     role_files = [path for entry in config["support_files"] for path in entry["path"]]
-    findings += check_scripts(run, new_document, role_files)
+    check_packages = ["curl"] if config["needs_curl"] and not os.path.exists(CURL) else []
+    findings += check_scripts(run, new_document, [*role_files, CURL] if check_packages else role_files)
     files = describe_files(Node(run, config["salt"]), new_document, parse_header(conf["content"]), findings)
     errors = unsafe
     if not is_installed and (other_binary := shutil.which("keepalived")):
@@ -103,7 +105,7 @@ def validate_node(run: Run, config: Config, is_check_mode: bool) -> Validation:
         f"{name} is masked, so the check cannot restart its service. Unmask it, or give the check a command instead"
         for name in restart_units.masked
     ]
-    missing = _list_missing(config, unit, restart_units)
+    missing = [*(f"package {name}" for name in check_packages), *_list_missing(config, unit, restart_units)]
     header = parse_header(content)
     passwords = [*list_passwords(old_document), *list_passwords(new_document)]
     diffs = [
@@ -125,6 +127,7 @@ def validate_node(run: Run, config: Config, is_check_mode: bool) -> Validation:
         "is_pending": is_changing or bool(missing) or not is_installed,
         "diffs": [mask_secrets(diff, passwords) for diff in diffs if diff],
         "is_installed": is_installed,
+        "check_packages": check_packages,
         "missing": missing,
         "new_addresses": survey.new_addresses,
         "unit_file_state": unit.get("UnitFileState", ""),

@@ -4,6 +4,11 @@
 
 from __future__ import annotations
 
+import re
+from urllib.parse import urlsplit
+
+from ..types import Delays
+from .calls import CLOUD_ADDRESS, CURL, Call, compute_period_s, list_calls
 from .errors import TRACK_DEFINITIONS
 from .parser import Document, Statement, find_all, get_value, merge_blocks, walk_statements
 
@@ -11,10 +16,14 @@ from .parser import Document, Statement, find_all, get_value, merge_blocks, walk
 _MAINTENANCE_SWITCH = "steadfast_maintenance"
 #: the prefix of the role's check for a second master. That check does not watch a service.
 ARP_CHECK = "arp_check_"
+FIREWALL_CHECK = "firewall_check_"
+NO_SERVICE_CHECKS = (ARP_CHECK, FIREWALL_CHECK, CLOUD_ADDRESS)
+#: two runs, one second apart, of which the last waits for half a second
+_FIREWALL_CHECK_S = 2.6
+#: how long a failed try listens whether the peers fail, too
+_NOTICE_S = 0.4
 #: the settings of a check that can make it fail on a healthy node
 _CHECK_SETTINGS = ("script", "user", "timeout", "process", "quorum", "quorum_max", "file", "neighbor_ip", "source_ip")
-#: the block that tracks something -> the block that defines it, and the keyword there that names the program
-_PROGRAM_CHECKS = {"track_script": ("vrrp_script", "script"), "track_process": ("vrrp_track_process", "process")}
 
 
 def list_sections(document: Document, instance: str) -> list[Statement]:
@@ -47,7 +56,7 @@ def find_unchecked_instances(document: Document) -> list[str]:
         instance.value
         for instance in instances
         if not any(
-            entry.keyword != _MAINTENANCE_SWITCH and not entry.keyword.startswith(ARP_CHECK)
+            entry.keyword != _MAINTENANCE_SWITCH and not entry.keyword.startswith(NO_SERVICE_CHECKS)
             for section in list_sections(document, instance.value)
             for keyword in TRACK_DEFINITIONS
             for entry in merge_blocks(section.block, keyword)
@@ -62,12 +71,18 @@ def describe_checks(document: Document, instance: str) -> set[str]:
     script_user = get_value(merge_blocks(document.statements, "global_defs"), "script_user")
     for keyword in (*TRACK_DEFINITIONS, "track_interface"):
         for name in {entry.keyword for section in sections for entry in merge_blocks(section.block, keyword)}:
+            if name.startswith(CLOUD_ADDRESS):
+                continue
             blocks = [
                 entry
                 for entry in find_all(document.statements, *TRACK_DEFINITIONS.get(keyword, ()))
                 if entry.value == name
             ]
             settings = [" ".join(line.words) for entry in blocks for line in find_all(entry.block, *_CHECK_SETTINGS)]
+            # A new member makes no check fail.
+            settings = [
+                re.sub(r" member=\d+ peers=\S*|(?<=steadfast-firewall-check) .*", "", line) for line in settings
+            ]
             checks.add(" ".join([keyword, name, *settings, script_user if keyword == "track_script" else ""]))
     return checks
 
@@ -84,21 +99,56 @@ def find_direct_routing(document: Document) -> list[str]:
     ]
 
 
-def compute_check_s(document: Document, instance: str) -> float:
-    """Return how long the slowest script of an instance takes to fail: its runs, and its timeout. 0 without one."""
-
-    def get_number(script: Statement, keyword: str, default: float) -> float:
-        text = get_value(script.block, keyword)
-        return float(text) if text.replace(".", "", 1).isdecimal() else default
-
+def list_tracked_calls(document: Document, instance: str) -> list[Call]:
+    """Return the scripts that decide about an instance."""
     sections = list_sections(document, instance)
     tracked = {entry.keyword for section in sections for entry in merge_blocks(section.block, "track_script")}
-    seconds = [0.0]
-    for script in find_all(document.statements, "vrrp_script"):
-        if script.value in tracked:
-            interval = get_number(script, "interval", 1)
-            seconds.append(interval * get_number(script, "fall", 1) + get_number(script, "timeout", interval))
-    return max(seconds)
+    return [call for call in list_calls(document) if call.line.keyword == "script" and call.section.value in tracked]
+
+
+def compute_delays(document: Document, instance: str) -> Delays:
+    """Return how long the scripts of an instance take. A check fails after its runs and its timeout."""
+
+    def get_number(call: Call, keyword: str, default: float) -> float:
+        text = call.options.get(keyword) or get_value(call.section.block, keyword)
+        return float(text) if text.replace(".", "", 1).isdecimal() else default
+
+    delays = Delays(check=0, firewall=0, cloud=0)
+    for call in list_tracked_calls(document, instance):
+        interval = get_number(call, "interval", 1)
+        timeout = get_number(call, "timeout", interval)
+        fall = get_number(call, "fall", 1)
+        if call.kind == "cloud":
+            delays["cloud"] = max(delays["cloud"], interval + timeout)
+        elif call.kind == "health":
+            delays["check"] = max(delays["check"], compute_health_check_s(interval, timeout, fall))
+        elif call.section.value.startswith(FIREWALL_CHECK):
+            delays["firewall"] = _FIREWALL_CHECK_S
+        elif not call.section.value.startswith(ARP_CHECK):
+            delays["check"] = max(delays["check"], interval * fall + timeout)
+    return delays
+
+
+def compute_health_check_s(interval: float, timeout: float, fall: float) -> float:
+    """Return the seconds until a health check fails."""
+    return interval + (fall - 1) * compute_period_s(interval, timeout) + max(timeout, _NOTICE_S)
+
+
+def list_pages(document: Document, instance: str) -> list[str]:
+    """Return the URLs of the health checks of an instance."""
+    commands = [call.command for call in list_tracked_calls(document, instance) if call.kind == "health"]
+    return [command[-1] for command in commands if list(command[:2]) == [CURL, "--disable"]]
+
+
+def list_checked_ports(document: Document, instance: str) -> list[int]:
+    """Return the TCP ports that the health checks of an instance connect to."""
+    ports = [
+        url.port or (443 if url.scheme == "https" else 80) for url in map(urlsplit, list_pages(document, instance))
+    ]
+    for call in list_tracked_calls(document, instance):
+        if match := re.fullmatch(r":</dev/tcp/.+/(\d+)", call.command[-1]):
+            ports.append(int(match[1]))
+    return ports
 
 
 def list_checked_names(document: Document, instance: str) -> list[str]:
@@ -107,13 +157,12 @@ def list_checked_names(document: Document, instance: str) -> list[str]:
     The name of the service is usually one of them: ``killall -0 haproxy``, ``steadfast-check nginx.service``.
     """
     words = []
-    for keyword, (definition, setting) in _PROGRAM_CHECKS.items():
-        sections = list_sections(document, instance)
-        tracked = {entry.keyword for section in sections for entry in merge_blocks(section.block, keyword)}
-        tracked = {name for name in tracked if not name.startswith(ARP_CHECK)}
-        for check in find_all(document.statements, definition):
-            lines = find_all(check.block, setting) if check.value in tracked else []
-            for program, *arguments in (line.value.split() or [""] for line in lines):
-                names = [] if keyword == "track_process" else [word for word in arguments if not word.startswith("-")]
-                words += names or [program]
+    for call in list_tracked_calls(document, instance):
+        if not call.section.value.startswith(NO_SERVICE_CHECKS):
+            words += [word for word in call.command[1:] if not word.startswith("-")] or [call.command[0]]
+    sections = list_sections(document, instance)
+    tracked = {entry.keyword for section in sections for entry in merge_blocks(section.block, "track_process")}
+    for check in find_all(document.statements, "vrrp_track_process"):
+        if check.value in tracked:
+            words += [line.value.partition(" ")[0] for line in find_all(check.block, "process")]
     return words

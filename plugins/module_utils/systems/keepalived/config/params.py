@@ -5,13 +5,17 @@
 from __future__ import annotations
 
 import ipaddress
+import re
 from collections.abc import Iterator, Mapping
 from typing import Union
 
+from ....pipeline.cloud_address import check_cloud_address
 from ....pipeline.errors import ValidationError, check_single_line, check_unique, raise_errors, suggest
+from ....pipeline.health_checks import check_health_checks
 from ....pipeline.members import check_members
 from ....pipeline.types import HostInput, Variables, select_keys
 from ..types import InstanceParams, Params, RoleParams
+from .calls import EVENTS, build_scripts
 from .errors import check_advert_interval
 from .routers import PASSWORD_BYTES
 from .weights import has_weighted_check
@@ -24,7 +28,9 @@ _TEMPLATE_VARIABLES = (
 #: keys whose text is written without quotation marks, because it has several words
 _UNQUOTED_KEYS = ("virtual_routes", "virtual_rules", "user", "script_user", "server", "members", "options")
 _NON_EMPTY_KEYS = ("name", "file", "process", "router_id")
-_EVENTS = ("master", "backup", "fault", "stop", "deleted", "master_rx_lower_pri", "any")
+#: keys whose text is encoded, or written as it is
+_FREE_KEYS = ("extra", "health_checks", "cloud_address")
+_EVENTS = (*EVENTS, "any")
 _TRACK_LISTS = ("track_interfaces", "track_scripts", "track_files", "track_processes", "track_bfds")
 
 
@@ -56,6 +62,8 @@ def parse_params(host_input: HostInput) -> Params:
         "instances": instances,
         "vips": vips,
         "addresses": parse_source_addresses(variables["addresses"]),
+        "scripts": {instance["name"]: build_scripts(instance, variables) for instance in variables["instances"]},
+        "needs_curl": any("url" in check for entry in variables["instances"] for check in entry["health_checks"]),
         "services": [script["service"] for script in variables["scripts"] if script.get("service")],
         "sysctl": {name: str(value) for name, value in variables["sysctl"].items()},
         "has_dynamic_interfaces": bool(variables["global_options"].get("dynamic_interfaces")),
@@ -88,7 +96,8 @@ def parse_instance(instance: Variables, *, is_weighted: bool = False) -> Instanc
         "preferred": instance.get("preferred") or "",
         "priorities": priorities,
         "is_weighted": is_weighted,
-        "families": sorted({6 if ":" in address else 4 for address in addresses}),
+        "needs_peers": bool(instance.get("firewall_check") or instance.get("health_checks")),
+        "families": sorted({6 if ":" in address else 4 for address in addresses}) or [4],
     }
 
 
@@ -115,7 +124,7 @@ def _check_text(where: str, key: str, value: object, is_keyword_value: bool) -> 
         has_raw_keywords = is_keyword_value or key.endswith("options")
         errors = [error for name in value for error in _check_text(where, "options", name, False)]
         for name, entry in value.items():
-            if name != "extra" or has_raw_keywords:
+            if name not in _FREE_KEYS or has_raw_keywords:
                 errors += _check_text(f"{where}, {name}", "" if has_raw_keywords else name, entry, has_raw_keywords)
         return errors
     if isinstance(value, list):
@@ -143,14 +152,37 @@ def _check_string(where: str, key: str, text: str, is_keyword_value: bool) -> li
 
 def _list_versions(instance: Variables) -> set[int]:
     """Return the VRRP versions that an instance uses. IPv6 has only version 3 (RFC 5798)."""
-    return {3 if ":" in entry["ip"] else instance["version"] for entry in instance["addresses"]}
+    return {3 if ":" in entry["ip"] else instance["version"] for entry in instance["addresses"]} or {2}
+
+
+def _check_without_addresses(where: str, instance: Variables, variables: Variables) -> Iterator[str]:
+    groups = [group for group in variables["sync_groups"] if instance["name"] in group["instances"]]
+    has_script = any(section["notify"] or "notify" in section["extra"] for section in (instance, *groups))
+    if not (has_script or instance.get("cloud_address") or variables["notify_fifo"].get("path")):
+        yield f"{where}: the instance needs at least one address, or cloud_address, or a notify script"
+    elif instance["version"] == 3:
+        yield f"{where}: VRRP version 3 needs an address. Add one, or set version to 2"
+
+
+def _check_commands(where: str, instance: Variables) -> Iterator[str]:
+    yield from check_health_checks(f"{where}, health_checks", instance["health_checks"])
+    for check in instance["health_checks"]:
+        if not re.fullmatch(r"[\w.@-]*", check.get("user", "")):
+            yield f"{where}, health_checks: {check['user']!r} is not the name of a user. Correct it"
+    cloud = instance.get("cloud_address")
+    if not cloud:
+        return
+    yield from check_cloud_address(f"{where}, cloud_address", cloud)
+    if instance["arp_check"]:
+        yield f"{where}: a provider's network may answer ARP for a dead master. Remove arp_check or cloud_address"
 
 
 def _check_sections(variables: Variables) -> Iterator[str]:
     for instance in variables["instances"]:
         where = f"keepalived_instances {instance['name']}"
         if not instance["addresses"]:
-            yield f"{where}: the instance needs at least one address"
+            yield from _check_without_addresses(where, instance, variables)
+        yield from _check_commands(where, instance)
         if not 1 <= instance["virtual_router_id"] <= 255:
             yield f"{where}: virtual_router_id must be between 1 and 255, not {instance['virtual_router_id']}"
         problems = (check_advert_interval(instance["advert_interval"], entry) for entry in _list_versions(instance))
@@ -197,6 +229,8 @@ def _find_warnings(variables: Variables) -> Iterator[str]:
                 f"{instance['name']}: VRRP version 3 has no authentication (RFC 5798, 9), so auth is left out there. "
                 "Use unicast and the firewall to keep other machines out"
             )
+        if any(check["interval"] % 1 for check in instance["health_checks"]):
+            yield f"{instance['name']}: keepalived counts whole seconds, so the interval of a check is rounded up"
         if len(password) > PASSWORD_BYTES and 2 in versions:
             yield f"{instance['name']}: VRRP sends only the first 8 characters of the password, and not encrypted"
     if str(variables["sysctl"].get("net.ipv4.ip_nonlocal_bind")) != "1":

@@ -10,8 +10,10 @@ from ....host.files import FileEntry
 from ....host.packages import pin_version
 from ....host.secret_lines import remove_secret_mark
 from ....host.systemd import add_revision
+from ....pipeline.errors import raise_errors
 from ....pipeline.templates import NoValues, Render, RenderedFile, Template
 from ..types import Config, ConfValues, KeepalivedHost, Params, UnitValues
+from .calls import RUNNER, is_for_one_node, needs_homes
 from .header import OWN_TEMPLATE, add_header, hash_text
 from .parser import Statement, find_all, parse_config
 from .restart_units import name_restart_units
@@ -22,9 +24,11 @@ SYSCTL = Template("keepalived", "sysctl.conf.j2", NoValues, "keepalived_sysctl_t
 TMPFILES = Template("keepalived", "tmpfiles.conf.j2", NoValues)
 CHECK = Template("keepalived", "steadfast-check.j2", NoValues)
 ARP_CHECK = Template("keepalived", "steadfast-arp-check.j2", NoValues)
+FIREWALL_CHECK = Template("keepalived", "steadfast-firewall-check.j2", NoValues)
+RUN = Template("keepalived", "steadfast-run.j2", NoValues)
 RESTART_PATH = Template("keepalived", "steadfast-keepalived-restart@.path.j2", NoValues)
 RESTART_SERVICE = Template("keepalived", "steadfast-keepalived-restart@.service.j2", NoValues)
-TEMPLATES = (CONF, DROP_IN, SYSCTL, TMPFILES, CHECK, ARP_CHECK, RESTART_PATH, RESTART_SERVICE)
+TEMPLATES = (CONF, DROP_IN, SYSCTL, TMPFILES, CHECK, ARP_CHECK, FIREWALL_CHECK, RUN, RESTART_PATH, RESTART_SERVICE)
 
 #: Keywords that are not in the shared hash: they differ between nodes, or they are secret.
 NOT_SHARED = ("router_id", "state", "interface", "priority", "unicast_src_ip", "unicast_peer", "auth_pass")
@@ -35,21 +39,31 @@ def render_config(host: KeepalivedHost, render: Render) -> Config:
     params = host.params
     conf = render(CONF, host.values["conf"], f"{params['config_dir']}/keepalived.conf")
     conf["content"] = add_header(conf["text"], _hash_shared_part(conf, host), params["members"])
+    raise_errors(
+        f"keepalived_instances {name}: {conf['template']} leaves out {script['name']}. Copy the lines with "
+        "computed.scripts from the role's template, or remove health_checks and cloud_address"
+        for name, scripts in host.values["conf"]["scripts"].items()
+        for script in scripts
+        if any(line not in conf["text"] for line in (script["script"], *script["routes"]))
+    )
+    document = parse_config(conf["text"], conf["path"])
     unit_values: UnitValues = {
         "options_variable": params["options_variable"],
-        "has_virtual_servers": bool(find_all(parse_config(conf["text"], conf["path"]).statements, "virtual_server")),
+        "has_virtual_servers": bool(find_all(document.statements, "virtual_server")),
+        "needs_homes": needs_homes(document),
         "has_selinux": host.state["has_selinux"],
     }
     drop_in = render(DROP_IN, unit_values, f"{_get_drop_in_dir(params)}/steadfast.conf")
     return {
         "conf": conf,
         "drop_in": {"path": [drop_in["path"]], "content": add_revision(drop_in["content"])},
-        "support_files": _list_support_files(params, render),
+        "support_files": _list_support_files(params, render, conf["text"]),
         "service_name": params["service_name"],
         "binary": params["binary"],
         "runtime_dir": params["runtime_dir"],
         "sysctl": params["sysctl"],
         "restart_units": name_restart_units(params["services"]),
+        "needs_curl": params["needs_curl"],
         "services": params["services"],
         "user": params["script_user"].split()[0],
         "enabled": params["enabled"],
@@ -75,7 +89,7 @@ def _get_drop_in_dir(params: Params) -> str:
     return f"{params['unit_dir']}/{params['service_name']}.service.d"
 
 
-def _list_support_files(params: Params, render: Render) -> list[FileEntry]:
+def _list_support_files(params: Params, render: Render, conf_text: str) -> list[FileEntry]:
     files = [
         (CHECK, f"{params['script_dir']}/steadfast-check", "0755"),
         (ARP_CHECK, f"{params['script_dir']}/steadfast-arp-check", "0755"),
@@ -84,6 +98,9 @@ def _list_support_files(params: Params, render: Render) -> list[FileEntry]:
         (SYSCTL, params["sysctl_path"], "0644"),
         (TMPFILES, params["tmpfiles_path"], "0644"),
     ]
+    for template, name in ((RUN, RUNNER), (FIREWALL_CHECK, "steadfast-firewall-check")):
+        if f"/{name} " in conf_text:
+            files.append((template, f"{params['script_dir']}/{name}", "0755"))
     entries: list[FileEntry] = [
         {"path": [path], "content": render(template, NoValues(), path)["content"], "mode": mode}
         for template, path, mode in files
@@ -108,6 +125,5 @@ def _hash_shared_part(conf: RenderedFile, host: KeepalivedHost) -> str:
 def _list_shared_lines(statements: Iterable[Statement]) -> Iterator[str]:
     for statement in statements:
         if statement.keyword not in NOT_SHARED:
-            # The arguments of this check have the name of the interface.
-            yield "" if "/steadfast-arp-check " in statement.value else " ".join(statement.words)
+            yield "" if is_for_one_node(statement) else " ".join(statement.words)
             yield from _list_shared_lines(statement.block)

@@ -4,10 +4,12 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Mapping, Sequence
 from typing import TypedDict
 
 from ....pipeline.types import Variables
+from .checks import compute_health_check_s
 from .params import parse_instance
 from .values import compute_priorities
 
@@ -17,6 +19,7 @@ REACTION_MS = 100
 PRIORITY_START = 100
 PRIORITY_STEP = 10
 SCRIPT_INTERVAL_S = 3
+HEALTH_CHECK_DEFAULTS = {"interval": 2, "timeout": 1.5, "fall": 3}
 #: what steadfast-check needs to restart a service, as in keepalived.conf.j2
 _RESTART_S = 2
 
@@ -54,11 +57,17 @@ def compute_failover_bounds(
         lowest = min(compute_priorities(instance, members, start, step).values())
         tracked = [name["name"] if isinstance(name, Mapping) else name for name in entry.get("track_scripts") or ()]
         check_s = max((_compute_check_s(script) for script in scripts if script["name"] in tracked), default=0)
-        versions = [3 if family == 6 else int(entry.get("version") or 2) for family in instance["families"] or [4]]
+        check_s = max([check_s, *map(_compute_health_check_s, entry.get("health_checks") or ())])
+        versions = [3 if family == 6 else int(entry.get("version") or 2) for family in instance["families"]]
         advert_s = float(entry.get("advert_interval") or 1)
         candidates = [compute_bounds(advert_s, version, lowest, check_s, reaction_ms) for version in versions]
         bounds[instance["name"]] = max(candidates, key=lambda candidate: candidate["clean_stop"])
     return bounds
+
+
+def _compute_health_check_s(check: Variables) -> float:
+    values = {name: float(check.get(name, default)) for name, default in HEALTH_CHECK_DEFAULTS.items()}
+    return compute_health_check_s(math.ceil(values["interval"]), values["timeout"], values["fall"])
 
 
 def _compute_check_s(script: Variables) -> float:

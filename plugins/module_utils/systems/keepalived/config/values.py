@@ -12,6 +12,7 @@ from dataclasses import dataclass, field
 from ....host.network import Interfaces
 from ....pipeline.errors import ValidationError, raise_errors, suggest
 from ..types import InstanceParams, KeepalivedCluster, OtherRouter, Params, State, Values, VrrpValues
+from .calls import add_peers
 from .params import parse_instance, parse_source_addresses
 
 NOT_A_FREE_ADDRESS = (
@@ -49,8 +50,12 @@ def compute_values(cluster: KeepalivedCluster) -> dict[str, Values]:
         except ValidationError as error:
             errors += error.messages
             continue
+        scripts = {
+            name: [add_peers(script, list(nodes).index(host), instances[name][0]["peers"]) for script in entries]
+            for name, entries in params["scripts"].items()
+        }
         values[host] = {
-            "conf": {"instances": instances},
+            "conf": {"instances": instances, "scripts": scripts},
             "member_addresses": member_addresses,
             "other_routers": other_routers,
             "salt": salt,
@@ -127,9 +132,11 @@ def _compute_blocks(instance: InstanceParams, params: Params, nodes: Mapping[str
     # keepalived refuses a source address without peers.
     unicast_members = list(nodes) if instance["is_unicast"] and len(nodes) > 1 else []
     interface = _find_interface(instance, nodes[host])
+    peers = [node for node in nodes.values() if node.name != host and instance["needs_peers"]]
     blocks: list[VrrpValues] = []
     for family in instance["families"]:
         sources = {member: _find_source(instance, family, nodes[member], params["vips"]) for member in unicast_members}
+        peer_addresses = [_find_source(instance, family, peer, params["vips"]) for peer in peers]
         blocks.append(
             {
                 "name": instance["name"] + ("_6" if blocks else ""),
@@ -140,6 +147,7 @@ def _compute_blocks(instance: InstanceParams, params: Params, nodes: Mapping[str
                 "is_weighted": instance["is_weighted"],
                 "unicast_src_ip": sources.pop(host, ""),
                 "unicast_peers": list(sources.values()),
+                "peers": [f"{peer}%{interface}" if peer.startswith("fe80:") else peer for peer in peer_addresses],
             }
         )
     return blocks
@@ -207,6 +215,6 @@ def _list_other_routers(cluster: KeepalivedCluster) -> Iterator[OtherRouter]:
                 "host": host,
                 "name": parsed["name"],
                 "virtual_router_id": number,
-                "families": parsed["families"] or [4, 6],
+                "families": parsed["families"],
                 "networks": [parsed["network"]] if parsed["network"] else networks,
             }

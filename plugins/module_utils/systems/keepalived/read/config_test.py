@@ -25,6 +25,8 @@ from ..types import Config
 #: A line with one of these words is no error.
 _WARNING_MARKERS = (
     *("WARNING", "Warning", "NOTICE", "has no preference specified", "Terminated", "Truncating auth_pass"),
+    # An instance without an address. keepalived runs it.
+    "No VIP specified; at least one is sensible",
     # Scripts run without enable_script_security. keepalived goes on.
     "SECURITY VIOLATION - scripts are being executed but script_security not enabled",
 )

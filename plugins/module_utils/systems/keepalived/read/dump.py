@@ -7,6 +7,7 @@ from __future__ import annotations
 import contextlib
 import json
 import os
+import pwd
 import re
 import shutil
 import signal
@@ -38,12 +39,12 @@ def request_dump(run: Run, pid: int, timeout_s: float) -> Optional[dict[str, Ins
     return _request_file(pid, int(output), "keepalived.json", timeout_s, parse_dump)
 
 
-def request_failed_scripts(pid: int, timeout_s: float) -> list[str]:
-    """Return the names of the checks that fail. The JSON dump does not have them. Raises OSError."""
+def request_failed_scripts(pid: int, timeout_s: float) -> Optional[dict[str, str]]:
+    """Return each check that fails -> its user; None without an answer. The JSON dump does not have them."""
     try:
-        return _request_file(pid, signal.SIGUSR1, "keepalived.data", timeout_s, parse_failed_scripts) or []
-    except HostError:
-        return []
+        return _request_file(pid, signal.SIGUSR1, "keepalived.data", timeout_s, parse_failed_scripts)
+    except (HostError, OSError):
+        return None
 
 
 @contextlib.contextmanager
@@ -81,12 +82,20 @@ def _request_file(
     return None
 
 
-def parse_failed_scripts(text: str) -> list[str]:
-    """Return the scripts without a weight that have failed, from keepalived.data. Raises HostError."""
+def parse_failed_scripts(text: str) -> dict[str, str]:
+    """Return each script that has failed -> its user, from keepalived.data. Raises HostError."""
     if "------< Interfaces >------" not in text:
         raise HostError("keepalived.data is not complete")
     blocks = re.findall(r"(?m)^ VRRP Script = (.+)\n((?:   .*\n)*)", text)
-    return [name for name, lines in blocks if "Status = BAD" in lines and "Weight = 0" in lines]
+    return {name: _find_user(lines) for name, lines in blocks if "Status = BAD" in lines and "= INIT\n" not in lines}
+
+
+def _find_user(lines: str) -> str:
+    uid = "".join(re.findall(r"(?m)^ +Script uid:gid = (\d+)", lines))
+    try:
+        return pwd.getpwuid(int(uid)).pw_name
+    except (KeyError, ValueError):
+        return uid or "unknown"
 
 
 def parse_dump(text: str) -> dict[str, InstanceState]:

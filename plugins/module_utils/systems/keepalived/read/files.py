@@ -16,6 +16,7 @@ from ....catalogue.finding import Finding
 from ....catalogue.rules.members import CONFIG_INVALID
 from ....host.inspection import Node
 from ....host.secret_lines import mask_after_keywords
+from ..config.calls import is_for_one_node
 from ..config.checks import find_direct_routing, find_maintenance_file, find_unchecked_instances
 from ..config.errors import check_file
 from ..config.header import Header
@@ -71,7 +72,7 @@ def describe_files(node: Node, document: Document, header: Header, findings: Col
 def _list_settings(node: Node, statements: Sequence[Statement], path: str) -> Iterator[tuple[str, Line]]:
     """Yield each line by a name such as ``global_defs/vrrp_garp_master_repeat``. An instance is named by its id."""
     for statement in statements:
-        if statement.keyword in _NOT_COMPARED or "/steadfast-arp-check " in statement.value:
+        if statement.keyword in _NOT_COMPARED or is_for_one_node(statement):
             continue
         if statement.block:
             is_instance = statement.keyword == "vrrp_instance"

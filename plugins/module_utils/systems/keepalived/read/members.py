@@ -101,7 +101,9 @@ def describe_cluster(states: Mapping[str, State]) -> str:
     if not any(state["instances"] for state in running.values()):
         return "keepalived runs, but no node holds an address."
     held = {node: [_describe_instance(state, name) for name in state["held_here"]] for node, state in running.items()}
-    return vips.describe_holders(held, list_drained(running))
+    waiting = [node for node, state in running.items() if state["not_primary"] and not held[node]]
+    text = vips.describe_holders({node: held[node] for node in held if node not in waiting}, list_drained(running))
+    return " ".join([text, *(f"{node} takes over when it is the primary." for node in waiting)])
 
 
 def _describe_instance(state: State, name: str) -> str:

@@ -15,7 +15,8 @@ from ....catalogue.finding import Finding
 from ....host.process import Run
 from ....host.scripts import find_missing_interpreter
 from ....host.trust import find_unsafe_part
-from ..config.parser import Document, Statement, find_all, get_value, merge_blocks, walk_statements
+from ..config.calls import list_calls
+from ..config.parser import Document, Statement, find_all, get_value, merge_blocks
 from .config_test import has_user
 
 NOTIFY_KEYWORDS = ("notify", "notify_master", "notify_backup", "notify_fault", "notify_stop")
@@ -26,18 +27,19 @@ _MULTI_CALL_PROGRAMS = ("killall5", "busybox")
 def check_scripts(run: Run, document: Document, role_files: Collection[str] = ()) -> Iterator[Finding]:
     """Yield why scripts cannot run. ``role_files`` are the programs that the role has yet to install."""
     settings = merge_blocks(document.statements, "global_defs")
-    default_user = get_value(settings, "script_user", "keepalived_script" if has_user("keepalived_script") else "root")
-    scripts = [
-        (line, "".join(line.words[2:3]) or default_user)
-        for line in find_all(walk_statements(document.statements), *NOTIFY_KEYWORDS)
-    ]
-    for check in find_all(document.statements, "vrrp_script"):
-        scripts += [(line, get_value(check.block, "user", default_user)) for line in find_all(check.block, "script")]
-    is_secured = bool(find_all(settings, "enable_script_security"))
-    for line, user in scripts:
-        program = line.value.partition(" ")[0]
-        if program not in role_files and (finding := _check_script(run, line, program, user, is_secured=is_secured)):
-            yield finding
+    for call in list_calls(document, "keepalived_script" if has_user("keepalived_script") else "root"):
+        is_secured = call.kind in ("health", "cloud") or bool(find_all(settings, "enable_script_security"))
+        users = dict.fromkeys([call.command[0], *call.status_command[:1]], call.user)
+        if call.kind:
+            users[call.line.value.split()[0]] = "root"
+        for program, user in users.items():
+            if program in role_files:
+                continue
+            if finding := _check_script(run, call.line, program, user, is_secured=is_secured):
+                yield finding
+        if call.kind and call.user != get_value(settings, "script_user") and not has_user(call.user):
+            text = f"the user {call.user} of {call.command[0]} does not exist"
+            yield Finding("", text, call.line.location, call.user, may_come=True, rule="script-cannot-run")
 
 
 def _check_script(run: Run, line: Statement, program: str, user: str, *, is_secured: bool) -> Optional[Finding]:

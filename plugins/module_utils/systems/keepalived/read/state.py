@@ -17,7 +17,7 @@ from ....catalogue.facts import Part
 from ....host import network, systemd
 from ....host.files import read_text
 from ....host.inspection import Node
-from ....host.listeners import build_offer, read_listeners
+from ....host.listeners import Listener, Offer, build_offer, is_listening_at, read_listeners
 from ....host.packages import detect_os_family
 from ....host.process import HostError, Run, poll
 from ....host.process_table import read_program
@@ -25,17 +25,19 @@ from ....host.selinux import has_selinux
 from ....host.service_config import TEST_COMMANDS
 from ....host.start_programs import read_start_programs
 from ....pipeline.types import StateQuery
-from ..config.checks import compute_check_s, find_maintenance_file, list_checked_names
+from ..config.checks import compute_delays, find_maintenance_file, list_checked_names, list_checked_ports, list_pages
 from ..config.header import Header, parse_header
 from ..config.options import DEFAULT_CONFIG_DIR, read_options
 from ..config.parser import Document, parse_config, walk_statements
 from ..config.preprocessor import read_matching_files
 from ..config.routers import list_vips, read_routers
+from ..config.weights import read_weighted_checks
 from ..rules.node import list_problems
 from ..types import Params, State
 from .config_test import check_present_file
 from .dump import request_dump, request_failed_scripts
 from .files import describe_files
+from .results import add_results, ask_providers
 from .scripts import check_scripts
 
 #: Seconds to wait for the dump. Without VRRP, as for virtual servers alone, there is no process that writes one.
@@ -92,6 +94,8 @@ def read_state(
         reading = poll(lambda: read(_NEIGHBOUR_TIMEOUT_S), _is_healthy_or_stopped, remaining_s, 0.25)
     if "files" in parts:
         _add_files(node, reading)
+    if "slow" in parts:
+        ask_providers(node.run, reading.state, reading.document)
     return reading.state
 
 
@@ -170,7 +174,7 @@ def _read_runtime(run: Run, daemon: Daemon, holds: Sequence[str], neighbour_time
         "held_here": [],
         "offers": [],
         "standby_offers": [],
-        "check_seconds": {router["name"]: compute_check_s(document, router["name"]) for router in routers},
+        "delays": {router["name"]: compute_delays(document, router["name"]) for router in routers},
         "vips": sorted(set(list_vips(routers))),
         "config_file": options.config_file,
         "is_foreign": bool(document.statements or unreadable) and not header.shared_hash and (pid > 0 or is_enabled),
@@ -189,16 +193,42 @@ def _read_runtime(run: Run, daemon: Daemon, holds: Sequence[str], neighbour_time
         "has_selinux": has_selinux(),
         "not_checked": unreadable,
         "failed_scripts": [],
+        "script_failures": [],
+        "not_primary": [],
+        "cloud_addresses": {},
     }
     if not pid:
         return _Reading(state, document, header)
     state = _add_daemon_state(run, state, bool(routers or unreadable), neighbour_timeout_s)
+    add_results(state, document, _read_failed_scripts(state, document))
     state["problems"] = list_problems(state)
     sockets = read_listeners(run) if state["instances"] else []
     for name, instance in sorted(state["instances"].items()):
         offers = state["offers"] if name in state["held_here"] else state["standby_offers"]
-        offers.append(build_offer(name, instance["addresses"], list_checked_names(document, name), sockets))
+        offers.append(_describe_offer(document, name, instance["addresses"], sockets))
     return _Reading(state, document, header)
+
+
+def _read_failed_scripts(state: State, document: Document) -> dict[str, str]:
+    """A check without a weight cannot have failed unless an instance is in the state fault."""
+    has_fault = any(instance["state"] == "fault" for instance in state["instances"].values())
+    if state["is_in_maintenance"] or not state["instances"] or not (has_fault or read_weighted_checks(document)):
+        return {}
+    failed = request_failed_scripts(state["pid"], _DUMP_TIMEOUT_S)
+    if failed is None:
+        state["not_checked"].append("keepalived does not report the results of its checks")
+    return failed or {}
+
+
+def _describe_offer(document: Document, name: str, addresses: Sequence[str], sockets: Sequence[Listener]) -> Offer:
+    """The program that answers a health check is a service of the instance, if it also listens at the VIP."""
+    ports = list_checked_ports(document, name)
+    at_vips = [entry["owners"] for entry in sockets if any(is_listening_at(entry, vip) for vip in addresses)]
+    checked = [entry["owners"] for entry in sockets if entry["port"] in ports and entry["protocol"] == "tcp"]
+    # systemd has the sockets of many services.
+    programs = [owners[0] for owners in checked if owners and owners in at_vips and "systemd" not in owners]
+    services = [*list_checked_names(document, name), *programs]
+    return build_offer(name, addresses, services, sockets, list_pages(document, name))
 
 
 def _name_unit(word: str) -> str:
@@ -221,14 +251,14 @@ def _add_daemon_state(run: Run, state: State, expects_instances: bool, neighbour
     instances = instances or {}
     vips = {address for instance in instances.values() for address in instance["addresses"]}
     local_addresses = {entry["address"] for entries in state["interfaces"].values() for entry in entries}
-    running: State = {
+    # A provider routes these. ARP says nothing about them.
+    cloud_instances = [name for name, delays in state["delays"].items() if delays["cloud"] and name in instances]
+    asked = vips.difference(local_addresses, *(instances[name]["addresses"] for name in cloud_instances))
+    return {
         **state,
         "running": True,
         "instances": instances,
         "held_here": sorted(name for name, instance in instances.items() if instance["state"] == "master"),
         "vips": sorted(vips.union(state["vips"])),
-        "neighbours": network.resolve_neighbours(run, sorted(vips - local_addresses), neighbour_timeout_s),
+        "neighbours": network.resolve_neighbours(run, sorted(asked), neighbour_timeout_s),
     }
-    if not state["is_in_maintenance"] and any(instance["state"] == "fault" for instance in instances.values()):
-        running["failed_scripts"] = request_failed_scripts(state["pid"], _SHORT_DUMP_TIMEOUT_S)
-    return running

@@ -114,7 +114,7 @@ RULES: Sequence[KeepalivedRule] = (
         check=_check_tracking,
         title="Nothing checks the service",
         consequence="If there is a service behind the VIP and it dies, the VIP stays on that node",
-        remedy="If a service runs there, add a vrrp_script and a track_script: keepalived_scripts and track_scripts",
+        remedy="If a service runs there, add a vrrp_script and a track_script: health_checks of the instance",
         source=MANUAL,
     ),
     Rule(

@@ -7,8 +7,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ....catalogue.finding import Finding
-from ..config.checks import ARP_CHECK
-from ..types import State
+from ..config.checks import ARP_CHECK, FIREWALL_CHECK
+from ..types import ScriptFailure, State
 
 _JOURNAL = "journalctl -e -u"
 
@@ -25,17 +25,41 @@ def find_silent_addresses(host: str, state: State) -> Iterator[Finding]:
             yield Finding(host, f"no node answers at {address}", subject=address)
 
 
+def describe_failure(failure: ScriptFailure) -> str:
+    """Return a script as in ``chk (/usr/bin/killall, user nobody, exit code 1)``."""
+    details = [failure["program"], f"user {failure['user']}", failure["error"]]
+    return f"{failure['name']} ({', '.join(filter(None, details))})"
+
+
+def _explain_fault(state: State) -> str:
+    if any(name.startswith(FIREWALL_CHECK) for name in state["failed_scripts"]):
+        return "the firewall of this node drops its input"
+    details = {failure["name"]: describe_failure(failure) for failure in state["script_failures"]}
+    failed = ", ".join(details.get(name, name) for name in state["failed_scripts"])
+    return f"the check {failed} fails" if failed else "a check fails, or an interface is down"
+
+
+def find_unrouted(host: str, state: State) -> Iterator[Finding]:
+    """Yield the cloud addresses of this master that the provider may route elsewhere."""
+    for name, address in state["cloud_addresses"].items():
+        if address["error"]:
+            yield Finding(host, f"{name}: {address['error']}", subject=name, command="journalctl -e -t steadfast-run")
+
+
 def find_faults(host: str, state: State) -> Iterator[Finding]:
     """Yield why the instances of a running daemon could not become master."""
     command = f"{_JOURNAL} {state['unit']}" if state["unit"] else ""
     if state["error"]:
         yield Finding(host, state["error"], command=command)
+    for failure in state["script_failures"]:
+        if failure["kind"] == "starting" and not state["is_in_maintenance"]:
+            text = f"the check {describe_failure(failure)} has not passed yet"
+            yield Finding(host, text, subject=failure["name"], command=command)
     for name, instance in state["instances"].items():
         role = instance["state"]
-        if role == "fault" and not (state["is_in_maintenance"] or is_blocked_by_arp_check(state)):
-            failed = ", ".join(state["failed_scripts"])
-            cause = f"the check {failed} fails" if failed else "a check fails, or an interface is down"
-            yield Finding(host, f"{name} is in state fault: {cause}", subject=name, command=command)
+        is_waiting = state["is_in_maintenance"] or is_blocked_by_arp_check(state) or name in state["not_primary"]
+        if role == "fault" and not is_waiting:
+            yield Finding(host, f"{name} is in state fault: {_explain_fault(state)}", subject=name, command=command)
         elif role not in ("master", "backup", "fault"):
             yield Finding(host, f"{name} is in state {role}", subject=name, command=command)
 
@@ -62,4 +86,5 @@ def find_misplaced(host: str, state: State) -> Iterator[Finding]:
 def list_problems(state: State) -> list[str]:
     """Return ``problems`` of a node whose daemon has a process."""
     findings = [*find_silent_addresses("", state), *find_faults("", state), *find_misplaced("", state)]
+    findings += find_unrouted("", state)
     return [finding.text for finding in findings]

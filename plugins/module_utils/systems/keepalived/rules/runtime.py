@@ -19,7 +19,7 @@ _SOURCE = "the running keepalived"
 _LET_VRRP_IN = "Check the cables, and that firewalls let VRRP through (IP protocol 112)"
 
 
-def _list_states(facts: KeepalivedFacts) -> dict[str, State]:
+def list_states(facts: KeepalivedFacts) -> dict[str, State]:
     """Return host -> state, for each daemon that has a process."""
     return {member.host: member.runtime for member in facts.running if member.runtime}
 
@@ -38,7 +38,7 @@ def _index_instances(states: Mapping[str, State]) -> dict[str, dict[str, Instanc
 
 
 def _check_masters(facts: KeepalivedFacts) -> Iterator[Outcome]:
-    states = _list_states(facts)
+    states = list_states(facts)
     instances = _index_instances(states)
     if any(state["running"] for state in states.values()) and not instances:
         reason = (
@@ -55,7 +55,7 @@ def _check_masters(facts: KeepalivedFacts) -> Iterator[Outcome]:
 
 
 def _check_answers(facts: KeepalivedFacts) -> Iterator[Finding]:
-    states = _list_states(facts)
+    states = list_states(facts)
     for host, state in states.items():
         yield from find_silent_addresses(host, state)
     for name, by_host in _index_instances(states).items():
@@ -71,12 +71,12 @@ def _check_answers(facts: KeepalivedFacts) -> Iterator[Finding]:
 
 
 def _check_placement(facts: KeepalivedFacts) -> Iterator[Finding]:
-    for host, state in _list_states(facts).items():
+    for host, state in list_states(facts).items():
         yield from find_misplaced(host, state)
 
 
 def _check_settings(facts: KeepalivedFacts) -> Iterator[Finding]:
-    running = {host: state for host, state in _list_states(facts).items() if state["running"]}
+    running = {host: state for host, state in list_states(facts).items() if state["running"]}
     for name, by_host in _index_instances(running).items():
         for host in running:
             if host not in by_host:
@@ -97,20 +97,24 @@ def _check_settings(facts: KeepalivedFacts) -> Iterator[Finding]:
 
 
 def _check_readiness(facts: KeepalivedFacts) -> Iterator[Finding]:
-    states = _list_states(facts)
+    states = list_states(facts)
     ready = list_ready_nodes(states)
     for host, state in states.items():
         findings = [*find_faults(host, state), *check_standby(host, states)]
         if is_blocked_by_arp_check(state):
             text = "it hears no adverts, and waits because another machine answers for the VIP"
-            findings.append(Finding(host, text, remedy=f"Check that keepalived works on the master. {_LET_VRRP_IN}"))
+            remedy = (
+                f"Check that keepalived works on the master. {_LET_VRRP_IN}. If the master is off, this network "
+                "answers ARP for dead machines: remove arp_check"
+            )
+            findings.append(Finding(host, text, remedy=remedy))
         for finding in findings:
             yield replace(finding, critical_hosts=() if len(ready) > 1 else None)
 
 
 def _check_master_checks(facts: KeepalivedFacts) -> Iterator[Finding]:
     """A check with a weight only lowers the priority, so the master may keep the VIP while it fails."""
-    for host, state in _list_states(facts).items():
+    for host, state in list_states(facts).items():
         offers = {offer["name"]: offer for offer in state["offers"]}
         for name, instance in state["instances"].items():
             priority = instance["effective_priority"]
@@ -127,11 +131,15 @@ def _check_master_checks(facts: KeepalivedFacts) -> Iterator[Finding]:
 
 def list_ready_nodes(states: Mapping[str, State]) -> list[str]:
     """Return the nodes that would serve if they got the addresses."""
-    return [host for host, state in states.items() if can_serve(state) and not any(check_standby(host, states))]
+    return [
+        host
+        for host, state in states.items()
+        if can_serve(state) and not state["not_primary"] and not any(check_standby(host, states))
+    ]
 
 
 def can_serve(state: State) -> bool:
-    """Return whether a node would take the addresses, as far as it can tell alone."""
+    """Return whether a node would take the addresses, as far as it can tell alone. A replica would as the primary."""
     is_kept_out = state["is_in_maintenance"] or state["problems"] or is_blocked_by_arp_check(state)
     return state["running"] and not is_kept_out
 

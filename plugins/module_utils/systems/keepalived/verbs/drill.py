@@ -7,7 +7,10 @@ from __future__ import annotations
 from ....drill.profile import NO_OUTAGE, REACTION_MS, Bound, Effect, Profile
 from ....pipeline.drill import DrillQuery, choose_vip, format_timer
 from ..config.timing import compute_bounds
-from ..types import State
+from ..types import Delays, State
+
+#: how often the master makes sure of a cloud address, as in steadfast-run.j2
+_CLOUD_REPEAT_MS = 10_000
 
 
 def describe_drill(query: DrillQuery[State]) -> Profile:
@@ -25,7 +28,8 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     # The backup with the highest priority has the shortest skew, and takes over.
     successor = instances[(backups or [service.holder])[0]]
     advert_s = successor["advert_interval"]
-    check_s = state["check_seconds"].get(name, 0)
+    delays = state["delays"].get(name, Delays(check=0, firewall=0, cloud=0))
+    check_s = delays["check"]
     limits = compute_bounds(advert_s, successor["version"], successor["effective_priority"], check_s, REACTION_MS)
     skew = f"a backup with priority {successor['effective_priority']} waits {limits['clean_stop'] - REACTION_MS:.0f} ms"
     advert = format_timer("advert_interval", advert_s * 1000)
@@ -40,6 +44,15 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     if check_s:
         cause = f"{format_timer('the time until the check fails', check_s * 1000)}, and {skew}"
         bounds[Effect.SERVICE] = Bound(limits["check_fault"], cause)
+    firewall_ms = 1000 * delays["firewall"]
+    if firewall_ms + limits["clean_stop"] > silence.outage_ms:
+        cause = f"{format_timer('the time until firewall_check fails', firewall_ms)}, and {skew}"
+        bounds[Effect.SILENCE] = Bound(firewall_ms + limits["clean_stop"], cause)
+    if delays["cloud"]:
+        for effect in bounds.keys() - {Effect.RETURN}:
+            call_ms = 1000 * delays["cloud"] + (_CLOUD_REPEAT_MS if effect is Effect.REJOIN else 0)
+            cause = f"{bounds[effect].cause}; {format_timer('the time for the call to the provider', call_ms)}"
+            bounds[effect] = Bound(bounds[effect].outage_ms + call_ms, cause)
     return Profile(
         summary=service.summary,
         holder=service.holder,

@@ -8,6 +8,7 @@ from typing import Optional, TypedDict
 
 from ....host.directories import DirectoryNeed, require_trusted
 from ....uninstall.types import Footprint
+from ..config.calls import RESULTS_DIR
 from ..types import Config, Params
 
 _RUNTIME_ENTRIES = ("*.tried", "*.restart")
@@ -34,6 +35,7 @@ def describe_footprint(variables: _Variables, params: Params, _config: Optional[
             f"{params['unit_dir']}/{unit}.d/steadfast.conf",
             f"{params['unit_dir']}/steadfast-keepalived-restart@.*",
             f"{params['script_dir']}/steadfast-*",
+            RESULTS_DIR,
             params["sysctl_path"],
             params["tmpfiles_path"],
             *(f"{params['runtime_dir']}/{name}" for name in _RUNTIME_ENTRIES),

@@ -1,0 +1,158 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Writes and reads the lines of keepalived.conf that run a user's command through ``steadfast-run``."""
+
+from __future__ import annotations
+
+import math
+import shlex
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from urllib.parse import quote, unquote
+
+from ....pipeline.health_checks import HealthCheck, build_command
+from ....pipeline.types import Variables
+from ..types import ScriptValues
+from .header import hash_text
+from .parser import Document, Statement, find_all, get_value, merge_blocks, walk_statements
+
+RUNNER = "steadfast-run"
+#: where it keeps the result of each command. Only root can enter.
+RESULTS_DIR = "/run/steadfast-vrrp"
+CURL = "/usr/bin/curl"
+#: the prefixes of the names of the role's ``vrrp_script`` blocks
+HEALTH_CHECK = "health_check_"
+PRIMARY_CHECK = "primary_check_"
+CLOUD_ADDRESS = "cloud_address_"
+EVENTS = ("master", "backup", "fault", "stop", "deleted", "master_rx_lower_pri")
+#: far above the numbers that people and routing daemons choose
+_FIRST_TABLE = 1_120_000_000
+
+
+@dataclass(frozen=True)
+class Call:
+    """A check or a notify script."""
+
+    #: the block that has it
+    section: Statement
+    line: Statement
+    user: str
+    command: Sequence[str]
+    #: health, notify or cloud; '' if keepalived runs the command itself
+    kind: str = ""
+    options: Mapping[str, str] = field(default_factory=dict)
+    status_command: Sequence[str] = ()
+
+    @property
+    def result_path(self) -> str:
+        """The file with the result of its last run."""
+        return f"{RESULTS_DIR}/{self.options['id']}.json"
+
+
+def build_scripts(instance: Variables, variables: Variables) -> list[ScriptValues]:
+    """Return the blocks for ``health_checks`` and ``cloud_address`` of an entry of ``keepalived_instances``."""
+    checks = enumerate(instance["health_checks"], 1)
+    scripts = [_build_check(instance, variables, check, number) for number, check in checks]
+    if cloud := instance.get("cloud_address"):
+        name = CLOUD_ADDRESS + instance["name"]
+        table = _FIRST_TABLE + int(hash_text(f"{variables['service_name']} {name}")[:6], 16)
+        commands = [_encode(shlex.split(cloud.get(key, ""))) for key in ("assign_command", "status_command")]
+        arguments = f"user=root timeout={cloud['timeout']:g} table={table} -- {' + '.join(commands)}".strip()
+        line = _format_line(variables, "cloud", name, arguments)
+        route = f"blackhole 192.0.2.0/24 table {table}"
+        # It is no check, and must not end the mastership.
+        scripts.append(ScriptValues(name=name, script=line, interval=1, timeout=5, fall=1000, rise=1, routes=[route]))
+    return scripts
+
+
+def _build_check(instance: Variables, variables: Variables, check: HealthCheck, number: int) -> ScriptValues:
+    name = f"{PRIMARY_CHECK if check['primary_only'] else HEALTH_CHECK}{instance['name']}_{number}"
+    default_user = "nobody" if variables["script_user"].split()[0] == "root" else variables["script_user"]
+    user = ":".join((check.get("user") or default_user).split())
+    # A replica must not get the address, not even at its start.
+    start_period = 0 if check["primary_only"] else check["start_period"]
+    # Version 2.2 counts whole seconds.
+    interval = math.ceil(check["interval"])
+    period = compute_period_s(interval, check["timeout"])
+    listen_s = 1.2 * instance["advert_interval"]
+    arguments = (
+        f"user={user} timeout={check['timeout']:g} start_period={start_period:g} "
+        f"primary_only={str(check['primary_only']).lower()} period={period:g} "
+        f"router_id={instance['virtual_router_id']} listen={listen_s:g} -- {_encode(build_command(check))}"
+    )
+    return ScriptValues(
+        name=name,
+        script=_format_line(variables, "health", name, arguments),
+        interval=interval,
+        timeout=math.ceil(check["timeout"] + listen_s) + 2,
+        fall=check["fall"],
+        rise=check["rise"],
+        routes=[],
+    )
+
+
+def compute_period_s(interval: float, timeout: float) -> float:
+    """Return the seconds between two tries that time out. keepalived may leave one out while the last one runs."""
+    return (timeout // interval + 1) * interval
+
+
+def add_peers(script: ScriptValues, member: int, peers: Sequence[str]) -> ScriptValues:
+    """Return a script with the number of this node, and the addresses that a health check tells of its failure."""
+    if script["name"].startswith(CLOUD_ADDRESS):
+        return script
+    return {**script, "script": script["script"].replace(" -- ", f" member={member} peers={','.join(peers)} -- ", 1)}
+
+
+def _encode(words: Sequence[str]) -> str:
+    """Return words that keepalived hands on as they are. It has no reliable escapes."""
+    return " ".join(quote(word, safe="/:=,") or "''" for word in words)
+
+
+def _format_line(variables: Variables, kind: str, name: str, arguments: str) -> str:
+    """A changed command gets another id, so no old result counts for it."""
+    digest = hash_text(f"{variables['service_name']} {name} {arguments}")[:8]
+    return f"{variables['script_dir']}/{RUNNER} {kind} id={digest} {arguments}"
+
+
+def list_calls(document: Document, default_user: str = "") -> list[Call]:
+    """Return all checks and notify scripts. ``default_user`` runs them if the file names none."""
+    default_user = get_value(merge_blocks(document.statements, "global_defs"), "script_user", default_user)
+    calls = []
+    for section in walk_statements(document.statements):
+        for line in find_all(section.block, "notify", *(f"notify_{event}" for event in EVENTS)):
+            calls.append(_parse_call(section, line, "".join(line.words[2:3]) or default_user))
+        if section.keyword == "vrrp_script":
+            user = get_value(section.block, "user", default_user)
+            calls += [_parse_call(section, line, user) for line in find_all(section.block, "script")]
+    return [call for call in calls if call.command]
+
+
+def _parse_call(section: Statement, line: Statement, user: str) -> Call:
+    words = line.value.split()
+    end = words.index("--") if "--" in words else 0
+    options = dict(word.split("=", 1) for word in words[2:end] if "=" in word)
+    if not (options.get("id", "").isalnum() and words[0].endswith(f"/{RUNNER}")):
+        return Call(section, line, user, words)
+    kind = words[1]
+    user = options.get("user", user).partition(":")[0]
+    if kind == "notify":
+        return Call(section, line, user, words[end + 1 :], kind, options)
+    texts = " ".join(words[end + 1 :]).partition("+")[::2]
+    command, status_command = ([unquote(word) for word in text.split()] for text in texts)
+    return Call(section, line, user, command, kind, options, status_command)
+
+
+def needs_homes(document: Document) -> bool:
+    """Return whether a script in the sandbox names a home directory, or may have its tools and logins in root's."""
+    return any(
+        any("/home/" in word or "/root/" in word for word in call.command if "://" not in word)
+        or (call.user == "root" and (call.kind == "health" or call.line.keyword != "script"))
+        for call in list_calls(document)
+        if call.kind != "cloud"
+    )
+
+
+def is_for_one_node(line: Statement) -> bool:
+    """Return whether a line runs a script of the role whose arguments may differ between nodes."""
+    programs = ("steadfast-arp-check", "steadfast-firewall-check", f"{RUNNER} health", f"{RUNNER} cloud")
+    return any(f"/{program} " in line.value for program in programs)

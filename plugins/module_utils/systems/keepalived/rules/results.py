@@ -1,0 +1,112 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Rules for the results of checks, notify scripts and calls to a provider."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from ....catalogue.finding import Finding, Level, NotChecked, Outcome
+from ....catalogue.rule import Rule
+from ..config.calls import PRIMARY_CHECK
+from ..types import KeepalivedFacts, KeepalivedRule
+from .node import describe_failure, find_unrouted
+from .runtime import list_states
+
+_TRY_IT = (
+    "Run it as that user. If it works there, keepalived's sandbox may stop it: see keepalived_unit_extra and "
+    "keepalived_sandbox_enabled"
+)
+
+
+def _list_failing_everywhere(facts: KeepalivedFacts) -> set[str]:
+    states = [state for state in list_states(facts).values() if not state["is_in_maintenance"]]
+    names = [{entry["name"] for entry in state["script_failures"] if entry["kind"] == "check"} for state in states]
+    return set.intersection(*names) if names and not facts.is_partial else set()
+
+
+def _check_scripts(facts: KeepalivedFacts) -> Iterator[Finding]:
+    everywhere = _list_failing_everywhere(facts)
+    for host, state in list_states(facts).items():
+        for failure in state["script_failures"]:
+            name = failure["name"]
+            if failure["kind"] == "check" and (name in everywhere or not name.startswith(PRIMARY_CHECK)):
+                yield Finding(host, f"the check {describe_failure(failure)} fails", subject=name)
+
+
+def _check_all_nodes(facts: KeepalivedFacts) -> Iterator[Finding]:
+    everywhere = _list_failing_everywhere(facts)
+    for state in list_states(facts).values():
+        for failure in state["script_failures"]:
+            if failure["name"] in everywhere:
+                yield Finding("", f"the check {describe_failure(failure)} fails on all nodes", subject=failure["name"])
+
+
+def _check_notify_scripts(facts: KeepalivedFacts) -> Iterator[Finding]:
+    for host, state in list_states(facts).items():
+        for failure in state["script_failures"]:
+            if failure["kind"] in ("notify", "takeover"):
+                level: Level = "high" if failure["kind"] == "takeover" else "medium"
+                remedy = f"{_TRY_IT}. This is reported until it succeeds, or until you remove {failure['result_path']}"
+                text = f"{describe_failure(failure)} has failed"
+                yield Finding(host, text, subject=failure["name"], level=level, remedy=remedy)
+
+
+def _check_cloud_addresses(facts: KeepalivedFacts) -> Iterator[Outcome]:
+    for host, state in list_states(facts).items():
+        yield from find_unrouted(host, state)
+        for name, address in state["cloud_addresses"].items():
+            if not address["has_status_command"]:
+                yield NotChecked(f"{name} has no status_command, which would ask the provider for the route", host)
+
+
+RULES: Sequence[KeepalivedRule] = (
+    Rule(
+        "health-check-fails",
+        "medium",
+        "failover",
+        needs=["runtime"],
+        check=_check_scripts,
+        title="A check fails",
+        consequence="The service is down there, or the check cannot see it",
+        remedy=_TRY_IT,
+        source="github.com/acassen/keepalived/issues/1420",
+        is_transient=True,
+    ),
+    Rule(
+        "check-fails-everywhere",
+        "high",
+        "failover",
+        # A run does not read the slow part, and so only warns: a service may need its VIP before it can start.
+        needs=["runtime", "slow"],
+        check=_check_all_nodes,
+        title="A check fails on all nodes",
+        consequence="The service is down, or its failure would not move the VIP",
+        remedy=_TRY_IT,
+        source="github.com/acassen/keepalived/issues/1367",
+        is_transient=True,
+    ),
+    Rule(
+        "notify-script-failed",
+        "high",
+        "service",
+        needs=["runtime"],
+        check=_check_notify_scripts,
+        title="A notify script has failed",
+        consequence="What has to happen at a failover has not happened",
+        remedy=_TRY_IT,
+        source="github.com/acassen/keepalived/issues/1320",
+    ),
+    Rule(
+        "cloud-address-not-routed",
+        "high",
+        "service",
+        needs=["runtime"],
+        check=_check_cloud_addresses,
+        title="The provider has not confirmed the route to the master",
+        consequence="Clients may reach another node, or none",
+        remedy="The node repeats the call. Run the command there as root, and look at the provider's API",
+        source="github.com/acassen/keepalived/issues/100",
+        is_transient=True,
+    ),
+)
