@@ -24,7 +24,7 @@ ROTATION := $(LONG_LISTS) $(LONG_LISTS:long-%=other-debian-%) \
 	$(addprefix core-,$(filter-out heartbeat_interop,$(SIDE_SCENARIOS)) node tutorials) \
 	$(addprefix newest-,$(SIDE_SCENARIOS) node) oldest-tutorials \
 	$(foreach kind,verbs estates machines matrix,$(SYSTEMS:%=$(kind)-%)) elasticsearch-7 elasticsearch-8 security selinux \
-	$(addprefix slow-,unit simulation soak fuzz)
+	$(addprefix cloud-,heartbeat keepalived pacemaker) $(addprefix slow-,unit simulation soak fuzz)
 ALL := $(GATE) $(ROTATION) $(CI_TEST) $(MAIN_SCENARIOS:%=core-%)
 
 # Stages run two at a time, in three rounds. First those that keep a processor busy, so that they delay no cluster.
@@ -92,6 +92,11 @@ machines-%: lab ## The first example of a system with the firewalls and network 
 
 matrix-%: lab ## Every fault on a system: make matrix-keepalived [TESTS="-k power/serving"]
 	@$(call in_lab,matrix-$*) $(LAB_PYTEST) tests/matrix --system $*
+
+cloud-%: lab ## An Elastic IP, with the command aws and a stand-in for AWS: make cloud-keepalived
+	@source $(TOOLS)/uv-settings.sh; .venv/bin/uv pip install --quiet --python .venv/bin/python --target .cache/moto \
+		'moto[ec2]==5.2.7' flask==3.1.3 flask-cors==6.1.0
+	@$(LAB_PYTEST) tests/cloud --system $*
 
 matrix-sample: ## Two cells of the matrix
 	@$(MAKE) matrix-keepalived TESTS="-k 'service-kill/serving or cable-eth0/serving'"

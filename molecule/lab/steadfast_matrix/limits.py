@@ -113,7 +113,6 @@ LIMITS: Sequence[Limit] = (
         {"elasticsearch_data_dir": "/srv/elasticsearch"},
     ),
     _HANG,
-    replace(_HANG, system="pacemaker"),
     Limit(
         "heartbeat",
         ("firewall/serving",),

@@ -1,9 +1,10 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Writes docs/drills/matrix.md from the records."""
+"""Writes docs/drills/matrix.md, and the table of outages in the README, from the records."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path
@@ -17,6 +18,8 @@ from .limits import LIMITS, find_limit, list_all_cells
 from .records import RECORDS, Record, Step, load_records
 
 PAGE = ROOT / "docs/drills/matrix.md"
+README = ROOT / "README.md"
+_SUMMARY_HEAD = "| outage of the serving node | planned stop | power loss |\n| --- | --- | --- |\n"
 
 
 def format_result(cell: Cell, record: Record | None) -> str:
@@ -48,9 +51,21 @@ def render_page() -> str:
     )
 
 
+def render_readme() -> str:
+    """Return the README with the present figures in its table."""
+    rows = ""
+    for system in SYSTEMS.values():
+        records = load_records(RECORDS, system.name)
+        steps = [step for name in ("daemon-stop/serving", "power/serving") for step in records[name]["steps"][:1]]
+        outages = [_format_outage({**step, "budget_ms": None}) for step in steps]
+        rows += f"| {' | '.join([system.title, *outages])} |\n"
+    return re.sub(re.escape(_SUMMARY_HEAD) + r"(\|.*\n)*", _SUMMARY_HEAD + rows, README.read_text(encoding="utf-8"))
+
+
 def write_page() -> None:
     """Write the page."""
     PAGE.write_text(render_page(), encoding="utf-8")
+    README.write_text(render_readme(), encoding="utf-8")
 
 
 def _format_outage(step: Step) -> str:

@@ -16,6 +16,7 @@ SERVICE_RULES = (
     "check-fails-on-master",
     "clients-not-served",
     "clone-incomplete",
+    "health-check-fails",
     "member-not-ready",
     "no-holder",
     "no-standby",

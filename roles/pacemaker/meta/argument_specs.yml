@@ -684,6 +684,62 @@ argument_specs:
             description: >-
               How long a stop may take, 100 seconds without it; looked at in the same way, so a short one shortens every planned move. A node whose unit
               takes longer to stop is fenced.
+          health_checks: &health_checks
+            type: list
+            elements: dict
+            description: If one fails, the last service of the group is killed and restarted. A group without a service moves.
+            options:
+              url:
+                type: str
+                description: A page that has to answer with a status below 400. A host name is asked at 127.0.0.1.
+              tcp:
+                type: str
+                description: A port, or C(ADDRESS:PORT), that has to accept a connection.
+              command:
+                type: str
+                description: A program with its full path and its arguments, which has to exit with 0.
+              user:
+                type: str
+                description: Who runs the command. Without it, V(nobody).
+              interval:
+                type: float
+                default: 2
+                description: Seconds between two tries.
+              timeout:
+                type: float
+                default: 1.5
+                description: Seconds after which a try has failed.
+              fall:
+                type: int
+                default: 3
+                description: Failures in a row until the check has failed.
+              rise:
+                type: int
+                default: 2
+                description: Successes in a row until it passes again.
+              start_period:
+                type: float
+                default: 30
+                description: Seconds after a start in which failures do not count. The first success ends it.
+              primary_only:
+                type: bool
+                default: false
+                description: The check is meant to pass on one node. It places the group there, and restarts nothing.
+          cloud_address: &cloud_address
+            type: dict
+            description: An address that the API of a provider moves with the group.
+            options:
+              assign_command:
+                type: str
+                required: true
+                description: Routes the address to the node on which it runs. It runs as root, and is repeated.
+              status_command:
+                type: str
+                description: Exits with 0 if the address is routed to this node, and with 1 if not.
+              timeout:
+                type: float
+                default: 30
+                description: Seconds that each command may take.
           meta:
             type: dict
             default: {}
@@ -707,6 +763,8 @@ argument_specs:
             elements: str
             required: true
             description: Names of resources, in the order of their start.
+          health_checks: *health_checks
+          cloud_address: *cloud_address
           meta:
             type: dict
             default: {}

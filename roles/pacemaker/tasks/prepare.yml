@@ -5,18 +5,18 @@
 - name: Install the role's agents, and set what starts at boot
   when: inventory_hostname in __pacemaker_hosts.prepare
   block:
-    - name: Create the directories for the link monitor agent and Pacemaker's systemd drop-in
+    - name: Create the directories for the agents and Pacemaker's systemd drop-in
       steadfast.ha.node_files:
         files:
-          - {path: ["{{ __pacemaker_render.config.link_agent.path | dirname }}"], state: directory}
+          - {path: ["{{ __pacemaker_render.config.agents[0].path | dirname }}"], state: directory}
           - {path: ["{{ __pacemaker_render.config.boot_delay.path | dirname }}"], state: directory}
 
-    - name: Install the link monitor and its fence agent
+    - name: Install the agents for links, health checks and cloud addresses
       ansible.builtin.copy:
-        dest: "{{ __pacemaker_render.config[item].path }}"
-        content: "{{ __pacemaker_render.config[item].content }}"
+        dest: "{{ __pacemaker_render.config.agents[item].path }}"
+        content: "{{ __pacemaker_render.config.agents[item].content }}"
         mode: "0755"
-      loop: [link_agent, link_fence_agent]
+      loop: "{{ range(__pacemaker_render.config.agents | length) | list }}"
       diff: false
 
     - name: Write the systemd drop-in that delays Pacemaker at boot

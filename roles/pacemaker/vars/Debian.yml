@@ -5,6 +5,7 @@
 # Source: the archives of Debian 12 and 13; the lab installs these packages.
 __pacemaker_packages: [corosync, pacemaker, pacemaker-cli-utils]
 __pacemaker_pcs_packages: [pcs]
+__pacemaker_curl_packages: [curl]
 __pacemaker_qdevice_packages: [corosync-qdevice]
 __pacemaker_agent_packages: [resource-agents, fence-agents]
 # A name in pacemaker_agent_packages that other distributions have -> the packages with these agents here.

@@ -9,6 +9,8 @@
 #   path: "Host-Local Configuration" in Pacemaker Explained
 __pacemaker_packages: [corosync, libknet1-plugins-all, pacemaker, pacemaker-cli]
 __pacemaker_pcs_packages: [pcs]
+# rpm needs curl or curl-minimal, and the two conflict.
+__pacemaker_curl_packages: []
 __pacemaker_qdevice_packages: [corosync-qdevice]
 __pacemaker_agent_packages: [resource-agents, fence-agents-all]
 __pacemaker_agent_aliases:

@@ -14,7 +14,7 @@ from steadfast_matrix.cells import IDLE, SYSTEMS, list_cells
 from steadfast_matrix.cluster import SharedCluster, make_example
 from steadfast_matrix.judge import list_failures
 from steadfast_matrix.limits import LIMITS, find_limit, list_all_cells
-from steadfast_matrix.page import PAGE, format_result, render_page
+from steadfast_matrix.page import PAGE, README, format_result, render_page, render_readme
 from steadfast_matrix.play import _list_arguments
 from steadfast_matrix.records import RECORDS, Record, Step, load_records, save_record
 from steadfast_matrix.watch import read_holdings
@@ -105,6 +105,7 @@ def test_each_record_belongs_to_a_cell(system: str) -> None:
 
 def test_the_page_is_what_the_records_say() -> None:
     assert PAGE.read_text(encoding="utf-8") == render_page(), "run make docs"
+    assert README.read_text(encoding="utf-8") == render_readme(), "run make docs"
 
 
 def test_the_matrix_only_names_its_faults_and_tunes_no_drill(tmp_path: Path) -> None:

@@ -9,6 +9,7 @@ from typing import Any
 import pytest
 from heartbeat_pair import Pair
 from keepalived_group import WEB, Group
+from module_utils.catalogue.clients import list_endpoints
 from module_utils.drill.profile import Effect, Profile
 from module_utils.pipeline.drill import DrillQuery, choose_vip
 from module_utils.pipeline.errors import ValidationError
@@ -50,6 +51,14 @@ def test_an_address_with_a_service_is_chosen_unless_one_is_named() -> None:
 
 def test_the_ports_of_the_services_are_asked_and_a_web_port_has_to_answer() -> None:
     assert list_probes(make_offer("web", VIP, 25, 80)) == {"ping": False, "page": True, "port-25": False}
+
+
+def test_verify_and_drill_ask_for_the_page_of_a_check_but_not_at_another_port() -> None:
+    page = "https://shop.example.org:9443/health?deep"
+    offers = {"n1": [{**make_offer("web", VIP, 9443), "pages": ["http://127.0.0.1:8008/primary", page]}]}
+    _ping, probe = choose_vip(offers, make_query()).probes
+    assert (probe["host"], probe["path"], probe["tls"]) == ("shop.example.org:9443", "/health?deep", True)
+    assert list_endpoints("n1", offers, None) == [{"address": VIP, "port": 9443, "url": page}]
 
 
 def test_a_port_that_clients_of_the_vip_cannot_reach_is_not_asked() -> None:

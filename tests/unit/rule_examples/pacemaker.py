@@ -115,7 +115,13 @@ def build_state(number: int, text: str, cib: Element) -> Any:
     state["files"] = describe_files(Node(lambda _command: (1, "", ""), "salt"), state, text, cib)
     state["files"].update(key_path="/etc/corosync/authkey", key_digest="key")
     failover = {"stranded": [], "is_intended": False, "move_bans": {}, "error": ""}
-    state["slow"] = {"failover": failover, "missing_files": {}, "unasked_devices": {}}
+    state["slow"] = {
+        "failover": failover,
+        "missing_files": {},
+        "checks": [],
+        "cloud_addresses": [],
+        "unasked_devices": {},
+    }
     return state
 
 
@@ -212,7 +218,10 @@ FAIL_COUNT = (
 BAN = '<constraints><rsc_location id="cli-ban-web" rsc="web" node="node2" score="-INFINITY"/>'
 UNMONITORED = {"name": "app", "service": {"unit": "app"}, "recommended_operations": False}
 OPEN_LINKS = {f"corosync-unsigned udp/{port}": "open" for port in (5405, 5406)}
+REPORT = {"name": "web", "text": "exit code 1", "remedy": "Repair it", "is_holder": True, "is_unknown": False}
 EXAMPLES: dict[str, Example] = {
+    "health-check-fails": example(on_second=put("slow", checks=[REPORT])),
+    "cloud-address-not-routed": example(on_second=put("slow", cloud_addresses=[REPORT])),
     "no-quorum": example(on_all=put("", quorate=False)),
     "cluster-split": example(on_second=put("", dc="node2")),
     "node-offline": example(on_all=LOST),

@@ -14,11 +14,10 @@ from .config.layout import DEFAULT_LAYOUT, complete_layout
 from .config.packages import list_packages
 from .config.params import parse_params
 from .config.render import (
+    AGENTS,
     BOOT_DELAY,
     COROSYNC_CONF,
     ENVIRONMENT,
-    LINK_AGENT,
-    LINK_FENCE_AGENT,
     list_secrets,
     render_config,
 )
@@ -61,7 +60,7 @@ def build_state_arguments(query: StateQuery[Params]) -> Arguments:
 
 PACEMAKER: System[Params, State, Values, Config, Validation] = System(
     name="pacemaker",
-    templates=(COROSYNC_CONF, ENVIRONMENT, LINK_AGENT, LINK_FENCE_AGENT, BOOT_DELAY),
+    templates=(COROSYNC_CONF, ENVIRONMENT, *AGENTS.values(), BOOT_DELAY),
     parse_params=parse_params,
     build_state_arguments=build_state_arguments,
     compute_values=compute_values,

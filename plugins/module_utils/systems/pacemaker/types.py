@@ -199,9 +199,24 @@ class Failover(TypedDict):
     error: str
 
 
+class AgentReport(TypedDict):
+    """What is wrong with a health check or a cloud address on this node."""
+
+    #: the resource
+    name: str
+    text: str
+    remedy: str
+    #: whether its group runs here
+    is_holder: bool
+    #: whether it could only not be checked
+    is_unknown: bool
+
+
 class SlowFacts(TypedDict):
     """The part slow of a state."""
 
+    checks: list[AgentReport]
+    cloud_addresses: list[AgentReport]
     failover: Failover
     #: an alert, a resource or a fence device that may run here -> the files that it needs, and that this node lacks
     missing_files: dict[str, list[str]]
@@ -350,8 +365,7 @@ class Config(TypedDict):
     corosync_conf: RenderedFile
     packages: Packages
     environment: RenderedFile
-    link_agent: RenderedFile
-    link_fence_agent: RenderedFile
+    agents: list[RenderedFile]
     boot_delay: RenderedFile
     #: that of the params, with what corosync.conf decides about the fencing of a pair
     configuration: Configuration
@@ -382,7 +396,7 @@ class Validation(CommonValidation):
     #: packages for which a newer version is available
     upgrades: list[str]
     environment_differs: bool
-    link_agent_differs: bool
+    agents_differ: bool
     boot_delay_differs: bool
     #: units of declared resources that start at boot
     enabled_units: list[str]

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from xml.etree.ElementTree import Element, SubElement
 
-from ..config.cib.elements import LINK_ID_PREFIX, Primitive, get_id, list_primitives
+from ..config.cib.elements import MONITOR_ID_PREFIXES, Primitive, get_id, list_primitives
 from ..read.cli import Cli
 from .patch import add_nodes, end_maintenance
 
@@ -54,7 +54,7 @@ def _list_primitives(cib: Element) -> list[Primitive]:
 
 
 def _has_clients(primitive: Primitive) -> bool:
-    is_own = primitive.agent.startswith("stonith:") or primitive.name.startswith(LINK_ID_PREFIX)
+    is_own = primitive.agent.startswith("stonith:") or primitive.name.startswith(MONITOR_ID_PREFIXES)
     return not is_own and primitive.agent.rpartition(":")[2] not in _WATCHERS
 
 

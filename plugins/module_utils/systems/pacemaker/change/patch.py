@@ -19,6 +19,7 @@ from ..config.cib.agents import Agent
 from ..config.cib.compose import compose_cib
 from ..config.cib.elements import ensure_section, make_empty_cib, to_text, to_xml_value
 from ..config.cib.existing import find_existing_objects
+from ..config.cib.group_agents import CHECK_AGENT, CLOUD_AGENT
 from ..config.cib.link_fencing import LINK_FENCE_AGENT
 from ..config.cib.link_monitors import LINK_AGENT
 from ..config.cib.merge import MergeResult, Scope, merge_cib
@@ -64,7 +65,7 @@ class CibPatcher:
         """Read the metadata of the declared agents. If they are required, a missing one is an error."""
         read_agent = self.cli.require_agent if required and are_tools_installed() else self.cli.find_agent
         # the role installs its own agents after this check
-        role_agents = (LINK_AGENT, f"stonith:{LINK_FENCE_AGENT}")
+        role_agents = (LINK_AGENT, CHECK_AGENT, CLOUD_AGENT, f"stonith:{LINK_FENCE_AGENT}")
         names = [name for name in list_agent_names(self.configuration) if name not in role_agents]
         self.agents = {name: agent for name in names if (agent := read_agent(name))}
 

@@ -181,8 +181,8 @@ def _plan_node(cluster: PacemakerCluster, host: str, restarts_all: bool) -> Iter
     change = cluster.configs[host]["change"]
     validation = cluster.validations[host]
     state = cluster.states[host]
-    if validation["link_agent_differs"]:
-        yield Phase.PREPARE, Step(host, "install the link monitor", "it is missing, or has another version")
+    if validation["agents_differ"]:
+        yield Phase.PREPARE, Step(host, "install the agents of the role", "one is missing, or has another version")
     if validation["boot_delay_differs"]:
         yield Phase.PREPARE, Step(host, "set Pacemaker's delay at boot", "a fenced node must not return too early")
     for unit in validation["enabled_units"]:

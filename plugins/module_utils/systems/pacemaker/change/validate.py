@@ -22,8 +22,9 @@ from ....pipeline.endings import refuse_endings
 from ....pipeline.errors import ValidationError
 from ....pipeline.templates import RenderedFile, format_location
 from ..config import daemons
-from ..config.cib.elements import LINK_ID_PREFIX, get_id, list_primitives, make_empty_cib
-from ..config.cib.existing import is_in_run_maintenance, read_properties
+from ..config.cib.elements import MONITOR_ID_PREFIXES, get_id, list_primitives, make_empty_cib
+from ..config.cib.existing import ExistingObjects, is_in_run_maintenance, read_properties
+from ..config.cib.group_agents import add_group_agents
 from ..config.cib.merge import Scope
 from ..config.cib.rename import rename_nodes
 from ..config.cib.resources import AgentInputs, build_resources
@@ -33,6 +34,7 @@ from ..config.corosync import qdevice
 from ..config.corosync.parser import Keys, find_value_line, list_nodes, parse_config
 from ..read.cli import NOT_INSTALLED, Cli, MissingAgentError, are_tools_installed
 from ..read.files import describe_cib, extract_message
+from ..read.group_agents import check_root_programs
 from ..read.local import read_local_resources
 from ..read.status import Move
 from ..rules.local import find_starts_beside_unit
@@ -57,7 +59,7 @@ def validate_node(cli: Cli, config: Config, *, check_mode: bool) -> Validation:
         diff_texts(file["path"], read_text(file["path"]), file["content"], secret_keywords=["key"]),
         diff_texts(params["environment_file"], old_block, new_block),
     ]
-    for support in (config["link_agent"], config["link_fence_agent"], config["boot_delay"]):
+    for support in (*config["agents"], config["boot_delay"]):
         diffs.append(diff_texts(support["path"], read_text(support["path"]), support["content"]))
     test_errors = run_corosync_test(cli, file)
     has_pcs = params["manage_pcs"] and not config["values"]["is_pcsd_stopped"]
@@ -75,9 +77,7 @@ def validate_node(cli: Cli, config: Config, *, check_mode: bool) -> Validation:
         missing_packages=missing,
         upgrades=find_upgrades(cli, upgradable),
         environment_differs=old_block != new_block,
-        link_agent_differs=any(
-            read_text(agent["path"]) != agent["content"] for agent in (config["link_agent"], config["link_fence_agent"])
-        ),
+        agents_differ=any(read_text(agent["path"]) != agent["content"] for agent in config["agents"]),
         boot_delay_differs=read_text(config["boot_delay"]["path"]) != config["boot_delay"]["content"],
         enabled_units=[],
         active_resources=[],
@@ -242,12 +242,12 @@ def compare_cib(patcher: CibPatcher, live: Element, config: Config, validation: 
 def _affects_clients(move: Move, *cibs: Element) -> bool:
     """Return whether clients notice a move. They do not for a fence device or a link monitor."""
     devices = {get_id(device) for cib in cibs for device in cib.findall(".//primitive[@class='stonith']")}
-    return move["resource"].partition(":")[0] not in devices and not move["resource"].startswith(LINK_ID_PREFIX)
+    return move["resource"].partition(":")[0] not in devices and not move["resource"].startswith(MONITOR_ID_PREFIXES)
 
 
 def _validate_local_resources(cli: Cli, config: Config, validation: Validation) -> None:
     """Find what would start a declared resource beside the cluster. Raises ValidationError."""
-    index = build_resources(config["configuration"], AgentInputs({}, {}, {}), ())
+    index = build_resources(add_group_agents(config["configuration"], ExistingObjects()), AgentInputs({}, {}, {}), ())
     resources = [index.by_name[name] for name in index.top_level]
     local = read_local_resources(cli.run, resources, network.read_links(cli.run))
     # A new node has no CIB yet, so every address would be new to it.
@@ -256,6 +256,7 @@ def _validate_local_resources(cli: Cli, config: Config, validation: Validation) 
         validation["new_addresses"] = network.probe_addresses(cli.run, addresses)
     for primitive in list_primitives(resources):
         resource = local[primitive.name]
+        validation["errors"] += check_root_programs(primitive)
         if parse_boolean(primitive.meta.get("is-managed")) is False:
             continue
         if resource["is_enabled"]:
@@ -279,7 +280,7 @@ def _has_pending_changes(config: Config, validation: Validation) -> bool:
             change["removed_nodes"],
             config["in_run_maintenance"],
             validation["diffs"],
-            validation["link_agent_differs"],
+            validation["agents_differ"],
             validation["boot_delay_differs"],
             validation["enabled_units"],
             validation["missing_packages"],

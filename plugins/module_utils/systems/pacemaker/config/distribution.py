@@ -12,6 +12,7 @@ class Distribution(TypedDict):
 
     packages: list[str]
     pcs_packages: list[str]
+    curl_packages: list[str]
     qdevice_packages: list[str]
     agent_packages: list[str]
     #: pattern of a name that other distributions have -> the packages with these agents here

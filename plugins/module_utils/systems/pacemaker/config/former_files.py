@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator
 
 from ....uninstall.record import RECORD_DIR, get_copy_path
 from . import layout as paths
-from .cib.elements import LINK_ID_PREFIX
+from .cib.elements import CLOUD_ID_PREFIX, MONITOR_ID_PREFIXES
 from .corosync.changes import compare_keys
 from .corosync.file import summarize_file
 
@@ -35,5 +35,9 @@ def check_former_files(layout: paths.Layout, read_node_file: Callable[[str], byt
             f"{', '.join(changed)} changed since the adoption, so this node might not join again with its former file. "
             f"Declare the nodes and settings of {copy}, and run steadfast.ha.pacemaker first"
         )
-    if LINK_ID_PREFIX.encode() in read_node_file(paths.get_cib_path(layout)):
-        yield "the CIB uses agents of the role. Run the role with pacemaker_link_monitor_enabled=false first"
+    cib = read_node_file(paths.get_cib_path(layout))
+    if any(prefix.encode() in cib for prefix in (*MONITOR_ID_PREFIXES, CLOUD_ID_PREFIX)):
+        yield (
+            "the CIB uses agents of the role. Run the role with pacemaker_link_monitor_enabled=false first, and "
+            "without health_checks and cloud_address"
+        )

@@ -41,6 +41,8 @@ AGENT_DIR = "/usr/lib/ocf/resource.d"
 LINK_AGENT_PATH = f"{AGENT_DIR}/steadfast/link"
 #: Pacemaker looks for fence agents only in this directory.
 FENCE_AGENT_DIR = "/usr/sbin"
+CHECK_AGENT_PATH = f"{AGENT_DIR}/steadfast/check"
+CLOUD_AGENT_PATH = f"{AGENT_DIR}/steadfast/cloud-address"
 LINK_FENCE_AGENT_PATH = f"{FENCE_AGENT_DIR}/fence_steadfast_link"
 LAYOUT_OPTION = {
     "type": "dict",

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ..types import Expectation, LocalResource, State
-from .cib.elements import LINK_ID_PREFIX
+from .cib.elements import MONITOR_ID_PREFIXES
 from .corosync.parser import get_number, index_nodes
 from .status import ResourceStatus, Status
 
@@ -31,12 +31,12 @@ def list_own_addresses(state: State) -> list[str]:
 
 
 def is_banned(state: State, local: LocalResource) -> bool:
-    """Return whether a constraint keeps a resource off this node. A ban for a lost carrier does not count."""
+    """Return whether a constraint keeps a resource off this node. A ban by one of our monitors does not count."""
     return any(
         ban["node"] == get_own_name(state)
         and ban["resource"] in local["containers"]
         and not ban["promoted_only"]
-        and not ban["id"].startswith(LINK_ID_PREFIX)
+        and not ban["id"].startswith(MONITOR_ID_PREFIXES)
         for ban in state["bans"]
     )
 
@@ -63,7 +63,7 @@ def list_resources_on(status: Status, node: str) -> list[str]:
         for name, resource in status["resources"].items()
         if node in resource["nodes"]
         and name not in status["fencing"]["devices"]
-        and not name.startswith(LINK_ID_PREFIX)
+        and not name.startswith(MONITOR_ID_PREFIXES)
     ]
 
 

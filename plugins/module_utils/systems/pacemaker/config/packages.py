@@ -8,6 +8,7 @@ import fnmatch
 
 from ....host.availability import PackageRequest, build_request
 from ..types import Config, Params, Validation
+from .cib.types import GroupAgents
 from .distribution import Packages
 
 
@@ -24,6 +25,9 @@ def choose_packages(params: Params, *, has_qdevice: bool) -> Packages:
         aliases = distribution["agent_aliases"].items()
         matches = [names for pattern, names in aliases if fnmatch.fnmatch(name, pattern) and name not in names]
         agents += matches[0] if matches else [name]
+    groups: list[GroupAgents] = [*params["configuration"]["groups"], *params["configuration"]["web_servers"]]
+    if any("url" in check for group in groups for check in group.get("health_checks", ())):
+        agents += distribution["curl_packages"]
     return Packages(
         cluster=params["packages"] or cluster,
         agents=list(dict.fromkeys(agents)),

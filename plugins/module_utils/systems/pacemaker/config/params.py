@@ -16,6 +16,7 @@ from ....pipeline.types import HostInput, Variables, select_keys
 from ....pipeline.vip_verbs import select_node_secrets
 from ..types import Params, VariableParams
 from .cib.elements import complete_unit_name, normalize_address, to_xml_value
+from .cib.group_agents import check_group_agents
 from .cib.link_monitors import list_containers, list_vips
 from .cib.schema import parse_boolean
 from .cib.types import Clone, Configuration, Group, Primitive, WebServer
@@ -70,6 +71,7 @@ def parse_params(host_input: HostInput) -> Params:
         errors.append(f"pacemaker_properties.maintenance-mode: must be true or false, not {maintenance_mode!r}")
     if configuration["fence_delay"] < 0:
         errors.append(f"pacemaker_fence_delay: must be 0 or more seconds, not {configuration['fence_delay']}")
+    errors += check_group_agents(configuration)
     errors += _check_node_services(configuration, variables.get("node_services") or {})
     raise_errors(errors)
 

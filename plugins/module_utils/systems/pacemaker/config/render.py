@@ -22,14 +22,26 @@ from .corosync.parser import Keys, ParseError, index_nodes, parse_config
 from .corosync.qdevice import has_device
 from .corosync.timers import compute_detection_time, select_totem
 from .daemons import parse_environment
-from .layout import LINK_AGENT_PATH, LINK_FENCE_AGENT_PATH, get_boot_delay_path, get_config_path
+from .layout import (
+    CHECK_AGENT_PATH,
+    CLOUD_AGENT_PATH,
+    LINK_AGENT_PATH,
+    LINK_FENCE_AGENT_PATH,
+    get_boot_delay_path,
+    get_config_path,
+)
 from .packages import choose_packages
 
 COROSYNC_CONF = Template("pacemaker", "corosync.conf.j2", CorosyncValues, "pacemaker_config_template")
 #: becomes a marked block in the distribution's file: its text, without the header
 ENVIRONMENT = Template("pacemaker", "pacemaker.j2", NoValues, "pacemaker_environment_template")
-LINK_AGENT = Template("pacemaker", "link.j2", NoValues)
-LINK_FENCE_AGENT = Template("pacemaker", "fence-link.j2", NoValues)
+#: the role's own agents, by their paths
+AGENTS = {
+    LINK_AGENT_PATH: Template("pacemaker", "link.j2", NoValues),
+    LINK_FENCE_AGENT_PATH: Template("pacemaker", "fence-link.j2", NoValues),
+    CHECK_AGENT_PATH: Template("pacemaker", "check.j2", NoValues),
+    CLOUD_AGENT_PATH: Template("pacemaker", "cloud-address.j2", NoValues),
+}
 BOOT_DELAY = Template("pacemaker", "boot-delay.conf.j2", BootDelayValues)
 
 PacemakerHost = Host[Params, State, Values]
@@ -61,8 +73,7 @@ def render_config(host: PacemakerHost, render: Render) -> Config:
         corosync_conf=corosync_conf,
         packages=choose_packages(params, has_qdevice=has_device(keys)),
         environment=environment,
-        link_agent=render(LINK_AGENT, NoValues(), LINK_AGENT_PATH),
-        link_fence_agent=render(LINK_FENCE_AGENT, NoValues(), LINK_FENCE_AGENT_PATH),
+        agents=[render(template, NoValues(), path) for path, template in AGENTS.items()],
         boot_delay=render(BOOT_DELAY, boot_delay, get_boot_delay_path(params["layout"])),
         configuration=configuration,
         is_proven=params["adopted"] and state["quorate"] and change["action"] in ("none", "write"),

@@ -13,9 +13,11 @@ from ....host.process import HostError, Run
 from ....host.unit_needs import list_program_needs, list_unit_needs
 from ....pipeline.errors import ValidationError
 from ..config.cib.elements import get_id, list_primitives
+from ..config.cib.group_agents import CHECK_AGENT
 from ..config.nodes import get_own_name, is_banned, is_managed_here, list_available_nodes
 from ..types import Failover, State
 from .cli import Cli
+from .group_agents import list_agents, list_programs
 
 #: the parameters of agents that name a file which has to be there before the start
 _INPUT = re.compile(r"(token|identity|key|bin|conf|config|credentials?)_?file|passw(or)?d_script|config|binary|httpd")
@@ -55,6 +57,9 @@ def simulate_failover(cli: Cli, state: State, cib: Element) -> Failover:
 def _list_static_locations(cib: Element) -> set[str]:
     """Return the location constraints that do not depend on what an agent measures, such as ping."""
     permanent = {pair.get("name") for pair in cib.findall("configuration/nodes/node/instance_attributes/nvpair")}
+    # On a replica, the check for the primary is meant to fail.
+    checks = list_agents(cib, CHECK_AGENT)
+    permanent |= {f"{check.name}-down" for check in checks if check.parameters.get("primary_only") == "true"}
     return {
         get_id(location)
         for location in cib.iter("rsc_location")
@@ -82,6 +87,7 @@ def find_missing_files(run: Run, state: State, cib: Element) -> dict[str, list[s
         agent = primitive.agent.removeprefix("stonith:")
         if agent.startswith("fence_") and not shutil.which(agent, path="/usr/sbin:/sbin"):
             names.append(f"the agent {agent}")
+        names += [need for program in list_programs(primitive) for need in list_program_needs(program)]
         if primitive.unit:
             names += list_unit_needs(run, primitive.unit)
         missing[primitive.name] = names

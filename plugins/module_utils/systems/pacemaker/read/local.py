@@ -15,6 +15,7 @@ from ....host.files import read_text
 from ....host.listeners import Listener, Offer, build_offer
 from ....host.process import Run
 from ..config.cib.elements import Primitive, get_id, list_primitives
+from ..config.cib.group_agents import CHECK_AGENT, CLOUD_AGENT
 from ..config.layout import AGENT_DIR
 from ..types import LocalResource
 
@@ -56,9 +57,13 @@ def list_offers(cib: Element, active_vips: Collection[str], sockets: Sequence[Li
         services = [
             primitive.agent
             for primitive in primitives
-            if not partners.isdisjoint(primitive.containers) and not (primitive.address or primitive.mount_point)
+            if not partners.isdisjoint(primitive.containers)
+            and not (primitive.address or primitive.mount_point)
+            and primitive.agent != CLOUD_AGENT
         ]
-        offers.append(build_offer(vip.name, [vip.address], services, sockets))
+        checks = [primitive.parameters for primitive in primitives if primitive.agent == CHECK_AGENT]
+        pages = [check["url"] for check in checks if "url" in check and check.get("group") in partners]
+        offers.append(build_offer(vip.name, [vip.address], services, sockets, pages))
     return offers
 
 

@@ -35,6 +35,7 @@ from .cli import Cli, read_cib_from_disk
 from .failover import find_missing_files, simulate_failover
 from .fence_check import check_fence_devices
 from .files import read_files
+from .group_agents import read_checks, read_cloud_addresses
 from .local import list_offers, read_local_resources
 from .status import make_stopped_status
 from .summary import summarize_cib
@@ -50,7 +51,7 @@ class Query:
     parts: Collection[Part] = ()
     #: seconds to wait until the node has no problems
     wait_s: float = 0
-    #: Whether the part slow also runs the fence agents. A check-up does not.
+    #: Whether the part slow also runs the fence agents, and the status command of a cloud address. A check-up does not.
     asks_fence_devices: bool = False
 
 
@@ -66,6 +67,8 @@ def read_state(node: Node, cli: Cli, query: Query) -> State:
         if query.asks_fence_devices:
             state["fence_failures"], unasked_devices = check_fence_devices(cli, state, cib)
         state["slow"] = SlowFacts(
+            checks=list(read_checks(state, cib)),
+            cloud_addresses=list(read_cloud_addresses(cli.run, state, cib, asks_provider=query.asks_fence_devices)),
             failover=simulate_failover(cli, state, cib),
             missing_files=find_missing_files(cli.run, state, cib),
             unasked_devices=unasked_devices,

@@ -13,8 +13,10 @@ from ..config.cib.describe import format_configuration
 from ..config.cib.elements import get_id, is_move_constraint, make_empty_cib, read_pairs
 from ..config.cib.existing import is_in_run_maintenance, list_fencing_ids, read_member_names, read_properties
 from ..config.cib.fencing import WATCHDOG_TIMEOUTS, list_first_devices, read_delay_ms
+from ..config.cib.group_agents import CHECK_AGENT
 from ..config.cib.schema import parse_boolean, parse_duration_ms
 from ..config.status import CibSummary
+from .group_agents import list_agents
 
 
 def summarize_cib(cib_or_none: Optional[Element]) -> CibSummary:
@@ -50,19 +52,32 @@ def summarize_cib(cib_or_none: Optional[Element]) -> CibSummary:
 
 
 def read_timers(cib: Element) -> dict[str, float]:
-    """Return ``transition-delay``, the longest interval of a ``monitor`` of a service, and the ``watchdog`` timeout."""
+    """Return ``transition-delay``, how long a ``monitor`` and a health check take, and the ``watchdog`` timeout."""
     properties = read_properties(cib)
     monitors = [
         operation.get("interval", "0")
         for primitive in cib.findall("configuration/resources//primitive")
         for operation in primitive.findall("operations/op[@name='monitor']")
         if primitive.get("class") != "stonith"
+        and primitive.get("provider") != "steadfast"
+        and primitive.get("type") != "IPaddr2"
     ]
     return {
         "transition-delay": parse_duration_ms(properties.get("transition-delay", "0")) or 0,
         "watchdog": max(parse_duration_ms(properties.get(name, "0")) or 0 for name in WATCHDOG_TIMEOUTS),
-        "monitor": max((parse_duration_ms(interval) or 0 for interval in monitors), default=0),
+        "monitor": max((parse_duration_ms(interval) or 0 for interval in monitors), default=0) + _compute_check_ms(cib),
     }
+
+
+def _compute_check_ms(cib: Element) -> float:
+    """Return how long the slowest health check takes to fail. Pacemaker begins an interval when a monitor has ended."""
+    durations = [0.0]
+    for check in list_agents(cib, CHECK_AGENT):
+        timeout_ms = 1000 * float(check.parameters.get("seconds", "0"))
+        for monitor in check.element.findall("operations/op[@name='monitor']"):
+            interval_ms = parse_duration_ms(monitor.get("interval", "0")) or 0
+            durations.append(int(check.parameters.get("fall", "1")) * (interval_ms + timeout_ms))
+    return max(durations)
 
 
 def read_fence_delays(cib: Element) -> dict[str, float]:

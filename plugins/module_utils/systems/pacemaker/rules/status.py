@@ -10,7 +10,7 @@ from dataclasses import replace
 
 from ....catalogue.finding import Finding
 from ....catalogue.rule import Rule
-from ..config.cib.elements import LINK_ID_PREFIX
+from ..config.cib.elements import MONITOR_ID_PREFIXES
 from ..config.nodes import list_available_nodes, list_expected_nodes, list_resources_on
 from ..config.status import Failure, Status
 from ..types import PacemakerFacts, PacemakerRule, State
@@ -33,7 +33,7 @@ def _find_broken_resources(state: State) -> Iterator[Finding]:
             conditions.append(f"runs nowhere{_explain_stopped_resource(state, name, resource['parent'])}")
         if len(resource["nodes"]) > 1 and not resource["cloned"] and not resource["failed"]:
             conditions.append(f"runs on {' and '.join(resource['nodes'])} at once")
-        has_clients = not is_device and not name.startswith(LINK_ID_PREFIX)
+        has_clients = not is_device and not name.startswith(MONITOR_ID_PREFIXES)
         for condition in conditions:
             yield Finding("", f"resource {name} {condition}", subject=name, stake=None if has_clients else "failover")
 

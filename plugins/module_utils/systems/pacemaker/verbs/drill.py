@@ -33,7 +33,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     )
     node_loss = _compute_node_loss_bound(state, timers["transition-delay"] + start_ms)
     daemon_loss = _compute_daemon_loss_bound(state, move, node_loss)
-    monitor = format_timer("the longest monitor interval", timers["monitor"])
+    monitor = format_timer("the longest monitor interval with the health checks", timers["monitor"])
     banned = {ban["node"] for ban in state["bans"] if ban["resource"] in containers and not ban["promoted_only"]}
     bystanders = [node for node, node_state in query.states.items() if get_own_name(node_state) in banned]
     has_storage = any(

@@ -10,7 +10,7 @@ from xml.etree.ElementTree import Element
 
 from ....pipeline.errors import ValidationError
 from ..config.cib.checks import require_known
-from ..config.cib.elements import LINK_ID_PREFIX, find_resources, get_id, read_pairs
+from ..config.cib.elements import MONITOR_ID_PREFIXES, find_resources, get_id, read_pairs
 from ..config.cib.existing import RUN_MAINTENANCE_ID, is_in_run_maintenance, read_member_names
 from ..config.cib.schema import parse_boolean
 from ..config.nodes import describe_unclean_node, list_available_nodes, list_resources_on
@@ -114,7 +114,7 @@ def read_placement(status: Status, cib: Element) -> dict[str, list[str]]:
     return {
         name: [node_ids[node] for node in resource["nodes"] if node in clean]
         for name, resource in status["resources"].items()
-        if name not in status["fencing"]["devices"] and not name.startswith(LINK_ID_PREFIX)
+        if name not in status["fencing"]["devices"] and not name.startswith(MONITOR_ID_PREFIXES)
     }
 
 

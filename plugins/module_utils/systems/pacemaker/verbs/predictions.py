@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from xml.etree.ElementTree import Element, SubElement
 
 from ....pipeline.errors import ValidationError, raise_errors, suggest
-from ..config.cib.elements import LINK_ID_PREFIX, MOVE_ID_PREFIX, ensure_section, get_id
+from ..config.cib.elements import MONITOR_ID_PREFIXES, MOVE_ID_PREFIX, ensure_section, get_id
 from ..config.nodes import list_resources_on
 from ..config.status import Status
 from ..read.cli import Cli
@@ -47,7 +47,9 @@ def _simulate(cli: Cli, status: Status, cib: Element) -> list[Move]:
     """Return the moves that clients notice. The instances of a clone have the name of its primitive."""
     moves: list[Move] = [{**move, "resource": move["resource"].partition(":")[0]} for move in cli.simulate(cib)]
     devices = status["fencing"]["devices"]
-    return [move for move in moves if not (move["resource"] in devices or move["resource"].startswith(LINK_ID_PREFIX))]
+    return [
+        move for move in moves if not (move["resource"] in devices or move["resource"].startswith(MONITOR_ID_PREFIXES))
+    ]
 
 
 def _set_standby(cib: Element, node: str, *, is_on: bool) -> Element:

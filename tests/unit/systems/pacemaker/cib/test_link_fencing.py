@@ -98,7 +98,7 @@ def test_the_link_device_does_not_count_as_the_fence_device_of_a_node() -> None:
 def test_the_agent_waits_without_a_carrier_and_never_succeeds_alone(
     action: str, devices: str | None, flags: str, expected: tuple[int, int], tmp_path: Path
 ) -> None:
-    script = Simulator(1).check().configs["db1"]["link_fence_agent"]["content"].replace("/run/", f"{tmp_path}/")
+    script = Simulator(1).check().configs["db1"]["agents"][1]["content"].replace("/run/", f"{tmp_path}/")
     level = "" if devices is None else f'<fencing-level target="db2" devices="{LINK_FENCE_DEVICE}{devices}"/>'
     programs = {"cibadmin": f"echo '{level}'", "ip": f"echo {flags}", "sleep": "echo slept"}
     for name, text in {**{name: f"#!/bin/sh\n{text}\n" for name, text in programs.items()}, "agent": script}.items():

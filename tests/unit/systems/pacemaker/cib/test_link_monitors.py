@@ -129,7 +129,7 @@ FAKE_PROGRAMS = {
 def test_the_agent_bans_its_node_only_if_another_has_a_carrier(
     route: str, up: str, peer: str, expected: str, tmp_path: Path
 ) -> None:
-    script = Simulator(1).check().configs["db1"]["link_agent"]["content"].replace("/run/", f"{tmp_path}/")
+    script = Simulator(1).check().configs["db1"]["agents"][0]["content"].replace("/run/", f"{tmp_path}/")
     for name, text in {
         **{name: f"#!/bin/sh\n{text}\n" for name, text in FAKE_PROGRAMS.items()},
         "link": script,

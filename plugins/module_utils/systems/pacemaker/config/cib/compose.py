@@ -16,6 +16,7 @@ from .checks import convert_options, convert_pairs, require_id, require_known, r
 from .constraints import build_constraints
 from .elements import get_id, make_id
 from .existing import ExistingObjects
+from .group_agents import add_group_agents, find_unused_agents
 from .link_monitors import add_link_monitors, find_unused_monitors
 from .resources import AgentInputs, build_resources
 from .schema import META, OPERATION_DEFAULTS, PROPERTIES, READ_ONLY_PROPERTIES
@@ -88,7 +89,7 @@ def compose_cib(
 
     ``agents`` has the metadata of the agents that are installed. The parameters of other agents are not checked.
     """
-    configuration = add_link_monitors(configuration, existing)
+    configuration = add_group_agents(add_link_monitors(configuration, existing), existing)
     secret_values = {owner: convert_pairs(f"pacemaker_secrets.{owner}", pairs) for owner, pairs in secrets.items()}
     removed_secrets = frozenset(
         (owner, name) for owner, pairs in secrets.items() for name in pairs or () if pairs[name] is None
@@ -111,6 +112,7 @@ def compose_cib(
     resource_names = {*index.by_name, *existing.resources} - absent
     tag_names = {*(tag["name"] for tag in configuration.get("tags") or ()), *existing.tags} - absent
     constraints = build_constraints(configuration, resource_names | tag_names, index.nodes)
+    absent |= find_unused_agents(existing, index.by_name, absent)
     if "link_monitor_enabled" in configuration:
         absent |= find_unused_monitors(existing, {*index.by_name, *map(get_id, constraints)}, absent)
 

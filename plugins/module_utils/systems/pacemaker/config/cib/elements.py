@@ -19,6 +19,11 @@ ID_PATTERN = re.compile(r"[A-Za-z_][A-Za-z0-9_.-]*")
 MOVE_ID_PREFIX = "steadfast-move-"
 #: starts the ids of the link monitors, and of their constraints
 LINK_ID_PREFIX = "steadfast-link-"
+#: the same for health checks and cloud addresses; see ``group_agents``
+CHECK_ID_PREFIX = "steadfast-check-"
+CLOUD_ID_PREFIX = "steadfast-cloud-"
+#: These resources run on every node, and have no clients.
+MONITOR_ID_PREFIXES = (LINK_ID_PREFIX, CHECK_ID_PREFIX)
 #: the fence device that only waits; see ``link_fencing``
 LINK_FENCE_DEVICE = f"{LINK_ID_PREFIX}fence"
 _UNIT_SUFFIXES = (".service", ".socket", ".mount", ".timer", ".path")

@@ -62,10 +62,9 @@ def add_link_monitors(configuration: Configuration, existing: ExistingObjects) -
         if all(entry["name"] != monitor for entry in resources):
             resources.append(Resource(name=monitor, agent=LINK_AGENT, parameters=parameters, operations=_OPERATIONS))
             clones.append(Clone(name=f"{monitor}-clone", resource=monitor))
-            locations += _place_monitor(monitor, configuration, existing)
+            locations += place_monitor(monitor, configuration, existing)
         container = list_containers(configuration, resource)[-1]
-        is_down = Expression(attribute=f"{monitor}-down", operation="eq", value="1")
-        ban = _make_location(f"{monitor}{_FOR}{container}", container, "-INFINITY", is_down)
+        ban = make_ban(f"{monitor}{_FOR}{container}", container, monitor)
         if all(entry.get("name") != ban["name"] for entry in locations):
             locations.append(ban)
     return {**configuration, "resources": resources, "clones": clones, "locations": locations}
@@ -84,12 +83,18 @@ def _identify_link(vip: Vip) -> Optional[tuple[str, Pairs]]:
     return make_id(LINK_ID_PREFIX + str(network)), {"ip": address}
 
 
+def make_ban(name: str, resource: str, monitor: str) -> Location:
+    """Return the constraint that keeps a resource off each node on which a monitor has set its attribute."""
+    is_down = Expression(attribute=f"{monitor}-down", operation="eq", value="1")
+    return _make_location(name, resource, "-INFINITY", is_down)
+
+
 def _make_location(name: str, resource: str, score: str, expression: Expression) -> Location:
     return Location(name=name, resource=resource, rule={"score": score, "expressions": [expression]})
 
 
-def _place_monitor(monitor: str, configuration: Configuration, existing: ExistingObjects) -> Iterator[Location]:
-    """Yield the location constraints of a link monitor.
+def place_monitor(monitor: str, configuration: Configuration, existing: ExistingObjects) -> Iterator[Location]:
+    """Yield the location constraints of a link monitor or a health check.
 
     It runs on all members, also in an opt-in cluster. Remote nodes do not have the agent.
     """

@@ -21,7 +21,7 @@ from .checks import (
     require_known,
     require_node,
 )
-from .elements import append_children, get_id, make_element, make_id, make_set
+from .elements import CLOUD_ID_PREFIX, append_children, get_id, make_element, make_id, make_set
 from .existing import find_remote_nodes
 from .schema import ACTIONS, CLONE_META, META, parse_duration_ms
 from .shortcuts import Expansion, expand_resource, expand_web_server
@@ -75,12 +75,12 @@ class ResourceIndex:
 def build_resources(configuration: Configuration, inputs: AgentInputs, nodes: Collection[str]) -> ResourceIndex:
     """Return all declared resources. Raises ValidationError."""
     index = ResourceIndex()
-    for path, resource in _list_resources(configuration):
+    for path, resource in list_resources(configuration):
         index.add(path, _build_primitive(path, resource, expand_resource(path, resource), inputs))
     index.nodes = (*nodes, *find_remote_nodes(index.by_name.values())) if nodes else ()
     for path, device in enumerate_paths("pacemaker_fence_devices", configuration.get("fence_devices")):
         index.add(path, _build_primitive(path, device, _expand_fence_device(path, device, index.nodes), inputs))
-    for path, group in _list_groups(configuration):
+    for path, group in list_groups(configuration):
         index.add(path, _build_group(path, group, index))
     for path, clone in enumerate_paths("pacemaker_clones", configuration.get("clones")):
         index.add(path, _build_clone(path, clone, index))
@@ -90,20 +90,22 @@ def build_resources(configuration: Configuration, inputs: AgentInputs, nodes: Co
 def list_agent_names(configuration: Configuration) -> list[str]:
     """Return the agents that a configuration uses. Raises ValidationError."""
     names = set(map(_get_fence_agent, configuration.get("fence_devices") or ()))
-    for path, resource in _list_resources(configuration):
+    for path, resource in list_resources(configuration):
         agent = expand_resource(path, resource).agent
         split_agent_name(f"{path}.agent", agent)
         names.add(agent)
     return sorted(names)
 
 
-def _list_resources(configuration: Configuration) -> Iterator[tuple[str, Resource]]:
+def list_resources(configuration: Configuration) -> Iterator[tuple[str, Resource]]:
+    """Yield path and entry of each resource, with those of the web servers. Raises ValidationError."""
     yield from enumerate_paths("pacemaker_resources", configuration.get("resources"))
     for path, server in enumerate_paths("pacemaker_web_servers", configuration.get("web_servers")):
         yield from ((path, member) for member in expand_web_server(path, server)[0])
 
 
-def _list_groups(configuration: Configuration) -> Iterator[tuple[str, Group]]:
+def list_groups(configuration: Configuration) -> Iterator[tuple[str, Group]]:
+    """Yield path and entry of each group, with the web servers. Raises ValidationError."""
     yield from enumerate_paths("pacemaker_groups", configuration.get("groups"))
     for path, server in enumerate_paths("pacemaker_web_servers", configuration.get("web_servers")):
         yield path, expand_web_server(path, server)[1]
@@ -245,6 +247,8 @@ def _build_group(path: str, entry: Group, index: ResourceIndex) -> Element:
         if member.tag != "primitive" or member.get("class") == "stonith":
             raise ValidationError(f"{path}.members: {name!r} is a group or a fence device, and cannot be in a group")
         group.append(member)
+    if entry.get("cloud_address"):
+        group.append(index.take_member(f"{path}.cloud_address", CLOUD_ID_PREFIX + entry["name"]))
     return group
 
 

@@ -19,6 +19,8 @@ _SERVICE_OPERATIONS: list[Operation] = [
     {"action": "start", "interval": "0s", "timeout": "100s"},
     {"action": "stop", "interval": "0s", "timeout": "100s"},
 ]
+#: for a service with a health check
+QUICK_MONITOR: Operation = {"action": "monitor", "interval": "2s", "timeout": "30s"}
 
 
 @dataclass(frozen=True)
@@ -79,8 +81,14 @@ def expand_web_server(path: str, server: WebServer) -> tuple[list[Resource], Gro
         for action, timeout in timeouts.items()
         if timeout is not None
     ]
+    if server.get("health_checks"):
+        operations.append(QUICK_MONITOR)
     members = [
         Resource(name=f"{name}-vip", vip=vip),
         Resource(name=f"{name}-server", service={"unit": server["unit"]}, operations=operations),
     ]
-    return members, Group(name=name, members=[member["name"] for member in members], meta=server.get("meta"))
+    group = Group(name=name, members=[member["name"] for member in members], meta=server.get("meta"))
+    group["health_checks"] = server.get("health_checks") or []
+    if server.get("cloud_address"):
+        group["cloud_address"] = server["cloud_address"]
+    return members, group

@@ -10,6 +10,9 @@ from __future__ import annotations
 
 from typing import Optional, TypedDict, Union
 
+from .....pipeline.cloud_address import CloudAddress
+from .....pipeline.health_checks import HealthCheck
+
 Scalar = Union[str, int, float, bool]
 #: name-value pairs whose names Pacemaker or an agent defines
 Pairs = dict[str, Optional[Scalar]]
@@ -86,7 +89,14 @@ class FenceDevice(Primitive, total=False):
     ports: Optional[Pairs]
 
 
-class WebServer(Vip, total=False):
+class GroupAgents(TypedDict, total=False):
+    """The keys of a group or web server for which the role adds agents of its own."""
+
+    health_checks: list[HealthCheck]
+    cloud_address: CloudAddress
+
+
+class WebServer(Vip, GroupAgents, total=False):
     """An entry of ``web_servers``."""
 
     name: str
@@ -96,7 +106,7 @@ class WebServer(Vip, total=False):
     meta: Optional[Pairs]
 
 
-class Group(Named, total=False):
+class Group(Named, GroupAgents, total=False):
     """An entry of ``groups``."""
 
     members: list[str]

@@ -1,0 +1,62 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Rules for the health checks and the cloud address of a group."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from ....catalogue.finding import Finding, NotChecked, Outcome
+from ....catalogue.rule import Rule
+from ..types import PacemakerFacts, PacemakerRule
+from .files import MANUAL
+
+
+def _check_health(facts: PacemakerFacts) -> Iterator[Finding]:
+    for host, state in facts.runtimes.items():
+        for report in state["slow"]["checks"] if state["slow"] else ():
+            yield Finding(
+                host,
+                report["text"],
+                subject=report["name"],
+                remedy=report["remedy"],
+                stake="service" if report["is_holder"] else "failover",
+            )
+
+
+def _check_routes(facts: PacemakerFacts) -> Iterator[Outcome]:
+    for host, state in facts.runtimes.items():
+        for report in state["slow"]["cloud_addresses"] if state["slow"] else ():
+            name = report["name"]
+            if report["is_unknown"]:
+                yield NotChecked(f"whether the provider routes {name} here, because {report['text']}", host)
+            else:
+                yield Finding(host, f"{name}: {report['text']}", subject=name, remedy=report["remedy"])
+
+
+RULES: Sequence[PacemakerRule] = (
+    Rule(
+        "health-check-fails",
+        "high",
+        "service",
+        needs=["runtime", "slow"],
+        check=_check_health,
+        title="A health check fails",
+        consequence="Clients are not served, or that node cannot take over",
+        remedy="Repair the service, or the check",
+        source=MANUAL,
+        is_transient=True,
+    ),
+    Rule(
+        "cloud-address-not-routed",
+        "high",
+        "service",
+        needs=["runtime", "slow"],
+        check=_check_routes,
+        title="The provider may not route an address to its holder",
+        consequence="Clients arrive at another node",
+        remedy="Repair the command, or the access to the provider. The call is repeated",
+        source=MANUAL,
+        is_transient=True,
+    ),
+)
