@@ -58,6 +58,11 @@ class Example:
         return EXAMPLES[self.name][1]
 
     @property
+    def systems(self) -> list[str]:
+        """All systems of the example, in the order in which its page builds them."""
+        return [self.system, "keepalived"] if self.system == "tomcat" else [self.system]
+
+    @property
     def directory(self) -> Path:
         """The operator's directory: inventory, logs and reports."""
         return ROOT / "build" / self.purpose / self.name
@@ -98,9 +103,13 @@ class Example:
         return self.name == "readme"
 
     def build(self) -> None:
-        """Boot the machines, and run the playbook of the system. Raises RuntimeError."""
+        """Boot the machines, and run the playbooks of the page. Raises RuntimeError."""
         self.boot()
-        self.check_playbook(f"steadfast.ha.{self.system}")
+        self.provision()
+
+    def provision(self) -> str:
+        """Run the playbooks of the page, and return their output. Raises RuntimeError."""
+        return "\n".join(self.check_playbook(f"steadfast.ha.{system}") for system in self.systems)
 
     def boot(self) -> None:
         """Boot new machines, and give them what an operator has before the first run. Raises RuntimeError."""

@@ -59,21 +59,22 @@ class UserExample(Example):
         subprocess.run(["chown", "-R", f"{OPERATOR_UID}:{OPERATOR_UID}", self.directory], check=True)
 
     def build(self) -> None:
-        """Boot the machines, run the playbook of the system, and record that run. Raises RuntimeError."""
+        """Boot the machines, run the playbooks of the page, and record that. Raises RuntimeError."""
         self.boot()
         before = self.read_machines()
         for node in self.nodes:
             self.shell(node, f"mkdir {_AROUND_DPKG}")
-        output = self.check_playbook(f"steadfast.ha.{self.system}")
+        output = self.provision()
         runs = {}
         for node, after in self.read_machines().items():
             lines = self.shell(node, f"find {_AROUND_DPKG} -type f -exec cat {{}} + && rm -r {_AROUND_DPKG}")
             record = json.loads(self.shell(node, "cat /var/lib/steadfast-uninstall/record.json"))
+            footprints = [entry["footprint"] for name, entry in record["systems"].items() if name in self.systems]
             runs[node] = FirstRun(
                 node=node,
                 nodes=self.nodes,
                 output=output,
-                footprint=record["systems"][self.system]["footprint"],
+                footprint={key: [value for entry in footprints for value in entry[key]] for key in footprints[0]},
                 before=before[node],
                 around_dpkg=[json.loads(line) for line in lines.splitlines()],
                 after=after,

@@ -21,7 +21,7 @@ FINDINGS = {
     "keepalived": {"arp-not-repeated"},
     "heartbeat": {"client-network-not-checked"},
     "pacemaker": {"single-link"},
-    "tomcat": {"balancers-without-vip"},
+    "tomcat": {"arp-not-repeated"},
 }
 
 
@@ -29,6 +29,4 @@ def test_the_findings_of_an_example(built: UserExample) -> None:
     assert set(run_checkup(built)) - OF_KERNEL == FINDINGS[built.name]
     report = json.loads((built.directory / "checkup" / "report.json").read_text(encoding="utf-8"))
     assert [finding["rule"] for finding in report["findings"] if finding["level"] == "high"] == []
-    # The clients of a balancer without a VIP are lost with it.
-    state = "exposed" if built.name == "tomcat" else "sound"
-    assert [cluster["verdict"]["state"] for cluster in report["clusters"]] == [state]
+    assert [cluster["verdict"]["state"] for cluster in report["clusters"]] == ["sound"] * len(built.systems)

@@ -88,7 +88,7 @@ def test_only_the_named_node_restarts(example: UserExample) -> None:
     assert [old == new for old, new in zip(before, read_all(example, command))] == [True, False, True]
 
 
-# Not lb1: the example has no VIP, and the users ask there.
+# Not lb1: the users of this test ask at its own address.
 @pytest.mark.parametrize("node", ["app1", "lb2"])
 def test_maintain_reboots_a_node_and_loses_no_session(example: UserExample, node: str) -> None:
     with watch(example, "Maintain", 7700):

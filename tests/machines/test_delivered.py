@@ -81,6 +81,8 @@ def provision(example: Example, *options: str, **variables: object) -> tuple[int
 
 
 def list_vips(example: Example) -> list[str]:
+    if example.system == "tomcat":
+        return []  # Its VIP is keepalived's, which has its own turn here.
     lab = yaml.safe_load((example.directory / "lab-inventory.yml").read_text(encoding="utf-8"))
     service = lab["all"]["vars"]["lab_networks"]["service"]
     inventory = (example.directory / "inventory.yml").read_text(encoding="utf-8")

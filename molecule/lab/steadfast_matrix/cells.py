@@ -22,8 +22,8 @@ class Fault:
     options: Mapping[str, object] = field(default_factory=dict)
     #: for ``unplug``: the network of the lab
     cable: str = ""
-    #: The hosts to break, the serving one first. Empty: the drill finds them.
-    hosts: Sequence[str] = ()
+    #: the system of the example that answers this fault, and is drilled; empty for that of the table
+    drilled_system: str = ""
     #: false if an idle node has nothing that this fault could break
     hits_idle_node: bool = True
 
@@ -83,7 +83,7 @@ _MACHINE = (
 _NGINX = _list_process_faults("service", "nginx", "nginx.service")
 _SINGLE_NGINX = [replace(fault, hits_idle_node=False) for fault in _NGINX]
 _APACHE = [
-    replace(fault, hosts=("lb1", "lb2")) for fault in _list_process_faults("apache", "Apache", "apache2.service")
+    replace(fault, drilled_system="keepalived") for fault in _list_process_faults("apache", "Apache", "apache2.service")
 ]
 
 _NGINX_HICCUPS = (

@@ -7,7 +7,7 @@ from __future__ import annotations
 from steadfast_examples import HERE, Example
 
 from .cells import Cell
-from .limits import find_drilled_system, find_limit
+from .limits import find_limit
 
 
 def make_example(cell: Cell) -> Example:
@@ -53,7 +53,4 @@ def build_cluster(example: Example, cell: Cell) -> None:
     limit = find_limit(cell) if cell.remedy else None
     if limit and limit.preparation:
         example.check_playbook(str(HERE / limit.preparation), by_lab=True)
-    example.check_playbook(f"steadfast.ha.{example.system}")
-    system, arguments = find_drilled_system(cell)
-    if system != example.system:
-        example.check_playbook(f"steadfast.ha.{system}", *arguments)
+    example.provision()

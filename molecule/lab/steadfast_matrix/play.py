@@ -19,7 +19,6 @@ from steadfast_examples import HERE, Example
 
 from .cells import SERVING, Cell
 from .hiccups import play_hiccup
-from .limits import find_drilled_system
 from .records import Record, Step, Verification
 from .watch import watch_holders
 
@@ -125,20 +124,17 @@ def _verify_during_fault(example: Example, cell: Cell, reports: Path, first: Ste
 
 def _list_arguments(example: Example, cell: Cell, reports: Path) -> list[str]:
     """Name the fault, how the lab switches power, and the consent. All else is as in any user's drill."""
-    system, arguments = find_drilled_system(cell)
     fault = cell.fault
-    is_serving = cell.node == SERVING
-    hosts = fault.hosts if fault.hosts and system == cell.system.name else ("holder", "other")
     step = {
         "title": fault.title,
         "fault": fault.kind,
-        "target": hosts[0 if is_serving else 1],
+        "target": "holder" if cell.node == SERVING else "other",
         "options": _build_options(example, cell),
         "from": ["others"] if fault.kind == "cut" and "peers" not in fault.options else [],
     }
     end = [{"title": "Its end", "fault": _ENDS[fault.kind], "target": "last"}] if fault.kind in _ENDS else []
     variables = {
-        "ha_system": system,
+        "ha_system": fault.drilled_system or cell.system.name,
         "drill_confirm": True,
         "ha_accept": ["drill-destroys-data"],
         "drill_series": [step, *end],
@@ -146,7 +142,7 @@ def _list_arguments(example: Example, cell: Cell, reports: Path) -> list[str]:
         "drill_power_off_command": _format_lab_command(example, "power off $NODE"),
         "drill_power_on_command": _format_lab_command(example, "power on $NODE"),
     }
-    return ["steadfast.ha.drill", "-e", json.dumps(variables), *arguments]
+    return ["steadfast.ha.drill", "-e", json.dumps(variables)]
 
 
 def _build_options(example: Example, cell: Cell) -> dict[str, object]:
@@ -168,9 +164,11 @@ def _read_runs(reports: Path) -> list[Run]:
 
 def run_verify(example: Example, cell: Cell) -> Verification:
     """Run the playbook as the operator would."""
-    system, arguments = find_drilled_system(cell)
-    code, output = example.run_playbook(f"steadfast.ha.{system}_verify", *arguments)
-    return {"is_green": not code, "message": find_error(output) if code else ""}
+    for system in filter(None, [cell.system.name, cell.fault.drilled_system]):
+        code, output = example.run_playbook(f"steadfast.ha.{system}_verify")
+        if code:
+            return {"is_green": False, "message": find_error(output)}
+    return {"is_green": True, "message": ""}
 
 
 def _wait_until_green(example: Example, cell: Cell, seconds: float) -> Verification:

@@ -65,6 +65,11 @@ def choose_cluster(inventory: Inventory, system: str, hosts: Sequence[str]) -> I
         names = inventory.list_variable_names(hosts[0])
         systems = [name for name in ROLES if any(variable.startswith(f"{name}_") for variable in names)]
         clusters = [InventoryCluster(name, tuple(hosts)) for name in ([system] if system else systems)]
+    if not hosts and [cluster.system for cluster in clusters] == ["keepalived", "tomcat"]:
+        # Its only task is the address of the balancers, so both are one service.
+        vip, tomcats = clusters
+        if set(vip.nodes) == set(_list_members(inventory, tomcats.nodes[0], "mod_jk")):
+            return tomcats
     if len(clusters) == 1:
         return clusters[0]
     if not clusters:

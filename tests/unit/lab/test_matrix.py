@@ -21,7 +21,7 @@ from steadfast_matrix.watch import read_holdings
 
 CELLS = {cell.name: cell for cell in list_cells(SYSTEMS["keepalived"])}
 POWER = CELLS["power/serving"]
-LIMITED = CELLS["firewall/serving"]
+LIMITED = CELLS["partition/serving"]
 GOOD: Step = {
     "verdict": "pass",
     "outage_ms": 3400,

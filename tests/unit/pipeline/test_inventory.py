@@ -23,8 +23,14 @@ def test_the_only_cluster_is_taken_with_its_balancers() -> None:
     assert choose_cluster(inventory, "", []) == InventoryCluster("tomcat", ("a", "b", "lb"))
 
 
-def test_several_clusters_are_listed_until_one_is_named() -> None:
+def test_the_address_of_the_balancers_is_drilled_only_if_it_is_named() -> None:
     inventory = make_inventory(tomcat=["a", "b"], mod_jk=["l1", "l2"], keepalived=["l1", "l2"])
+    assert choose_cluster(inventory, "", []).system == "tomcat"
+    assert choose_cluster(inventory, "keepalived", []).system == "keepalived"
+
+
+def test_several_clusters_are_listed_until_one_is_named() -> None:
+    inventory = make_inventory(tomcat=["a", "b"], mod_jk=["l1"], keepalived=["l1", "l2"])
     with pytest.raises(ValidationError, match=r"-e ha_system=keepalived \(l1, l2\); or -e ha_system=tomcat"):
         choose_cluster(inventory, "", [])
     assert choose_cluster(inventory, "tomcat", []).system == "tomcat"

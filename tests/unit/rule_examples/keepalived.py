@@ -147,6 +147,22 @@ def build_lacking_vip(directory: Path) -> Scene:
     return scene
 
 
+def fail_script(state: Any, kind: str = "check") -> None:
+    failure = {"kind": kind, "name": "chk", "program": "killall", "user": "nobody", "error": "", "result_path": ""}
+    state["script_failures"] = [failure]
+
+
+def build_failing_everywhere(directory: Path) -> Scene:
+    scene = build_sound(directory)
+    for state in scene.cluster.states.values():
+        fail_script(state)
+    return scene
+
+
+def fail_provider(state: Any) -> None:
+    state["cloud_addresses"] = {"cloud_address_VI_1": {"error": "assign_command fails", "has_status_command": True}}
+
+
 def break_nginx(state: Any) -> None:
     state["checked_names"] = ["nginx"]
     state["machine"]["config_tests"] = {"nginx": 'unknown directive "x"'}
@@ -176,6 +192,10 @@ EXAMPLES: dict[str, Example] = {
     "instance-misplaced": on_node(add_address("eth0", VIP)),
     "running-instances-disagree": in_instance(virtual_router_id=52),
     "check-fails-on-master": on_node(lambda state: state["instances"]["VI_1"].update(effective_priority=95), host="n1"),
+    "health-check-fails": on_node(fail_script),
+    "check-fails-everywhere": build_failing_everywhere,
+    "notify-script-failed": on_node(lambda state: fail_script(state, "takeover"), host="n1"),
+    "cloud-address-not-routed": on_node(fail_provider, host="n1"),
     "member-not-ready": in_instance(state="fault"),
     "vrrp-open": on_machine(exposures={"vrrp-open vrrp": "open"}),
     # the shared rules

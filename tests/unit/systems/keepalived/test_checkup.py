@@ -16,6 +16,7 @@ from module_utils.host.inspection import Node
 from module_utils.host.listeners import build_offer
 from module_utils.pipeline.assessment import collect_facts
 from module_utils.systems.keepalived.adopt.variables import adopt_cluster
+from module_utils.systems.keepalived.config.calls import list_calls
 from module_utils.systems.keepalived.config.header import Header
 from module_utils.systems.keepalived.config.parser import parse_config, walk_statements
 from module_utils.systems.keepalived.config.routers import read_routers
@@ -83,7 +84,8 @@ def test_the_role_builds_the_adopted_pair(tmp_path: Path, old: str, new: str, is
         lines = [line.words for line in walk_statements(after.statements)]
         changed = {line.keyword for line in walk_statements(before.statements) if line.words not in lines}
         # The address loses "dev eth0", which is the default.
-        assert changed <= {"auth_pass", "192.0.2.10/24"}
+        assert changed <= {"auth_pass", "192.0.2.10/24", "notify_fault"}
+        assert [call.command for call in list_calls(before)] == [call.command for call in list_calls(after)]
         assert "label eth0:1" in group.render(host)
     assert group.list_steps() == [("n2", "reload"), ("n1", "reload")]
     assert ("same priority" in str(group.warnings)) == (new == "y 100")

@@ -103,10 +103,12 @@ def test_problems_of_one_node(role: str, is_drained: bool, addresses: list[str],
 def test_a_fault_is_told_with_its_check() -> None:
     scripts = [("chk_nginx", 0, "BAD"), ("chk_router", 0, "GOOD"), ("chk_load", -10, "BAD")]
     text = "".join(f" VRRP Script = {n}\n   Weight = {weight}\n   Status = {status}\n" for n, weight, status in scripts)
+    text = text.replace("   Weight", "   Script uid:gid = 0:0\n   Weight")
     with pytest.raises(HostError):
         dump.parse_failed_scripts(text)
     failed = dump.parse_failed_scripts(f"{text}------< Interfaces >------\n")
-    assert list_problems(make_state("fault", failed_scripts=failed)) == [
+    assert failed == {"chk_nginx": "root", "chk_load": "root"}
+    assert list_problems(make_state("fault", failed_scripts=["chk_nginx"])) == [
         "web is in state fault: the check chk_nginx fails"
     ]
 

@@ -83,6 +83,7 @@ def adopt_cluster(facts: KeepalivedFacts, exports: Mapping[str, Export]) -> Adop
         else "keepalived.conf loses its comments, and gets promote_secondaries and the switch for keepalived_drain. "
         "The highest priority gets state MASTER, unless it has nopreempt or preempt_delay",
         "Your check and notify scripts stay on the nodes, and are not managed. For their sake, the sandbox is off",
+        *([] if obstacle else ["Notify scripts in the variables run through steadfast-run, which notes their result"]),
         "The first run sets ip_nonlocal_bind, lets systemd restart a crashed daemon, and restarts each node once",
     ]
     adoption.corrected = [] if obstacle else ["vips-leave-together"]

@@ -84,9 +84,12 @@ def plan_change(cluster: KeepalivedCluster) -> Plan:
     is_all_at_once = is_new or is_synchronized or any(_is_for_all_nodes(finding) for finding in interruptions)
     actions = {host: validation["action"] for host, validation in validations.items()}
     order = vips.order_nodes(cluster.members, actions, _get_held_instances(cluster))
+    packages = {
+        host: cluster.configs[host]["packages"] + entry["check_packages"] for host, entry in validations.items()
+    }
     # Only an installed keepalived can test the configuration.
     package_steps = [
-        Step(host, "install keepalived", add_packages("it is not installed", cluster.configs[host]["packages"]))
+        Step(host, "install keepalived", add_packages("it is not installed", packages[host]))
         for host, validation in validations.items()
         if not validation["is_installed"]
     ]

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import math
+import re
 import shlex
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -27,6 +28,7 @@ CLOUD_ADDRESS = "cloud_address_"
 EVENTS = ("master", "backup", "fault", "stop", "deleted", "master_rx_lower_pri")
 #: far above the numbers that people and routing daemons choose
 _FIRST_TABLE = 1_120_000_000
+_WORD = re.compile(r"'[^']*'|\S+")
 
 
 @dataclass(frozen=True)
@@ -105,12 +107,13 @@ def add_peers(script: ScriptValues, member: int, peers: Sequence[str]) -> Script
 
 def _encode(words: Sequence[str]) -> str:
     """Return words that keepalived hands on as they are. It has no reliable escapes."""
-    return " ".join(quote(word, safe="/:=,") or "''" for word in words)
+    encoded = [quote(word, safe="/:=,?&@| ") for word in words]
+    return " ".join(word if word and " " not in word else f"'{word}'" for word in encoded)
 
 
 def _format_line(variables: Variables, kind: str, name: str, arguments: str) -> str:
-    """A changed command gets another id, so no old result counts for it."""
-    digest = hash_text(f"{variables['service_name']} {name} {arguments}")[:8]
+    """A changed command gets another id, so no old result counts for it. That part is too short to show a secret."""
+    digest = hash_text(f"{variables['service_name']} {name}")[:6] + hash_text(arguments)[:3]
     return f"{variables['script_dir']}/{RUNNER} {kind} id={digest} {arguments}"
 
 
@@ -138,7 +141,7 @@ def _parse_call(section: Statement, line: Statement, user: str) -> Call:
     if kind == "notify":
         return Call(section, line, user, words[end + 1 :], kind, options)
     texts = " ".join(words[end + 1 :]).partition("+")[::2]
-    command, status_command = ([unquote(word) for word in text.split()] for text in texts)
+    command, status_command = ([unquote(word.strip("'")) for word in _WORD.findall(text)] for text in texts)
     return Call(section, line, user, command, kind, options, status_command)
 
 

@@ -1,0 +1,110 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The role's scripts as keepalived runs them, in a network namespace with one peer."""
+
+from __future__ import annotations
+
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+from module_utils.systems.keepalived.config.calls import RESULTS_DIR
+from pipeline_run import ROOT
+
+pytestmark = pytest.mark.needs_root
+
+PRELUDE = """
+mount -t tmpfs -o mode=755 none /run
+ip netns add peer
+peer() { ip netns exec peer "$@"; }
+ip link add eth0 up type veth peer eth0 netns peer
+ip address add 192.0.2.11/24 dev eth0
+peer ip address add 192.0.2.12/24 dev eth0
+peer ip link set eth0 up
+COMMON="user=nobody timeout=20 period=20 router_id=51 listen=1 start_period=0 primary_only=false"
+check() { ./run health id=a $COMMON member=0 peers=192.0.2.12 "$@"; echo $?; }
+fail_peer() { peer ./run health id=b $COMMON member=1 peers=192.0.2.11 -- /bin/false; }
+"""
+ADVERTS = """
+peer "$PYTHON" -c 'import socket, time
+while True:
+    socket.socket(type=socket.SOCK_RAW, proto=112).sendto(bytes([33, 51, 100]), ("192.0.2.11", 0))
+    open("sent", "w").close()
+    time.sleep(0.05)' &
+until [ -e sent ]; do sleep 0.1; done
+"""
+
+
+def play(directory: Path, script: str) -> str:
+    """Return what a shell script prints. Its processes end with it."""
+    for name in ("run", "firewall-check", "arp-check"):
+        text = (ROOT / f"roles/keepalived/templates/steadfast-{name}.j2").read_text().partition("#}\n")[2]
+        (directory / name).write_text(text.replace("REPEAT_SECONDS = 10", "REPEAT_SECONDS = 1"))
+        (directory / name).chmod(0o755)
+    command = ["unshare", "--net", "--mount", "--pid", "--mount-proc", "--kill-child", "sh", "-c"]
+    command.append(f"PYTHON={sys.executable} RESULTS={RESULTS_DIR}{PRELUDE}{script}")
+    result = subprocess.run(command, cwd=directory, capture_output=True, text=True, timeout=120, check=False)
+    assert not result.stderr
+    return " ".join(result.stdout.split())
+
+
+def test_a_check_has_no_privileges_and_is_ended_after_its_timeout(tmp_path: Path) -> None:
+    assert play(tmp_path, "check -- /usr/bin/test %21 -w /run; check timeout=0.1 -- /bin/sleep 200") == "0 1"
+
+
+def test_root_runs_no_notify_script_of_another_user(tmp_path: Path) -> None:
+    notify = "./run notify id=a user=root -- /run/mine; cat $RESULTS/a.json"
+    output = play(tmp_path, f"echo 'exit 7' >/run/mine; chmod +x /run/mine; {notify}; chown nobody /run/mine; {notify}")
+    assert output.count("exit code 7") == output.count("another user than root can change /run/mine") == 1
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("script", "codes"),
+    [
+        pytest.param("for p in false true false; do check start_period=99 -- /bin/$p; done", "0 0 1", id="start"),
+        pytest.param(f"{ADVERTS} check start_period=99 -- /bin/false", "1", id="start_beside_a_master"),
+        pytest.param("check -- /bin/false; fail_peer; check -- /bin/false", "1 0", id="all_fail_master"),
+        pytest.param(f"{ADVERTS} fail_peer; check -- /bin/false", "1", id="all_fail_backup"),
+        pytest.param(
+            "fail_peer; for p in false true false; do check primary_only=true -- /bin/$p; done", "1 0 0", id="primary"
+        ),
+    ],
+)
+def test_when_a_failure_counts(tmp_path: Path, script: str, codes: str) -> None:
+    assert play(tmp_path, script) == codes
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("node", "rule", "code"), [("", "", "1"), ("peer", "", "0"), ("", "ip protocol icmp", "0")])
+def test_only_a_node_that_drops_its_input_fails(tmp_path: Path, node: str, rule: str, code: str) -> None:
+    rules = f"add table t; add chain t c {{ type filter hook input priority 0; }}; add rule t c {rule} drop"
+    check = "./firewall-check 192.0.2.12; echo $?"
+    assert play(tmp_path, f"{check}; {node} nft '{rules}'; {check}") == f"0 {code}"
+
+
+@pytest.mark.slow
+def test_a_network_that_answers_all_arp_does_not_prevent_a_failover(tmp_path: Path) -> None:
+    check = "./arp-check eth0 51 0.1 192.0.2.10 eth0; echo $?"
+    script = f"for a in 10/32 0/24; do peer ip route add local 192.0.2.$a dev eth0; {check}; done"
+    assert play(tmp_path, script) == "1 0"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("status", ["", "/usr/bin/test -e /run/api/here"])
+def test_the_master_repeats_a_failed_call_and_takes_the_address_back(tmp_path: Path, status: str) -> None:
+    script = f"""
+    printf '#!/bin/sh\\nshift 5; "$@" &' >systemd-run; chmod +x systemd-run; PATH=$PWD:$PATH
+    wait_for() {{ until "$@"; do sleep 0.2; done; }}
+    ip route add blackhole 192.0.2.0/24 table 7
+    while sleep 0.5; do ./run cloud id=a user=root timeout=9 table=7 -- /bin/touch /run/api/here + {status}; done &
+    wait_for grep -qs 'assign_command fails' $RESULTS/a.json
+    mkdir /run/api
+    wait_for test -e /run/api/here
+    rm /run/api/here
+    wait_for test -e /run/api/here
+    ip route flush table 7
+    flock $RESULTS/a.lock rm /run/api/here
+    sleep 2; ls /run/api; echo end"""
+    assert play(tmp_path, script) == "end"
