@@ -113,6 +113,7 @@ class Pair:
         ({"unit": "app"}, "- a a a - -", "a", "a"),
         ({"unit": "app"}, "a " * 8, "ab", "aa"),
         ({"unit": "app"}, "ab " * 18 + "- - - -", "ab", "aab"),
+        ({"unit": "app", "user": "no-such-user"}, "a a a a", "a", ""),
         ({"unit": "app", "managed": "false"}, "a a a a", "a", ""),
     ],
 )
