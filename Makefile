@@ -19,7 +19,8 @@ export STEADFAST_RELEASE := $(or $(RELEASE),$(STEADFAST_RELEASE))
 export STEADFAST_IMAGE := $(or $(IMAGE),$(STEADFAST_IMAGE))
 PYTEST = $(BIN)/python -m pytest -q $(TESTS)
 # Only for tests that share nothing and measure nothing: one worker for each core.
-SPREAD := --numprocesses auto --dist worksteal
+# A test that hangs prints where.
+SPREAD := --numprocesses auto --dist worksteal -o faulthandler_timeout=600
 # For several stages the artefact is built once: a new build would remove it while a scenario uses it.
 BUILD := $(if $(STEADFAST_BUILT),,build)
 # For stages that need root. In CI, sudo cannot ask for a password.

@@ -13,6 +13,8 @@ from steadfast_output import find_output_faults
 
 ROOT = Path(__file__).resolve().parents[3]
 HERE = Path(__file__).resolve().parent
+#: A run that hangs has to fail its test, and not hold up all others.
+_TIMEOUT_S = 600
 
 
 def ansible_playbook(*arguments: str | Path, cwd: Path, **environment: str) -> subprocess.CompletedProcess[str]:
@@ -32,6 +34,7 @@ def ansible_playbook(*arguments: str | Path, cwd: Path, **environment: str) -> s
         capture_output=True,
         text=True,
         check=False,
+        timeout=_TIMEOUT_S,
     )
     faults = find_output_faults(result.stdout + result.stderr)
     assert not faults, faults

@@ -35,7 +35,14 @@ def test_the_lock_is_renewed_during_one_long_task_and_is_no_change(tmp_path: Pat
     assert "changed=0 unreachable=0 failed=0" in " ".join(output.split()), output
 
 
-@pytest.mark.parametrize("ending", ["false", f"kill -INT {PID}", f"kill -KILL {PID}"], ids=["fails", "INT", "KILL"])
+# The task goes on after the signal. A worker that is ended while it sends its result can leave Ansible's queue locked.
+@pytest.mark.parametrize(
+    "ending",
+    [
+        pytest.param("false", id="fails"),
+        *(pytest.param(f"kill -{name} {PID}; sleep 10", id=name, marks=pytest.mark.slow) for name in ("INT", "KILL")),
+    ],
+)
 def test_the_lock_ends_with_the_run(tmp_path: Path, ending: str) -> None:
     output = run_tasks(tmp_path, TAKE, {"raw": f"cp steadfast-lock-web seen && {ending}"})
     assert "play.json" in (tmp_path / "seen").read_text(), output
