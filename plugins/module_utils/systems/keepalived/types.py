@@ -271,6 +271,8 @@ class VrrpValues(TypedDict):
     unicast_peers: list[str]
     #: the addresses of the other members for ``firewall_check`` and ``health_checks``; empty without both
     peers: list[str]
+    #: the address of this host that they know; empty without ``peers``
+    source: str
 
 
 class ConfValues(TypedDict):

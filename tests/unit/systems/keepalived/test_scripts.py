@@ -23,8 +23,8 @@ ip address add 192.0.2.11/24 dev eth0
 peer ip address add 192.0.2.12/24 dev eth0
 peer ip link set eth0 up
 COMMON="user=nobody timeout=20 period=20 router_id=51 listen=1 start_period=0 primary_only=false"
-check() { ./run health id=a $COMMON member=0 peers=192.0.2.12 "$@"; echo $?; }
-fail_peer() { peer ./run health id=b $COMMON member=1 peers=192.0.2.11 -- /bin/false; }
+check() { ./run health id=a $COMMON source=192.0.2.11 peers=192.0.2.12 "$@"; echo $?; }
+fail_peer() { peer ./run health id=b $COMMON source=192.0.2.12 peers=192.0.2.11 -- /bin/false; }
 """
 ADVERTS = """
 peer "$PYTHON" -c 'import socket, time
@@ -59,6 +59,11 @@ def test_root_runs_no_notify_script_of_another_user(tmp_path: Path) -> None:
     assert output.count("exit code 7") == output.count("another user than root can change /run/mine") == 1
 
 
+def test_the_route_of_a_crashed_master_does_not_count(tmp_path: Path) -> None:
+    daemon = "sh -c './run cloud id=a table=7 -- /bin/true +; true'"
+    assert not play(tmp_path, f"{daemon}; ip route add blackhole 192.0.2.0/24 table 7; {daemon}; ip route show table 7")
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("script", "codes"),
@@ -66,6 +71,7 @@ def test_root_runs_no_notify_script_of_another_user(tmp_path: Path) -> None:
         pytest.param("for p in false true false; do check start_period=99 -- /bin/$p; done", "0 0 1", id="start"),
         pytest.param(f"{ADVERTS} check start_period=99 -- /bin/false", "1", id="start_beside_a_master"),
         pytest.param("check -- /bin/false; fail_peer; check -- /bin/false", "1 0", id="all_fail_master"),
+        pytest.param("fail_peer; check peers=192.0.2.13 -- /bin/false", "1", id="notice_of_a_stranger"),
         pytest.param(f"{ADVERTS} fail_peer; check -- /bin/false", "1", id="all_fail_backup"),
         pytest.param(
             "fail_peer; for p in false true false; do check primary_only=true -- /bin/$p; done", "1 0 0", id="primary"

@@ -13,7 +13,7 @@ from urllib.parse import quote, unquote
 
 from ....pipeline.health_checks import HealthCheck, build_command
 from ....pipeline.types import Variables
-from ..types import ScriptValues
+from ..types import ScriptValues, VrrpValues
 from .header import hash_text
 from .parser import Document, Statement, find_all, get_value, merge_blocks, walk_statements
 
@@ -98,11 +98,12 @@ def compute_period_s(interval: float, timeout: float) -> float:
     return (timeout // interval + 1) * interval
 
 
-def add_peers(script: ScriptValues, member: int, peers: Sequence[str]) -> ScriptValues:
-    """Return a script with the number of this node, and the addresses that a health check tells of its failure."""
+def add_peers(script: ScriptValues, block: VrrpValues) -> ScriptValues:
+    """Return a script with the addresses from and to which a health check tells of its failure."""
     if script["name"].startswith(CLOUD_ADDRESS):
         return script
-    return {**script, "script": script["script"].replace(" -- ", f" member={member} peers={','.join(peers)} -- ", 1)}
+    options = f"source={block['source']} peers={','.join(block['peers'])}"
+    return {**script, "script": script["script"].replace(" -- ", f" {options} -- ", 1)}
 
 
 def _encode(words: Sequence[str]) -> str:

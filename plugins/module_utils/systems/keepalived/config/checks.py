@@ -81,7 +81,7 @@ def describe_checks(document: Document, instance: str) -> set[str]:
             settings = [" ".join(line.words) for entry in blocks for line in find_all(entry.block, *_CHECK_SETTINGS)]
             # A new member makes no check fail.
             settings = [
-                re.sub(r" member=\d+ peers=\S*|(?<=steadfast-firewall-check) .*", "", line) for line in settings
+                re.sub(r" source=\S* peers=\S*|(?<=steadfast-firewall-check) .*", "", line) for line in settings
             ]
             checks.add(" ".join([keyword, name, *settings, script_user if keyword == "track_script" else ""]))
     return checks

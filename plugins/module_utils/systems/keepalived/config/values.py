@@ -51,7 +51,7 @@ def compute_values(cluster: KeepalivedCluster) -> dict[str, Values]:
             errors += error.messages
             continue
         scripts = {
-            name: [add_peers(script, list(nodes).index(host), instances[name][0]["peers"]) for script in entries]
+            name: [add_peers(script, instances[name][0]) for script in entries]
             for name, entries in params["scripts"].items()
         }
         values[host] = {
@@ -147,6 +147,7 @@ def _compute_blocks(instance: InstanceParams, params: Params, nodes: Mapping[str
                 "is_weighted": instance["is_weighted"],
                 "unicast_src_ip": sources.pop(host, ""),
                 "unicast_peers": list(sources.values()),
+                "source": _find_source(instance, family, nodes[host], params["vips"]) if peers else "",
                 "peers": [f"{peer}%{interface}" if peer.startswith("fe80:") else peer for peer in peer_addresses],
             }
         )

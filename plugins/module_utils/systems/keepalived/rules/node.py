@@ -85,6 +85,8 @@ def find_misplaced(host: str, state: State) -> Iterator[Finding]:
 
 def list_problems(state: State) -> list[str]:
     """Return ``problems`` of a node whose daemon has a process."""
-    findings = [*find_silent_addresses("", state), *find_faults("", state), *find_misplaced("", state)]
-    findings += find_unrouted("", state)
+    # A replica may get a new instance before the primary does.
+    awaited = [address for name in state["not_primary"] for address in state["instances"][name]["addresses"]]
+    findings = [finding for finding in find_silent_addresses("", state) if finding.subject not in awaited]
+    findings += [*find_faults("", state), *find_misplaced("", state), *find_unrouted("", state)]
     return [finding.text for finding in findings]
