@@ -71,7 +71,7 @@ def _find_held_cloud_calls(state: State, document: Document) -> dict[str, Call]:
 
 def _read_result(call: Call) -> _Result:
     try:
-        result: _Result = json.loads(read_text(call.result_path)) if call.kind else {}
+        result: _Result = json.loads(read_text(call.result_path) if call.kind else "{}")
     except ValueError:
         return {}
     return result
