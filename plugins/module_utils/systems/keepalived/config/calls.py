@@ -9,11 +9,12 @@ import re
 import shlex
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
+from typing import TypedDict
 from urllib.parse import quote, unquote
 
+from ....pipeline.cloud_address import CloudAddress
 from ....pipeline.health_checks import HealthCheck, build_command
-from ....pipeline.types import Variables
-from ..types import ScriptValues, VrrpValues
+from ..types import RoleParams, ScriptValues, VrrpValues
 from .header import hash_text
 from .parser import Document, Statement, find_all, get_value, merge_blocks, walk_statements
 
@@ -29,6 +30,20 @@ EVENTS = ("master", "backup", "fault", "stop", "deleted", "master_rx_lower_pri")
 #: far above the numbers that people and routing daemons choose
 _FIRST_TABLE = 1_120_000_000
 _WORD = re.compile(r"'[^']*'|\S+")
+
+
+class _Cloud(TypedDict, total=False):
+    cloud_address: CloudAddress
+
+
+class ScriptedInstance(_Cloud):
+    """The keys of an entry of ``keepalived_instances`` that concern the role's scripts."""
+
+    name: str
+    virtual_router_id: int
+    advert_interval: float
+    arp_check: bool
+    health_checks: list[HealthCheck]
 
 
 @dataclass(frozen=True)
@@ -51,14 +66,14 @@ class Call:
         return f"{RESULTS_DIR}/{self.options['id']}.json"
 
 
-def build_scripts(instance: Variables, variables: Variables) -> list[ScriptValues]:
+def build_scripts(instance: ScriptedInstance, variables: RoleParams) -> list[ScriptValues]:
     """Return the blocks for ``health_checks`` and ``cloud_address`` of an entry of ``keepalived_instances``."""
     checks = enumerate(instance["health_checks"], 1)
     scripts = [_build_check(instance, variables, check, number) for number, check in checks]
     if cloud := instance.get("cloud_address"):
         name = CLOUD_ADDRESS + instance["name"]
         table = _FIRST_TABLE + int(hash_text(f"{variables['service_name']} {name}")[:6], 16)
-        commands = [_encode(shlex.split(cloud.get(key, ""))) for key in ("assign_command", "status_command")]
+        commands = [_encode(shlex.split(text)) for text in (cloud["assign_command"], cloud.get("status_command", ""))]
         arguments = f"user=root timeout={cloud['timeout']:g} table={table} -- {' + '.join(commands)}".strip()
         line = _format_line(variables, "cloud", name, arguments)
         route = f"blackhole 192.0.2.0/24 table {table}"
@@ -67,7 +82,7 @@ def build_scripts(instance: Variables, variables: Variables) -> list[ScriptValue
     return scripts
 
 
-def _build_check(instance: Variables, variables: Variables, check: HealthCheck, number: int) -> ScriptValues:
+def _build_check(instance: ScriptedInstance, variables: RoleParams, check: HealthCheck, number: int) -> ScriptValues:
     name = f"{PRIMARY_CHECK if check['primary_only'] else HEALTH_CHECK}{instance['name']}_{number}"
     default_user = "nobody" if variables["script_user"].split()[0] == "root" else variables["script_user"]
     user = ":".join((check.get("user") or default_user).split())
@@ -112,7 +127,7 @@ def _encode(words: Sequence[str]) -> str:
     return " ".join(word if word and " " not in word else f"'{word}'" for word in encoded)
 
 
-def _format_line(variables: Variables, kind: str, name: str, arguments: str) -> str:
+def _format_line(variables: RoleParams, kind: str, name: str, arguments: str) -> str:
     """A changed command gets another id, so no old result counts for it. That part is too short to show a secret."""
     digest = hash_text(f"{variables['service_name']} {name}")[:6] + hash_text(arguments)[:3]
     return f"{variables['script_dir']}/{RUNNER} {kind} id={digest} {arguments}"

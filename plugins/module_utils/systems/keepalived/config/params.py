@@ -15,7 +15,7 @@ from ....pipeline.health_checks import check_health_checks
 from ....pipeline.members import check_members
 from ....pipeline.types import HostInput, Variables, select_keys
 from ..types import InstanceParams, Params, RoleParams
-from .calls import EVENTS, build_scripts
+from .calls import EVENTS, ScriptedInstance, build_scripts
 from .errors import check_advert_interval
 from .routers import PASSWORD_BYTES
 from .weights import has_weighted_check
@@ -56,13 +56,14 @@ def parse_params(host_input: HostInput) -> Params:
     ]
     raise_errors([*check_unique("keepalived_instances", vips), *_check_lvs(variables)])
     passwords = [instance["auth"].get("password", "") for instance in variables["instances"]]
+    role_params = select_keys(RoleParams, variables)
     return {
-        **select_keys(RoleParams, variables),
+        **role_params,
         "options_variable": variables["__keepalived_distribution"]["options_variable"],
         "instances": instances,
         "vips": vips,
         "addresses": parse_source_addresses(variables["addresses"]),
-        "scripts": {instance["name"]: build_scripts(instance, variables) for instance in variables["instances"]},
+        "scripts": {instance["name"]: build_scripts(instance, role_params) for instance in variables["instances"]},
         "needs_curl": any("url" in check for entry in variables["instances"] for check in entry["health_checks"]),
         "services": [script["service"] for script in variables["scripts"] if script.get("service")],
         "sysctl": {name: str(value) for name, value in variables["sysctl"].items()},
@@ -155,16 +156,14 @@ def _list_versions(instance: Variables) -> set[int]:
     return {3 if ":" in entry["ip"] else instance["version"] for entry in instance["addresses"]} or {2}
 
 
-def _check_without_addresses(where: str, instance: Variables, variables: Variables) -> Iterator[str]:
-    groups = [group for group in variables["sync_groups"] if instance["name"] in group["instances"]]
-    has_script = any(section["notify"] or "notify" in section["extra"] for section in (instance, *groups))
-    if not (has_script or instance.get("cloud_address") or variables["notify_fifo"].get("path")):
+def _check_without_addresses(where: str, version: int, *, has_script: bool) -> Iterator[str]:
+    if not has_script:
         yield f"{where}: the instance needs at least one address, or cloud_address, or a notify script"
-    elif instance["version"] == 3:
+    elif version == 3:
         yield f"{where}: VRRP version 3 needs an address. Add one, or set version to 2"
 
 
-def _check_commands(where: str, instance: Variables) -> Iterator[str]:
+def _check_commands(where: str, instance: ScriptedInstance) -> Iterator[str]:
     yield from check_health_checks(f"{where}, health_checks", instance["health_checks"])
     for check in instance["health_checks"]:
         if not re.fullmatch(r"[\w.@-]*", check.get("user", "")):
@@ -181,7 +180,10 @@ def _check_sections(variables: Variables) -> Iterator[str]:
     for instance in variables["instances"]:
         where = f"keepalived_instances {instance['name']}"
         if not instance["addresses"]:
-            yield from _check_without_addresses(where, instance, variables)
+            groups = [group for group in variables["sync_groups"] if instance["name"] in group["instances"]]
+            scripts = [section["notify"] or "notify" in section["extra"] for section in (instance, *groups)]
+            scripts += [instance.get("cloud_address"), variables["notify_fifo"].get("path")]
+            yield from _check_without_addresses(where, instance["version"], has_script=any(scripts))
         yield from _check_commands(where, instance)
         if not 1 <= instance["virtual_router_id"] <= 255:
             yield f"{where}: virtual_router_id must be between 1 and 255, not {instance['virtual_router_id']}"

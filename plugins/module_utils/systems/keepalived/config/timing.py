@@ -65,7 +65,7 @@ def compute_failover_bounds(
     return bounds
 
 
-def _compute_health_check_s(check: Variables) -> float:
+def _compute_health_check_s(check: Mapping[str, float]) -> float:
     values = {name: float(check.get(name, default)) for name, default in HEALTH_CHECK_DEFAULTS.items()}
     return compute_health_check_s(math.ceil(values["interval"]), values["timeout"], values["fall"])
 
