@@ -370,6 +370,9 @@ class Daemon:
         else:
             facts = {"verb": request.command, "scope": request.key or request.scope, "uid": str(peer.uid)}
             self._log.emit(Level.NOTICE, "command-by", {**facts, "pid": str(peer.pid)})
+            if request.command == "cleanup":
+                self._telemetry.hook_failures.entries.clear()
+                self._host.hooks.failures.entries.clear()
             self._request_number += 1
             self._requests[self._request_number] = reply
             self._dispatch_event(Command(Verb(request.command), request.scope, request.key, self._request_number))
@@ -394,6 +397,7 @@ class Daemon:
         wire = self._endpoint.counters()
         late = self._loop.lateness.snapshot()
         counters = {"wire": wire, "log_dropped": self._log.dropped, "worker_restarts": self._worker.restarts}
+        failures = (self._telemetry.hook_failures, self._host.hooks.failures, self._host.clients.failures)
         host = HostFacts(
             pid=os.getpid(),
             generation=self._identity.generation,
@@ -401,6 +405,9 @@ class Daemon:
             cluster_hash=hash_cluster_settings(self._configuration),
             warnings=self._list_warnings(),
             hooks=self._telemetry.list_hooks(),
+            problems=[problem.describe() for problem in self._host.cloud_addresses.list_problems()],
+            failed_scripts=[failure for source in failures for failure in source.list_latest()],
+            skipped_scripts=(*self._telemetry.list_problems(), *self._host.hooks.problems),
             addresses=self._host.list_vips(),
             counters={**counters, **self._host.get_counters()},
             loop={**late, "turns": self._loop.iterations, "scheduling": realtime.get_scheduling_policy()},

@@ -27,8 +27,10 @@ from .host.net.rtnl import ARPHRD_ETHER, AddressId, Device, KernelAddress
 from .host.process.clients import Clients
 from .host.process.hooks import Hooks
 from .host.resources.agents import AgentPaths, build_script_environment
+from .host.resources.cloud_addresses import CloudAddresses
 from .host.resources.fencing import Fencer
 from .host.resources.groups import Groups
+from .host.resources.health_checks import HealthChecks
 from .host.resources.services import Services
 from .host.resources.work_queue import WorkQueue
 from .host.state import SavedServices, load_services
@@ -115,8 +117,11 @@ class Host:
         self._implicit_media: tuple[Medium, ...] = ()
         self.services = Services(loop, worker, report=on_event, save=partial(self._save_services, worker), log=log.emit)
         self.groups = Groups(
-            loop, worker, self._addresses, self.announcer, self.services, report=on_event, log=log.emit
+            loop, worker, self._addresses, self.announcer, self.services, report=self._on_group_report, log=log.emit
         )
+        self._checks = HealthChecks(loop, worker, self.services, on_event)
+        self.cloud_addresses = CloudAddresses(loop, worker, log.emit)
+        self.announcer.on_change = self.cloud_addresses.set_announced
         self.work_queue = WorkQueue(loop, self.groups, self.announcer)
         self.clients = Clients(loop, worker, log.emit)
         self.hooks = Hooks(worker, log.emit)
@@ -156,7 +161,8 @@ class Host:
         targets = [
             (placement.name(), placement.device) for placements in plan.placements.values() for placement in placements
         ]
-        self._duplicates.prepare(targets, own_targets, devices)
+        # All uses of ARP and neighbour discovery as evidence go through the detector. Without devices, it asks nothing.
+        self._duplicates.prepare(targets, own_targets, {} if settings.network_answers_arp else devices)
         env = self._environment = build_script_environment(
             settings.parameters, settings.env, node_name, config_directory
         )
@@ -170,8 +176,12 @@ class Host:
             if isinstance(item, Ucast)
         }
         self.probes.configure(
-            {medium.device: medium.port for medium in (*self._implicit_media, *settings.media)}, ucast - local_ips
+            {medium.device: medium.port for medium in (*self._implicit_media, *settings.media)},
+            ucast - local_ips,
+            uses_ping=settings.network_answers_arp,
         )
+        self._checks.configure(configuration, systemd=agent_paths.systemd)
+        self.cloud_addresses.configure(configuration, node_name, systemd=agent_paths.systemd)
         self.hooks.configure(env, configuration, systemd=agent_paths.systemd)
         self._systemd = agent_paths.systemd
         self.fencer.configure(settings.list_usable_fences(node_name), systemd=agent_paths.systemd)
@@ -196,6 +206,7 @@ class Host:
     def start_monitoring(self) -> None:
         """Start to monitor services and to detect duplicate addresses."""
         self.services.start_monitoring()
+        self._checks.publish()
         self._duplicates.start()
         self._report_addresses()
 
@@ -205,6 +216,7 @@ class Host:
         """
         self._addresses.audit()
         self.services.publish()
+        self._checks.publish()
         self._report_addresses()
 
     def is_implicit_link(self, link: str) -> bool:
@@ -215,6 +227,8 @@ class Host:
         """Perform an effect that does not go through the work queue: on services, the network or this machine."""
         if isinstance(effect, fx.AllowStart):
             self.services.allow_start(effect.service)
+        elif isinstance(effect, fx.MarkHung):
+            self.groups.mark_hung(effect.key)
         elif isinstance(effect, fx.StopService):
             self.groups.stop_unwanted(effect.service)
         elif isinstance(effect, fx.ForgetMissingServices):
@@ -233,6 +247,10 @@ class Host:
             self.fencer.fence(effect.peer)
         elif isinstance(effect, fx.ResetMachine):
             self.clients.reset(systemd=self._systemd)
+
+    def _on_group_report(self, report: GroupReport) -> None:
+        self._checks.on_group_report(report)
+        self._on_event(report)
 
     def _save_services(self, worker: WorkerClient, services: tuple[Service, ...]) -> None:
         keys = [key for service in services for key in self.groups.list_groups_with(service)]

@@ -14,6 +14,7 @@ heartbeat_links:
 heartbeat_link_addresses: {}
 heartbeat_cluster_network_enabled: true
 heartbeat_udpport: 694
+heartbeat_network_answers_arp: false
 
 # Addresses and services
 heartbeat_vip_groups: []

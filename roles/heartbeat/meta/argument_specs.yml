@@ -100,6 +100,12 @@ argument_specs:
         type: int
         default: 694
         description: UDP port of unicast and broadcast links.
+      heartbeat_network_answers_arp:
+        type: bool
+        default: false
+        description:
+          - Set it where the network answers ARP also for machines that are off, as in many clouds. Otherwise a power loss moves no service there.
+          - A silent node then counts as off unless it answers a ping, so let the nodes ping each other.
       heartbeat_vip_groups:
         type: list
         default: []
@@ -136,6 +142,65 @@ argument_specs:
             description:
               - 'Services that run where the addresses are: a systemd unit, an init or resource.d script, or an OCF agent (C(ocf:provider:type)).'
               - A name, or a dictionary of C(name) and C(arguments). Started from first to last, stopped from last to first.
+          health_checks:
+            type: list
+            elements: dict
+            default: []
+            description:
+              - Each has one of C(url), C(tcp) and C(command). Times are in seconds.
+              - If one fails, the services of the group are ended and restarted. A group without services moves to a node where all pass.
+            options:
+              url:
+                type: str
+                description: Passes with a status below 400. With a host name, the request goes to 127.0.0.1.
+              tcp:
+                type: str
+                description: C(PORT) or C(ADDRESS:PORT). Passes if the connection is accepted.
+              command:
+                type: str
+                description: A program with its full path, and its arguments. Passes with exit code 0. No shell runs it.
+              user:
+                type: str
+                description: Who runs the command. Without it, C(nobody).
+              interval:
+                type: float
+                default: 2
+                description: From the start of one try to the start of the next.
+              timeout:
+                type: float
+                default: 1.5
+                description: A try that takes longer has failed.
+              fall:
+                type: int
+                default: 3
+                description: So many tries in a row must fail.
+              rise:
+                type: int
+                default: 2
+                description: After that, so many tries in a row must pass.
+              start_period:
+                type: float
+                default: 30
+                description: Failures do not count for so long after a start, or until the first success.
+              primary_only:
+                type: bool
+                default: false
+                description: It is meant to pass on one node only. It places the group, and restarts nothing.
+          cloud_address:
+            type: dict
+            description: An address that the API of a provider moves. The commands run as root, without a shell. C(addresses) may then be empty.
+            options:
+              assign_command:
+                type: str
+                required: true
+                description: Routes the address to the node on which it runs. It must be safe to repeat.
+              status_command:
+                type: str
+                description: Exits with 0 if the address is routed to this node, and with 1 if it is routed elsewhere.
+              timeout:
+                type: float
+                default: 30
+                description: Seconds after which a call is ended, and made again.
         description:
           - What moves between the nodes. Each entry becomes one line of haresources and moves as a whole.
           - A group that is removed here is released on the nodes.

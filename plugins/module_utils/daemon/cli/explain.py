@@ -18,6 +18,8 @@ if TYPE_CHECKING:
 
 #: Kinds that are the decision about a group itself.
 MOVES = ("taken", "given", "released", "kept", "conflict")
+#: Decisions of the kind ``failed``.
+RECOVERIES = ("check-restart", "service-gave-up")
 #: Events within this time of the decision are shown with it (ms).
 BEFORE_MS = 10_000
 AFTER_MS = 5_000
@@ -61,7 +63,7 @@ def find_event(events: Sequence[dict[str, Any]], group: str | None, number: int 
         if number is not None:
             if event["number"] == number:
                 return index
-        elif event["kind"] in MOVES and (group is None or _is_about(event, group)):
+        elif (event["kind"] in MOVES or event["event"] in RECOVERIES) and (group is None or _is_about(event, group)):
             return index
     return None
 

@@ -128,6 +128,15 @@ def format_report(report: dict[str, Any]) -> str:
         _format_columns((*_GROUP_HEADERS, "SERVICES HERE" if any(row[-1] for row in groups) else ""), groups),
         _format_columns(("PEER", "STATE", "HEARD", "DEAD AFTER", "LINKS", "DIALECT"), peers),
     ]
+    checks = [
+        (check["name"], group["key"], check["state"], check["error"])
+        for group in report["groups"]
+        for check in group.get("checks", ())
+    ]
+    if checks:
+        parts.append(_format_columns(("HEALTH CHECK", "GROUP", "STATE HERE", "LAST ERROR"), checks))
+    if report.get("network_answers_arp"):
+        parts.append("network_answers_arp is on: a silent peer counts as off unless it answers a ping")
     move = report.get("last_move")
     if move:
         parts.append(f"last move, {_format_duration(move['ago_ms'])} ago: {move['why']} [{move['code']}]")
@@ -143,6 +152,8 @@ def format_report(report: dict[str, Any]) -> str:
         parts.append(f"warning: {node} is drained, and takes no group. To end that, run there: hbctl undrain")
     if report.get("monitoring_paused"):
         parts.append("warning: monitoring is paused, so a dead service is not restarted. To go on: hbctl resume")
+    for failure in report.get("failed_scripts", []):
+        parts.append(f"warning: {failure['script']} (user {failure['user']}) has failed: {failure['detail']}")
     parts += [f"warning: {text}" for text in report.get("warnings", [])]
     return "\n\n".join(parts)
 

@@ -173,6 +173,27 @@ _TABLE: tuple[Directive, ...] = (
         "Our own; the C daemon does not know it.",
         effect=Effect.ADAPTED,
     ),
+    _define_line(
+        "health_check", "group options kind target",
+        "Asks whether a group's service answers: `health_check 192.0.2.10 fall=3 url http://127.0.0.1/`. See "
+        "[services.md](services.md#a-service-hangs).",
+        "Our own; the C daemon does not know it.",
+        Effect.ADAPTED,
+    ),
+    _define_line(
+        "cloud_address", "group options kind command",
+        "Lets a provider route an address to the holder: `cloud_address 192.0.2.10 assign /usr/local/bin/assign-ip`. "
+        "See [clouds.md](clouds.md).",
+        "Our own; the C daemon does not know it.",
+        Effect.ADAPTED,
+    ),
+    _define_option(
+        "network_answers_arp", "boolean", "off", _BOOL,
+        "The network answers ARP and neighbour solicitations also for machines that are off. Such answers are then "
+        "ignored, and a silent peer is pinged instead. See [clouds.md](clouds.md).",
+        "Our own; the C daemon does not know it.",
+        effect=Effect.ADAPTED,
+    ),
     _define_option(
         "nice_failback", "boolean", None, _BOOL,
         "Obsolete name of `auto_failback`, with the opposite sense.",
@@ -362,4 +383,5 @@ DIRECTIVES: dict[str, Directive] = {directive.name: directive for directive in _
 #: The directives that Linux-HA refuses as unknown.
 OWN_DIRECTIVES = (
     "dialect", "address_in_use", "resource_timeout", "monitor_interval", "service_restarts", "on_stop_failure",
+    "health_check", "cloud_address", "network_answers_arp",
 )  # fmt: skip

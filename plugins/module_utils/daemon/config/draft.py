@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from .model import FenceDevice, Medium, PingNode, Respawn, Serial
+from .model import CloudCommand, FenceDevice, HealthCheck, Medium, PingNode, Respawn, Serial
 from .text import Word
 
 
@@ -40,6 +40,8 @@ class Draft:
     respawns: list[Respawn] = field(default_factory=list)
     serials: list[Serial] = field(default_factory=list)
     fences: list[FenceDevice] = field(default_factory=list)
+    health_checks: list[HealthCheck] = field(default_factory=list)
+    cloud_commands: list[CloudCommand] = field(default_factory=list)
     ipfail: Word | None = None
     env: list[tuple[str, str]] = field(default_factory=list)
     #: texts of directives whose lines add up, as written

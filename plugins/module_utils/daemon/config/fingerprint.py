@@ -20,11 +20,14 @@ from .model import Configuration, Settings
 #: raise when the normalised form changes its meaning
 FORM = 1
 #: what may rightly differ between the nodes of one cluster
-_PER_NODE = ("media", "logging", "env", "respawns", "realtime", "rtprio", "watchdog", "fences", "serials")
+_PER_NODE = (
+    "media", "logging", "env", "respawns", "realtime", "rtprio", "watchdog", "fences", "serials", "health_checks",
+    "cloud_commands",
+)  # fmt: skip
 #: newer than version 0.1.0: left out while they have their default, so that its digests stay comparable
 _NEWER = (
     "take_used_addresses", "resource_timeout_ms", "watchdog", "fences", "serials", "monitor_interval_ms",
-    "service_restarts", "reset_on_stop_failure",
+    "service_restarts", "reset_on_stop_failure", "network_answers_arp", "health_checks", "cloud_commands",
 )  # fmt: skip
 NEWER_SHARED_SETTINGS = tuple(name for name in _NEWER if name not in _PER_NODE)
 

@@ -11,7 +11,7 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 
-from . import fencing, media, rules
+from . import checks, fencing, media, rules
 from .diagnostics import Diagnostic, Findings, Position, PositionKey, Severity, escape_word, find_nearest
 from .directives import DIRECTIVES, Directive, Effect, Kind
 from .draft import Draft, ParsedValue
@@ -126,6 +126,9 @@ class _Parser:
         if name.text == "stonith_host":  # its text may hold a password, and texts are shown to scripts
             self.draft.fences += fencing.parse_stonith_host(self.findings, values, rest)
             return
+        if name.text in ("health_check", "cloud_address"):
+            self._parse_group_line(name.text, values, rest)
+            return
         self.draft.add_text(name.text, rest.text)
         if name.text == "stonith":
             self.draft.fences += fencing.parse_stonith(self.findings, values)
@@ -135,6 +138,19 @@ class _Parser:
                 self._parse_respawn(name.text, values, rest)
             return
         self._parse_medium(name, values)
+
+    def _parse_group_line(self, name: str, words: list[Word], rest: Word) -> None:
+        try:
+            if name == "health_check":
+                self.draft.health_checks.append(checks.parse_health_check(words, rest))
+                group = self.draft.health_checks[-1].group
+            else:
+                self.draft.cloud_commands.append(checks.parse_cloud_command(words, rest))
+                group = self.draft.cloud_commands[-1].group
+        except Invalid as problem:
+            self.findings.error(words[0], f"{name}: {problem.message}", problem.nearest, quote=False)
+        else:
+            self.findings.record_position(("group", group), words[0])
 
     def _check_repetition(self, directive: Directive, name: Word) -> None:
         if directive.many:

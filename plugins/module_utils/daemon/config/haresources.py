@@ -21,6 +21,8 @@ from .values import Invalid
 
 #: Scripts that stand for an address which the daemon configures itself.
 ADDRESS_AGENTS = ("IPaddr", "IPaddr2", "IPv6addr")
+#: Begins the key of a group that has nothing but a ``cloud_address`` in ha.cf. It is no resource.
+CLOUD_PREFIX = "CloudAddress::"
 #: A status message carries the state of all groups. More groups do not fit while all of them move.
 MAX_GROUPS = 8000
 #: Agents of the resource-agents package that resemble them and are something else.
@@ -143,6 +145,9 @@ def _parse_group(words: list[Word], nodes: Sequence[str], findings: Findings, se
         )
     repeated = key.text in seen.keys
     seen.keys.setdefault(key.text, key)
+    if len(words) == 2 and key.text.startswith(CLOUD_PREFIX):
+        findings.record_position(("resource", key.text, key.text), key)
+        return Group(key.text, preferred, ())
     resources: list[Resource] = []
     for word in words[1:]:
         try:

@@ -15,9 +15,9 @@ from .model import Group
 
 
 def identify_group(group: Group) -> frozenset[str]:
-    """Return the addresses of a group, or its services if it has no address."""
+    """Return the addresses of a group, or its services if it has no address, or else its key."""
     addresses = frozenset(address.ip for address in group.addresses())
-    return addresses or frozenset(service.text or service.name for service in group.services())
+    return addresses or frozenset(service.label() for service in group.services()) or frozenset({group.key})
 
 
 class GroupIndex:

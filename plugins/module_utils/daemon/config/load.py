@@ -200,7 +200,7 @@ def load_directory(
 
 def _check_across_files(configuration: Configuration, positions: dict[PositionKey, Position]) -> tuple[Diagnostic, ...]:
     """Check the rules that need more than one file."""
-    diagnostics: list[Diagnostic] = []
+    diagnostics = _check_group_lines(configuration, positions)
     settings = configuration.settings
     uses_sha256 = configuration.keyring.signing_key().method is Method.SHA256
     if uses_sha256 and settings.dialect is DialectChoice.CLASSIC:
@@ -219,3 +219,21 @@ def _check_across_files(configuration: Configuration, positions: dict[PositionKe
                 message = f"the VIP {address.ip} is also {role} in ha.cf, which needs an address that does not move"
                 diagnostics.append(Diagnostic(Severity.WARNING, *position, message, address.text))
     return tuple(diagnostics)
+
+
+def _check_group_lines(configuration: Configuration, positions: dict[PositionKey, Position]) -> list[Diagnostic]:
+    """Check the groups that ``health_check`` and ``cloud_address`` name."""
+    commands = configuration.settings.cloud_commands
+    names = {check.group for check in configuration.settings.health_checks} | {command.group for command in commands}
+    diagnostics = []
+    for name in sorted(names):
+        group = next((group for group in configuration.groups if group.has_name(name)), None)
+        kinds = sorted(command.kind for command in commands if group and group.has_name(command.group))
+        if group is None:
+            message = "haresources has no such group. Name it by one of its addresses, or by its first resource"
+        elif kinds not in ([], ["assign"], ["assign", "status"]):
+            message = "cloud_address: write one line with assign for this group, and at most one with status"
+        else:
+            continue
+        diagnostics.append(Diagnostic(Severity.ERROR, *positions["group", name], message))
+    return diagnostics

@@ -124,6 +124,39 @@ class FenceDevice:
 
 
 @dataclass(frozen=True)
+class HealthCheck:
+    """``health_check GROUP OPTIONS KIND TARGET``. ``group``: see :meth:`Group.has_name`."""
+
+    group: str
+    kind: str  # url, tcp or command
+    #: the URL; address and port; or program and arguments
+    target: tuple[str, ...]
+    interval_ms: int = 2000
+    timeout_ms: int = 1500
+    fall: int = 3
+    rise: int = 2
+    start_period_ms: int = 30000
+    primary_only: bool = False
+    user: str = "nobody"
+
+    def describe(self) -> str:
+        """Return its name for messages. Arguments and the query of a URL are left out: they may be secret."""
+        if self.kind == "command":
+            return f"{self.target[0]} (user {self.user})"
+        return " port ".join(self.target).partition("?")[0]
+
+
+@dataclass(frozen=True)
+class CloudCommand:
+    """``cloud_address GROUP OPTIONS KIND COMMAND``: a call of the provider that routes an address to this node."""
+
+    group: str
+    kind: str  # assign or status
+    target: tuple[str, ...]
+    timeout_ms: int = 30000
+
+
+@dataclass(frozen=True)
 class Logging:
     """Where the daemon logs besides the journal."""
 
@@ -167,6 +200,10 @@ class Settings:
     service_restarts: Optional[int] = None
     #: reboot this machine when a service does not stop, instead of keeping the group
     reset_on_stop_failure: bool = False
+    #: an answer to ARP or to a neighbour solicitation says nothing about a machine
+    network_answers_arp: bool = False
+    health_checks: tuple[HealthCheck, ...] = ()
+    cloud_commands: tuple[CloudCommand, ...] = ()
     log_badpack: bool = True
     realtime: bool = True
     rtprio: int = 1
@@ -277,6 +314,10 @@ class Group:
     def services(self) -> tuple[Service, ...]:
         """Return everything that is not an address, in start order."""
         return self._services
+
+    def has_name(self, name: str) -> bool:
+        """Return whether a line of ha.cf means this group: by its key, or by one of its addresses."""
+        return name == self.key or any(address.ip == name for address in self._addresses)
 
     @cached_property
     def _addresses(self) -> tuple[Address, ...]:

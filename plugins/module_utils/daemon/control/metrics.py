@@ -23,6 +23,7 @@ Labels = Mapping[str, Any]
 NODE_STATES = ("init", "up", "active", "leaving", "dead")
 GROUP_STATES = ("idle", "wanting", "taking", "held", "giving", "releasing", "failed")
 SERVICE_STATES = ("running", "stopped", "changing", "unknown")
+CHECK_STATES = ("idle", "starting", "passing", "failing")
 HOOK_RESULTS = ("ok", "failed", "timeout")
 _HASH_DIGITS = 12
 
@@ -107,6 +108,7 @@ def render_metrics(reply: Json) -> str:
     _add_membership(page, status, stats)
     _add_groups(page, status)
     _add_services(page, status)
+    _add_checks(page, status)
     _add_problems(page, status)
     _add_moves(page, status, stats)
     _add_traffic(page, reply, counters)
@@ -224,6 +226,20 @@ def _add_services(page: Exposition, status: Json) -> None:
     page.add_family("hb_service_state", GAUGE, "1 for the state of a service on this node.", samples)
     text = "1 after 'hbctl pause': the daemon does not restart or stop services on this node."
     page.add_family("hb_monitoring_paused", GAUGE, text, [({}, float(status.get("monitoring_paused", False)))])
+
+
+def _add_checks(page: Exposition, status: Json) -> None:
+    # The names have no arguments, so two checks can have the same one.
+    samples = (
+        (
+            {"resource": group["key"], "number": number, "check": check["name"], "state": state},
+            float(check["state"] == state),
+        )
+        for group in status["groups"]
+        for number, check in enumerate(group.get("checks", ()), 1)
+        for state in CHECK_STATES
+    )
+    page.add_family("hb_health_check_state", GAUGE, "1 for the state of a health check on this node.", samples)
 
 
 def _add_problems(page: Exposition, status: Json) -> None:

@@ -30,6 +30,9 @@ class HostFacts:
     counters: Mapping[str, Any]
     loop: Mapping[str, Any]
     hooks: Sequence[str] = ()
+    problems: Sequence[Mapping[str, object]] = ()
+    failed_scripts: Sequence[Mapping[str, object]] = ()
+    skipped_scripts: Sequence[str] = ()
 
 
 def build_report(node: Mapping[str, Any], host: HostFacts) -> dict[str, Any]:
@@ -48,6 +51,9 @@ def build_report(node: Mapping[str, Any], host: HostFacts) -> dict[str, Any]:
         "cluster_hash": host.cluster_hash,
         "warnings": [*node.get("warnings", ()), *host.warnings],
         "hooks": list(host.hooks),
+        "problems": [*node["problems"], *host.problems],
+        "failed_scripts": list(host.failed_scripts),
+        "skipped_scripts": list(host.skipped_scripts),
         "counters": dict(host.counters),
         "loop": dict(host.loop),
     }

@@ -73,6 +73,7 @@ class Telemetry:
         self._stats = Stats()
         self._hook_scan: HookScan | None = None
         self._notifications = Notifications(loop, worker, log.emit_throttled)
+        self.hook_failures = self._notifications.failures
         self._event_log = EventLog(node, _wall_ms)
         self._event_log.add_listener(lambda event: self._stats.record(event, loop.now()))
         self._event_log.add_listener(self._notifications.enqueue)

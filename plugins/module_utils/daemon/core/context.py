@@ -24,6 +24,7 @@ from ..protocol.effects import (
     Fence,
     Level,
     Log,
+    MarkHung,
     ReleaseGroup,
     Send,
     StopAnnouncing,
@@ -33,6 +34,7 @@ from ..protocol.events import ForeignDaemon, ServiceState
 from ..protocol.message import Message, Value
 from ..protocol.persistent_state import PersistentState
 from ..protocol.reasons import CATALOGUE, format_reason
+from .health import HealthTable
 from .ownership import Action, GroupState, HostEffect, Ownership, State, ensure
 from .peers.address_conflicts import AddressConflicts
 from .peers.fencing import Fencing
@@ -78,6 +80,7 @@ class Context:
         self.address_conflicts = AddressConflicts(name, self.foreign_daemons)
         self.fencing = Fencing()
         self.services = ServiceTable(configuration.groups, {})
+        self.health = HealthTable()
         self.silent_peers = SilentPeers(self)
         self.is_unchanged = False  # the current event changed nothing, so reconciliation can be skipped
         self.last_move: Move | None = None
@@ -193,6 +196,10 @@ class Context:
         if is_applied:
             self._record_move(Move(key, self.name, None, code, facts, self.now))
         return is_applied
+
+    def mark_hung(self, key: str) -> None:
+        """Let the next start or stop of a group end its services, which do not answer."""
+        self._urgent.append(MarkHung(key))
 
     def list_running_services(self) -> dict[str, ServiceState]:
         """Return label -> state for the services that this daemon has started and not stopped."""

@@ -94,7 +94,7 @@ class Dialect(Protocol):
         """Handle a step that the host has finished. The ownership table is already updated."""
 
     def on_services_changed(self) -> None:
-        """Handle a state change of a local service, or a pause or resume of monitoring."""
+        """Handle a state change of a local service or health check, or a pause or resume of monitoring."""
 
     def is_start_acknowledged(self, label: str) -> bool:
         """Return whether every peer that hears this node has seen that it waits to start the service."""

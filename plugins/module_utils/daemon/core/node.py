@@ -20,6 +20,7 @@ from ..protocol.effects import BecameActive, Effects, ExcludeAddresses, Level, P
 from ..protocol.events import (
     AddressReport,
     CarrierChanged,
+    CheckReport,
     Command,
     Event,
     FenceResult,
@@ -209,6 +210,7 @@ class Node:
             GroupReport: self._on_group_report,
             AddressReport: self._on_address_report,
             ServiceReport: self._on_service_report,
+            CheckReport: self._on_check_report,
             MachineAnswered: self._on_sign_of_life,
             HeartbeatsDropped: self._on_sign_of_life,
             ForeignDaemon: self._on_foreign_daemon,
@@ -350,6 +352,10 @@ class Node:
 
     def _on_service_report(self, event: ServiceReport) -> None:
         self._recovery.on_service_report(event)
+        self._dialect.on_services_changed()
+
+    def _on_check_report(self, event: CheckReport) -> None:
+        self._recovery.on_check_report(event)
         self._dialect.on_services_changed()
 
     def _on_sign_of_life(self, event: MachineAnswered | HeartbeatsDropped) -> None:

@@ -8,6 +8,8 @@ Rules, as Pacemaker has them for ``monitor``, ``migration-threshold`` and ``fail
 * A dead service is restarted ``service_restarts`` times. Then its group moves, if another node is able to take it.
   If none is, the group stays with its addresses, and the restarts go on with longer and longer pauses.
 * A group whose service gives no status for 30 s moves, if that call works on another node. It is not restarted.
+* Services whose health check fails are ended and restarted. If that does not help, the group moves at once. If it
+  cannot move, the next restart waits for the failure timeout: the check may be wrong, or the cause elsewhere.
 * Without ``service_restarts`` in ha.cf, dead and stray services are only reported, as Linux-HA does not act on them.
 """
 
@@ -18,8 +20,9 @@ from typing import TYPE_CHECKING
 
 from ..protocol.clock import MS, SECOND
 from ..protocol.effects import AllowStart, ForgetMissingServices, Level, Redirect, ResetMachine, StopService
-from ..protocol.events import Command, GroupReport, ServiceReport, ServiceState, Stage, Verb
+from ..protocol.events import CheckReport, CheckState, Command, GroupReport, ServiceReport, ServiceState, Stage, Verb
 from ..protocol.labels import strip_arguments
+from .health import Health
 from .ownership import State
 from .peers.membership import DEAD
 from .service_table import OWNED, SERVING, UNSTOPPABLE
@@ -56,6 +59,8 @@ class _Failures:
     restarts: list[int] = field(default_factory=list)
     start_error: str = ""
     next_restart: int = 0
+    #: when a health check caused a restart, if it has not passed since (ns)
+    check_restart: int | None = None
 
 
 class Recovery:
@@ -89,6 +94,19 @@ class Recovery:
             elif state is ServiceState.STUCK:
                 self._reset_machine(label)
 
+    def on_check_report(self, event: CheckReport) -> None:
+        """Store the results of the health checks, and log their changes."""
+        context = self._context
+        for result in context.health.update(event.results):
+            facts = {"group": result.key, "check": result.name, "node": context.name, "detail": result.error}
+            if result.state is CheckState.PASSING:
+                context.log(Level.INFO, "check-passes", **facts)
+            else:
+                context.log(Level.NOTICE if result.primary_only else Level.WARNING, "check-fails", **facts)
+        for key, failures in self._failures.items():
+            if context.health.get(key).services is Health.PASSING:
+                failures.check_restart = None
+
     def on_group_report(self, report: GroupReport) -> None:
         """Update the failure record of a group after the host has finished a step."""
         if report.stage is Stage.SERVICE_FAILED:
@@ -97,6 +115,7 @@ class Recovery:
             self._failures[report.key].start_error = ""
         elif report.stage in (Stage.STOPPED, Stage.START_FAILED):
             self._failures.pop(report.key, None)
+            self._context.health.forget_services(report.key)
 
     def run_command(self, command: Command) -> None:
         """Carry out and answer ``pause``, ``resume`` or ``cleanup``."""
@@ -131,6 +150,9 @@ class Recovery:
                 for key in keys:
                     if context.get_group(key).state is State.HELD and not dialect.is_leaving():
                         self._restart_or_move(key, label, dialect)
+        for key in context.health.results:
+            if key in context.table.groups and context.get_group(key).state is State.HELD and not dialect.is_leaving():
+                self._recover_from_check(key, dialect)
         for key in context.table.list_removed():
             if context.get_group(key).state is State.STUCK and not dialect.is_leaving() and self._is_stop_due(key):
                 context.release(key, "stop-again")
@@ -222,6 +244,29 @@ class Recovery:
             failures.restarts.append(context.now)
             failures.next_restart = context.now + pause_ns
             context.keep(key, "service-restart", service=strip_arguments(label), count=str(count + 1))
+
+    def _recover_from_check(self, key: str, dialect: Dialect) -> None:
+        context = self._context
+        limit = context.configuration.settings.service_restarts
+        result = context.health.find_service_failure(key)
+        if result is None or limit is None or context.services.is_paused():
+            return
+        failures = self._failures.setdefault(key, _Failures())
+        failures.restarts = [time_ns for time_ns in failures.restarts if time_ns > context.now - FAILURE_TIMEOUT_NS]
+        detail = f"the health check {result.name} fails: {result.error}"
+        is_exhausted = failures.check_restart is not None or len(failures.restarts) >= limit
+        # A peer of Linux-HA does not remember its failures, so it could hand the group back again and again.
+        has_passed_here = context.health.get(key).services is Health.RELAPSED
+        if is_exhausted and dialect.has_target(key) and (dialect.name == "native" or has_passed_here):
+            context.mark_hung(key)
+            context.abandon(key, "service-gave-up", detail=detail)
+        elif failures.check_restart is not None and context.now < failures.check_restart + FAILURE_TIMEOUT_NS:
+            self._schedule_check(failures.check_restart + FAILURE_TIMEOUT_NS)
+        else:
+            failures.restarts.append(context.now)
+            failures.check_restart = context.now
+            context.mark_hung(key)
+            context.keep(key, "check-restart", detail=detail)
 
     def _is_unwanted(self, label: str, state: ServiceState, dialect: Dialect) -> bool:
         """Return whether the service must be stopped because none of its groups is on this node."""

@@ -85,6 +85,9 @@ RULES: dict[str, Rule] = {
     "monitor_interval": _drop("in Pacemaker each resource has its own monitor operation"),
     "service_restarts": _drop("in Pacemaker that is the migration-threshold of a resource"),
     "on_stop_failure": _drop("Pacemaker fences a node after a failed stop; on_fail of the operation changes that"),
+    "health_check": _drop("declare it in health_checks of Pacemaker's group", needs_action=True),
+    "cloud_address": _drop("declare it in cloud_address of Pacemaker's group", needs_action=True),
+    "network_answers_arp": _drop("Pacemaker fences a silent node, and does not probe it"),
     "address_in_use": _drop("IPaddr2 takes an address without asking who else has it"),
     **dict.fromkeys(
         (

@@ -57,6 +57,13 @@ class AbandonGroup:
 
 
 @dataclass(frozen=True)
+class MarkHung:
+    """The services of this group do not answer. Its next start or stop ends them first, the last one by force."""
+
+    key: str
+
+
+@dataclass(frozen=True)
 class AllowStart:
     """The service with this label, which is WAITING, may start: no other node runs it."""
 
@@ -188,6 +195,7 @@ Effect = Union[
     StopServices,
     ReleaseGroup,
     AbandonGroup,
+    MarkHung,
     AllowStart,
     StopService,
     ForgetMissingServices,

@@ -10,7 +10,7 @@ from __future__ import annotations
 import enum
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Union
+from typing import NamedTuple, Union
 
 from .message import Message
 
@@ -107,13 +107,47 @@ class ServiceReport:
     states: Mapping[str, ServiceState]
 
 
+class CheckState(enum.Enum):
+    """What a health check says on this machine, after ``fall`` and ``rise``."""
+
+    IDLE = "idle"  # it does not run, because its services do not run here
+    STARTING = "starting"  # it has neither passed nor failed yet
+    PASSING = "passing"
+    FAILING = "failing"
+
+
+class CheckResult(NamedTuple):
+    """One health check of the group ``key``."""
+
+    key: str
+    name: str
+    state: CheckState
+    #: why the last try has failed, or ''
+    error: str
+    #: whether it is about the services of the group. Otherwise it says which node should hold the group.
+    restarts: bool
+    primary_only: bool
+    #: whether it has ever passed on this daemon
+    has_passed: bool
+
+
+class CheckReport(NamedTuple):
+    """All health checks on this machine. Replaces the previous report."""
+
+    results: tuple[CheckResult, ...]
+
+
 @dataclass(frozen=True)
 class MachineAnswered:
-    """The machine with this hardware address has answered a probe for the address ``ip`` on our ``device``."""
+    """The machine with this hardware address has answered a probe for the address ``ip`` on our ``device``.
+
+    The answer to a ping has only ``ip`` and ``peer``.
+    """
 
     mac: str
     ip: str
     device: str
+    peer: str = ""
 
 
 @dataclass(frozen=True)
@@ -223,6 +257,7 @@ Event = Union[
     Tick,
     ProcessResumed,
     ServiceReport,
+    CheckReport,
     MachineAnswered,
     HeartbeatsDropped,
 ]

@@ -20,7 +20,7 @@ _CODES_BY_KIND = {
     # a group comes to this node
     "taken": "peer-silent peer-gave-up nobody-holds handed adopted peer-asked changed",
     # ... is being handed to another one
-    "given": "failback standby drained takeover-asked ping-better carrier-lost addresses-removed shutdown",
+    "given": "failback standby drained takeover-asked ping-better carrier-lost addresses-removed shutdown check-better",
     # ... has been, or is, taken down here
     "released": "shutdown-alone shutdown-unanswered handed-over deaf-peer input-dropped swept vanished",
     # a planned move was cancelled, or a group is still held after a pause
@@ -33,7 +33,9 @@ _CODES_BY_KIND = {
     "down": "group-stopped",
     "failed": "group-start-failed group-stop-failed stop-failed-kept group-address-lost classic-kept client-too-fast"
     " client-vital group-service-failed service-down service-stray service-unknown service-restart service-gave-up"
-    " service-stuck-at-peer stop-failed-reset left-unclean machine-alive heartbeats-dropped",
+    " service-stuck-at-peer stop-failed-reset left-unclean machine-alive heartbeats-dropped check-restart",
+    "check": "check-fails check-passes",
+    "cloud": "cloud-assigned cloud-not-routed",
     # peers and links
     "peer": "peer-status peer-dead peer-never-heard peer-left peer-gone peer-restarted peer-returned",
     "link": "link-up link-dead ping-up ping-dead carrier-up carrier-down",

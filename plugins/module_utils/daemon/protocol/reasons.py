@@ -13,6 +13,9 @@ from dataclasses import dataclass, field
 #: A part of the answer to a move that may work a moment later. The role looks for it, so it is a part of the protocol.
 NO_TARGET = "no peer is able to take it"
 
+#: For a script that still says "running" after its stop.
+CLOUD_ADVICE = "If it moves an address at a provider, make it the cloud_address of the group (docs/daemon/clouds.md)"
+
 CATALOGUE: dict[str, str] = {
     # membership
     "status-own": "our status is now {status}",
@@ -119,6 +122,21 @@ CATALOGUE: dict[str, str] = {
     "service-unwanted": "{service} is stopped: no group on this node needs it",
     "stop-failed-reset": "{service} does not stop: this machine reboots, because ha.cf sets on_stop_failure reset",
     "cleaned-up": "{group}: the operator has cleared its failure on this node",
+    "service-started-again": "{group}: start of {service} was called again, because another node may have called it"
+    " meanwhile: {detail}",
+    # health checks
+    "check-passes": "{group}: the health check {check} passes on {node}",
+    "check-fails": "{group}: the health check {check} fails on {node}: {detail}",
+    "check-never-passed": "{group}: the health check {check} fails on {node}, and has never passed there: {detail}",
+    "check-waits": "{group}: the health check {check} has not passed yet on {node}: {detail}",
+    "check-fails-at-peer": "{group}: a health check fails on {peer}. See hbctl status there",
+    "check-two-primaries": "{group}: a health check that should pass on one node passes on {nodes}",
+    "check-classic": "{group}: its health checks cannot move it, because the cluster speaks the protocol of Linux-HA",
+    "check-better": "{group}: to {peer}, because a health check fails here, and passes there",
+    "check-restart": "{group}: {detail}. Its services are ended and started again",
+    # addresses that a provider moves
+    "cloud-assigned": "{group}: the provider has assigned its address to {node}",
+    "cloud-not-routed": "{group}: the provider may not route its address to {node}: {detail}. The call is repeated",
     # why the status is not 0
     "two-holders": "{group} is on two nodes: {nodes}. If this lasts, see the logs of both",
     "group-failed": "{group} has failed on {node}, and cannot move there. Find the cause in the log of {node}, then"
@@ -136,7 +154,10 @@ CATALOGUE: dict[str, str] = {
     " cables and switches. With ping nodes in ha.cf, the cluster detects which node is cut off, and moves the groups",
     "link-silent": "no peer was ever heard on {link}. Check its cable, the firewalls, and ha.cf on all nodes",
     "machine-alive": "{group} is not taken: heartbeat on {peer} is silent, but that machine answers, so its services"
-    " may still run. Start heartbeat on {peer}. Or stop the services there, then run here: hbctl confirm-off {peer}",
+    " may still run. Start heartbeat on {peer}. Or stop the services there, then run here: hbctl confirm-off {peer}."
+    " If {peer} is off, the network answers for it: set network_answers_arp (heartbeat_network_answers_arp)",
+    "machine-unlinked": "{group} is not taken: no heartbeat link has carrier, and the machine of {peer} still"
+    " answers. Check the cable",
     "own-address-gone": "{device} on {node} has lost its own address, and with it its routes. Configure it again",
     "machine-serves": "{group}: released, because the machine of {peer} has its addresses and may still serve",
     "heartbeats-dropped": "{group} is not taken: {peer} may still serve it. The firewall of this node drops its"
@@ -163,8 +184,8 @@ CATALOGUE: dict[str, str] = {
     "address-left": "{group}: {address} is still on {at}, although heartbeat there is silent: clients may reach either"
     " machine. Start heartbeat on {at}, or remove the address there",
     "address-stranger": "{group}: {address} is in use by a machine that is not in the cluster now, with hardware"
-    " address {at}. Remove it there, or choose another address in haresources. To take it anyway:"
-    " hbctl takeover",
+    " address {at}. Remove it there, or choose another address in haresources. If the network itself answers, set"
+    " network_answers_arp. To take it anyway: hbctl takeover",
     "address-in-use": "{group}: not claimed, because a machine that is not in the cluster now uses its address",
     "address-over": "{group}: {address} on {at} is no longer a problem",
     # the wire

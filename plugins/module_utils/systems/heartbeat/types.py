@@ -16,7 +16,7 @@ from ...host.network import AddressProbe, Interfaces
 from ...host.start_programs import StartPrograms
 from ...pipeline.templates import RenderedFile
 from ...pipeline.types import Action, Cluster, CommonParams, CommonValidation, DaemonState, Host
-from .config.status import Status
+from .config.status import ScriptFailure, Status
 
 Direction = Literal["", "forward", "back"]
 
@@ -176,6 +176,14 @@ class RunningState(_NodeState, total=False):
     loaded_at: float
     #: the interfaces and serial ports in its ha.cf; missing if that cannot be parsed
     link_devices: list[str]
+    #: each held group with health checks -> the longest time until one of them notices a fault (ms)
+    detection_ms: dict[str, int]
+    #: each held group with a cloud address -> why that may lead elsewhere, or ''; None without a status command
+    cloud_errors: dict[str, Optional[str]]
+    #: each such group -> the timeout of its assign command (ms)
+    assign_ms: dict[str, int]
+    #: without those of scripts that were changed since
+    failed_scripts: list[ScriptFailure]
     #: the keys of the groups that return to this node when it comes back
     failback_groups: list[str]
     status: Status

@@ -53,7 +53,7 @@ def _list_groups(groups: Sequence[Group], verb: str, pattern: str) -> tuple[str,
 
 def _query_state(groups: Sequence[Group], verb: str, argument: str, agent_paths: AgentPaths) -> Result:
     if verb == "verifyallidle":
-        active = [group.key for group in groups if _is_running(group.resources[0], agent_paths)]
+        active = [group.key for group in groups if group.resources and _is_running(group.resources[0], agent_paths)]
         return Result(min(len(active), 255), message="\n".join(f"Resource {key} is active" for key in active))
     matches = [(group, resource) for group in groups for resource in group.resources if _has_name(resource, argument)]
     if not matches:

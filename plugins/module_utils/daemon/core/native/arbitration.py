@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Container, Iterable, Sequence
 from dataclasses import dataclass, replace
 
+from ..health import Health
 from .gossip import ADDRESSED, CONTENDERS, HOLDERS, IDLE_ENTRY, Entry, WireState
 
 
@@ -27,6 +28,8 @@ class Candidate:
     * ``unstoppable``: a service of the group failed to stop there.
     * ``broken``: a service of the group is dead or absent there.
     * ``drained``: an operator has told it to take no group, even if no other node can.
+    * ``health``: what its checks say about it as the holder. Unchecked for all, unless all candidates have checks.
+    * ``relapsed``: its services of the group have passed their health checks, and now fail them.
     """
 
     name: str
@@ -48,6 +51,8 @@ class Candidate:
     unstoppable: bool = False
     broken: bool = False
     drained: bool = False
+    health: Health = Health.UNCHECKED
+    relapsed: bool = False
 
     def is_holder(self) -> bool:
         """Return whether the node holds the group."""
@@ -61,25 +66,31 @@ class Candidate:
         """Return whether the node wants to become the holder."""
         return self.entry.state in CONTENDERS
 
+    def is_healthy(self) -> bool:
+        """Return whether no health check objects to an optional move to this node."""
+        return self.health in (Health.UNCHECKED, Health.PASSING)
+
     def is_eligible(self) -> bool:
         """Return whether the node may take the group."""
         is_willing = self.active and not (self.leaving or self.drained)
         return is_willing and self.entry.state not in (WireState.FAILED, WireState.STUCK)
 
 
-def _rank_candidate(candidate: Candidate) -> tuple[bool, bool, bool, bool, int, bool, int]:
+def _rank_candidate(candidate: Candidate) -> tuple[int, ...]:
     """Return the sort key for choosing a holder. Smaller is better.
 
-    A deaf node comes first, because it takes the group anyway, unless it is unable. Unable and standby nodes come
-    last. Ties are broken by takeover request, ping nodes, preferred node and configuration order.
+    A deaf node comes first, because it takes the group anyway, unless it is unable. Unable, failing and standby nodes
+    come last. Ties are broken by takeover request, ping nodes, preferred node and configuration order.
     """
     entry = candidate.entry
     return (
         not candidate.cannot_hear_us or entry.cannot_serve,
         entry.cannot_serve,
+        candidate.health is Health.FAILING,
         entry.standby,
         not entry.asked,
         -candidate.pings,
+        candidate.health is Health.UNSURE,
         not candidate.preferred,
         candidate.rank,
     )
@@ -121,6 +132,7 @@ def has_successor(me: Candidate, others: Iterable[Candidate], linked: Container[
         if me.entry.cannot_serve and candidate.name in linked
         else candidate
         for candidate in others
+        if not is_less_healthy(candidate, me)
     )
     return choose_target(candidates, skip_standby=False) is not None
 
@@ -181,12 +193,24 @@ def has_claim_priority(peer: Candidate, me: Candidate) -> bool:
 def choose_better_connected(me: Candidate, others: Iterable[Candidate]) -> Candidate | None:
     """Return the best peer that reaches more ping nodes than this node, or None.
 
-    A peer in standby counts only if this node reaches no ping node, because its clients may be cut off then.
+    A peer in standby, or whose health check does not pass, counts only if this node reaches no ping node, because its
+    clients may be cut off then.
     """
-    return choose_target(
-        (candidate for candidate in others if candidate.config_matches and candidate.pings > me.pings),
-        skip_standby=me.pings > 0,
-    )
+    better = (candidate for candidate in others if candidate.config_matches and candidate.pings > me.pings)
+    return choose_target((peer for peer in better if peer.is_healthy() or not me.pings), skip_standby=me.pings > 0)
+
+
+def choose_healthier(me: Candidate, others: Iterable[Candidate]) -> Candidate | None:
+    """Return the best peer whose health checks pass while ours fail, or None. It must not be cut off from clients."""
+    if me.health is not Health.FAILING:
+        return None
+    passing = (peer for peer in others if peer.health is Health.PASSING and peer.config_matches and peer.links_stable)
+    return choose_target((peer for peer in passing if peer.pings or not me.pings), skip_standby=False)
+
+
+def is_less_healthy(target: Candidate, holder: Candidate) -> bool:
+    """Return whether a move would take the group from a node that serves to one whose health check fails."""
+    return target.health is Health.FAILING and holder.health is not Health.FAILING
 
 
 def _rank_holder(candidate: Candidate) -> tuple[bool, bool, bool, bool]:

@@ -4,9 +4,10 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from ..context import Context
+from ..health import Health
 from ..ownership import State
 from ..peers.membership import ACTIVE
 from . import gossip
@@ -48,7 +49,7 @@ class CandidateBuilder:
             held_ms=self.hold_times.reported_ms.get(key),
             **context.services.get_group_condition(context.table.groups[key]),
         )
-        return me, tuple(
+        others = tuple(
             Candidate(
                 name=peer.name,
                 rank=context.membership.get_rank(peer.name),
@@ -73,6 +74,19 @@ class CandidateBuilder:
             for peer, view in self.views.list_live_peers()
             if self.views.has_group(view, key)
         )
+        return self._add_health(key, me, others) if key in context.health.groups else (me, others)
+
+    def _add_health(
+        self, key: str, me: Candidate, others: tuple[Candidate, ...]
+    ) -> tuple[Candidate, tuple[Candidate, ...]]:
+        health = [self.context.health.get(key), *(self.views.get_health(self.views[peer.name], key) for peer in others)]
+        # A node with older files or an older daemon ignores checks. It would undo each move that they cause.
+        is_shared = all(item.node is not Health.UNCHECKED for item in health)
+        candidates = [
+            replace(node, health=item.node if is_shared else node.health, relapsed=item.services is Health.RELAPSED)
+            for node, item in zip((me, *others), health)
+        ]
+        return candidates[0], tuple(candidates[1:])
 
     def build_entry(self, key: str) -> Entry:
         """Return the state of a group as this node reports it to its peers."""

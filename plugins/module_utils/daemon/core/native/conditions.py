@@ -12,7 +12,7 @@ from ...protocol.clock import MS, SECOND, find_earliest
 from ...protocol.events import GroupReport, Stage
 from ..context import Context
 from ..ownership import Action, State
-from ..peers.membership import Peer
+from ..peers.membership import DEAD, Peer
 from ..service_recovery import FAILURE_TIMEOUT_NS
 from .arbitration import Candidate
 from .gossip import WireState
@@ -47,6 +47,8 @@ DAMPING_MAX_NS = 300 * SECOND
 DEAF_KEEPALIVES = 3
 #: Differences of ping nodes must last for so many keepalives (as ipfail's delay).
 PING_KEEPALIVES = 2
+#: A ping node that returns answers one node before the other: each kernel asks for it only once a second.
+PING_RETURN_NS = 2 * SECOND
 #: So many addresses removed by another program within the window, and the group counts as unable to run here.
 #: Reloads must not reach it: each ``netplan apply`` removes the addresses several times, and they are back at once.
 MAX_ADDRESS_LOSSES = 30
@@ -190,7 +192,8 @@ class ConditionTracker:
             adopt_due=state is WireState.LEFTOVER and self._is_adoption_due(others),
             offer_timeout=offered_since is not None and self._has_offer_timed_out(me.entry.to or "", offered_since),
             shutdown_timeout=self._has_shutdown_timed_out(state, offered_since),
-            ping_due=self._has_elapsed(fewer_pings_since, PING_KEEPALIVES * keepalive),
+            ping_due=fewer_pings_since is not None and self._is_ping_move_due(fewer_pings_since),
+            paused=self._context.services.is_paused(),
             retry_start_due=local_state.state is State.FAILED
             and ((key in self._replaced and not held) or self.is_due(local_state.since_ns + RETRY_START_NS)),
             failure_expired=local_state.state is State.FAILED
@@ -219,6 +222,15 @@ class ConditionTracker:
         )
 
     # --- helpers ------------------------------------------------------------------------------------------
+
+    def _is_ping_move_due(self, since: int) -> bool:
+        """Wait longer if the peer has gained a ping node that was away for all, than if this node has lost one."""
+        wait_ns = PING_KEEPALIVES * self._get_keepalive_ns()
+        pings = self._context.membership.pings.values()
+        has_just_lost = any(
+            ping.status == DEAD and ping.silent_since_ns + ping.limit_ns >= since - wait_ns for ping in pings
+        )
+        return self.is_due(since + wait_ns + (0 if has_just_lost else PING_RETURN_NS))
 
     def _is_adoption_due(self, others: tuple[Candidate, ...]) -> bool:
         if self._context.mute:

@@ -154,7 +154,8 @@ class NativeDialect:
         self._pending.add((report.key,))
 
     def on_services_changed(self) -> None:
-        """Check the groups that have services, and send our state at once."""
+        """Check the groups that have services or health checks, and send our state at once."""
+        self._pending.add(self._context.health.groups)
         self._pending.add(key for keys in self._context.services.groups.values() for key in keys)
         waiting = self._context.services.list_waiting()
         self._state.waiting = {label: version for label, version in self._state.waiting.items() if label in waiting}

@@ -17,8 +17,9 @@ The extensions prevent two holders when nodes have different files or hear diffe
 * ``sz=1``: the sender is drained, and takes no group.
 * ``sn=GROUP:MS,...``: how long the sender had held a group when it detected a second holder.
 * ``sw=GROUP:NODE,...``: NODE holds the group. This is relayed for peers that do not hear NODE.
-* ``sq=N``: the sender has services, and has counted N pauses and resumes of monitoring.
+* ``sq=N``: the sender has services or health checks, and has counted N pauses and resumes of monitoring.
 * ``sr=SERVICE:LETTER,...``: the state of each service that is not stopped on the sender.
+* ``sc=GROUP:LETTERS,...``: the :class:`~..health.GroupHealth` of each group with health checks.
 
 Numbers are lower-case hexadecimal. GROUP is a prefix of the SHA-256 of the group's key. The C daemon ignores all
 these fields. Decoding never raises: invalid parts are skipped.
@@ -36,6 +37,7 @@ from functools import lru_cache
 from ...protocol.events import ServiceState
 from ...protocol.message import Message
 from ..dialect import NATIVE_FIELD, Pairs
+from ..health import GroupHealth, Health
 from ..ownership import GroupState, State
 
 VERSION = "1"
@@ -121,6 +123,7 @@ class GossipExtensions:
     relayed_holders: Mapping[str, str] = field(default_factory=dict)
     pause_count: int | None = None  # None: the sender does not report services
     services: Mapping[str, ServiceState] = field(default_factory=dict)
+    health: Mapping[str, GroupHealth] = field(default_factory=dict)
 
 
 NO_EXTENSIONS = GossipExtensions()
@@ -276,6 +279,7 @@ def _encode_extensions(extensions: GossipExtensions) -> Pairs:
         ("sw", ",".join(f"{group_id}:{node}" for group_id, node in extensions.relayed_holders.items())),
         ("sq", "" if extensions.pause_count is None else f"{extensions.pause_count:x}"),
         ("sr", ",".join(f"{service}:{state.value}" for service, state in extensions.services.items())),
+        ("sc", ",".join(f"{name}:{item.node.value}{item.services.value}" for name, item in extensions.health.items())),
     )
     return tuple((name, value) for name, value in pairs if value)
 
@@ -295,11 +299,13 @@ def _decode_extensions(message: Message) -> GossipExtensions:
         relayed_holders={match[1]: match[2] for match in _RELAYED_HOLDER.finditer(message.get("sw"))},
         pause_count=int(message.get("sq"), 16) if _COUNT.fullmatch(message.get("sq")) else None,
         services={match[1]: ServiceState(match[2]) for match in _SERVICE.finditer(message.get("sr"))},
+        health={match[1]: GroupHealth(*map(Health, match[2])) for match in _HEALTH.finditer(message.get("sc"))},
     )
 
 
 _DIGEST = re.compile(r"[0-9a-f]{16}")
 _HOLD_TIME = re.compile(r"(?<![^,])([0-9a-f]{8,64}):([0-9a-f]{1,16})(?![^,])")
 _RELAYED_HOLDER = re.compile(r"(?<![^,])([0-9a-f]{8,64}):([^,:]+)(?![^,])")
+_HEALTH = re.compile(r"(?<![^,])([0-9a-f]{8,64}):([-pufr]{2})(?![^,])")
 _COUNT = re.compile(r"[0-9a-f]{1,15}")
 _SERVICE = re.compile(r"(?<![^,])([0-9a-f]{8}):([" + "".join(state.value for state in ServiceState) + r"])(?![^,])")

@@ -15,12 +15,12 @@ from ...protocol.clock import MS, SECOND
 from ...protocol.effects import Level
 from ...protocol.events import Command, ServiceState, Verb
 from ...protocol.labels import strip_arguments
-from ...protocol.reasons import NO_TARGET, format_reason
+from ...protocol.reasons import CLOUD_ADVICE, NO_TARGET, format_reason
 from ..commands import Request, Requests, format_unknown_group, resolve_scope
 from ..context import Context
 from ..ownership import State
 from ..peers.membership import ACTIVE
-from .arbitration import Candidate, choose_target
+from .arbitration import Candidate, choose_target, is_less_healthy
 from .gossip import WireState
 from .pending_groups import BATCH_SIZE
 
@@ -72,7 +72,7 @@ class OperatorRequests:
         elif context.is_drained:
             context.answer(command.request, False, "this node is drained. To end that: hbctl undrain")
         else:
-            self._start_takeover(command, keys)
+            self._start_takeover(command, keys, list_candidates)
 
     def _switch_drain(self, command: Command, list_candidates: CandidateLookup) -> None:
         """Begin or end the drain, and answer before the groups have moved."""
@@ -84,11 +84,9 @@ class OperatorRequests:
             text = "this node takes groups again"
         else:
             for key in keys:
-                if context.get_group(key).is_held():
-                    others = list_candidates(key)[1]
-                    if choose_target(others, skip_standby=False) is None:
-                        context.answer(command.request, False, f"{key}: {_explain_no_target(others)}")
-                        return
+                if context.get_group(key).is_held() and (error := _explain_no_target(*list_candidates(key))):
+                    context.answer(command.request, False, f"{key}: {error}")
+                    return
             self._clear_flags(self.asked, keys)
             self._requests.close_all(False, "this node is drained", Verb.TAKEOVER)
             text = "this node hands its groups over, and takes none. To end that: hbctl undrain"
@@ -112,24 +110,26 @@ class OperatorRequests:
         held = tuple(key for key in keys if self._context.get_group(key).is_held())
         request = self._requests.add(command, held, self._context.now)
         for key in keys:
-            others = list_candidates(key)[1]
             if key not in held:
                 self._set_flag(self.standby, key)
             elif self._context.get_group(key).state is State.STUCK:
                 self._requests.set_result(Verb.STANDBY, key, False, "its services failed to stop here")
-            elif choose_target(others, skip_standby=False) is None:
-                self._requests.set_result(Verb.STANDBY, key, False, _explain_no_target(others))
+            elif error := _explain_no_target(*list_candidates(key)):
+                self._requests.set_result(Verb.STANDBY, key, False, error)
             else:
                 self._set_flag(self.standby, key)
         if not held:
             self._requests.answer_if_complete(request)
 
-    def _start_takeover(self, command: Command, keys: tuple[str, ...]) -> None:
+    def _start_takeover(self, command: Command, keys: tuple[str, ...], list_candidates: CandidateLookup) -> None:
         context = self._context
         self._clear_flags(self.standby, keys)
         missing = tuple(key for key in keys if context.get_group(key).state is not State.HELD)
         request = self._requests.add(command, missing, context.now)
         for key in missing:
+            if key in context.health.groups and _has_healthier_holder(*list_candidates(key)):
+                self._requests.set_result(Verb.TAKEOVER, key, False, "a health check fails here. See hbctl status")
+                continue
             self._requests.set_result(Verb.STANDBY, key, False, "cancelled by a takeover command on this node")
             context.clear_failure(key, "peer-asked")
             if context.get_group(key).state is State.STUCK:
@@ -207,7 +207,7 @@ class OperatorRequests:
         if state is State.STUCK:
             self._clear_flags(self.standby, (key,))
             self._requests.set_result(
-                Verb.STANDBY, key, False, "a service does not stop, so it stays here. See the log"
+                Verb.STANDBY, key, False, f"a service does not stop, so it stays here. See the log. {CLOUD_ADVICE}"
             )
         elif state is State.HELD and (key not in self.standby or choose_target(others, skip_standby=False) is None):
             self.on_move_cancelled(key, "target-gone", "the peer")
@@ -298,7 +298,14 @@ class OperatorRequests:
         self._requests.close_all(False, "interrupted: a peer changed its dialect")
 
 
-def _explain_no_target(others: tuple[Candidate, ...]) -> str:
+def _has_healthier_holder(me: Candidate, others: tuple[Candidate, ...]) -> bool:
+    return any(peer.is_holder() and is_less_healthy(me, peer) for peer in others)
+
+
+def _explain_no_target(me: Candidate, others: tuple[Candidate, ...]) -> str:
+    """Return why this node cannot hand a group over, or ''."""
+    if target := choose_target(others, skip_standby=False):
+        return f"{NO_TARGET}: a health check fails on {target.name}" if is_less_healthy(target, me) else ""
     failed = [candidate.name for candidate in others if candidate.entry.state is WireState.FAILED]
     if failed:
         return f"{NO_TARGET}: it has failed on {failed[0]}. Fix the cause, then run there: hbctl cleanup"

@@ -12,6 +12,7 @@ from ...protocol.effects import Level
 from ...protocol.message import Message
 from ...protocol.reasons import format_reason
 from ..context import Context
+from ..health import NO_CHECKS, GroupHealth
 from ..peers.membership import Peer
 from . import gossip
 from .config_differences import Difference
@@ -89,6 +90,7 @@ class PeerViews:
             return self.ids
         pairs: tuple[tuple[Mapping[str, object], Mapping[str, object]], ...] = (
             (before.entries, after.entries),
+            (before.extensions.health, after.extensions.health),
             (before.extensions.hold_times, after.extensions.hold_times),
             (before.extensions.relayed_holders, after.extensions.relayed_holders),
         )
@@ -138,6 +140,12 @@ class PeerViews:
     def has_group(self, view: Gossip, key: str) -> bool:
         """Return whether the peer has a group that shares an address with ours."""
         return bool(self._configs.find_peer_ids(view.extensions.digest, key))
+
+    def get_health(self, view: Gossip, key: str) -> GroupHealth:
+        """Return what the peer's health checks say about our group."""
+        health = view.extensions.health
+        peer_ids = self._configs.find_peer_ids(view.extensions.digest, key) if health else ()
+        return health.get(peer_ids[0], NO_CHECKS) if peer_ids else NO_CHECKS
 
     def get_held_ms(self, view: Gossip, key: str) -> int | None:
         """Return the hold time that the peer has reported in a conflict, or None."""
@@ -213,11 +221,10 @@ class PeerViews:
         if self._context.is_drained:
             extensions = replace(extensions, drained=True)
         services = self._context.services
-        return (
-            replace(extensions, pause_count=services.pause_count, services=services.encode())
-            if services.here
-            else extensions
-        )
+        health = {self.ids[key]: item for key, item in self._context.health.groups.items() if key in self.ids}
+        if not services.here and not health:
+            return extensions
+        return replace(extensions, pause_count=services.pause_count, services=services.encode(), health=health)
 
     def find_summary_change(self) -> int:
         """Return when the periodic summary next comes into our status, or leaves it (ns)."""
@@ -261,6 +268,7 @@ def _get_node_state(view: Gossip) -> tuple[object, ...]:
         extensions.known_digests,
         extensions.unsteady,
         extensions.drained,
+        extensions.pause_count,
         extensions.services,
     )
 

@@ -9,12 +9,15 @@ from typing import TYPE_CHECKING
 from ...protocol.clock import MS
 from ...protocol.effects import Level
 from ...protocol.reasons import Problem
+from ..health import Health
 from ..status.problems import explain_obstacle
 from .arbitration import Candidate, choose_holder
-from .gossip import WireState
+from .gossip import HOLDERS, Gossip, WireState
 from .isolation import get_group_devices
 
 if TYPE_CHECKING:
+    from collections.abc import Iterator
+
     from ..context import Context
     from .conditions import ConditionTracker
     from .peer_views import PeerViews
@@ -93,6 +96,7 @@ class NativeProblems:
                 problems.append(Problem("peer-deaf", {"peer": peer.name}))
             if view.leaving:
                 problems.append(Problem("node-not-active", {"node": peer.name, "state": "leaving"}))
+            problems += self._list_check_problems(peer.name, view)
             if view.entries:
                 for key in self._context.table.groups:
                     entry = self._views.get_entry(view, key)
@@ -101,3 +105,16 @@ class NativeProblems:
                     elif entry.cannot_serve:
                         problems.append(Problem("peer-unable", {"group": key, "peer": peer.name}))
         return problems + [Problem("files-differ", facts) for facts in self._views.list_differences()]
+
+    def _list_check_problems(self, peer: str, view: Gossip) -> Iterator[Problem]:
+        context = self._context
+        for key, results in context.health.results.items():
+            health = self._views.get_health(view, key)
+            has_primary = any(result.primary_only for result in results)
+            must_pass = not has_primary or self._views.get_entry(view, key).state in HOLDERS
+            if health.services in (Health.FAILING, Health.RELAPSED) or (must_pass and health.node is Health.FAILING):
+                yield Problem("check-fails-at-peer", {"group": key, "peer": peer})
+            if has_primary and health.node is context.health.get(key).node is Health.PASSING:
+                yield Problem(
+                    "check-two-primaries", {"group": key, "nodes": " and ".join(sorted((context.name, peer)))}
+                )

@@ -21,6 +21,7 @@ from ..ownership import Action
 from .arbitration import (
     Candidate,
     choose_better_connected,
+    choose_healthier,
     choose_holder,
     choose_last_resort,
     choose_target,
@@ -57,6 +58,7 @@ class Conditions:
     * ``addressless``: the group is stuck, and its addresses are not here.
     * ``carrier_just_lost``: one of several interfaces lost its carrier. The peer may be about to report the same.
     * ``firewalled``: this node drops all input.
+    * ``paused``: an operator has paused monitoring, so a health check moves nothing.
     """
 
     adopt_due: bool = False
@@ -83,6 +85,7 @@ class Conditions:
     addressless: bool = False
     carrier_just_lost: bool = False
     firewalled: bool = False
+    paused: bool = False
 
 
 @dataclass(frozen=True)
@@ -173,10 +176,15 @@ def _decide_held(me: Candidate, others: Others, conditions: Conditions) -> Decis
         return Decision(
             Action.GIVE, "addresses-removed" if conditions.address_flapping else "carrier-lost", successor.name
         )
-    if conditions.stop_failed_recently:
-        return NOTHING
+    return NOTHING if conditions.stop_failed_recently else _decide_optional_move(me, others, conditions)
+
+
+def _decide_optional_move(me: Candidate, others: Others, conditions: Conditions) -> Decision:
+    """Decide whether a peer is a better holder for a group that could stay here."""
     if me.drained and (successor := choose_target(others, skip_standby=False)):
         return Decision(Action.GIVE, "drained", successor.name)
+    if not conditions.paused and (healthier := choose_healthier(me, others)):
+        return Decision(Action.GIVE, "check-better", healthier.name)
     better = choose_better_connected(me, others) if conditions.ping_due else None
     if better:
         return Decision(Action.GIVE, "ping-better", better.name)
@@ -187,7 +195,7 @@ def _decide_held(me: Candidate, others: Others, conditions: Conditions) -> Decis
             if peer.preferred and peer.config_matches and peer.failback_ready and peer.links_stable
         )
         preferred = choose_target(ready_peers, skip_standby=True)
-        if preferred and preferred.pings >= me.pings:
+        if preferred and preferred.pings >= me.pings and preferred.is_healthy():
             return Decision(Action.GIVE, "failback", preferred.name)
     return NOTHING
 
@@ -296,7 +304,8 @@ def _decide_failed(me: Candidate, others: Others, conditions: Conditions) -> Dec
         is_needed = conditions.retry_start_due and choose_holder(others) is None
     else:
         has_no_carrier = holder.entry.cannot_serve and not holder.links_stable
-        is_needed = (conditions.retry_start_due and has_no_carrier) or (conditions.failure_expired and holder.broken)
+        is_broken = holder.broken or holder.relapsed
+        is_needed = (conditions.retry_start_due and has_no_carrier) or (conditions.failure_expired and is_broken)
     return Decision(Action.CLEAR_FAILURE, "retry") if is_needed and me.active and not me.leaving else NOTHING
 
 

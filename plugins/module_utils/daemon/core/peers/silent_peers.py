@@ -15,6 +15,9 @@ they cost the failover after a power loss nothing.
   been shut down in order, and its files may have the service in that group: it must have been without services, too.
 * Its heartbeats arrive, but the firewall of this node drops them: this node is the broken one, and takes nothing
   that the peer serves. It cannot know where a service runs, so it takes no group with one.
+* No heartbeat link has carrier, and the machine answers for the VIP: only a cable is out, and the group stays there.
+
+With ``network_answers_arp``, a machine answers only by a ping of its own address. Nothing is then known about its VIPs.
 """
 
 from __future__ import annotations
@@ -28,7 +31,7 @@ from ...protocol.events import HeartbeatsDropped, MachineAnswered, ServiceState
 from ..service_table import OWNED, ServiceTable
 
 if TYPE_CHECKING:
-    from ...config.model import Configuration, Group
+    from ...config.model import Address, Configuration, Group
     from ..ownership import Ownership
     from .address_conflicts import AddressConflicts
     from .fencing import Fencing
@@ -53,6 +56,7 @@ class ProbeContext(Protocol):
     now: int
     configuration: Configuration
     membership: Membership
+    carrier_lost: frozenset[str]
     table: Ownership
     services: ServiceTable
     fencing: Fencing
@@ -87,9 +91,10 @@ class SilentPeers:
     def record_sign_of_life(self, event: MachineAnswered | HeartbeatsDropped) -> bool:
         """Record a probe reply or a dropped heartbeat. Return True if it is new information."""
         context = self._context
+        machines = context.address_conflicts.machines
+        sender = event.peer if isinstance(event, MachineAnswered) else ""
         peer = next(
-            (name for name in self._list_silent() if event.mac in context.address_conflicts.machines.get(name, ())),
-            None,
+            (name for name in self._list_silent() if name == sender or event.mac in machines.get(name, ())), None
         )
         if peer is None:
             return False
@@ -140,7 +145,7 @@ class SilentPeers:
         deadtime_ns = context.membership.get_deadtime_ns()
         self._next_probe = context.now + max(deadtime_ns // PROBES_PER_DEADTIME, 10 * MS)
         groups = sorted(context.table.groups.values(), key=lambda group: not group.services())
-        self._probed = tuple(group.key for group in groups[:PROBED_GROUPS] if group.addresses())
+        self._probed = tuple(group.key for group in groups[:PROBED_GROUPS] if self._list_visible_vips(group))
         context.add_effect(ProbeMachines(self._list_silent(), self._probed))
         count = len(self._answers) + len(self._networks) + len(self._dropped)
         self._networks = {
@@ -169,7 +174,7 @@ class SilentPeers:
             ):
                 return Obstacle("heartbeats-dropped", peer)
         runner = None if self._context.configuration.settings.fences else self.find_service_host(group)
-        return None if runner is None else Obstacle("machine-alive", runner)
+        return self._find_unlinked_holder(group) if runner is None else Obstacle("machine-alive", runner)
 
     def find_service_host(self, group: Group, *, known_only: bool = False) -> str | None:
         """Return a dead peer whose machine is alive and may still run a service of the group.
@@ -203,13 +208,28 @@ class SilentPeers:
     def _is_service_state_unknown(self, peer: Peer, group: Group) -> bool:
         if peer.has_left or (peer.name in self._context.services.peers and peer.name not in self._missed):
             return False
-        probed = min(group.addresses(), key=lambda address: ":" in address.ip, default=None)
+        probed = min(self._list_visible_vips(group), key=lambda address: ":" in address.ip, default=None)
         if peer.name in self.unstopped or (probed is not None and not self._is_visible(peer.name, probed.device or "")):
             return True
         if probed is None:
             return peer.name not in self.stopped - self.doubted
         is_unproven = ":" in probed.ip or self._had_any_vip(peer.name)
         return is_unproven and peer.name not in self.stopped
+
+    def _list_visible_vips(self, group: Group) -> tuple[Address, ...]:
+        return () if self._context.configuration.settings.network_answers_arp else group.addresses()
+
+    def _find_unlinked_holder(self, group: Group) -> Obstacle | None:
+        context = self._context
+        devices = {medium.device for medium in context.configuration.settings.media}
+        for peer in context.membership.list_dead():
+            is_unlinked = bool(devices) and devices.union(peer.links) <= context.carrier_lost
+            may_hold = (
+                self.has_address(peer.name, group) if group.key in self._probed else peer.name in self._list_alive()
+            )
+            if is_unlinked and may_hold and not context.fencing.is_confirmed(peer.name):
+                return Obstacle("machine-unlinked", peer.name)
+        return None
 
     def _had_any_vip(self, peer: str) -> bool:
         addresses = (address for group in self._context.table.groups.values() for address in group.addresses())

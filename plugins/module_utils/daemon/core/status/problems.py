@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ...protocol.clock import MS
-from ...protocol.events import ServiceState
+from ...protocol.events import CheckState, ServiceState
 from ...protocol.labels import strip_arguments
 from ...protocol.reasons import Problem
 from ..ownership import State
@@ -44,6 +44,7 @@ def find_problems(context: Context, dialect: Dialect, recovery: Recovery) -> lis
     problems = [
         *(problem for group in context.table.groups.values() for problem in _check_group(context, dialect, group)),
         *_check_services(context, dialect, recovery),
+        *_check_health(context, dialect),
         *(Problem("group-removed", {"group": key}) for key in context.table.list_removed()),
         *(
             Problem(finding.code, finding.to_facts(), finding.conflict)
@@ -108,6 +109,23 @@ def _check_services(context: Context, dialect: Dialect, recovery: Recovery) -> I
             if len(running_nodes) > 1:
                 facts = {"group": keys[0], "service": name, "nodes": " and ".join(running_nodes)}
                 yield Problem("service-twice", facts, conflict=True)
+
+
+def _check_health(context: Context, dialect: Dialect) -> Iterator[Problem]:
+    for key, results in context.health.results.items():
+        if dialect.name != "native" and not all(result.restarts for result in results):
+            yield Problem("check-classic", {"group": key})
+        is_held = key in context.table and context.get_group(key).is_held()
+        for result in results:
+            is_expected = is_held or not (result.primary_only or result.restarts)
+            if not is_expected or (result.state is CheckState.PASSING and not result.error):
+                continue
+            if result.state in (CheckState.IDLE, CheckState.STARTING) or not result.error:
+                code = "check-waits"
+            else:
+                code = "check-fails" if result.has_passed or result.restarts else "check-never-passed"
+            detail = result.error or "it needs another try"
+            yield Problem(code, {"group": key, "check": result.name, "node": context.name, "detail": detail})
 
 
 def _check_nodes(context: Context, dialect: Dialect) -> Iterator[Problem]:

@@ -44,6 +44,7 @@ def build_snapshot(context: Context, dialect: Dialect, problems: list[Problem], 
         "groups": [_describe_group(context, dialect, key, now) for key in context.table.list_configured()],
         "problems": [problem.describe() for problem in problems],
         "monitoring_paused": context.services.is_paused(),
+        "network_answers_arp": context.configuration.settings.network_answers_arp,
         "duplicates": [_describe_finding(finding) for finding in context.address_conflicts.list_findings()],
         "rscstatus": dialect.compute_rscstatus(),
         "last_move": _describe_last_move(context, now),
@@ -88,6 +89,10 @@ def _describe_group(context: Context, dialect: Dialect, key: str, now: int) -> J
         "addresses_here": local_state.has_addresses,
         "resources": [_name_resource(resource) or key for resource in group.resources],
         "services": [_describe_service(context, service.label()) for service in group.services()],
+        "checks": [
+            {"name": check.name, "state": check.state.value, "error": check.error, "primary_only": check.primary_only}
+            for check in context.health.results.get(key, ())
+        ],
         "why": local_state.why,
         "since_ms": to_ms(now - local_state.since_ns),
         "failback_in_ms": _compute_failback_in_ms(context, key, now) if dialect.name == "native" else None,

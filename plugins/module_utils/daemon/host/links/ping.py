@@ -46,19 +46,21 @@ class Pings:
         on_reply: Callable[[bytes, str], None],
         on_error: Callable[[str, str], None],
         has_carrier_to: Callable[[str], bool],
+        *,
+        id_offset: int = 0,
     ) -> None:
         """Store the callbacks.
 
         ``build_payload(name)`` returns the signed payload for a ping node. ``on_reply(content, address)`` must
         verify it. ``has_carrier_to(address)`` checks the outgoing interface. Without carrier nothing is sent, see
-        :meth:`.udp.Links.send`.
+        :meth:`.udp.Links.send`. Two instances with different ``id_offset`` ignore the replies to each other.
         """
         self._loop = loop
         self._build_payload = build_payload
         self._on_reply = on_reply
         self._on_error = on_error
         self._has_carrier_to = has_carrier_to
-        self._id = os.getpid() & 0xFFFF
+        self._id = (os.getpid() + id_offset) & 0xFFFF
         self._seq = 0
         self._sockets: dict[int, socket.socket] = {}
         self._targets: list[tuple[PingNode, int, SocketAddress]] = []
@@ -104,6 +106,8 @@ class Pings:
             self._loop.remove(raw)
             raw.close()
         self._sockets.clear()
+        self._targets = []
+        self._nodes = ()
 
     def _open_socket(self, family: int) -> None:
         if family in self._sockets:

@@ -1,6 +1,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Looks for signs of life of machines whose daemon is silent: answers to ARP, and heartbeats that a firewall drops.
+"""Looks for signs of life of machines whose daemon is silent: answers, and heartbeats that a firewall drops.
+
+The question is ARP, which passes each firewall. Where the network answers that by itself, it is a ping.
 
 A packet socket sees frames before the firewall of this machine does. If heartbeats arrive there but not at the UDP
 socket, the peer is alive and is blocked here. These sockets are open only while a peer is silent. They are read
@@ -9,11 +11,15 @@ with each probe and not by the loop, so a flood cannot keep the daemon busy.
 
 from __future__ import annotations
 
+import os
 import socket
 from typing import TYPE_CHECKING, Callable
 
+from ...config.addresses import is_link_local
+from ...config.model import PingNode
 from ...protocol.clock import SECOND
 from ...protocol.events import HeartbeatsDropped, MachineAnswered
+from .ping import Pings
 from .receive_queues import Program, attach_filter
 
 if TYPE_CHECKING:
@@ -72,10 +78,21 @@ class Probes:
         self._received: set[str] = set()  # source addresses that reached the UDP sockets since the last probe
         self._taps: dict[tuple[str, bool], socket.socket] = {}
         self._timer: Timer | None = None
+        self._uses_ping = False
+        self._nonce = os.urandom(16)
+        self._pings = Pings(
+            loop,
+            lambda peer: self._nonce + peer.encode(),
+            self._on_ping_reply,
+            lambda *_: None,
+            lambda _ip: True,
+            id_offset=1,
+        )
 
-    def configure(self, ports: Mapping[str, int], ucast_addresses: Iterable[str]) -> None:
+    def configure(self, ports: Mapping[str, int], ucast_addresses: Iterable[str], *, uses_ping: bool = False) -> None:
         """Set the UDP port of each heartbeat interface, and the possible addresses of peers that were never heard."""
         self._ports = dict(ports)
+        self._uses_ping = uses_ping
         self._ucast_addresses = frozenset(ucast_addresses)
         self.close()
 
@@ -107,14 +124,14 @@ class Probes:
         if self._timer is not None:
             self._timer.cancel()
         self._timer = self._loop.call_at(self._loop.now() + IDLE_NS, self.close)
-        addresses = {
-            ip
-            for peer in peers
-            for ip in self._sources.get(peer) or self._ucast_addresses.union(self._former_sources.get(peer, ()))
-        }
-        devices = sorted({*self._ports, *(device for _ip, device in vips)})
-        for ip, device in (*vips, *((ip, device) for ip in sorted(addresses) for device in devices)):
-            self._send_probe(ip, device)
+        if self._uses_ping:
+            self._pings.open([self._build_ping_node(peer) for peer in peers], {})
+            self._pings.send_requests()
+        else:
+            addresses = {ip for peer in peers for ip in self._list_addresses(peer)}
+            devices = sorted({*self._ports, *(device for _ip, device in vips)})
+            for ip, device in (*vips, *((ip, device) for ip in sorted(addresses) for device in devices)):
+                self._send_probe(ip, device)
         received = self._received
         self._received = set()
         frames = {frame for device in self._ports for ipv6 in (False, True) for frame in self._read_tap(device, ipv6)}
@@ -129,6 +146,21 @@ class Probes:
         for tap in self._taps.values():
             tap.close()
         self._taps.clear()
+        self._pings.close()
+
+    def _list_addresses(self, peer: str) -> frozenset[str]:
+        return self._sources.get(peer) or self._ucast_addresses.union(self._former_sources.get(peer, ()))
+
+    def _build_ping_node(self, peer: str) -> PingNode:
+        of_others = [sources for name, sources in self.list_sources().items() if name != peer]
+        members = []
+        for ip in sorted(self._list_addresses(peer).difference(*of_others)):
+            members += [f"{ip}%{device}" for device in self._ports] if ":" in ip and is_link_local(ip) else [ip]
+        return PingNode(peer, tuple(members), "ping")
+
+    def _on_ping_reply(self, content: bytes, address: str) -> None:
+        if content.startswith(self._nonce):
+            self._on_event(MachineAnswered("", address, "", content[len(self._nonce) :].decode(errors="replace")))
 
     def _read_tap(self, device: str, ipv6: bool) -> set[tuple[str, str]]:
         """Return (hardware address, source address) of the heartbeats that have arrived since the last call."""

@@ -228,13 +228,17 @@ class Links:
                 self._choose_source(sender)
 
     def has_no_source_address(self, interfaces_up: AbstractSet[str]) -> bool:
-        """Return whether all links on these interfaces lack an address to send from."""
+        """Return whether all links on these interfaces lack an address to send from.
+
+        Implicit links alone do not count: a direct cable has no carrier while the peer is off.
+        """
         senders = [
             sender
             for sender in self._senders.values()
             if sender.medium.device in interfaces_up and sender.target[0] not in self._own_ips
         ]
-        return bool(senders) and not any(sender.pktinfo for sender in senders)
+        has_configured_link = any(sender.medium not in self._implicit for sender in senders)
+        return has_configured_link and not any(sender.pktinfo for sender in senders)
 
     def on_device_change(self, device: Device, removed: bool) -> None:
         """Track the carrier, and reopen the sockets of a device that has a new index.

@@ -90,6 +90,8 @@ class Announcer:
         self._burst_timer: Timer | None = None
         #: Interfaces that had no carrier: another node may have taken their VIPs.
         self._suppressed_devices: set[str] = set()
+        #: Called with the key and True for ``announce``, and with False for ``silence``.
+        self.on_change: Callable[[str, bool], None] = lambda _key, _is_announced: None
         self.sent = 0
         self.failed = 0
 
@@ -146,6 +148,7 @@ class Announcer:
         if announcement is None:
             return
         self.silence(key)
+        self.on_change(key, True)
         self._suppressed_devices -= {
             name for _ip, name in announcement.targets if name in self._devices and self._devices[name].carrier
         }
@@ -170,6 +173,7 @@ class Announcer:
 
     def silence(self, key: str) -> None:
         """Stop announcing a group and drop its unsent frames. In a hand-over, only the new holder announces it."""
+        self.on_change(key, False)
         announcement = self._announcements.get(key)
         if announcement is None:
             return

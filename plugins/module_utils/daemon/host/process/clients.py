@@ -19,7 +19,7 @@ from typing import TYPE_CHECKING, Callable, Protocol
 from ...protocol.clock import SECOND
 from ...protocol.effects import Level
 from .transient_units import PATH, wrap_in_transient_unit
-from .worker import Outcome, Runner, Task
+from .worker import Outcome, Runner, ScriptFailures, Task
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -60,6 +60,7 @@ class Clients:
         self._log = log
         self._systemd = False
         self._clients: list[_Client] = []
+        self.failures = ScriptFailures()
         self._environment: tuple[tuple[str, str], ...] = ()
         self._on_all_stopped: Callable[[], None] | None = None
 
@@ -73,6 +74,7 @@ class Clients:
             if client.definition not in definitions:
                 self._terminate(client)
         self._clients = [client for client in self._clients if client.wanted]
+        self.failures.keep([client.definition.command.split()[0] for client in self._clients])
         for definition in definitions:
             if all(client.definition != definition for client in self._clients):
                 client = _Client(definition)
@@ -139,6 +141,8 @@ class Clients:
         client.short_runs = client.short_runs + 1 if was_short_run else 0
         if client.short_runs > MAX_SHORT_RUNS:
             self._log(Level.ERROR, "client-too-fast", facts)
+            event = "respawn has given up. It runs in the sandbox of heartbeat's unit: see heartbeat_unit_extra"
+            self.failures.record(client.definition.command.split()[0], event, outcome, client.definition.user)
             return
         self._log(Level.WARNING, "client-ended", facts)
         if was_short_run:

@@ -22,7 +22,7 @@ from ...protocol.effects import Level
 from ...protocol.message import STRING, Message
 from .notifydir import HookScan
 from .transient_units import OCF_ROOT, PATH, build_kill_command, wrap_in_transient_unit
-from .worker import Outcome, Runner, Task
+from .worker import Outcome, Runner, ScriptFailures, Task
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -56,6 +56,7 @@ class Hooks:
         self._systemd = self._is_legacy = self._has_fences = self._busy = False
         self._queue: deque[tuple[str, Task]] = deque()
         self._calls = 0
+        self.failures = ScriptFailures()
 
     def configure(self, environment: Mapping[str, str], configuration: Configuration, *, systemd: bool) -> None:
         """Set the environment and the cluster settings for script calls. ``systemd``: run them in transient units."""
@@ -73,6 +74,7 @@ class Hooks:
         removed = set(self._paths.values()) - set(scan.hooks)
         self._paths = {os.path.basename(path): path for path in scan.hooks}
         self.problems = scan.problems
+        self.failures.keep(scan.hooks)
         self._queue = deque(call for call in self._queue if call[0] not in removed)
         for problem in scan.problems:
             self._log(Level.WARNING, "hook-skipped", {"detail": problem})
@@ -158,6 +160,7 @@ class Hooks:
 
     def _on_script_exit(self, title: str, outcome: Outcome) -> None:
         self._busy = False
+        self.failures.record(title, "its last call", outcome)
         if not outcome.ok:
             self._log(Level.WARNING, "hook-failed", {"hook": title, "detail": outcome.describe()})
         self._run_next()

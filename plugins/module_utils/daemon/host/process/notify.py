@@ -21,8 +21,8 @@ from typing import TYPE_CHECKING, Callable, Protocol
 
 from ...protocol.clock import MS
 from ...protocol.effects import Level
-from .transient_units import ALLOW_DURING_SHUTDOWN
-from .worker import Outcome, Runner, Task
+from .transient_units import ALLOW_DURING_SHUTDOWN, HOME
+from .worker import Outcome, Runner, ScriptFailures, Task
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -70,11 +70,13 @@ class Notifications:
         self._calls = 0
         self._missed = 0
         self._late: dict[tuple[str, ...], tuple[int, int]] = {}  # subject -> (silent until, how many were replaced)
+        self.failures = ScriptFailures()
         self.counts = {"ok": 0, "failed": 0, "timeout": 0, "replaced": 0, "dropped": 0}
 
     def configure(self, hooks: Sequence[str], *, systemd: bool) -> None:
         """Set the programs to call from the next event on. ``systemd``: run them in transient units."""
         self._hooks = tuple(hooks)
+        self.failures.keep(hooks)
         self._systemd = systemd
         if not hooks:
             self._queue.clear()
@@ -145,6 +147,7 @@ class Notifications:
 
         def on_exit(outcome: Outcome) -> None:
             self._record_outcome(hooks[0], outcome)
+            self.failures.record(hooks[0], f"event {environment['HB_EVENT']}", outcome)
             self._call_hooks(hooks[1:], environment, payload)
 
         self._runner.run(self._build_task(hooks[0], environment, payload), on_exit)
@@ -158,7 +161,7 @@ class Notifications:
         options = ("--quiet", "--wait", "--collect", "--pipe", "--nice=10", f"--unit={unit}")
         settings = (f"--property=TimeoutStartSec={TIMEOUT_S:.0f}", "--service-type=oneshot", ALLOW_DURING_SHUTDOWN)
         variables = (f"--setenv={name}={value}" for name, value in env)
-        argv = ("systemd-run", *options, *settings, *variables, "--", hook)
+        argv = ("systemd-run", *options, *settings, HOME, *variables, "--", hook)
         kill = ("systemctl", "kill", "--signal=KILL", unit)
         return Task(argv, env, TIMEOUT_S, on_timeout=kill, stdin=payload)
 

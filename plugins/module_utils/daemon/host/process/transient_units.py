@@ -10,6 +10,10 @@ OCF_ROOT = "/usr/lib/ocf"
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 #: Without this, systemd starts no transient unit while the machine shuts down.
 ALLOW_DURING_SHUTDOWN = "--property=DefaultDependencies=no"
+#: The tools of providers look for their credentials there.
+HOME = "--setenv=HOME=/root"
+#: The output of systemd-run and systemctl begins like this if they did not reach the script or unit.
+LAUNCH_ERRORS = ("Failed to start transient", "Failed to connect to bus", "Failed to connect to system scope bus")
 _NO_JOURNAL = ("--property=LogLevelMax=err",)
 
 
@@ -22,7 +26,7 @@ def wrap_in_transient_unit(
     """
     options = ("--quiet", "--wait", "--collect", "--pipe", f"--unit={unit}", "--service-type=oneshot")
     settings = ("--property=KillMode=process", "--property=SendSIGHUP=no", ALLOW_DURING_SHUTDOWN, *_NO_JOURNAL * quiet)
-    return ("systemd-run", *options, *settings, *(f"--setenv={name}={value}" for name, value in env), "--", *argv)
+    return ("systemd-run", *options, *settings, HOME, *(f"--setenv={name}={value}" for name, value in env), "--", *argv)
 
 
 def build_kill_command(unit: str) -> tuple[str, ...]:

@@ -20,12 +20,14 @@ import subprocess
 import threading
 import time
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any, Callable, Protocol
+from typing import TYPE_CHECKING, Any, Callable, Protocol, TypedDict
 
 from ..state import save_memory, save_services
+from .connections import send_request
 
 if TYPE_CHECKING:
     import socket
+    from collections.abc import Container
 
 OUTPUT_LIMIT = 16384
 _HEADER = struct.Struct("=I")
@@ -67,6 +69,42 @@ class Outcome:
             return "did not end in time and was killed"
         tail = self.output.strip().splitlines()[-1:] or [""]
         return f"exit code {self.code}" + (f": {tail[0][:200]}" if tail[0] else "")
+
+
+class ScriptFailure(TypedDict):
+    """A call of a user's script that has failed, for the status."""
+
+    script: str
+    user: str
+    detail: str
+    unix_ms: int
+
+
+class ScriptFailures:
+    """The scripts whose last call for some event has failed. A success for another event proves nothing."""
+
+    def __init__(self) -> None:
+        self.entries: dict[tuple[str, str], ScriptFailure] = {}
+
+    def record(self, script: str, event: str, outcome: Outcome, user: str = "root") -> None:
+        """Record how a call has ended."""
+        self.entries.pop((script, event), None)
+        if not outcome.ok:
+            detail = f"{outcome.describe()} ({event})"
+            self.entries[script, event] = {
+                "script": script,
+                "user": user,
+                "detail": detail,
+                "unix_ms": int(time.time() * 1000),
+            }
+
+    def list_latest(self) -> list[ScriptFailure]:
+        """Return the last failure of each script."""
+        return list({failure["script"]: failure for failure in self.entries.values()}.values())
+
+    def keep(self, scripts: Container[str]) -> None:
+        """Forget all other scripts."""
+        self.entries = {key: failure for key, failure in self.entries.items() if failure["script"] in scripts}
 
 
 class Runner(Protocol):
@@ -153,13 +191,12 @@ class Worker:
                 save_memory(*arguments)
             elif kind == "save-services":
                 save_services(*arguments)
-            elif kind == "load":
-                threading.Thread(
-                    target=self._load_in_thread, args=(number, arguments), name="load", daemon=True
-                ).start()
+            elif kind in ("load", "connect"):
+                call = (number, self._load if kind == "load" else send_request, arguments)
+                threading.Thread(target=self._call_in_thread, args=call, name=kind, daemon=True).start()
 
-    def _load_in_thread(self, number: int, arguments: tuple[Any, ...]) -> None:
-        self._loaded.put((number, _call_or_return_error(self._load, arguments)))
+    def _call_in_thread(self, number: int, function: Callable[..., Any], arguments: tuple[Any, ...]) -> None:
+        self._loaded.put((number, _call_or_return_error(function, arguments)))
         try:
             os.write(self._wake_write, b"\0")
         except BlockingIOError:

@@ -23,6 +23,7 @@ if TYPE_CHECKING:
     from ...protocol.persistent_state import PersistentState
     from ..loop import Loop
     from ..state import SavedServices
+    from .connections import Request
 
 _LOG_BUFFER = 1 << 20
 _SIGNALS = (signal.SIGTERM, signal.SIGINT, signal.SIGHUP, signal.SIGUSR1, signal.SIGUSR2)
@@ -30,7 +31,7 @@ _SIGNALS = (signal.SIGTERM, signal.SIGINT, signal.SIGHUP, signal.SIGUSR1, signal
 
 @dataclass
 class _Pending:
-    task: Task | None  # None: a configuration being loaded
+    task: Task | None  # None: a call in a thread
     done: Callable[[Any], None]
     pid: int = 0  # of a client, which would outlive a worker that dies
 
@@ -73,6 +74,10 @@ class WorkerClient:
     def load(self, arguments: tuple[Any, ...], done: Callable[[Any], None]) -> None:
         """Load a configuration in the worker; ``done`` gets the result, or the exception that the loader raised."""
         self._send_request("load", arguments, _Pending(None, done))
+
+    def connect(self, request: Request, done: Callable[[str | Exception], None]) -> None:
+        """Send the request of a health check. ``done`` gets its error or '', or an exception if it was not sent."""
+        self._send_request("connect", (request,), _Pending(None, done))
 
     def save_memory(self, directory: str, memory: PersistentState) -> None:
         """Let the worker save the state for the next daemon."""

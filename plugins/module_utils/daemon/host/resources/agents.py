@@ -16,7 +16,7 @@ import shutil
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from ..process.transient_units import OCF_ROOT, PATH, build_kill_command, wrap_in_transient_unit
+from ..process.transient_units import LAUNCH_ERRORS, OCF_ROOT, PATH, build_kill_command, wrap_in_transient_unit
 from ..process.worker import Outcome, Task
 
 if TYPE_CHECKING:
@@ -31,8 +31,6 @@ from ...config.this_machine import ThisMachine
 TIMEOUT_S = {"status": 20.0, "start": 60.0, "stop": 60.0}
 #: Filesystem may run fsck before it mounts, and an fsck that is killed can damage the disk.
 FSCK_S = 3600.0
-#: The output of systemd-run and systemctl begins like this if they did not reach the script or unit.
-_LAUNCH_ERRORS = ("Failed to start transient", "Failed to connect to bus", "Failed to connect to system scope bus")
 
 
 class Status(enum.Enum):
@@ -191,6 +189,11 @@ def read_triggers(outcome: Outcome) -> tuple[str, ...]:
     return tuple(unit for unit in units if unit.endswith((".socket", ".path", ".timer")))
 
 
+def read_main_pid(outcome: Outcome) -> str:
+    """Return the main process in the answer to a unit's status call, or ''."""
+    return "".join(re.findall(r"(?m)^MainPID=(\d+)", outcome.output))
+
+
 def has_tasks(outcome: Outcome) -> bool:
     """Return whether the answer to a unit's status call shows a process. Not every machine counts tasks."""
     return bool(re.search(r"(?m)^(MainPID|TasksCurrent)=[1-9]", outcome.output))
@@ -210,7 +213,7 @@ def _read_unit_status(unit: Mapping[str, str]) -> Status:
 
 def was_called(outcome: Outcome) -> bool:
     """Return whether the call reached the script or the unit."""
-    return not outcome.output.startswith(_LAUNCH_ERRORS) and not outcome.error.startswith("cannot run")
+    return not outcome.output.startswith(LAUNCH_ERRORS) and not outcome.error.startswith("cannot run")
 
 
 def build_script_environment(

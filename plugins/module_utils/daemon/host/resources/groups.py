@@ -35,6 +35,8 @@ if TYPE_CHECKING:
 READY_POLL_NS = MS // 5
 READY_TIMEOUT_NS = 1 * SECOND
 ANNOUNCED_POLL_NS = 1 * MS
+#: After a conflict, the call that the other node has made gets so long to end.
+START_AGAIN_NS = 1 * SECOND
 #: Stands for the group in log lines about a service that is stopped by itself.
 _NO_GROUP = "(no group)"
 
@@ -56,6 +58,8 @@ class _Progress:
     request_count: int = 0  # the number of requests so far
     wanted: bool = False  # the last request was to take it
     services_down: bool = False
+    is_hung: bool = False  # its health check fails, and its services have not been ended yet
+    is_contested: bool = False  # another node may have started its services since they were started here
     started_with: tuple[Service, ...] = ()
 
 
@@ -199,6 +203,19 @@ class Groups:
         self._cancel_take(key)
         self._start_procedure(key, self._roll_back_group, reason)
 
+    def mark_hung(self, key: str) -> None:
+        """Let the next start or stop of a group end its services first, the last one by force."""
+        self._progress.setdefault(key, _Progress()).is_hung = True
+
+    def announce(self, key: str) -> None:
+        """Announce a held group again. A script without a status may be one that calls a provider: start it again."""
+        self._announcer.announce(key)
+        progress = self._progress.get(key)
+        if progress is not None and progress.wanted and progress.started_with:
+            progress.is_contested = True
+            if progress.procedure is None and progress.poll_timer is None:
+                self._start_procedure(key, self._start_stateless_services)
+
     def stop_unwanted(self, label: str) -> None:
         """Stop a single service that must not run here. Does nothing while that stop is in progress."""
         service = self._services.find_service(label)
@@ -229,6 +246,12 @@ class Groups:
             removed
         ):  # a reload took it out of the group; if it does not stop, recovery tries again
             yield from self._stop_service(key, service)
+        if progress.is_hung and problem is None:
+            stop_error = yield from self._stop_services(key, services, is_restart=True)
+            if stop_error is not None:
+                yield GroupReport(key, Stage.STOP_FAILED, stop_error)
+                return
+        progress.is_contested = False
         was_running = set(progress.started_with)
         progress.services_down = False
         progress.started_with = services
@@ -243,9 +266,17 @@ class Groups:
                     break
         if problem is None:
             yield GroupReport(key, Stage.STARTED)
+            yield from self._start_stateless_services(group, progress)
             return
         running = [service for service in services if service in started or service in was_running]
         yield from self._roll_back_group(group, progress, problem, interface, running)
+
+    def _start_stateless_services(self, group: Group, progress: _Progress) -> Procedure:
+        while progress.is_contested and any(map(self._services.is_stateless, progress.started_with)):
+            yield Pause(START_AGAIN_NS)
+            progress.is_contested = False
+            for service in filter(self._services.is_stateless, progress.started_with):
+                yield from self._services.start_again(group.key, service)
 
     def _roll_back_group(
         self,
@@ -292,11 +323,20 @@ class Groups:
     def _stop_single_service(self, service: Service) -> Procedure:
         yield from self._stop_service(_NO_GROUP, service)
 
-    def _stop_services(self, key: str, services: Sequence[Service]) -> Operation:
+    def _stop_services(self, key: str, services: Sequence[Service], *, is_restart: bool = False) -> Operation:
+        progress = self._progress.get(key, _Progress())
+        # Clients talk to the last service. Those before it may have data to save, and get their usual stop.
+        hung = [service for service in services if service.name != "MailTo"][-1:] if progress.is_hung else []
+        progress.is_hung = False
         for service in reversed(services):
-            stop_error = yield from self._stop_service(key, service)
+            if service in hung:
+                stop_error = yield from self._services.stop(key, service, lambda: False, is_hung=True)
+            else:
+                stop_error = yield from self._stop_service(key, service)
             if stop_error is not None:
                 return stop_error
+            if is_restart:
+                self._services.adopt([service])  # no peer may see it as stopped
         return None
 
     def _stop_service(self, key: str, service: Service) -> Operation:

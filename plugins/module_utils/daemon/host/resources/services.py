@@ -18,8 +18,20 @@ from ...protocol.clock import MS, SECOND
 from ...protocol.effects import Level
 from ...protocol.events import ServiceReport, ServiceState
 from ...protocol.labels import strip_arguments
+from ...protocol.reasons import CLOUD_ADVICE
+from ..process.transient_units import build_kill_command
 from ..process.worker import Outcome, Runner, Task
-from .agents import Agent, AgentNotFoundError, AgentPaths, Status, has_tasks, read_status, read_triggers, was_called
+from .agents import (
+    Agent,
+    AgentNotFoundError,
+    AgentPaths,
+    Status,
+    has_tasks,
+    read_main_pid,
+    read_status,
+    read_triggers,
+    was_called,
+)
 
 if TYPE_CHECKING:
     from ...config.model import Service, Settings
@@ -34,6 +46,8 @@ CHANGING_LIMIT_NS = 180 * SECOND
 #: While a status call takes longer than this, the state of its service is not known.
 SLOW_STATUS_NS = 5 * SECOND
 
+#: A unit that fails its health check has so long to stop, before it is killed.
+HUNG_STOP_S = 0.5
 _PRESENT = (Status.RUNNING, Status.CHANGING, Status.LEFTOVER)
 
 
@@ -69,6 +83,8 @@ class _Record:
     checking_since: int | None = None  # a status call of the monitor is under way
     triggers: tuple[str, ...] = ()  # as the last status call has named them
     last_unit: Agent | None = None  # the unit in which it was last seen with processes
+    main_pid: str = ""
+    is_stateless: bool = False  # before its start, its status has exited with 0 and said nothing
     timer: Timer | None = None
     on_allowed: Callable[[], None] | None = None
 
@@ -134,6 +150,17 @@ class Services:
         """Return the state of every service now."""
         return ServiceReport({label: record.state for label, record in self._records.items()})
 
+    def identify_run(self, service: Service) -> str | None:
+        """Return a text that changes when another program restarts the service; None unless it should answer now."""
+        record = self._records.get(service.label())
+        is_up = record is not None and record.state in (ServiceState.RUNNING, ServiceState.KEPT, ServiceState.UNKNOWN)
+        return record.main_pid if record and is_up else None
+
+    def is_stateless(self, service: Service) -> bool:
+        """Return whether the service was started, and its script cannot tell whether that start still holds."""
+        record = self._ensure_record(service)
+        return record.is_stateless and record.state is ServiceState.RUNNING
+
     def find_service(self, label: str) -> Service | None:
         """Return the service with this label, if it is known."""
         return self._records[label].service if label in self._records else None
@@ -192,7 +219,7 @@ class Services:
             if record.state is ServiceState.WAITING:  # another request has replaced this one
                 self._set_state(record, state_before)
 
-    def stop(self, key: str, service: Service, is_needed: Callable[[], bool]) -> Operation:
+    def stop(self, key: str, service: Service, is_needed: Callable[[], bool], *, is_hung: bool = False) -> Operation:
         """Stop a service for the group ``key``, unless ``is_needed()``: another group on this node has it, too."""
         while self._ensure_record(service).busy and not is_needed():
             yield Pause(BUSY_POLL_NS)
@@ -200,9 +227,28 @@ class Services:
             return None
         record = self._begin_operation(service)
         try:
+            if is_hung and record.last_unit:
+                yield from self._kill_unit(record, record.last_unit)
             return (yield from self._stop_service(key, record, is_needed))
         finally:
             record.busy = False
+
+    def start_again(self, key: str, service: Service) -> Generator[Task, Outcome | None, None]:
+        """Call the start of a stateless service again. A failure is only logged."""
+        record = self._ensure_record(service)
+        agent = self._find_agent(record)
+        if agent is not None and not record.busy:
+            outcome = yield from self._call_agent(record, agent, "start")
+            facts = {"group": key, "service": strip_arguments(service.label()), "detail": outcome.describe()}
+            self._log(Level.INFO if outcome.ok else Level.WARNING, "service-started-again", facts)
+
+    def _kill_unit(self, record: _Record, unit: Agent) -> Generator[Task, Outcome | None, None]:
+        """Begin the stop before the kill, so that systemd does not start the unit again."""
+        self._set_state(record, ServiceState.CHANGING)
+        stop = self._get_agent_paths().build_task(replace(unit, triggers=record.triggers), "stop", 0)
+        outcome = yield replace(stop, timeout_s=HUNG_STOP_S)
+        if outcome is None or not outcome.ok:
+            yield replace(stop, argv=build_kill_command(unit.path))
 
     def _start_service(self, key: str, record: _Record) -> Operation:
         facts = {"group": key, "service": strip_arguments(record.service.label())}
@@ -215,6 +261,7 @@ class Services:
             self._set_state(record, ServiceState.DEAD if record.owned else ServiceState.ABSENT)
             return str(error)
         status = _read_status(record, agent, (yield from self._call_agent(record, agent, "status")))
+        record.is_stateless = status is Status.ASSUMED
         if status is Status.RUNNING:
             record.owned = True
             self._set_state(record, ServiceState.KEPT if record.stop_failed else ServiceState.RUNNING)
@@ -282,7 +329,7 @@ class Services:
             self._log(Level.WARNING, "service-stop-retry", {**facts, "attempt": str(attempts), "detail": detail})
             yield Pause(STOP_RETRY_NS)
         self._mark_stuck(record)
-        return f"{label} stop: {detail}"
+        return f"{label} stop: {detail}" + (f". {CLOUD_ADVICE}" if is_exit_code_wrong and not agent.is_unit() else "")
 
     def _call_agent(self, record: _Record, agent: Agent, action: str) -> Generator[Task, Outcome | None, Outcome]:
         self._calls += 1
@@ -395,6 +442,7 @@ class Services:
 def _read_status(record: _Record, agent: Agent, outcome: Outcome) -> Status:
     if agent.is_unit() and outcome.ok:
         record.triggers = read_triggers(outcome)
+        record.main_pid = read_main_pid(outcome)
     status = read_status(agent, outcome)
     if status is Status.RUNNING:
         record.last_unit = agent if agent.is_unit() and has_tasks(outcome) else None

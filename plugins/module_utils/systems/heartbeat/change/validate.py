@@ -35,7 +35,7 @@ from ..read.boot_units import find_boot_units
 from ..read.files import Places, describe_files
 from ..read.state import find_linux_ha_pid
 from ..types import Config, Files, Validation
-from . import support
+from . import scripts, support
 from .changes import (
     find_ending_services,
     find_moving_addresses,
@@ -195,6 +195,7 @@ def _list_files_of_root(config: Config, new: Optional[Configuration]) -> Iterato
     yield shutil.which(config["python"]) or ""
     if new is None:
         return
+    yield from (program for program, user in scripts.list_programs(new) if user == "root")
     for group in new.groups:
         for service in group.services():
             resolution = resolve_service(service.name, ThisMachine(directory), directory, service.arguments)
@@ -229,7 +230,14 @@ def _check_files(
         for error in checked.errors()
         if error not in parsed.errors() and files and files["node"] in files["nodes"]
     ]
-    return parsed.configuration, files, unmet, list(map(describe, checked.warnings()))
+    warnings = list(map(describe, checked.warnings()))
+    if parsed.configuration:
+        unit = "".join(
+            entry.get("content", "") for entry in config["daemon_files"] if config["unit_path"] in entry["path"]
+        )
+        unmet += scripts.find_missing_programs(parsed.configuration, machine)
+        warnings += scripts.find_hidden_scripts(parsed.configuration, config_dir, unit)
+    return parsed.configuration, files, unmet, warnings
 
 
 def _read_status(ask: Ask, unit: systemd.Unit, warnings: list[str]) -> Optional[Status]:

@@ -30,10 +30,30 @@ class ServiceStatus(TypedDict):
     state: str
 
 
+class CheckStatus(TypedDict):
+    """One health check on this node."""
+
+    name: str
+    #: idle, starting, passing or failing
+    state: str
+    error: str
+    primary_only: bool
+
+
+class ScriptFailure(TypedDict):
+    """A hook or client whose call has failed."""
+
+    script: str
+    user: str
+    detail: str
+    unix_ms: int
+
+
 class _NewerGroupKeys(TypedDict, total=False):
     """Keys that a daemon of version 0.2.0 does not report."""
 
     services: list[ServiceStatus]
+    checks: list[CheckStatus]
     #: how long the group waits here before it returns to its preferred node; None if it does not wait
     failback_in_ms: Optional[int]
 
@@ -80,6 +100,9 @@ class _NewerKeys(TypedDict, total=False):
     duplicates: list[Duplicate]
     differences: list[object]
     hooks: list[str]
+    failed_scripts: list[ScriptFailure]
+    #: a sentence for each hook that is not called
+    skipped_scripts: list[str]
     monitoring_paused: bool
     version: str
     pid: int

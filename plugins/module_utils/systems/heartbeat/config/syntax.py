@@ -14,6 +14,7 @@ from collections.abc import Mapping, Sequence
 from typing import TypedDict, Union
 
 from ....pipeline.errors import check_single_line, find_duplicates
+from ....pipeline.health_checks import HealthCheck, check_health_checks
 
 #: printable ASCII without blank and '#'
 _WORD = re.compile(r"[!-\"$-~]+")
@@ -38,7 +39,12 @@ class Service(TypedDict, total=False):
     arguments: list[str]
 
 
-class VipGroup(TypedDict):
+class _Monitoring(TypedDict, total=False):
+    health_checks: list[HealthCheck]
+    cloud_address: dict[str, object]
+
+
+class VipGroup(_Monitoring):
     """An entry of ``heartbeat_vip_groups``."""
 
     node: str
@@ -91,7 +97,15 @@ def check_vip_groups(groups: Sequence[VipGroup]) -> list[str]:
             errors += _check_address(f"{variable}, address", address)
         for service in group["services"]:
             errors += _check_service(f"{variable}, service", service)
-        if not group["addresses"] and not group["services"]:
+        checks = group.get("health_checks", [])
+        errors += check_health_checks(f"{variable}, health_checks", checks) or check_directive_value(
+            f"{variable}, health_checks", checks
+        )
+        for check in checks:
+            if "user" in check:
+                errors += check_word(f"{variable}, health_checks, user", check["user"])
+        errors += check_directive_value(f"{variable}, cloud_address", group.get("cloud_address"))
+        if not group["addresses"] and not group["services"] and not group.get("cloud_address"):
             errors.append(f"{variable} ({group['node']}) has no address and no service. Give it one, or remove it")
     return errors
 

@@ -185,7 +185,7 @@ def _describe_shared(
     names = " ".join(group.key for group in configuration.groups)
     shared["haresources"] = Line(value=names, location=places.locate("haresources"), is_digest=False)
     for group, parsed in zip(configuration.groups, selected["groups"]):
-        position = loaded.positions["resource", group.key, group.resources[0].text]
+        position = loaded.positions["resource", group.key, group.key]
         # The arguments of a service may have secrets.
         digest = node.digest(json.dumps(parsed))
         shared[f"haresources/{group.key}"] = Line(value=digest, location=places.locate(*position[:2]), is_digest=True)

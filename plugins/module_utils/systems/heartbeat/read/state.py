@@ -41,6 +41,7 @@ from ..rules.node import Expected, find_node_problems
 from ..types import ExpectedData, Params, RunningState, State
 from . import linux_ha
 from .boot_units import find_boot_units
+from .checks import add_checks, list_checks
 from .files import Places, describe_files
 from .program import find_damaged_program
 
@@ -132,6 +133,7 @@ def read_state(
     loaded = load_directory(directory)
     if daemon["running"]:
         _add_services(run, daemon, directory, loaded)
+        add_checks(run, daemon, loaded, directory, asks_provider="slow" in parts)
         damaged = find_damaged_program(systemd.parse_command(unit))
         daemon["start_programs"] = [{"unit": unit_name, "damaged": damaged, "not_checked": ""}]
     state: State = {
@@ -144,7 +146,11 @@ def read_state(
         "files": None,
         "offers": [
             build_offer(
-                group["key"], list_addresses(group), [entry["name"] for entry in group.get("services", ())], sockets
+                group["key"],
+                list_addresses(group),
+                [entry["name"] for entry in group.get("services", ())],
+                sockets,
+                pages=[check.target[0] for check in list_checks(loaded, group["key"]) if check.kind == "url"],
             )
             for group in groups
         ],

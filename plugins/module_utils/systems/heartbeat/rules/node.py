@@ -16,15 +16,21 @@ _CODES = {
     "two-holders": "two-holders service-twice",
     "no-holder": (
         "no-holder no-holder-able no-holder-carrier no-holder-cut-off no-holder-drained no-holder-stopping "
-        "no-holder-unfenced machine-alive machine-serves heartbeats-dropped"
+        "no-holder-unfenced machine-alive machine-serves machine-unlinked heartbeats-dropped"
     ),
     "service-down": "service-down service-paused service-changing service-waits",
+    "health-check-fails": "check-fails check-waits check-two-primaries check-classic",
+    "cloud-address-not-routed": "cloud-not-routed",
     "service-cannot-start": "service-absent",
     "link-down": "link-dead link-silent vip-link-dead carrier-down own-address-gone ping-dead",
     "peer-not-heard": "firewall-drops peer-deaf peer-overdue",
     "running-configs-differ": "files-differ",
     "address-conflict": "address-in-use",
 }
+#: A service that the cluster does not manage may need its VIP first. So no run waits for such a check.
+NEVER_PASSED = "check-never-passed"
+#: The peer itself names its check.
+_NOT_JUDGED = (NEVER_PASSED, "check-fails-at-peer")
 _RULES = {code: rule for rule, codes in _CODES.items() for code in codes.split()}
 
 
@@ -66,7 +72,7 @@ def judge_node(host: str, status: Status, expected: Expected) -> Iterator[Findin
         if duplicate["at"] not in expected.absent:
             yield Finding(host, duplicate["why"], rule="address-conflict")
     for problem in status.get("problems", ()):
-        if problem["node"] not in expected.absent:
+        if problem["node"] not in expected.absent and problem["code"] not in _NOT_JUDGED:
             rule = _RULES.get(problem["code"], "member-not-ready")
             yield Finding(host, problem["why"], subject=problem["group"], rule=rule)
 

@@ -13,7 +13,7 @@ from ....catalogue.finding import Finding, NotChecked, Outcome, Value
 from ....catalogue.rule import Rule
 from ..config.status import Status, get_holders, list_held_groups
 from ..types import HeartbeatFacts, HeartbeatRule
-from .node import Expected, judge_node, list_machine_alive_problems
+from .node import NEVER_PASSED, Expected, judge_node, list_machine_alive_problems
 
 _SOURCE = "hbctl status, or cl_status(1)"
 
@@ -73,6 +73,36 @@ def _check_services(facts: HeartbeatFacts) -> Iterator[Outcome]:
         groups = state["status"]["groups"] if state["running"] else []
         if state["is_linux_ha"] and any(group.get("services") for group in groups):
             yield NotChecked("Linux-HA does not report whether a service runs", host)
+
+
+def _check_health_checks(facts: HeartbeatFacts) -> Iterator[Finding]:
+    """Only verify and the check-up read the slow facts. The end of a run warns of a check that has never passed."""
+    yield from _select_reports("health-check-fails", facts)
+    for host, status in _list_statuses(facts).items():
+        for problem in status.get("problems", ()):
+            if problem["code"] == NEVER_PASSED:
+                yield Finding(
+                    host, problem["why"], "", problem["group"], level="high" if "slow" in facts.parts else "medium"
+                )
+
+
+def _check_cloud_addresses(facts: HeartbeatFacts) -> Iterator[Outcome]:
+    yield from _select_reports("cloud-address-not-routed", facts)
+    for host, state in facts.runtimes.items():
+        for key, error in state.get("cloud_errors", {}).items():
+            if error is None:
+                yield NotChecked(f"the cloud_address of {key} has no status_command", host)
+            elif error:
+                yield Finding(host, f"the provider may not route the address of {key} here: {error}", subject=key)
+
+
+def _check_scripts(facts: HeartbeatFacts) -> Iterator[Finding]:
+    for host, status in _list_statuses(facts).items():
+        for failure in facts.runtimes[host].get("failed_scripts", ()):
+            text = f"{failure['script']} (user {failure['user']}) has failed: {failure['detail']}"
+            yield Finding(host, text, subject=failure["script"].rpartition("/")[2])
+        for text in status.get("skipped_scripts", ()):
+            yield Finding(host, text, remedy="Correct that, and run there: hbctl reload")
 
 
 def _check_readiness(facts: HeartbeatFacts) -> Iterator[Finding]:
@@ -165,6 +195,41 @@ RULES: Sequence[HeartbeatRule] = (
         remedy="Read the log of the service there",
         source=_SOURCE,
         is_transient=True,
+    ),
+    Rule(
+        "health-check-fails",
+        "high",
+        "failover",
+        needs=["runtime"],
+        check=_check_health_checks,
+        title="A health check fails",
+        consequence="That node does not serve, or the check is wrong",
+        remedy="Try the check by hand there; a command as its user",
+        source=_SOURCE,
+        is_transient=True,
+    ),
+    Rule(
+        "cloud-address-not-routed",
+        "high",
+        "service",
+        needs=["runtime"],
+        check=_check_cloud_addresses,
+        title="The provider does not route an address to its holder",
+        consequence="Its clients are not served",
+        remedy="Run the command by hand there, as root",
+        source=_SOURCE,
+        is_transient=True,
+    ),
+    Rule(
+        "notify-script-fails",
+        "medium",
+        "upkeep",
+        needs=["runtime"],
+        check=_check_scripts,
+        title="A hook or another script of yours fails",
+        consequence="Its work is not done at a failover",
+        remedy="Repair the script. If the cause was elsewhere, run there: hbctl cleanup",
+        source=_SOURCE,
     ),
     Rule(
         "address-conflict",

@@ -18,7 +18,8 @@ _LINUX_HA_MS = 4000
 _LINUX_HA_ADDRESS_MS = 1500
 #: the default of ``heartbeat_monitor_interval``, for a daemon that is too old to report it
 _MONITOR_MS = 2000
-#: agents and units that write to storage which both nodes can reach
+#: what a service that fails its health check has for its stop, before it is killed
+_HUNG_STOP_MS = 500
 
 
 def describe_drill(query: DrillQuery[State]) -> Profile:
@@ -41,6 +42,8 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     if is_linux_ha:
         scripts_ms = _LINUX_HA_MS + _LINUX_HA_ADDRESS_MS * len(service.offer["addresses"])
         move = Bound(scripts_ms + services_ms, "Linux-HA stops the whole group before its peer starts it")
+    if assign_ms := state.get("assign_ms", {}).get(service.offer["name"]):
+        move = Bound(move.outage_ms + assign_ms, format_timer("the timeout of cloud_address", assign_ms))
     deadtime_ms = state["timers_ms"]["deadtime"]
     keepalive_ms = state["timers_ms"]["keepalive"]
     silence = Bound(
@@ -61,6 +64,10 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         monitor_ms = state["timers_ms"].get("monitor_interval", _MONITOR_MS)
         cause = f"{format_timer('heartbeat_monitor_interval', monitor_ms)}, and two checks must fail"
         bounds[Effect.SERVICE] = Bound(2 * monitor_ms + move.outage_ms, cause)
+    if detection_ms := state.get("detection_ms", {}).get(service.offer["name"]):
+        cause = format_timer("the time until a health check fails", detection_ms)
+        hang = Bound(detection_ms + (_HUNG_STOP_MS if names else 0) + move.outage_ms, cause)
+        bounds[Effect.SERVICE] = max(hang, bounds.get(Effect.SERVICE, hang), key=lambda bound: bound.outage_ms)
     storage = [
         entry["name"] for group in groups for entry in group.get("services", ()) if STORAGE.search(entry["name"])
     ]

@@ -58,6 +58,14 @@ def plan_moves(status: Status, group: str, target: str) -> tuple[MoveRequest, ..
     if target and target != node_name and target not in {peer["name"] for peer in status["peers"]}:
         raise SwitchError(f"{target} is not a node of this cluster; see the node lines of ha.cf")
     asked = present if group == ALL else {group: present[group]}
+    if group == ALL and not target:
+        # Such a group has no other place. It moves only when this daemon stops.
+        placed = [
+            entry["key"]
+            for entry in status["groups"]
+            if any(check["primary_only"] for check in entry.get("checks", ()))
+        ]
+        asked = {key: holder for key, holder in asked.items() if key not in placed}
     return tuple(
         MoveRequest(key, holder, _choose_command(status, key, holder, target)) for key, holder in asked.items()
     )
