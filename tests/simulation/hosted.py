@@ -22,6 +22,7 @@ from daemon.host.net.rtnl import Device
 from daemon.host.process.worker import Outcome, Task
 from daemon.host.resources.agents import AgentPaths
 from daemon.host.resources.groups import Groups
+from daemon.host.resources.health_checks import HealthChecks
 from daemon.host.resources.services import Services
 from daemon.host.resources.work_queue import SLICE_NS, WorkQueue
 from daemon.protocol.clock import MS
@@ -30,6 +31,7 @@ from daemon.protocol.effects import (
     AllowStart,
     Announce,
     ExcludeAddresses,
+    MarkHung,
     ReleaseGroup,
     StopAnnouncing,
     StopService,
@@ -81,9 +83,12 @@ class Host:
         self.groups = Groups(
             loop, loop, self.addresses, self.announcer, self.services, report=self._report, log=lambda *_: None
         )
+        self.checks = HealthChecks(loop, loop, self.services, self._report)
         self.orders = WorkQueue(loop, self.groups, self.announcer)
 
     def _report(self, report: Event) -> None:
+        if isinstance(report, GroupReport):
+            self.checks.on_group_report(report)
         self.world.deliver(self.machine, report)
 
     def _save(self, services: tuple[Service, ...]) -> None:
@@ -103,6 +108,7 @@ class Host:
         services = [service for group in configuration.groups for service in group.services()]
         self.services.configure(services, AgentPaths(machine), configuration.settings)
         self.groups.configure(configuration.groups, self.orders.list_queued_groups())
+        self.checks.configure(configuration, systemd=False)
 
     # --- its loop, and what runs its scripts --------------------------------------------------------------
 
@@ -202,6 +208,7 @@ class HostedWorld(World):
         if self.machines[name].is_running():
             self.hosts[name].addresses.audit()
             self.hosts[name].services.publish()
+            self.hosts[name].checks.publish()
 
     def holding(self, ip: str) -> list[str]:
         """The machines that have an address."""
@@ -230,6 +237,8 @@ class HostedWorld(World):
             self.hosts[machine.name].orders.add(effect)
         elif isinstance(effect, AllowStart):
             self.hosts[machine.name].services.allow_start(effect.service)
+        elif isinstance(effect, MarkHung):
+            self.hosts[machine.name].groups.mark_hung(effect.key)
         elif isinstance(effect, StopService):
             self.hosts[machine.name].groups.stop_unwanted(effect.service)
         elif isinstance(effect, ExcludeAddresses):

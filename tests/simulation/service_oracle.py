@@ -25,6 +25,8 @@ from simulator.world import Watcher
 
 #: A monitor call and a heartbeat come on top of the interval. A call that hangs is noticed later.
 STATUS_BOUND_NS = (INTERVAL_MS + 700) * MS
+#: Peers hear of a health check when its start period is over, and three tries have failed.
+CHECK_BOUND_NS = 40 * SECOND
 #: For the end of a conflict: three nodes, each with a slow start and a slow stop.
 CONFLICT_BOUND_NS = 60 * SECOND
 #: A node on which the service has failed is tried again after the failure timeout. Stops may hang ten times before.
@@ -145,6 +147,7 @@ class ServiceOracle(Watcher):
         bound = max(
             STATUS_BOUND_NS + hangs * (SLOW_STATUS_NS + INTERVAL_MS * MS),
             (2 * DEADTIME_MS + 700) * MS * bool(world.firewalls),
+            CHECK_BOUND_NS * bool(world.hung),
         )
         if world.now > max(self._wrong_since + bound, self._next_status_check):
             self._next_status_check = world.now + 250 * MS
@@ -162,7 +165,10 @@ def is_served(world: ServiceWorld) -> bool:
     """Do clients reach both addresses, and the service at the address of its group?"""
     if not all(any(map(world.is_reachable, world.holding(ip))) for ip in (FIRST, SECOND_VIP)):
         return False
-    return any(world.is_reachable(name) and name in world.holding(_find_vip(world, name)) for name in world.runners)
+    return any(
+        world.is_reachable(name) and name in world.holding(_find_vip(world, name))
+        for name in world.runners.keys() - world.hung
+    )
 
 
 def can_serve(world: ServiceWorld) -> bool:

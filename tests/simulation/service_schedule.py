@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 from service_oracle import SERVED_BOUND_NS, ServiceOracle, can_serve, is_served, list_problems
-from service_world import Script, ServiceWorld, Wiring, build_configuration, list_devices
+from service_world import FIRST, SECOND_VIP, Script, ServiceWorld, Wiring, build_configuration, list_devices
 
 from daemon.config.model import Failback
 from daemon.protocol.clock import MS, SECOND
@@ -25,6 +25,7 @@ FAULTS = (
     *("script", "script", "script", "die", "die", "stray", "crash", "crash", "restart", "reboot", "reload", "reload"),
     *("standby", "standby", "takeover", "hang", "pause", "unplug", "block", "firewall", "heal", "heal"),
 )
+CHECK_FAULTS = ("service-hangs", "sick") * 6
 
 
 class Run:
@@ -32,6 +33,8 @@ class Run:
 
     def __init__(self, seed: int, nodes: int = 2, wiring: Wiring = Wiring.TWO_NETWORKS, **settings: Any) -> None:
         self.rng = Random(seed)
+        self.faults = FAULTS + CHECK_FAULTS * ("checks" in settings)
+        self.layout = 0
         self.oracle = ServiceOracle()
         self.build = lambda layout: build_configuration(nodes, wiring, layout, **settings)
         self.world = ServiceWorld(self.build(0), Random(seed), wiring=wiring, watcher=self.oracle)
@@ -61,6 +64,8 @@ class Run:
         actions: dict[str, Callable[[], object]] = {
             "script": lambda: world.scripts.update({name: script}),
             "die": lambda: world.stop_service(name),
+            "service-hangs": lambda: world.hung.update(world.runners),
+            "sick": lambda: world.sick.symmetric_difference_update({name}),
             "stray": lambda: world.start_service(name, by_daemon=False),
             "crash": lambda: world.kill(name),
             "restart": lambda: world.send_command(name, Command(Verb.SHUTDOWN)),
@@ -122,13 +127,22 @@ class Run:
         world = self.world
         for _burst in range(3):
             for _fault in range(self.rng.randint(1, 4)):
-                self.inject(self.rng.choice(FAULTS), self.rng.choice(list(world.machines)))
+                self.inject(self.rng.choice(self.faults), self.rng.choice(list(world.machines)))
                 self.wait(self.rng.choice([1, 100, 1000, 5000]))
             self.wait(25_000)
             self.wait_until(self._is_served_or_excused, "served")
         self.heal_network()
         world.scripts = dict.fromkeys(world.machines, Script.WORKS)
+        self.wait_until(self._avoids_sick_nodes, "the address is on a node whose check passes")
+        world.sick.clear()
         self.wait_until(self._is_clean, "status 0")
+
+    def _avoids_sick_nodes(self) -> bool:
+        world = self.world
+        if not world.sick or world.sick == set(world.machines):
+            return True
+        self._is_clean()  # as an operator, who clears old failures
+        return world.sick.isdisjoint(world.holding(FIRST if self.layout == 2 else SECOND_VIP))
 
     def _is_served_or_excused(self) -> bool:
         if is_served(self.world) or not can_serve(self.world):
@@ -145,8 +159,8 @@ class Run:
         return is_served_once and self.world.is_ready() and not any(problems.values())
 
 
-def play_seed(seed: int) -> Run:
-    run = Run(seed, *LAYOUTS[seed % len(LAYOUTS)], auto_failback=Failback.ON if seed % 3 else Failback.OFF)
+def play_seed(seed: int, **settings: Any) -> Run:
+    run = Run(seed, *LAYOUTS[seed % len(LAYOUTS)], auto_failback=Failback.ON if seed % 3 else Failback.OFF, **settings)
     try:
         run.play()
     except Violation as error:

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any
 
 from hosted import Host, HostedWorld
 
-from daemon.config.model import Address, Bcast, Configuration, Group, Service
+from daemon.config.model import Address, Bcast, Configuration, Group, HealthCheck, Service
 from daemon.host.process.worker import Outcome, Task
 from daemon.protocol.clock import MS, SECOND
 from daemon.protocol.effects import ProbeMachines, ResetMachine
@@ -24,6 +24,7 @@ from simulator.samples import build_sample
 if TYPE_CHECKING:
     from collections.abc import Callable
 
+    from daemon.host.process.connections import Request
     from daemon.protocol.effects import Effect
     from simulator.machine import Machine
     from simulator.transport import Packet
@@ -58,8 +59,13 @@ class Script(enum.Enum):
     CRASHES = "crashes"  # the service dies a few seconds after each start
 
 
-def build_configuration(nodes: int, wiring: Wiring, layout: int = 0, **settings: Any) -> Configuration:
-    """``layout``: 0 is the usual file, 1 has another address in front, 2 has the service in the second group."""
+def build_configuration(
+    nodes: int, wiring: Wiring, layout: int = 0, checks: dict[str, Any] | None = None, **settings: Any
+) -> Configuration:
+    """``layout``: 0 is the usual file, 1 has another address in front, 2 has the service in the second group.
+
+    ``checks``: the options of two health checks. One asks the service, and one the node of the other group.
+    """
     first = [Address(FIRST, 24, "eth0", text=FIRST)]
     if layout == 1:
         first.insert(0, Address(EXTRA, 24, "eth0", text=EXTRA))
@@ -70,6 +76,11 @@ def build_configuration(nodes: int, wiring: Wiring, layout: int = 0, **settings:
         Group(first[0].ip, "n1", (*first,) if layout == 2 else (*first, APP)),
         Group(SECOND_VIP, "n2", (second, APP) if layout == 2 else (second,)),
     )
+    if checks is not None:
+        settings["health_checks"] = tuple(
+            HealthCheck(ip, "url", ("app" if group.services() else "node",), **checks)
+            for ip, group in zip((FIRST, SECOND_VIP), groups)
+        )
     base = build_sample(nodes, keepalive_ms=500, deadtime_ms=DEADTIME_MS, initdead_ms=4000, groups=groups)
     media = tuple(Bcast(device, 694) for device in list_devices(wiring))
     settings = {"monitor_interval_ms": INTERVAL_MS, "service_restarts": 2, "media": media, **settings}
@@ -84,6 +95,13 @@ class ScriptHost(Host):
     """Runs the script. Calls wait for each other, as the lock file makes them; those of the monitor do not."""
 
     world: ServiceWorld
+
+    def connect(self, request: Request, done: Callable[[str], None]) -> None:
+        world = self.world
+        name = self.machine.name
+        passes = name in world.runners.keys() - world.hung if request.target == ("app",) else name not in world.sick
+        duration = MS if passes else int(request.timeout_s * SECOND)
+        self.call_at(world.now + duration, lambda: done("" if passes else "no answer"))
 
     def run(self, task: Task, done: Callable[[Outcome], None]) -> int:
         world = self.world
@@ -138,6 +156,8 @@ class ServiceWorld(HostedWorld):
         self.stop_hangs_until = dict.fromkeys(self.machines, 0)  # a repair does not end a call that hangs already
         self.runners: dict[str, int] = {}
         self.start_ended = 0  # when a start script has last reported success
+        self.hung: set[str] = set()  # the service runs there, and does not answer
+        self.sick: set[str] = set()  # the check of the group without a service fails there
         self.strays: set[str] = set()
         self.cuts: set[frozenset[str]] = set()  # two nodes that get nothing from each other
         self.memories: dict[str, tuple[PersistentState, int]] = {}  # and when it was saved
@@ -165,6 +185,7 @@ class ServiceWorld(HostedWorld):
 
     def stop_service(self, name: str) -> None:
         self.strays.discard(name)
+        self.hung.discard(name)
         if self.runners.pop(name, None) is not None:
             self.log(name, "app has ended")
 

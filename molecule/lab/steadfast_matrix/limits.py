@@ -112,16 +112,7 @@ LIMITS: Sequence[Limit] = (
         "In the second run, /var/lib and /var/log are full, and that file system is not.",
         {"elasticsearch_data_dir": "/srv/elasticsearch"},
     ),
-    _HANG,
     replace(_HANG, system="pacemaker"),
-    Limit(
-        "heartbeat",
-        ("firewall/serving",),
-        "The holder cannot tell whether all input is dropped or only heartbeats, and its peer still hears it.",
-        "ping",
-        "Name the router in `heartbeat_pings`.",
-        {"heartbeat_pings": [_ROUTER]},
-    ),
     replace(
         _KEEPALIVED,
         cells=("daemon-freeze/serving", "partition/serving", "partition/idle", "firewall/idle"),

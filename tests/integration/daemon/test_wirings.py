@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import time
 from typing import TYPE_CHECKING
 
 import pytest
@@ -86,3 +87,47 @@ def test_an_address_on_the_direct_cable_does_not_prevent_the_takeover(cluster: C
     for device in ("eth0", "eth1"):
         cluster.n1.ip("link", "set", device, "down")
     wait_for(lambda: cluster.n2.has(VIP), "n2 takes the VIP", logs=cluster.logs)
+
+
+@pytest.mark.slow
+@pytest.mark.fault(
+    "The only link is a direct cable, and the interface of the VIP has no other address",
+    "A power loss moves the VIP. If only the cable is out, the VIP stays",
+)
+def test_the_loss_of_the_peer_is_no_fault_of_the_direct_cable(cluster: Cluster) -> None:
+    cluster.n1.ip("link", "add", "eth1", "type", "veth", "peer", "name", "eth1", "netns", cluster.n2.name)
+    for number, node in enumerate(cluster.nodes, start=1):
+        node.ip("address", "flush", "dev", "eth0")
+        node.ip("address", "add", f"10.78.0.{number}/24", "dev", "eth1")
+        node.ip("link", "set", "eth1", "up")
+    cluster.configure(f"n1 IPaddr::{VIP}/24/eth0\n", media="bcast eth1", deadtime="2", initdead="10")
+    cluster.start()
+    cluster.n1.ip("link", "set", "eth1", "down")
+    cluster.n2.wait_for_events("machine-unlinked")
+    assert cluster.holders() == ["n1"]
+    cluster.n1.kill()
+    cluster.n1.ip("link", "set", "eth0", "down")
+    wait_for(lambda: cluster.n2.has(VIP), "n2 takes the VIP", 6, cluster.logs)
+
+
+@pytest.mark.slow
+@pytest.mark.fault(
+    "The ping node is away for all nodes, and answers the standby first when it returns", "Nothing moves"
+)
+def test_the_return_of_the_router_moves_nothing(cluster: Cluster) -> None:
+    cluster.configure(
+        extra=f"ping {CLIENT_ADDRESS}\nrespawn root /usr/lib/heartbeat/ipfail",
+        keepalive="200ms",
+        deadtime="2",
+        initdead="10",
+    )
+    cluster.start()
+    cluster.client.nft("chain i { type filter hook input priority 0; policy drop; }")
+    for node in cluster.nodes:
+        node.wait_for_events("ping-dead")
+    time.sleep(1)
+    cluster.client.nft("chain i { type filter hook input priority 0; ip saddr 10.77.0.1 drop; }")
+    time.sleep(1)
+    cluster.client.nft("")
+    wait_for(lambda: len(cluster.n1.events("ping-up")) == 2, "the ping node is back", logs=cluster.logs)
+    assert not cluster.n1.events("ping-better")

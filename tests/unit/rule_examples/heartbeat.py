@@ -129,6 +129,11 @@ EXAMPLES: dict[str, Example] = {
     "two-holders": in_group("n2", state="held", holder="n2"),
     "no-holder": in_group("n1", state="idle", holder=None),
     "service-down": in_group("n1", services=[{"name": "nginx", "state": "failed"}]),
+    "health-check-fails": report("check-fails"),
+    "cloud-address-not-routed": on_node(lambda state: state.update(cloud_errors={KEY: "routed elsewhere"}), "n1"),
+    "notify-script-fails": on_node(
+        lambda state: state.update(failed_scripts=[{"script": "/mail", "user": "root", "detail": "exit code 1"}])
+    ),
     "address-conflict": report("address-in-use"),
     "peer-not-heard": in_status(peers=[{"name": "n1", "state": "dead"}]),
     "member-not-ready": in_group("n2", state="failed"),

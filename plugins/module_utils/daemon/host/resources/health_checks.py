@@ -114,7 +114,7 @@ class HealthChecks:
             check.cancel()
 
     def on_group_report(self, report: GroupReport) -> None:
-        """Begin anew when the services of a group were started or stopped. Call this before the core gets the report."""
+        """Begin anew when the services of a group were started or stopped. The core gets the report afterwards."""
         if report.stage is Stage.ADDRESSES_UP:
             return
         for check in self._checks:

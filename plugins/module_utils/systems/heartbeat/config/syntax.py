@@ -13,6 +13,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import TypedDict, Union
 
+from ....pipeline.cloud_address import CloudAddress, check_cloud_address
 from ....pipeline.errors import check_single_line, find_duplicates
 from ....pipeline.health_checks import HealthCheck, check_health_checks
 
@@ -41,7 +42,7 @@ class Service(TypedDict, total=False):
 
 class _Monitoring(TypedDict, total=False):
     health_checks: list[HealthCheck]
-    cloud_address: dict[str, object]
+    cloud_address: CloudAddress
 
 
 class VipGroup(_Monitoring):
@@ -97,17 +98,23 @@ def check_vip_groups(groups: Sequence[VipGroup]) -> list[str]:
             errors += _check_address(f"{variable}, address", address)
         for service in group["services"]:
             errors += _check_service(f"{variable}, service", service)
-        checks = group.get("health_checks", [])
-        errors += check_health_checks(f"{variable}, health_checks", checks) or check_directive_value(
-            f"{variable}, health_checks", checks
-        )
-        for check in checks:
-            if "user" in check:
-                errors += check_word(f"{variable}, health_checks, user", check["user"])
-        errors += check_directive_value(f"{variable}, cloud_address", group.get("cloud_address"))
+        errors += _check_monitoring(variable, group)
         if not group["addresses"] and not group["services"] and not group.get("cloud_address"):
             errors.append(f"{variable} ({group['node']}) has no address and no service. Give it one, or remove it")
     return errors
+
+
+def _check_monitoring(variable: str, group: VipGroup) -> list[str]:
+    checks = group.get("health_checks", [])
+    errors = check_health_checks(f"{variable}, health_checks", checks)
+    for check in checks:
+        if "user" in check:
+            errors += check_word(f"{variable}, health_checks, user", check["user"])
+    if "cloud_address" in group:
+        errors += check_cloud_address(f"{variable}, cloud_address", group["cloud_address"])
+    return errors or check_directive_value(
+        variable, {"health_checks": checks, "cloud_address": group.get("cloud_address")}
+    )
 
 
 def _check_address(variable: str, address: Address) -> list[str]:
