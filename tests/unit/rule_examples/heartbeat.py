@@ -131,7 +131,7 @@ EXAMPLES: dict[str, Example] = {
     "service-down": in_group("n1", services=[{"name": "nginx", "state": "failed"}]),
     "health-check-fails": report("check-fails"),
     "cloud-address-not-routed": on_node(lambda state: state.update(cloud_errors={KEY: "routed elsewhere"}), "n1"),
-    "notify-script-fails": on_node(
+    "notify-script-failed": on_node(
         lambda state: state.update(failed_scripts=[{"script": "/mail", "user": "root", "detail": "exit code 1"}])
     ),
     "address-conflict": report("address-in-use"),

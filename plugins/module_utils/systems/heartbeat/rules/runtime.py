@@ -221,7 +221,7 @@ RULES: Sequence[HeartbeatRule] = (
         is_transient=True,
     ),
     Rule(
-        "notify-script-fails",
+        "notify-script-failed",
         "medium",
         "upkeep",
         needs=["runtime"],
