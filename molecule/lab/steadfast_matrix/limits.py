@@ -71,15 +71,6 @@ _BALANCER_VIP: Mapping[str, object] = {
         {"name": "chk_apache", "service": "apache2.service", "check": ["/usr/bin/curl", "-m1", "http://127.0.0.1"]}
     ],
 }
-_HANG = Limit(
-    "heartbeat",
-    ("service-freeze/serving",),
-    "systemd calls a unit active while its processes hang.",
-    "hang",
-    "Run a unit beside it that asks for a page twice a second, and kills nginx after a timeout. "
-    "`molecule/lab/examples/hang_check.yml` has one.",
-    preparation="examples/hang_check.yml",
-)
 
 LIMITS: Sequence[Limit] = (
     Limit(
@@ -112,7 +103,6 @@ LIMITS: Sequence[Limit] = (
         "In the second run, /var/lib and /var/log are full, and that file system is not.",
         {"elasticsearch_data_dir": "/srv/elasticsearch"},
     ),
-    replace(_HANG, system="pacemaker"),
     replace(
         _KEEPALIVED,
         cells=("daemon-freeze/serving", "partition/serving", "partition/idle", "firewall/idle"),

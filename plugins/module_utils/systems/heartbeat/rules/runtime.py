@@ -77,7 +77,9 @@ def _check_services(facts: HeartbeatFacts) -> Iterator[Outcome]:
 
 def _check_health_checks(facts: HeartbeatFacts) -> Iterator[Finding]:
     """Only verify and the check-up read the slow facts. The end of a run warns of a check that has never passed."""
-    yield from _select_reports("health-check-fails", facts)
+    for finding in _select_reports("health-check-fails", facts):
+        is_held = finding.subject in facts.runtimes[finding.host]["held_here"]
+        yield replace(finding, stake="service") if is_held else finding
     for host, status in _list_statuses(facts).items():
         for problem in status.get("problems", ()):
             if problem["code"] == NEVER_PASSED:
