@@ -185,7 +185,9 @@ def test_the_example_works(example: Example) -> None:
     if example.system == "heartbeat":
         # What the refusal for outgoing traffic advises has to be enough.
         peers = [cable.ipv4 for node in example.nodes for cable in example.lab.state.plan.node(node).cables]
-        allowances = [f"ufw allow out to {address}" for address in (*peers, *list_vips(example))]
+        variables = json.loads((example.directory / "lab-inventory.yml").read_text())["all"]["vars"]
+        router = variables["lab_networks"]["service"]["router"]
+        allowances = [f"ufw allow out to {address}" for address in (*peers, *list_vips(example), router)]
         run(example, "web2", " && ".join(["ufw default deny outgoing", *allowances]))
     with record_addresses(example) as logs:
         example.check_playbook(f"steadfast.ha.{example.system}")

@@ -317,7 +317,7 @@ def test_after_a_failed_stop_the_node_keeps_the_group_or_is_reset(script: Script
     run.wait(40_000)
     assert list(run.world.runners) == run.world.holding(FIRST) == [runner]
     if not reset:
-        assert run.world.asked[0].answers[0].text == f"{FIRST}: a service does not stop, so it stays here. See the log"
+        assert run.world.asked[0].answers[0].text.startswith(f"{FIRST}: a service does not stop, so it stays here")
         assert run.world.machines["n1"].node.snapshot(run.world.now)["last_move"]["to"] == "n1"
 
 

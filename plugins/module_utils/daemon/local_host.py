@@ -229,6 +229,8 @@ class Host:
             self.services.allow_start(effect.service)
         elif isinstance(effect, fx.MarkHung):
             self.groups.mark_hung(effect.key)
+        elif isinstance(effect, fx.StartAgain):
+            self.groups.start_again(effect.key)
         elif isinstance(effect, fx.StopService):
             self.groups.stop_unwanted(effect.service)
         elif isinstance(effect, fx.ForgetMissingServices):

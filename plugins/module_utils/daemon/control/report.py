@@ -41,6 +41,8 @@ def build_report(node: Mapping[str, Any], host: HostFacts) -> dict[str, Any]:
         {**group, "addresses": list(host.addresses.get(group["key"], ())) or group["addresses"]}
         for group in node["groups"]
     ]
+    if host.problems:
+        node = {**node, "problems": [*node["problems"], *host.problems]}
     return {
         **node,
         "version": __version__,
@@ -51,7 +53,6 @@ def build_report(node: Mapping[str, Any], host: HostFacts) -> dict[str, Any]:
         "cluster_hash": host.cluster_hash,
         "warnings": [*node.get("warnings", ()), *host.warnings],
         "hooks": list(host.hooks),
-        "problems": [*node["problems"], *host.problems],
         "failed_scripts": list(host.failed_scripts),
         "skipped_scripts": list(host.skipped_scripts),
         "counters": dict(host.counters),

@@ -27,6 +27,7 @@ from ..protocol.effects import (
     MarkHung,
     ReleaseGroup,
     Send,
+    StartAgain,
     StopAnnouncing,
     TakeGroup,
 )
@@ -212,6 +213,11 @@ class Context:
     def announce(self, key: str) -> None:
         """Announce the group's addresses to the network again."""
         self._urgent.append(Announce(key))
+
+    def start_again(self, key: str) -> None:
+        """Undo what the scripts of a second holder may have done, now that it has released the group."""
+        if key in self.table.groups and self.table.groups[key].services():
+            self._normal.append(StartAgain(key))
 
     def stop_announcing(self, key: str) -> None:
         """Do not repeat the group's announcements any more."""

@@ -64,6 +64,13 @@ class MarkHung:
 
 
 @dataclass(frozen=True)
+class StartAgain:
+    """Another node has held this group, too. Restart its scripts that have no status: they may call a provider."""
+
+    key: str
+
+
+@dataclass(frozen=True)
 class AllowStart:
     """The service with this label, which is WAITING, may start: no other node runs it."""
 
@@ -196,6 +203,7 @@ Effect = Union[
     ReleaseGroup,
     AbandonGroup,
     MarkHung,
+    StartAgain,
     AllowStart,
     StopService,
     ForgetMissingServices,

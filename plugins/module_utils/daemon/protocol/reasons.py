@@ -122,7 +122,7 @@ CATALOGUE: dict[str, str] = {
     "service-unwanted": "{service} is stopped: no group on this node needs it",
     "stop-failed-reset": "{service} does not stop: this machine reboots, because ha.cf sets on_stop_failure reset",
     "cleaned-up": "{group}: the operator has cleared its failure on this node",
-    "service-started-again": "{group}: start of {service} was called again, because another node may have called it"
+    "service-started-again": "{group}: {service} has no status, and was restarted because another node has started it"
     " meanwhile: {detail}",
     # health checks
     "check-passes": "{group}: the health check {check} passes on {node}",

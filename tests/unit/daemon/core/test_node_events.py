@@ -223,6 +223,7 @@ def test_the_snapshot_is_json_and_complete(kit: Any) -> None:
     assert report["uptime_ms"] == 3000
     assert report["rscstatus"] == "all"
     assert report["groups"][1] == {
+        "checks": [],
         "key": WEB,
         "preferred": "n2",
         "state": "held",

@@ -124,6 +124,8 @@ class Conflicts:
         contested = bool(self._protocol.get_shared_classes())
         if contested or self._contested:
             for key in protocol.announce(protocol.own_classes):
+                if not contested:
+                    self._context.start_again(key)
                 if contested is not self._contested:
                     self._context.log(
                         Level.WARNING, "conflict-won" if contested else "conflict-over", group=key, peer=peer

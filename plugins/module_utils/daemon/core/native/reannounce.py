@@ -26,6 +26,7 @@ class Reannouncer:
         self._raise_claim = raise_claim
         self._other_holders: dict[str, set[str]] = {}
         self._next_announcement: dict[str, int] = {}
+        self._contested: set[str] = set()  # another node has started these groups, and has not only kept addresses
         #: Key -> the node that handed the group to us. While that node releases it, there is no conflict.
         self.givers: dict[str, str] = {}
         #: Peers that are back after a partition.
@@ -36,6 +37,7 @@ class Reannouncer:
         self._other_holders.pop(key, None)
         self._next_announcement.pop(key, None)
         self.givers.pop(key, None)
+        self._contested.discard(key)
 
     def forget_giver(self, peer: str) -> None:
         """End the hand-overs from a peer that has restarted. Its remaining addresses now count as a conflict."""
@@ -50,6 +52,7 @@ class Reannouncer:
         """
         if me.entry.state not in (WireState.ANNOUNCED, WireState.HELD):
             self._other_holders.pop(key, None)
+            self._contested.discard(key)
             return
         before = self._other_holders.get(key, set())
         current = {
@@ -59,12 +62,17 @@ class Reannouncer:
         }
         current.discard(self.givers.get(key, ""))
         holders = [candidate for candidate in others if candidate.name in current and candidate.is_holder()]
+        if any(peer.name in current - before and peer.entry.state is not WireState.LEFTOVER for peer in others):
+            self._contested.add(key)
         losing = departing or any(outranks(candidate, me) for candidate in holders)
         if not losing and not all(candidate.isolated or outranks(me, candidate) for candidate in holders):
             return  # the winner is not known yet, and the loser must not announce
         self._other_holders[key] = current
         if losing:
             return
+        if key in self._contested and not current:
+            self._contested.remove(key)
+            self._context.start_again(key)
         if any(candidate.is_version_0_1 and candidate.entry.claim == me.entry.claim for candidate in holders):
             self._raise_claim(key)  # with equal claims, version 0.1 decides by its own file
         if any(candidate.isolated for candidate in holders) and is_due(self._next_announcement.get(key, 0)):

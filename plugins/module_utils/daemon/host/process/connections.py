@@ -27,12 +27,12 @@ class Request(NamedTuple):
 def send_request(request: Request) -> str:
     """Return why the request has failed, or ''."""
     expired = threading.Event()
+    error = ""
     try:
         if len(request.target) == 1:
             error = _get_page(request, expired)
         else:
             socket.create_connection((request.target[0], int(request.target[1])), request.timeout_s).close()
-            error = ""
     except socket.timeout:
         expired.set()
     except Exception as problem:  # no answer of a service may end the thread without a result

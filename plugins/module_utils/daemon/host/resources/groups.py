@@ -207,9 +207,8 @@ class Groups:
         """Let the next start or stop of a group end its services first, the last one by force."""
         self._progress.setdefault(key, _Progress()).is_hung = True
 
-    def announce(self, key: str) -> None:
-        """Announce a held group again. A script without a status may be one that calls a provider: start it again."""
-        self._announcer.announce(key)
+    def start_again(self, key: str) -> None:
+        """Restart the stateless services of a held group, as soon as its start has ended."""
         progress = self._progress.get(key)
         if progress is not None and progress.wanted and progress.started_with:
             progress.is_contested = True

@@ -234,11 +234,13 @@ class Services:
             record.busy = False
 
     def start_again(self, key: str, service: Service) -> Generator[Task, Outcome | None, None]:
-        """Call the start of a stateless service again. A failure is only logged."""
+        """Restart a stateless service: a start alone could give it a second process. A failure is only logged."""
         record = self._ensure_record(service)
         agent = self._find_agent(record)
         if agent is not None and not record.busy:
-            outcome = yield from self._call_agent(record, agent, "start")
+            outcome = yield from self._call_agent(record, agent, "stop")
+            if outcome.ok:
+                outcome = yield from self._call_agent(record, agent, "start")
             facts = {"group": key, "service": strip_arguments(service.label()), "detail": outcome.describe()}
             self._log(Level.INFO if outcome.ok else Level.WARNING, "service-started-again", facts)
 
@@ -261,7 +263,7 @@ class Services:
             self._set_state(record, ServiceState.DEAD if record.owned else ServiceState.ABSENT)
             return str(error)
         status = _read_status(record, agent, (yield from self._call_agent(record, agent, "status")))
-        record.is_stateless = status is Status.ASSUMED
+        record.is_stateless = status is Status.ASSUMED and (record.is_stateless or not record.owned)
         if status is Status.RUNNING:
             record.owned = True
             self._set_state(record, ServiceState.KEPT if record.stop_failed else ServiceState.RUNNING)

@@ -37,7 +37,7 @@ class WorkQueue:
         self._groups = groups
         self._handlers = {
             StopServices: groups.stop_services,
-            Announce: groups.announce,
+            Announce: announcer.announce,
             StopAnnouncing: announcer.silence,
         }
         self._queue: deque[GroupRequest] = deque()
