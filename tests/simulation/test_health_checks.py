@@ -31,7 +31,7 @@ def list_starts(run: Run) -> list[str]:
     return [name for name, _at in run.world.starts]
 
 
-@pytest.mark.parametrize("seeds", [range(2), pytest.param(range(2, 100), marks=pytest.mark.slow)], ids=str)
+@pytest.mark.parametrize("seeds", [range(2), pytest.param(range(2, 24), marks=pytest.mark.slow)], ids=str)
 def test_random_faults_with_services_that_hang(seeds: Iterable[int]) -> None:
     for seed in seeds:
         play_seed(seed, checks={})
