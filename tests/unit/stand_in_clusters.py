@@ -110,6 +110,7 @@ def _build_elasticsearch(_directory: Path, _is_down: bool) -> list[_Node]:
         change = {**results["elasticsearch_step"]["validation"], "needs_backup": False}
         validation = {**change, "action": "none", "reasons": [], "is_different": False}
         state = {**results["elasticsearch_info"], "service_name": "elasticsearch", "longest_election_ms": 9000}
+        state["keepalive_ms"] = 10000
         nodes.append(_Node(variables, state, validation, change))
     return nodes
 

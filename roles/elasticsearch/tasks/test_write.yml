@@ -27,6 +27,9 @@
 
 - name: Show how long a master election can take
   ansible.builtin.debug:
-    msg: If the master loses its power, the cluster has no master for at most {{ __cluster_state.longest_election_ms / 1000 }} s.
+    msg: >-
+      If the master loses its power, the cluster has no master for at most
+      {{ [__cluster_state.keepalive_ms + 5000, __cluster_state.longest_election_ms] | min / 1000 }} s.
+      If it freezes, for at most {{ __cluster_state.longest_election_ms / 1000 }} s.
   run_once: true
   when: __maintain_node is not defined

@@ -325,6 +325,8 @@ class State(NodeState):
     longest_election_ms: int
     #: the part of it until the others notice
     fault_detection_ms: int
+    #: how long its connections to a silent machine stay open
+    keepalive_ms: int
     #: the certificate authority for clients, or ''
     ca_file: str
     #: the certificates of the cluster's own CA that the node trusts

@@ -243,5 +243,6 @@ def _list_notes(node: NodeState, export: Export, written: Settings) -> Iterator[
         yield f"its elasticsearch.yml became a template, because of {', '.join(names)}. Change its settings there"
     else:
         yield "the seed hosts will be all master-eligible members"
+        yield "the role adds TCP keepalive between the nodes (transport.tcp.keep_*), unless you have set it"
     if node["error"]:
         yield "the password of the user elastic is not on the node. Set elasticsearch_password before the first run"

@@ -73,8 +73,21 @@ def compute_fault_detection_ms(settings: Settings) -> int:
     return (int(retries) if retries.isdigit() else 3) * check_ms
 
 
+def compute_keepalive_ms(settings: Settings) -> int:
+    """Return how long a connection to a silent machine stays open. Unset values count as in a default Linux."""
+    texts = [
+        str(get_first_setting(settings, (f"transport.tcp.keep_{name}", f"network.tcp.keep_{name}")))
+        for name in ("alive", "idle", "interval", "count")
+    ]
+    idle, interval, count = (
+        int(text) if text.isdecimal() and texts[0] != "false" else default
+        for text, default in zip(texts[1:], (7200, 75, 9))
+    )
+    return 1000 * (idle + interval * count)
+
+
 def compute_longest_election_ms(settings: Settings) -> int:
-    """Return how long the cluster can be without a master after that node has lost its power."""
+    """Return how long the cluster can be without a master after that node has frozen."""
     # Checks have to fail, an election takes 5 s, and the new master waits for the dead one; 2 s of that overlap.
     return (
         compute_fault_detection_ms(settings)

@@ -18,7 +18,13 @@ from ....host.packages import detect_os_family
 from ....pipeline.types import Arguments, StateQuery
 from ..config.certificate import read_certificates
 from ..config.service import PACKAGE_DATA, ROLE_MARK
-from ..config.settings import FOR_CLIENTS, SHARED, compute_fault_detection_ms, compute_longest_election_ms
+from ..config.settings import (
+    FOR_CLIENTS,
+    SHARED,
+    compute_fault_detection_ms,
+    compute_keepalive_ms,
+    compute_longest_election_ms,
+)
 from ..rules.node import check_joined
 from ..types import NodeView, Params, State
 from . import by_hand
@@ -91,6 +97,7 @@ def read_state(
         "settings": {name: node.settings[name] for name in (*SHARED, *FOR_CLIENTS) if name in node.settings},
         "longest_election_ms": compute_longest_election_ms(node.settings),
         "fault_detection_ms": compute_fault_detection_ms(node.settings),
+        "keepalive_ms": compute_keepalive_ms(node.settings),
         "ca_file": node.ca_file if node.can_read(node.ca_file) else "",
         "trusted_cas": read_certificates(f"{node.config_dir}/certs/ca.crt"),
         "has_former_password": False,

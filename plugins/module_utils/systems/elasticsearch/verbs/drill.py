@@ -14,6 +14,8 @@ from ..types import State
 #: Milliseconds for an election, and to promote replicas. No setting limits them.
 _ELECTION_MS = 3000
 _PROMOTION_MS = 1500
+#: A timer of the kernel can be late by an eighth.
+_TIMER_SLACK = 1.125
 #: A write that takes longer counts as lost.
 _TIMEOUT_MS = 2000
 
@@ -45,14 +47,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
             f"Remove the cluster setting {ALLOCATION}: {limit}"
         )
     eligible = [node for node, node_state in query.states.items() if node_state["name"] in state["eligible"]]
-    checks_ms = state["fault_detection_ms"]
-    checks = format_timer("elasticsearch_fault_retries * (_fault_interval_ms + _fault_timeout_ms)", checks_ms)
-    silence = Bound(checks_ms + _PROMOTION_MS, checks)
-    # Writes wait until the lost node is removed. For that, the checks of the new master have to fail, too.
-    master_silence = Bound(
-        state["longest_election_ms"] + checks_ms + _PROMOTION_MS,
-        f"{checks}; a new master checks as long again, and may wait for elasticsearch_publish_timeout_ms",
-    )
+    keepalive_ms = max(node_state["keepalive_ms"] for node_state in query.states.values())
     disk_ms = compute_full_disk_ms(state["settings"])
     disk_checks = format_timer("monitor.fs.health.refresh_interval + cluster.info.update.interval", disk_ms)
     promotion = Bound(_PROMOTION_MS, "replicas become primary shards")
@@ -100,7 +95,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         bounds={
             node: {
                 **dict.fromkeys((Effect.STOP, Effect.CRASH), election if node == holder else promotion),
-                Effect.SILENCE: master_silence if node == holder else silence,
+                **compute_silence_bounds(state, keepalive_ms, is_master=node == holder),
                 Effect.FULL_DISK: Bound(disk_ms + _PROMOTION_MS, f"indices are read-only meanwhile; {disk_checks}"),
                 Effect.RETURN: recovery,
                 Effect.REJOIN: recovery,
@@ -111,6 +106,23 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         bystanders=[node for node in query.states if node not in eligible],
         warning=" ".join(warnings),
     )
+
+
+def compute_silence_bounds(master: State, keepalive_ms: int, *, is_master: bool) -> dict[Effect, Bound]:
+    """Return what a frozen node and a silent machine may cost. TCP notices only the latter."""
+    checks_ms = master["fault_detection_ms"]
+    checks = format_timer("elasticsearch_fault_retries * (_fault_interval_ms + _fault_timeout_ms)", checks_ms)
+    keepalive = format_timer("transport.tcp.keep_idle + keep_interval * keep_count", keepalive_ms)
+    hang = Bound(checks_ms + _PROMOTION_MS, checks)
+    closed = Bound(_TIMER_SLACK * keepalive_ms + _PROMOTION_MS, keepalive)
+    if is_master:
+        # Writes wait until the lost node is removed. For that, the checks of the new master have to fail, too.
+        hang = Bound(
+            master["longest_election_ms"] + hang.outage_ms,
+            f"{checks}; a new master checks as long again, and may wait for elasticsearch_publish_timeout_ms",
+        )
+        closed = Bound(closed.outage_ms + _ELECTION_MS, f"{keepalive}, then a new master is elected")
+    return {Effect.HANG: hang, Effect.SILENCE: min(hang, closed, key=lambda bound: bound.outage_ms)}
 
 
 def _find_address(state: State) -> str:
