@@ -23,6 +23,10 @@
         state: started
       loop: [7000, 7001]
 
+# Some masters have handed over. The failback would take a minute.
+- name: Spread the masters again
+  ansible.builtin.import_playbook: steadfast.ha.redis_cluster_spread
+
 - name: Verify the cluster
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster_verify
 

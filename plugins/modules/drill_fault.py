@@ -42,6 +42,7 @@ options:
     description:
       - What to break. Required with O(state=started).
       - V(service_stop) stops C(unit) cleanly; V(service_start) starts it, which also ends an earlier V(service_stop).
+      - V(service_restart) restarts C(unit).
       - V(process_kill) sends SIGKILL to processes of C(unit), or to those that match C(pattern).
       - V(freeze) freezes C(unit), or processes that match C(pattern), until it heals.
       - V(power_off) runs C(off_command) and heals by C(on_command); V(power_on) runs C(on_command), which also ends an
@@ -62,6 +63,7 @@ options:
     choices:
       - service_stop
       - service_start
+      - service_restart
       - process_kill
       - freeze
       - power_off
@@ -221,7 +223,7 @@ options:
         description: Milliseconds by which V(clock) steps, negative for back.
         type: int
 notes:
-  - Faults of kind V(process_kill), V(reboot), V(service_start) and V(power_on) have nothing to heal.
+  - The kinds V(process_kill), V(reboot), V(service_restart), V(service_start) and V(power_on) have nothing to heal.
   - Almost every kind needs root on the node.
 seealso:
   - module: steadfast.ha.drill_probe

@@ -130,6 +130,7 @@ class Servers:
             "is_in_memory": False,
             "has_damaged_aof": False,
         }
+        self.node = NODE
         self.backup_jobs = ["/etc/cron.d/redis"]
 
     def __getitem__(self, name: str) -> Server:
@@ -199,7 +200,7 @@ class Servers:
                 **changes,
             }
             with self._play_machine(host):
-                states[host] = self._finish(host, state.read_state(NODE, arguments))
+                states[host] = self._finish(host, state.read_state(self.node, arguments))
         validations = {host: make_validation(instances={"7000": dict(UNCHANGED)}) for host in states}
         return dataclasses.replace(self.cluster, states=states, validations=validations)
 
@@ -209,7 +210,7 @@ class Servers:
         for host in self.cluster.params:
             with self._play_machine(host):
                 instances = {
-                    str(server.port): instance.read_instance(NODE, server, NODE_PARTS, keeps_gossip=True)
+                    str(server.port): instance.read_instance(self.node, server, NODE_PARTS, keeps_gossip=True)
                     for name, server in self.by_name.items()
                     if name.startswith(f"{host}:")
                 }

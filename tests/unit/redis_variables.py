@@ -35,6 +35,7 @@ INSTALLATION = [
 ]
 #: variable, its new value. These change a support file and no file of an instance, so clients notice nothing.
 SUPPORT_FILES = [
+    ("failback_enabled", False),
     ("transparent_hugepages", "never"),
     ("tmpfiles_path", "/etc/tmpfiles.d/other.conf"),
     ("tmpfiles_template", "{tmp_path}/other.j2"),

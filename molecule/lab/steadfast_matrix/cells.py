@@ -130,7 +130,11 @@ SYSTEMS: Mapping[str, System] = {
         System(
             "redis_cluster",
             "Redis Cluster",
-            [*_list_process_faults("daemon", "Redis"), *_MACHINE],
+            [
+                *_list_process_faults("daemon", "Redis"),
+                Fault("daemon-restart", "Redis is restarted", "service_restart"),
+                *_MACHINE,
+            ],
         ),
         System(
             "elasticsearch",

@@ -94,14 +94,6 @@ LIMITS: Sequence[Limit] = (
         preparation="examples/curl.yml",
     ),
     Limit(
-        "redis_cluster",
-        ("disk/serving", "disk/idle"),
-        "A master that cannot save refuses writes, but answers its peers, so Redis elects no replica.",
-        "fsync",
-        "With `redis_cluster_append_fsync: always`, it ends instead, and its replica is elected.",
-        {"redis_cluster_append_fsync": "always"},
-    ),
-    Limit(
         "elasticsearch",
         ("disk/serving", "disk/idle"),
         "If the disk of a primary shard fills up during a write, Elasticsearch can take the healthy replica for stale "

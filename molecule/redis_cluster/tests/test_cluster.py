@@ -34,6 +34,7 @@ def test_instances_run_and_are_enabled(node: Host, port: int) -> None:
     service = node.service(f"steadfast-redis@{port}")
     assert service.is_running
     assert service.is_enabled
+    assert node.service(f"steadfast-redis-watch@{port}").is_running
 
 
 def test_the_distributions_own_instance_does_not_run(node: Host) -> None:

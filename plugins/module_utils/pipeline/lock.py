@@ -8,8 +8,10 @@ the node counts. The first line of the file identifies the run, and the second d
 
 from __future__ import annotations
 
+import os
 import re
 import shlex
+import time
 from collections.abc import Sequence
 from dataclasses import dataclass
 
@@ -80,6 +82,15 @@ class Lock:
     def _format(self, body: str) -> str:
         values = {"file": self.path, "run": self.run, "holder": self.holder, "lease": str(LEASE_S)}
         return "".join(f"{name}={shlex.quote(value)}\n" for name, value in values.items()) + _OPEN + body.rstrip()
+
+
+def is_held(path: str) -> bool:
+    """Return whether a run has the lock at this path of this node. Any user can ask. Raises OSError."""
+    try:
+        status = os.stat(path)
+    except FileNotFoundError:
+        return False
+    return status.st_size > 0 and abs(time.time() - status.st_mtime) < LEASE_S
 
 
 def parse_holder(output: str) -> str:

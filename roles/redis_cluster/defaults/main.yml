@@ -15,6 +15,7 @@ redis_cluster_replicas: 1
 redis_cluster_masters: 0
 redis_cluster_anti_affinity: required
 redis_cluster_machine: "{{ inventory_hostname }}"
+redis_cluster_failback_enabled: true
 redis_cluster_allowed_repairs: []
 
 # Network

@@ -103,6 +103,12 @@ argument_specs:
         type: str
         default: "{{ inventory_hostname }}"
         description: What fails together with this host. Set it to the hypervisor or the rack where several hosts share one.
+      redis_cluster_failback_enabled:
+        type: bool
+        default: true
+        description: >-
+          Whether a machine with more than its share of masters gives them back by itself, one shard after each minute of health.
+          The hand-over before a stop and on a full disk does not depend on this.
       redis_cluster_allowed_repairs:
         type: list
         default: []

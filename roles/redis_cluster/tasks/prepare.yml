@@ -2,11 +2,16 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Create the directories, and write the setting for huge pages
+- name: Create the directories, and write the support files of Redis
   steadfast.ha.node_files:
     files: "{{ __redis_cluster_config.support_files }}"
   # The plan has shown the diff.
   diff: false
+
+- name: Load the unit of the watchers
+  ansible.builtin.systemd_service:
+    daemon_reload: true
+  when: __redis_cluster_validation.validation.support_files | select('search', '[.]service$') | list | length > 0
 
 - name: Apply the setting for huge pages
   ansible.builtin.command:

@@ -9,6 +9,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
+from module_utils.host.inspection import Node
 from module_utils.systems.redis_cluster.config.parser import FileError
 from module_utils.systems.redis_cluster.read.resp import Unreachable
 from redis_servers import NODES, Servers
@@ -33,6 +34,10 @@ def build_sound(_directory: Path) -> Scene:
 
 def build_four_masters() -> Servers:
     return Servers(FOUR_MASTERS, instances=THREE_PORTS)
+
+
+def _stop_watchers(servers: Servers) -> None:
+    servers.node = Node(lambda command: (0, "Id=a\nActiveState=inactive\n" * ("-watch@" in str(command)), ""), "salt")
 
 
 def _declare(nodes: str = NODES, **variables: Any) -> Example:
@@ -154,6 +159,7 @@ EXAMPLES: dict[str, Example] = {
     "data-files-shared": _set("n1:7000", shares_files=True),
     "restarts-without-data": _add_lines("appendonly no\n"),
     "saves-fail": _set("n1:7000", info={"rdb_last_bgsave_status": "err"}),
+    "watcher-stopped": _break(_stop_watchers),
     "aof-damaged": _break(lambda servers: servers.disk.update(has_damaged_aof=True)),
     "next-start-fails": _break(_lose_file),
     "settings-not-saved": _set("n1:7000", values={"appendfsync": "no"}),

@@ -117,7 +117,9 @@ def _build_recovery_command(machine: Machine) -> str:
     """Return what the phase CHECK does on the broken node, for the case that the drill does not get so far."""
     planned = machine.current.planned
     # Nothing heals these later, so an auto-heal timer for them would fire into the next drill.
-    is_over = planned.fault in (*RETURNS, "reboot") or (planned.fault == "process_kill" and not planned.is_healed)
+    is_over = planned.fault in (*RETURNS, "service_restart", "reboot") or (
+        planned.fault == "process_kill" and not planned.is_healed
+    )
     unit = find_stopped_unit(machine)
     cleanup = planned.step.get("heal_command") or planned.cleanup_command
     if is_over or planned.host != planned.target or not (unit or cleanup):

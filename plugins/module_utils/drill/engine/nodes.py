@@ -35,6 +35,7 @@ _FAULTS = (
 _LEAVE_STOPPED = (
     "service_stop",
     "service_start",
+    "service_restart",
     "process_kill",
     "power_off",
     "power_on",

@@ -16,9 +16,10 @@ from .series import RETURNS, format_title
 from .types import DrillError, NodeFacts, Settings, Step
 
 #: faults that take the system's unit unless they name another one
-_UNIT_FAULTS = ("service_stop", "service_start", "process_kill", "freeze", "clock_prepare")
+_UNIT_FAULTS = ("service_stop", "service_start", "service_restart", "process_kill", "freeze", "clock_prepare")
 _EFFECTS = {
     "service_stop": Effect.STOP,
+    "service_restart": Effect.STOP,
     "reboot": Effect.REBOOT,
     "process_kill": Effect.CRASH,
     "freeze": Effect.HANG,
@@ -100,7 +101,7 @@ def plan_steps(
         own_units = [get_unit(settings, cluster, target), *(cluster.profile.other_units if cluster.profile else ())]
         effect = _classify_effect(step, options, own_units, previous)
         bound = _find_bound(cluster.profile, target, effect)
-        if bound and cluster.profile and step["fault"] == "reboot":
+        if bound and cluster.profile and step["fault"] in ("reboot", "service_restart"):
             bound = _add_return(bound, cluster.profile.bounds.get(target, {}).get(Effect.RETURN))
         bound = bound and replace(bound, outage_ms=bound.outage_ms * settings.budget_factor)
         is_unwatched = effect is Effect.SERVICE and not _is_service_monitored(cluster.profile)
@@ -116,7 +117,7 @@ def plan_steps(
             options.update(_build_start_options(cluster.profile, options.get("unit", "")))
         cleanup = _build_cleanup_command(cluster.profile, effect)
         max_seconds = step.get("max_seconds") or settings.max_downtime or round(seconds)
-        is_lasting = step["fault"] not in (*RETURNS, "process_kill", "reboot")
+        is_lasting = step["fault"] not in (*RETURNS, "service_restart", "process_kill", "reboot")
         failover_ms = bound.delay_ms + bound.outage_ms if bound else 0
         missed_ms = failover_ms if is_lasting and 1000 * max_seconds < failover_ms else 0
         cause = f"the fault ends by itself after {max_seconds:g} s, which may be before a failover" if missed_ms else ""
@@ -150,7 +151,7 @@ def find_data_risk(planned: PlannedStep, cluster: Cluster) -> str:
         return "what is not yet on the disk is lost"
     if planned.fault == "clock":
         return "data that expires is deleted early"
-    if cluster.profile and planned.fault in ("service_stop", "process_kill", "power_off", "reboot"):
+    if cluster.profile and planned.fault in ("service_stop", "service_restart", "process_kill", "power_off", "reboot"):
         return cluster.profile.restart_risk
     return cluster.profile.data_risk if cluster.profile and planned.fault in _SPLITS else ""
 
@@ -239,7 +240,7 @@ def _classify_effect(
     if step["fault"] in RETURNS:
         return Effect.REJOIN if previous and previous.fault in _SPLITS else Effect.RETURN
     is_own_unit = _is_unit_among(options.get("unit", ""), own_units)
-    if step["fault"] in ("service_stop", "process_kill", "freeze") and not is_own_unit:
+    if step["fault"] in ("service_stop", "service_restart", "process_kill", "freeze") and not is_own_unit:
         return Effect.SERVICE
     return Effect.SILENCE if options.get("method") == "forced" else _EFFECTS.get(step["fault"])
 

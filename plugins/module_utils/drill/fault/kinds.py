@@ -13,13 +13,14 @@ from .packets import CUT, ICMP_DROP, LOSS
 from .power import POWER_OFF, POWER_ON, REBOOT, UNPLUG
 from .processes import FREEZE, PROCESS_KILL
 from .resources import CPU, DISK_FULL
-from .service import SERVICE_START, SERVICE_STOP
+from .service import SERVICE_RESTART, SERVICE_START, SERVICE_STOP
 
 KINDS: Mapping[str, Kind] = {
     kind.name: kind
     for kind in (
         SERVICE_STOP,
         SERVICE_START,
+        SERVICE_RESTART,
         PROCESS_KILL,
         FREEZE,
         POWER_OFF,

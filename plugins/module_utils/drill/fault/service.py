@@ -94,6 +94,18 @@ def plan_start(arguments: Arguments, facts: Facts) -> Plan:
     )
 
 
+def plan_restart(arguments: Arguments, facts: Facts) -> Plan:
+    """Restart the unit, as an operator or the upgrade of a package does."""
+    unit = normalize_unit_name(arguments["unit"])
+    require_running(unit, facts)
+    return Plan(
+        description=f"restarts {unit}",
+        start=(build_run_step(["systemctl", "try-restart", unit], seconds=JOB_SECONDS),),
+        is_instant=False,
+    )
+
+
+SERVICE_RESTART = Kind("service_restart", ("unit",), plan_restart, _list_queries, required_options=("unit",))
 SERVICE_STOP = Kind(
     "service_stop", ("unit", "broken", "managed", "vip"), plan_stop, _list_queries, required_options=("unit",)
 )

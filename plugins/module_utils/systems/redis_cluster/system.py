@@ -72,7 +72,7 @@ def list_packages(params: Params, node: NodeConfig, validation: Validation) -> l
 
 REDIS_CLUSTER: System[Params, State, Values, NodeConfig, Validation] = System(
     name="redis_cluster",
-    templates=[render.CONFIG, render.ACL, render.UNIT, render.TMPFILES],
+    templates=[render.CONFIG, render.ACL, render.UNIT, render.WATCH_UNIT, render.TMPFILES],
     parse_params=parse_params,
     build_state_arguments=build_state_arguments,
     compute_values=compute_values,

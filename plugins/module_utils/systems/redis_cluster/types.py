@@ -83,6 +83,7 @@ class Params(CommonParams):
     replicas: int
     masters: int
     anti_affinity: str
+    failback_enabled: bool
     machine: str
     address: str
     allowed_repairs: list[str]
@@ -195,6 +196,10 @@ class InstanceState(TypedDict):
     #: ``cluster-replica-no-failover`` is on, but not by the inventory: now, and after its next start
     is_drained: bool
     starts_drained: bool
+    #: the verb move has placed it, so no failback takes its slots
+    is_moved: bool
+    #: its unit hands over before a stop
+    hands_over: bool
     #: it runs, and if it is a replica it is connected to its master
     is_linked: bool
     replicas: int

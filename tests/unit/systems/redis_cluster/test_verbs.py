@@ -149,3 +149,11 @@ def test_the_plan_has_the_risks_of_its_failovers(verb: str) -> None:
     cluster = make_cluster(ask(verb, "n2"))
     cluster.validations["n1"]["preview"].update(steps=["promote"], warnings=["n2 will hold 2 of 3 masters"])
     assert plan(cluster).warnings == ["n2 will hold 2 of 3 masters"]
+
+
+def test_a_move_exempts_all_masters_of_its_node_from_the_failback_once() -> None:
+    cluster = make_cluster(ask("move", "n2", "n1:7000"))
+    assert [step.node for step in plan(cluster).steps] == ["n2:7000", "n2:7001"]
+    for instance in cluster.states["n2"]["instances"].values():
+        instance["is_moved"] = True
+    assert not plan(cluster).tasks

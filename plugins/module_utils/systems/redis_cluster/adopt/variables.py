@@ -81,6 +81,9 @@ def adopt_cluster(facts: RedisFacts, exports: Mapping[str, Export]) -> Adoption:
     adoption.notes += group_by_message(
         {member.label: list(_list_notes(member, exports[member.label])) for member in facts.members}
     )
+    adoption.notes.append(
+        "A machine with too many masters will give them back. To keep them, set redis_cluster_failback_enabled: false"
+    )
     _add_comments(adoption)
     _accept_topology(adoption, facts)
     return adoption

@@ -10,8 +10,10 @@ from dataclasses import replace
 
 from ....host.copies import copy_content
 from ....host.deletion import remove_file
+from ....host.files import write_atomically
 from ....host.inspection import Node
 from ....host.process import Run
+from ..config.entries import MOVE_MARK
 from ..read.arguments import build_credentials
 from ..read.found import FoundInstance, find_foreign
 from ..read.local import LocalInstance, load_rendered_files
@@ -43,6 +45,8 @@ def apply_action(
         change.take_over()
     elif action in ("drain", "undrain"):
         set_drained(LocalInstance(node["layout"], port), instance["required"]["dir"], is_drained=action == "drain")
+    elif action == "mark_moved":
+        write_atomically(f"{instance['required']['dir']}/{MOVE_MARK}", b"")
     elif action == "reset":
         change.reset()
     elif port in node["left_stopped"]:

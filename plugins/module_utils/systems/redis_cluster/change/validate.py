@@ -144,9 +144,8 @@ def _validate_node_files(run: Run, config: NodeConfig, validation: Validation) -
     has_password = read_text(config["password_file"]) == f"{config['passwords'][0]}\n"
     # A node whose instances have left does not get it back.
     validation["writes_password"] = bool(config["instances"]) and not has_password
-    validation["diffs"] = [
-        diff for diff in (*diff_entries(config["support_files"]), *diff_instance_files(config)) if diff
-    ]
+    text_files = [entry for entry in config["support_files"] if not entry.get("is_base64")]
+    validation["diffs"] = [diff for diff in (*diff_entries(text_files), *diff_instance_files(config)) if diff]
 
     units = "".join(instance["unit"]["text"] for instance in config["instances"])
     validation["errors"] += [

@@ -11,9 +11,15 @@ from .parser import parse_config
 _PORTS = ["[0-9]" * digits for digits in (4, 5)]
 #: the copies from before a change
 ROLLBACK_DIRS = "before-2???????T??????"
+HANDOVER_PROGRAM = "handover.pyz"
+WATCH_SETTINGS = "watch.json"
+#: In the directory of a master that the verb move has placed. Its watcher deletes it when it has become a replica.
+MOVE_MARK = "moved-here"
 DATA_DIR_ENTRIES = [*_PORTS, *(f"{port}.copy-*" for port in _PORTS), ROLLBACK_DIRS]
 CONFIG_DIR_ENTRIES = [
     "guard.py",
+    HANDOVER_PROGRAM,
+    WATCH_SETTINGS,
     "password",
     "rotation",
     *(f"{port}.{end}" for port in _PORTS for end in ("conf", "acl")),
@@ -35,4 +41,4 @@ def list_instance_entries(config_text: str) -> list[str]:
     names = [
         config.get(name, default).removeprefix(f"{config.get('dir')}/") for name, default in _FILE_DIRECTIVES.items()
     ]
-    return [*_OF_SERVER, *_OF_ROLE, *(glob.escape(name) for name in names if name and "/" not in name)]
+    return [*_OF_SERVER, *_OF_ROLE, MOVE_MARK, *(glob.escape(name) for name in names if name and "/" not in name)]

@@ -4,6 +4,8 @@
 
 from __future__ import annotations
 
+import base64
+import json
 from pathlib import Path
 from typing import TypedDict
 
@@ -15,10 +17,12 @@ from ....pipeline.types import Host
 from ..types import InstanceConfig, NodeConfig, Params, Server, State, Values
 from . import guard, memory
 from .desired import BUS_OFFSET
-from .entries import CONFIG_DIR_ENTRIES, DATA_DIR_ENTRIES
+from .entries import CONFIG_DIR_ENTRIES, DATA_DIR_ENTRIES, HANDOVER_PROGRAM, WATCH_SETTINGS
+from .facts import Place
 from .params import get_client_port
 from .parser import parse_config
 from .unit import BOOT_MARKS
+from .zipapp import build_zipapp
 
 
 class InstanceValues(TypedDict):
@@ -40,6 +44,7 @@ ROLE = "redis_cluster"
 CONFIG = Template(ROLE, "redis.conf.j2", InstanceValues, "redis_cluster_config_template")
 ACL = Template(ROLE, "users.acl.j2", InstanceValues, "redis_cluster_acl_template", comment_style="none")
 UNIT = Template(ROLE, "steadfast-redis@.service.j2", InstanceValues, "redis_cluster_unit_template", is_parsed=False)
+WATCH_UNIT = Template(ROLE, "steadfast-redis-watch@.service.j2", NoValues, is_parsed=False)
 TMPFILES = Template(ROLE, "tmpfiles.conf.j2", NoValues, "redis_cluster_tmpfiles_template", is_parsed=False)
 
 RedisHost = Host[Params, State, Values]
@@ -61,6 +66,7 @@ def render_config(host: RedisHost, render: Render) -> NodeConfig:
             FileEntry(path=[params["data_dir"]], state="directory", mode="0755", entries=DATA_DIR_ENTRIES),
             FileEntry(path=[tmpfiles["path"]], content=tmpfiles["content"]),
             FileEntry(path=[f"{params['config_dir']}/guard.py"], content=Path(guard.__file__).read_text("utf-8")),
+            *_render_handover_files(host, render),
         ],
         password_file=f"{params['config_dir']}/password",
         passwords=[values["password"], *_list_other_passwords(host)],
@@ -87,6 +93,29 @@ def list_secrets(host: RedisHost) -> list[str]:
 def _list_other_passwords(host: RedisHost) -> list[str]:
     passwords = [*host.params["former_passwords"], *host.values["rotation"]]
     return [password for password in passwords if password != host.values["password"]]
+
+
+def _render_handover_files(host: RedisHost, render: Render) -> list[FileEntry]:
+    """Return the program, settings and unit of the watchers. The unit of each instance starts its own."""
+    params = host.params
+    layout = params["layout"]
+    if params["mode"] != "cluster":
+        return []
+    places = {
+        instance["port"]: Place(
+            machine=str(instance.get("machine") or params["machine"] or params["host"]),
+            may_be_master=instance.get("role") != "replica",
+        )
+        for instance in params["instances"]
+    }
+    settings = json.dumps({"failback_enabled": params["failback_enabled"], "places": places}, indent=2, sort_keys=True)
+    program = base64.b64encode(build_zipapp()).decode()
+    unit = render(WATCH_UNIT, NoValues(), f"{layout['unit_dir']}/{layout['service_name']}-watch@.service")
+    return [
+        FileEntry(path=[f"{params['config_dir']}/{WATCH_SETTINGS}"], content=f"{settings}\n"),
+        FileEntry(path=[f"{params['config_dir']}/{HANDOVER_PROGRAM}"], content=program, is_base64=True),
+        FileEntry(path=[unit["path"]], content=unit["content"]),
+    ]
 
 
 def _render_instance(host: RedisHost, render: Render, port: int) -> InstanceConfig:

@@ -19,6 +19,7 @@ from ....host.inspection import Node
 from ....host.start_programs import read_start_programs
 from ..config import guard
 from ..config.directives import NO_FAILOVER
+from ..config.entries import HANDOVER_PROGRAM, MOVE_MARK
 from ..config.facts import Gossip, KnownMember, Place
 from ..config.hosts import describe_stopped_by_hand
 from ..config.parser import parse_config
@@ -47,6 +48,8 @@ def create_stopped_instance(node_id: str = "") -> InstanceState:
         shard_id="",
         is_drained=False,
         starts_drained=False,
+        is_moved=False,
+        hands_over=False,
         is_linked=False,
         replicas=0,
         slots=0,
@@ -90,6 +93,8 @@ def read_instance(
     state["pid"] = local.pid
     state["starts_drained"] = _starts_drained(local)
     state["is_drained"] = state["starts_drained"]
+    state["is_moved"] = os.path.lexists(f"{local.config.get('dir')}/{MOVE_MARK}")
+    state["hands_over"] = f"/{HANDOVER_PROGRAM} stop " in local.written.unit_text
     settings: Optional[RunningSettings] = None
     try:
         with local.connect() as client:
@@ -112,9 +117,26 @@ def read_instance(
         add_files(node, local, state, settings)
         if local.unit and state["pid"]:
             state["start_programs"] = [read_start_programs(node.run, local.unit)]
+            _check_watcher(node, local, state)
     if "slow" in parts and local.config.get("dir"):
         state["backup_jobs"] = find_backup_jobs(local.config.get("dir"))
     return state
+
+
+def _check_watcher(node: Node, local: LocalInstance, state: InstanceState) -> None:
+    """Add a finding if the instance was started with a watcher, and that does not run."""
+    if "-watch@" not in local.started.unit_text:
+        return
+    unit = local.unit.replace("@", "-watch@")
+    if systemd.read_unit(node.run, unit, "ActiveState").get("ActiveState", "active") != "active":
+        finding = Finding(
+            "",
+            f"{unit} does not run",
+            subject=str(local.port),
+            command=f"systemctl start {unit}",
+            rule="watcher-stopped",
+        )
+        state["findings"].append(finding.to_data())
 
 
 def _add_silence(node: Node, local: LocalInstance, state: InstanceState, reason: str, *, is_login: bool) -> None:

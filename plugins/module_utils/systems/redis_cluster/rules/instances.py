@@ -183,6 +183,17 @@ RULES: Sequence[Rule[Files, Runtime]] = (
         source="Redis persistence manual",
     ),
     Rule(
+        "watcher-stopped",
+        "medium",
+        "failover",
+        needs=["files", "runtime"],
+        check=None,
+        title="The watcher of an instance does not run",
+        consequence="No master of the cluster fails back, and this instance does not hand over on a full disk",
+        remedy="Read its journal, and start it",
+        source="the role's units",
+    ),
+    Rule(
         "aof-damaged",
         "high",
         "data",

@@ -4,8 +4,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from functools import partial
+from typing import Optional
 
 from ....drill.probe.spec import Address, ProbeOptions
 from ....drill.profile import Bound, ClientFile, Effect, ModuleCall, Profile
@@ -21,6 +22,8 @@ _ELECTION_MS = 2000
 #: A write that takes longer counts as lost. A client has to learn of a new master within this time.
 _TIMEOUT_MS = 1000
 _HANDOVER = Bound(500)
+#: until the watcher of a master acts on a full disk
+_DISK_CHECK_MS = 3000
 _MAX_PROBED_SHARDS = 8
 
 
@@ -50,7 +53,6 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         1.5 * timeout_ms + _ELECTION_MS,
         f"{format_timer('redis_cluster_node_timeout', timeout_ms)}, then a replica is elected",
     )
-    bounds = {**dict.fromkeys(Effect, loss), Effect.RETURN: _HANDOVER, Effect.REJOIN: _HANDOVER}
     probes = _list_probes(cluster, master)
     targets = dict([*instances.values(), *replicas.items(), (holder, master)])
     return Profile(
@@ -69,16 +71,37 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         log_reader="any",
         probes=probes,
         limits={probe["name"]: {"lost_protected_writes": 0} for probe in probes},
-        bounds={
-            node: bounds
-            if node == holder or node not in replicas
-            else {**bounds, Effect.STOP: _HANDOVER, Effect.CRASH: _HANDOVER}
-            for node in query.states
-        },
+        bounds={node: compute_bounds(state, targets.get(node), loss) for node, state in query.states.items()},
         files={name: _describe_file(holder, path) for name, path in master["client_files"].items()},
         bystanders=[node for node in query.states if node not in (holder, *replicas)],
         warning="When a master is lost, so are its last writes that WAIT has not confirmed.",
         restore=_build_failback_call(cluster, query.states),
+    )
+
+
+def compute_bounds(state: State, target: Optional[InstanceState], loss: Bound) -> dict[Effect, Bound]:
+    """Return what each fault of a node may cost. ``target`` is the instance that a fault of one unit hits."""
+    bounds = {**dict.fromkeys(Effect, loss), Effect.RETURN: _HANDOVER, Effect.REJOIN: _HANDOVER}
+    # The probes go on until the others have noticed the stop.
+    planned = Bound(_HANDOVER.outage_ms, "the master hands over before it stops", delay_ms=loss.outage_ms)
+    if target and not target["slots"]:
+        bounds.update({Effect.STOP: _HANDOVER, Effect.CRASH: _HANDOVER})
+    elif target and _can_hand_over(target, ()):
+        bounds[Effect.STOP] = planned
+    instances = state["instances"].values()
+    ids = [instance["id"] for instance in instances]
+    if all(_can_hand_over(instance, ids) for instance in instances if instance["slots"]):
+        bounds[Effect.REBOOT] = planned
+        bounds[Effect.FULL_DISK] = Bound(
+            _DISK_CHECK_MS + loss.outage_ms, "a master that cannot save hands over, or ends"
+        )
+    return bounds
+
+
+def _can_hand_over(master: InstanceState, lost_ids: Collection[str]) -> bool:
+    return master["hands_over"] and any(
+        not (member["is_master"] or member["is_failing"] or member["refuses_failover"] or member["id"] in lost_ids)
+        for member in master["shard"]
     )
 
 
@@ -115,7 +138,7 @@ def _list_probes(cluster: ClusterReport, master: InstanceState) -> list[ProbeOpt
 def _build_failback_call(cluster: ClusterReport, states: Mapping[str, State]) -> ModuleCall:
     """Return the module call that makes the present masters the masters again after a drill.
 
-    Redis does not fail back. With two of three masters on one node, the next fault would stop the whole cluster.
+    No watcher fails back during a drill. With two of three masters on one node, the next fault would stop the cluster.
     """
     node = next(node for node, state in states.items() if state["instances"])
     instances = list(states[node]["instances"].values())

@@ -72,8 +72,15 @@ def plan_move(cluster: RedisCluster) -> Plan:
     node = cluster.request.node
     instances = collect_running(cluster, node)
     targets = cluster.values[node]["goal"]["targets"]
+    plan = _plan_failovers(cluster, is_needed=not all(instances[name]["is_master"] for name in targets))
+    # Also its other masters: a failback would move one of them away instead.
+    kept = [name for name, state in instances.items() if (name in targets or state["slots"]) and not state["is_moved"]]
+    actions = {name.rpartition(":")[2]: "mark_moved" for name in kept}
     return replace(
-        _plan_failovers(cluster, is_needed=not all(instances[name]["is_master"] for name in targets)),
+        plan,
+        steps=[*(Step(name, "exempt from failback", "move") for name in kept), *plan.steps],
+        tasks=["rolling", *plan.tasks] if kept else plan.tasks,
+        turns=[Turn(node, {node: {"actions": actions}}, ["mark_moved"])],
         outcome=f"Master now: {', '.join(targets)}. To spread the masters, run steadfast.ha.redis_cluster_spread",
     )
 

@@ -8,7 +8,14 @@ from typing import Optional, TypedDict
 
 from ....host.directories import DirectoryNeed, require_trusted
 from ....uninstall.types import RETURN_NOTE, Footprint
-from ..config.entries import CONFIG_DIR_ENTRIES, DATA_DIR_ENTRIES, ROLLBACK_DIRS, list_instance_entries
+from ..config.entries import (
+    CONFIG_DIR_ENTRIES,
+    DATA_DIR_ENTRIES,
+    HANDOVER_PROGRAM,
+    ROLLBACK_DIRS,
+    WATCH_SETTINGS,
+    list_instance_entries,
+)
 from ..types import NodeConfig, Params
 
 _HUGE_PAGES = "/sys/kernel/mm/transparent_hugepage/enabled"
@@ -38,11 +45,12 @@ def describe_footprint(variables: _Variables, params: Params, config: Optional[N
         source_dirs = [build_dir, program_dir]
         needs += require_trusted(redis_cluster_source=build_dir, redis_cluster_source_prefix=program_dir)
     return Footprint(
-        units=units,
+        units=[*(f"{layout['service_name']}-watch@{port}.service" for port in ports), *units],
         paths=[
             *(f"{layout['unit_dir']}/{unit}" for unit in units),
             *source_dirs,
-            f"{config_dir}/guard.py",
+            f"{layout['unit_dir']}/{layout['service_name']}-watch@.service",
+            *(f"{config_dir}/{name}" for name in ("guard.py", HANDOVER_PROGRAM, WATCH_SETTINGS)),
             params["tmpfiles_path"],
         ],
         directories=[layout["runtime_dir"]],

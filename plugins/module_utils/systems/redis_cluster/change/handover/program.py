@@ -1,0 +1,61 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The command line, for the units of an instance.
+
+handover.pyz stop CONFIG_FILE RUNTIME_DIR UNIT
+handover.pyz watch CONFIG_FILE RUNTIME_DIR
+"""
+
+from __future__ import annotations
+
+import logging
+import time
+from collections.abc import Sequence
+from pathlib import Path
+
+from .....host.systemd import STOP_MARK
+from .....pipeline.lock import Lock
+from .master import ERRORS, LOG, Instance, hand_over_before_stop
+from .watcher import Watcher
+
+
+def main(arguments: Sequence[str]) -> None:
+    """Run the program. ``arguments`` begins with its own path."""
+    logging.basicConfig(level=logging.INFO, format="%(message)s")
+    program, command, config_file, runtime_dir, *unit = arguments
+    instance = Instance(Path(config_file), Path(runtime_dir))
+    if command == "watch":
+        _watch(instance, Path(program))
+    else:
+        prepare_stop(instance, Path(STOP_MARK + unit[0]))
+
+
+def prepare_stop(instance: Instance, stop_mark: Path) -> None:
+    """Hand over, unless a run stops the instance: its plan has decided which masters move. No error keeps a stop."""
+    try:
+        if not (stop_mark.exists() and stop_mark.stat().st_mtime > instance.started_file.stat().st_mtime):
+            hand_over_before_stop(instance)
+    except ERRORS as error:
+        LOG.warning("The instance stops without a hand-over: %s", error)
+
+
+def _watch(instance: Instance, program: Path) -> None:
+    """Return when a run has replaced the program. systemd then starts the new one."""
+    version = program.stat().st_mtime_ns
+    watcher = None
+    last_error = ""
+    while program.stat().st_mtime_ns == version:
+        try:
+            written = instance.config_file.stat().st_mtime_ns
+            with instance.connect() as client:
+                watcher = watcher or Watcher(instance, Lock("redis_cluster", "", "").path)
+                # The other members get the password of this connection, so a new one needs a new login.
+                while (program.stat().st_mtime_ns, instance.config_file.stat().st_mtime_ns) == (version, written):
+                    watcher.check(client, time.monotonic())
+                    last_error = ""
+                    time.sleep(1)
+        except ERRORS as error:
+            if str(error) != last_error:
+                LOG.warning("The check has failed, and is repeated each second: %s", error)
+            last_error = str(error)
+            time.sleep(1)
