@@ -48,8 +48,9 @@
   hosts: node3
   gather_facts: false
   tasks:
-    - name: Stop its instances # noqa: command-instead-of-module - both at once
-      ansible.builtin.command: systemctl stop steadfast-redis@7000 steadfast-redis@7001
+    # Without its socket, an instance cannot hand over.
+    - name: Stop its instances
+      ansible.builtin.shell: rm /run/steadfast-redis/700[01]/socket && systemctl stop steadfast-redis@7000 steadfast-redis@7001
       changed_when: true
 
 - name: Take over without a majority

@@ -103,8 +103,9 @@
         path: "{{ item }}"
         state: absent
       loop: >-
-        {{ (['/etc/systemd/system/steadfast-redis@'] | product(scenario_second | map(attribute='port'), ['.service']) | map('join') | list)
-           + (['/etc/steadfast-redis/'] | product(scenario_second | map(attribute='port'), ['.conf', '.acl']) | map('join') | list)
+        {{ (['/etc/systemd/system/steadfast-redis@', '/etc/systemd/system/steadfast-redis-watch@']
+            | product(scenario_second | map(attribute='port'), ['.service']) | map('join') | list)
+           + (['/etc/steadfast-redis/'] | product(scenario_second | map(attribute='port'), ['.conf', '.acl', '.json']) | map('join') | list)
            + (['/var/lib/steadfast-redis/'] | product(scenario_second | map(attribute='port')) | map('join') | list) }}
 
     - name: Remove the backup

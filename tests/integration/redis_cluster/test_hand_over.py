@@ -58,10 +58,8 @@ class Cluster:
 
     def switch_failback(self, *, is_enabled: bool) -> None:
         for name, instance in self.instances.items():
-            places = {"1": {"machine": name.partition(":")[0], "may_be_master": True}}
-            (instance.runtime_dir / "watch.json").write_text(
-                json.dumps({"failback_enabled": is_enabled, "places": places})
-            )
+            settings = {"failback_enabled": is_enabled, "machine": name.partition(":")[0], "may_be_master": True}
+            (instance.runtime_dir / "1.json").write_text(json.dumps(settings))
 
     def list_masters(self) -> list[str]:
         return [name for name, client in self.clients.items() if read_lines(client)[0].slots]

@@ -12,17 +12,15 @@ _PORTS = ["[0-9]" * digits for digits in (4, 5)]
 #: the copies from before a change
 ROLLBACK_DIRS = "before-2???????T??????"
 HANDOVER_PROGRAM = "handover.pyz"
-WATCH_SETTINGS = "watch.json"
 #: In the directory of a master that the verb move has placed. Its watcher deletes it when it has become a replica.
 MOVE_MARK = "moved-here"
 DATA_DIR_ENTRIES = [*_PORTS, *(f"{port}.copy-*" for port in _PORTS), ROLLBACK_DIRS]
 CONFIG_DIR_ENTRIES = [
     "guard.py",
     HANDOVER_PROGRAM,
-    WATCH_SETTINGS,
     "password",
     "rotation",
-    *(f"{port}.{end}" for port in _PORTS for end in ("conf", "acl")),
+    *(f"{port}.{end}" for port in _PORTS for end in ("conf", "acl", "json")),
 ]
 _OF_SERVER = ("nodes.conf", "nodes.conf.tmp-*", "redis.conf", "temp-*.rdb", "temp-*.aof")
 _OF_ROLE = ("guard.json", "guard.json.new", "before-start", "before-start.new", "rollback-snapshot", "*.of-run")

@@ -17,8 +17,7 @@ from ....pipeline.types import Host
 from ..types import InstanceConfig, NodeConfig, Params, Server, State, Values
 from . import guard, memory
 from .desired import BUS_OFFSET
-from .entries import CONFIG_DIR_ENTRIES, DATA_DIR_ENTRIES, HANDOVER_PROGRAM, WATCH_SETTINGS
-from .facts import Place
+from .entries import CONFIG_DIR_ENTRIES, DATA_DIR_ENTRIES, HANDOVER_PROGRAM
 from .params import get_client_port
 from .parser import parse_config
 from .unit import BOOT_MARKS
@@ -101,21 +100,20 @@ def _render_handover_files(host: RedisHost, render: Render) -> list[FileEntry]:
     layout = params["layout"]
     if params["mode"] != "cluster":
         return []
-    places = {
-        instance["port"]: Place(
-            machine=str(instance.get("machine") or params["machine"] or params["host"]),
-            may_be_master=instance.get("role") != "replica",
-        )
-        for instance in params["instances"]
-    }
-    settings = json.dumps({"failback_enabled": params["failback_enabled"], "places": places}, indent=2, sort_keys=True)
     program = base64.b64encode(build_zipapp()).decode()
-    unit = render(WATCH_UNIT, NoValues(), f"{layout['unit_dir']}/{layout['service_name']}-watch@.service")
-    return [
-        FileEntry(path=[f"{params['config_dir']}/{WATCH_SETTINGS}"], content=f"{settings}\n"),
-        FileEntry(path=[f"{params['config_dir']}/{HANDOVER_PROGRAM}"], content=program, is_base64=True),
-        FileEntry(path=[unit["path"]], content=unit["content"]),
-    ]
+    files = [FileEntry(path=[f"{params['config_dir']}/{HANDOVER_PROGRAM}"], content=program, is_base64=True)]
+    # For each port, because the node may have instances of another cluster, too.
+    for instance in params["instances"]:
+        port = instance["port"]
+        settings = {
+            "failback_enabled": params["failback_enabled"],
+            "machine": str(instance.get("machine") or params["machine"] or params["host"]),
+            "may_be_master": instance.get("role") != "replica",
+        }
+        unit = render(WATCH_UNIT, NoValues(), f"{layout['unit_dir']}/{layout['service_name']}-watch@{port}.service")
+        files.append(FileEntry(path=[f"{params['config_dir']}/{port}.json"], content=f"{json.dumps(settings)}\n"))
+        files.append(FileEntry(path=[unit["path"]], content=unit["content"]))
+    return files
 
 
 def _render_instance(host: RedisHost, render: Render, port: int) -> InstanceConfig:

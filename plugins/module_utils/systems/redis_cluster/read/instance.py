@@ -127,7 +127,7 @@ def _check_watcher(node: Node, local: LocalInstance, state: InstanceState) -> No
     """Add a finding if the instance was started with a watcher, and that does not run."""
     if "-watch@" not in local.started.unit_text:
         return
-    unit = local.unit.replace("@", "-watch@")
+    unit = local.watch_unit
     if systemd.read_unit(node.run, unit, "ActiveState").get("ActiveState", "active") != "active":
         finding = Finding(
             "",

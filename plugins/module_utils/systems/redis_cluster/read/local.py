@@ -133,6 +133,11 @@ class LocalInstance:
         ]
 
     @property
+    def watch_unit(self) -> str:
+        """The unit of its watcher, if it has one."""
+        return self.unit.replace("@", "-watch@")
+
+    @property
     def nodes_path(self) -> str:
         """The file in which it keeps its id, and what it knows of the cluster."""
         return os.path.normpath(

@@ -13,7 +13,6 @@ from ..config.entries import (
     DATA_DIR_ENTRIES,
     HANDOVER_PROGRAM,
     ROLLBACK_DIRS,
-    WATCH_SETTINGS,
     list_instance_entries,
 )
 from ..types import NodeConfig, Params
@@ -33,7 +32,7 @@ def describe_footprint(variables: _Variables, params: Params, config: Optional[N
     config_dir = params["config_dir"]
     data_dir = params["data_dir"]
     ports = [instance["port"] for instance in variables["instances"]]
-    units = [f"{layout['service_name']}@{port}.service" for port in ports]
+    units = [f"{layout['service_name']}{kind}@{port}.service" for kind in ("-watch", "") for port in ports]
     build = f"{params['flavour']}-{params['source'].get('version')}"
     build_dir = f"/usr/local/src/steadfast-{build}"
     program_dir = f"{variables['source_prefix']}/{build}"
@@ -45,12 +44,12 @@ def describe_footprint(variables: _Variables, params: Params, config: Optional[N
         source_dirs = [build_dir, program_dir]
         needs += require_trusted(redis_cluster_source=build_dir, redis_cluster_source_prefix=program_dir)
     return Footprint(
-        units=[*(f"{layout['service_name']}-watch@{port}.service" for port in ports), *units],
+        units=units,
         paths=[
             *(f"{layout['unit_dir']}/{unit}" for unit in units),
             *source_dirs,
-            f"{layout['unit_dir']}/{layout['service_name']}-watch@.service",
-            *(f"{config_dir}/{name}" for name in ("guard.py", HANDOVER_PROGRAM, WATCH_SETTINGS)),
+            *(f"{config_dir}/{port}.json" for port in ports),
+            *(f"{config_dir}/{name}" for name in ("guard.py", HANDOVER_PROGRAM)),
             params["tmpfiles_path"],
         ],
         directories=[layout["runtime_dir"]],

@@ -12,7 +12,7 @@ from pathlib import Path
 
 from .....host.deletion import remove_file
 from .....pipeline.lock import is_held
-from ...config.entries import MOVE_MARK, WATCH_SETTINGS
+from ...config.entries import MOVE_MARK
 from ...config.guard import FULL_DISK_BYTES
 from ...config.replies import NodeLine, parse_fields
 from ...read.resp import Client
@@ -97,14 +97,11 @@ class Watcher:
             remove_file(str(self._data_dir / MOVE_MARK))
 
     def _publish_status(self, client: Client, *, has_room: bool, is_quiet: bool) -> None:
-        config_file = self._instance.config_file
-        settings = json.loads(config_file.with_name(WATCH_SETTINGS).read_bytes())
-        # An instance that leaves is no longer listed.
-        place = settings["places"].get(config_file.stem, {"machine": "", "may_be_master": False})
-        is_kept = not place["may_be_master"] if self._lines[0].is_replica else (self._data_dir / MOVE_MARK).exists()
+        settings = json.loads(self._instance.config_file.with_suffix(".json").read_bytes())
+        is_kept = not settings["may_be_master"] if self._lines[0].is_replica else (self._data_dir / MOVE_MARK).exists()
         if not settings["failback_enabled"]:
             self._failback_at = math.inf
-        status = Status(place["machine"], has_room, is_quiet, is_kept or not settings["failback_enabled"])
+        status = Status(settings["machine"], has_room, is_quiet, is_kept or not settings["failback_enabled"])
         if client.credentials.renamed.get("CLIENT") != "":
             client.call("CLIENT", "SETNAME", status.format())
 

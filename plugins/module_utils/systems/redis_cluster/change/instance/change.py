@@ -201,8 +201,9 @@ def retire_instance(run: Run, local: LocalInstance) -> None:
     systemctl(run, "stop", local.unit)
     systemctl(run, "disable", local.unit)
     # Not the aclfile that the file names: the server's account may be able to change an included file.
-    paths = [local.config_path, f"{os.path.dirname(local.config_path)}/{local.port}.acl"] if local.config_path else []
-    for path in (*paths, local.unit_path):
+    stem = f"{os.path.dirname(local.config_path)}/{local.port}"
+    paths = [local.config_path, f"{stem}.acl", f"{stem}.json"] if local.config_path else []
+    for path in (*paths, f"{local.layout['unit_dir']}/{local.watch_unit}", local.unit_path):
         remove_file(path)
 
 
