@@ -358,3 +358,9 @@ def test_one_services_clock_is_prepared_then_stepped() -> None:
         plan_fault("clock", {**facts, "environment": {}}, unit="nginx", shift_ms=1)
     with pytest.raises(ValidationError, match="install the package libfaketime"):
         plan_fault("clock_prepare", {"unit": UNIT, "library": ""}, unit="nginx")
+
+
+def test_a_restart_starts_no_unit_that_a_cluster_has_stopped_meanwhile() -> None:
+    plan = plan_fault("service_restart", {"unit": UNIT}, unit="nginx")
+    assert [step["argv"] for step in plan.start] == [["systemctl", "try-restart", "nginx.service"]]
+    assert not plan.heal
