@@ -8,7 +8,13 @@ from typing import Optional, TypedDict
 
 from ....host.directories import DirectoryNeed, require_trusted
 from ....uninstall.types import RETURN_NOTE, Footprint
-from ..config.entries import CONFIG_DIR_ENTRIES, DATA_DIR_ENTRIES, ROLLBACK_DIRS, list_instance_entries
+from ..config.entries import (
+    CONFIG_DIR_ENTRIES,
+    DATA_DIR_ENTRIES,
+    HANDOVER_PROGRAM,
+    ROLLBACK_DIRS,
+    list_instance_entries,
+)
 from ..types import NodeConfig, Params
 
 _HUGE_PAGES = "/sys/kernel/mm/transparent_hugepage/enabled"
@@ -26,7 +32,7 @@ def describe_footprint(variables: _Variables, params: Params, config: Optional[N
     config_dir = params["config_dir"]
     data_dir = params["data_dir"]
     ports = [instance["port"] for instance in variables["instances"]]
-    units = [f"{layout['service_name']}@{port}.service" for port in ports]
+    units = [f"{layout['service_name']}{kind}@{port}.service" for kind in ("-watch", "") for port in ports]
     build = f"{params['flavour']}-{params['source'].get('version')}"
     build_dir = f"/usr/local/src/steadfast-{build}"
     program_dir = f"{variables['source_prefix']}/{build}"
@@ -42,7 +48,8 @@ def describe_footprint(variables: _Variables, params: Params, config: Optional[N
         paths=[
             *(f"{layout['unit_dir']}/{unit}" for unit in units),
             *source_dirs,
-            f"{config_dir}/guard.py",
+            *(f"{config_dir}/{port}.json" for port in ports),
+            *(f"{config_dir}/{name}" for name in ("guard.py", HANDOVER_PROGRAM)),
             params["tmpfiles_path"],
         ],
         directories=[layout["runtime_dir"]],
