@@ -26,7 +26,6 @@ class Limit:
     preparation: str = ""
 
 
-_ROUTER = "{{ lab_networks.service.router }}"
 #: The example of keepalived with ``arp_check``.
 _KEEPALIVED_CHECKS: Mapping[str, object] = {
     "keepalived_instances": [
@@ -44,25 +43,8 @@ _KEEPALIVED_CHECKS: Mapping[str, object] = {
         }
     ],
 }
-_HANG = Limit(
-    "heartbeat",
-    ("service-freeze/serving",),
-    "systemd calls a unit active while its processes hang.",
-    "hang",
-    "Run a unit beside it that asks for a page twice a second, and kills nginx after a timeout. "
-    "`molecule/lab/examples/hang_check.yml` has one.",
-    preparation="examples/hang_check.yml",
-)
 
 LIMITS: Sequence[Limit] = (
-    Limit(
-        "redis_cluster",
-        ("disk/serving", "disk/idle"),
-        "A master that cannot save refuses writes, but answers its peers, so Redis elects no replica.",
-        "fsync",
-        "With `redis_cluster_append_fsync: always`, it ends instead, and its replica is elected.",
-        {"redis_cluster_append_fsync": "always"},
-    ),
     Limit(
         "elasticsearch",
         ("disk/serving", "disk/idle"),
@@ -73,15 +55,6 @@ LIMITS: Sequence[Limit] = (
         "Put `elasticsearch_data_dir` on a file system of its own, which logs and other programs cannot fill. "
         "In the second run, /var/lib and /var/log are full, and that file system is not.",
         {"elasticsearch_data_dir": "/srv/elasticsearch"},
-    ),
-    _HANG,
-    Limit(
-        "heartbeat",
-        ("firewall/serving",),
-        "The holder cannot tell whether all input is dropped or only heartbeats, and its peer still hears it.",
-        "ping",
-        "Name the router in `heartbeat_pings`.",
-        {"heartbeat_pings": [_ROUTER]},
     ),
     Limit(
         "keepalived",

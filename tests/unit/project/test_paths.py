@@ -24,7 +24,6 @@ EXCEPTIONS = {
     "pacemaker/config/layout.py": "defaults of variables",
     "pacemaker/templates/check.j2": "the state of the agent has to be gone after a reboot",
     "pacemaker/templates/cloud-address.j2": "the state of the agent has to be gone after a reboot",
-    "pacemaker/read/group_agents.py": "reads the state of these agents",
     "pacemaker/templates/link.j2": "the state of the agent has to be gone after a reboot",
     "elasticsearch/config/service.py": "defaults for modules that run without the role, and the layout of the package",
     "elasticsearch/read/found.py": "the layout of the package",
@@ -47,6 +46,7 @@ EXCEPTIONS = {
     "redis_cluster/adopt/variables.py": "the default of redis_cluster_binary",
     "redis_cluster/change/check.py": "systemd puts RuntimeDirectory= and LogsDirectory= below /run and /var/log",
     "redis_cluster/templates/steadfast-redis@.service.j2": "systemd puts RuntimeDirectory= below /run",
+    "redis_cluster/templates/steadfast-redis-watch@.service.j2": "the Python of the start guard",
 }
 
 

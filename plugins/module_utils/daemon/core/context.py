@@ -24,8 +24,10 @@ from ..protocol.effects import (
     Fence,
     Level,
     Log,
+    MarkHung,
     ReleaseGroup,
     Send,
+    StartAgain,
     StopAnnouncing,
     TakeGroup,
 )
@@ -33,6 +35,7 @@ from ..protocol.events import ForeignDaemon, ServiceState
 from ..protocol.message import Message, Value
 from ..protocol.persistent_state import PersistentState
 from ..protocol.reasons import CATALOGUE, format_reason
+from .health import HealthTable
 from .ownership import Action, GroupState, HostEffect, Ownership, State, ensure
 from .peers.address_conflicts import AddressConflicts
 from .peers.fencing import Fencing
@@ -78,6 +81,7 @@ class Context:
         self.address_conflicts = AddressConflicts(name, self.foreign_daemons)
         self.fencing = Fencing()
         self.services = ServiceTable(configuration.groups, {})
+        self.health = HealthTable()
         self.silent_peers = SilentPeers(self)
         self.is_unchanged = False  # the current event changed nothing, so reconciliation can be skipped
         self.last_move: Move | None = None
@@ -194,6 +198,10 @@ class Context:
             self._record_move(Move(key, self.name, None, code, facts, self.now))
         return is_applied
 
+    def mark_hung(self, key: str) -> None:
+        """Let the next start or stop of a group end its services, which do not answer."""
+        self._urgent.append(MarkHung(key))
+
     def list_running_services(self) -> dict[str, ServiceState]:
         """Return label -> state for the services that this daemon has started and not stopped."""
         return {label: state for label, state in self.services.here.items() if state in OWNED}
@@ -205,6 +213,11 @@ class Context:
     def announce(self, key: str) -> None:
         """Announce the group's addresses to the network again."""
         self._urgent.append(Announce(key))
+
+    def start_again(self, key: str) -> None:
+        """Undo what the scripts of a second holder may have done, now that it has released the group."""
+        if key in self.table.groups and self.table.groups[key].services():
+            self._normal.append(StartAgain(key))
 
     def stop_announcing(self, key: str) -> None:
         """Do not repeat the group's announcements any more."""

@@ -57,6 +57,20 @@ class AbandonGroup:
 
 
 @dataclass(frozen=True)
+class MarkHung:
+    """The services of this group do not answer. Its next start or stop ends them first, the last one by force."""
+
+    key: str
+
+
+@dataclass(frozen=True)
+class StartAgain:
+    """Another node has held this group, too. Restart its scripts that have no status: they may call a provider."""
+
+    key: str
+
+
+@dataclass(frozen=True)
 class AllowStart:
     """The service with this label, which is WAITING, may start: no other node runs it."""
 
@@ -188,6 +202,8 @@ Effect = Union[
     StopServices,
     ReleaseGroup,
     AbandonGroup,
+    MarkHung,
+    StartAgain,
     AllowStart,
     StopService,
     ForgetMissingServices,
