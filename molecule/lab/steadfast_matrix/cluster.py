@@ -32,7 +32,7 @@ class SharedCluster:
         if not is_usable:
             self.remove()
             self._example = example
-            build_cluster(example, cell)
+            build_cluster(example)
         return example
 
     def remove(self) -> None:
@@ -41,7 +41,7 @@ class SharedCluster:
             self._example.remove()
 
 
-def build_cluster(example: Example, cell: Cell) -> None:
+def build_cluster(example: Example) -> None:
     """Build the example on new machines with small disks. Raises RuntimeError."""
     example.boot()
     example.check_playbook(str(HERE / "steadfast_matrix" / "disks.yml"), by_lab=True)
@@ -50,7 +50,4 @@ def build_cluster(example: Example, cell: Cell) -> None:
         example.lab.power_on(node)
         if example.lab.execute(node, "mountpoint", "-q", "/var/lib")[0]:
             raise RuntimeError(f"{node} has not mounted its small disk. The host needs loop devices.")
-    limit = find_limit(cell) if cell.remedy else None
-    if limit and limit.preparation:
-        example.check_playbook(str(HERE / limit.preparation), by_lab=True)
     example.provision()

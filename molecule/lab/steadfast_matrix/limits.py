@@ -22,8 +22,6 @@ class Limit:
     remedy: str
     advice: str
     variables: Mapping[str, object] = field(default_factory=dict)
-    #: a playbook in ``molecule/lab`` that brings what the operator would have to bring
-    preparation: str = ""
 
 
 #: The example of keepalived with ``arp_check``.

@@ -123,11 +123,11 @@ def test_the_matrix_only_names_its_faults_and_tunes_no_drill(tmp_path: Path) -> 
 
 def test_a_cluster_is_shared_only_while_it_is_healthy(monkeypatch: pytest.MonkeyPatch) -> None:
     built = []
-    monkeypatch.setattr("steadfast_matrix.cluster.build_cluster", lambda _example, cell: built.append(cell))
+    monkeypatch.setattr("steadfast_matrix.cluster.build_cluster", built.append)
     monkeypatch.setattr("steadfast_examples.Example.remove", lambda _example: None)
     shared = SharedCluster()
     shared.take(POWER)
     shared.is_healthy = True
     shared.take(POWER)
     shared.take(LIMITED)
-    assert built == [POWER, LIMITED]
+    assert built == [make_example(POWER), make_example(LIMITED)]

@@ -51,7 +51,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     disk_ms = compute_full_disk_ms(state["settings"])
     disk_checks = format_timer("monitor.fs.health.refresh_interval + cluster.info.update.interval", disk_ms)
     promotion = Bound(_PROMOTION_MS, "replicas become primary shards")
-    recovery = Bound(_PROMOTION_MS, "shards are copied to the node that has returned")
+    recovery = Bound(_PROMOTION_MS, "shards may be copied to the node that has returned")
     election = Bound(_ELECTION_MS + _PROMOTION_MS, "a new master is elected")
     files = {"ca_file": ClientFile(holder, state["ca_file"])} if state["ca_file"] else {}
     password = query.get_variable(holder, "elasticsearch_password")
