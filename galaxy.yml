@@ -61,4 +61,5 @@ build_ignore:
   - tests/simulation
   - tests/site
   - tests/soak
+  - tests/cloud
   - tests/conftest.py
