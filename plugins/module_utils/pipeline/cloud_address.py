@@ -8,6 +8,7 @@ import shlex
 from typing import TypedDict
 
 from .errors import check_single_line
+from .health_checks import LONGEST_S
 
 
 class _Status(TypedDict, total=False):
@@ -29,8 +30,8 @@ def check_cloud_address(variable: str, address: CloudAddress) -> list[str]:
     for key, command in address.items():
         if isinstance(command, str) and not _has_full_path(command):
             errors.append(f"{variable}.{key}: begin it with the full path of a program, and close its quotes")
-    if address["timeout"] < 1:
-        errors.append(f"{variable}.timeout: set it to 1 second or more")
+    if not 1 <= address["timeout"] <= LONGEST_S:
+        errors.append(f"{variable}.timeout: set it to 1 second or more, and at most a day")
     return errors
 
 

@@ -16,6 +16,7 @@ from .errors import check_single_line
 LOOPBACK = "127.0.0.1"
 _KINDS = ("url", "tcp", "command")
 _SHORTEST_S = 0.1
+LONGEST_S = 86400
 
 
 class _Target(TypedDict, total=False):
@@ -88,12 +89,12 @@ def _list_errors(check: HealthCheck) -> Iterator[str]:
             yield "begin command with the full path of a program, and close its quotes"
     if "user" in check and "command" not in check:
         yield "user is only for a command. Remove it"
-    if not (check["interval"] >= _SHORTEST_S and check["timeout"] >= _SHORTEST_S):
-        yield f"set interval and timeout to {_SHORTEST_S} seconds or more"
+    if not (_SHORTEST_S <= check["interval"] <= LONGEST_S and _SHORTEST_S <= check["timeout"] <= LONGEST_S):
+        yield f"set interval and timeout to {_SHORTEST_S} seconds or more, and at most a day"
     if min(check["fall"], check["rise"]) < 1:
         yield "set fall and rise to 1 or more"
-    if check["start_period"] < 0:
-        yield "set start_period to 0 seconds or more"
+    if not 0 <= check["start_period"] <= LONGEST_S:
+        yield "set start_period to 0 seconds or more, and at most a day"
 
 
 def _has_valid_target(check: HealthCheck) -> bool:

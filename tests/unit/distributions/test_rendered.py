@@ -60,7 +60,13 @@ def make_validation(config: Any) -> dict[str, Any]:
     """Return the keys by which the systems say that a node has none of their packages."""
     parts = [(config.get("tomcat") or {}).get("installation"), config.get("balancer")]
     packages = [name for part in parts if part for name in part["packages"]]
-    return {"is_installed": False, "missing_packages": ["all"], "install": ["all"], "packages": packages}
+    return {
+        "is_installed": False,
+        "missing_packages": ["all"],
+        "install": ["all"],
+        "packages": packages,
+        "check_packages": [],
+    }
 
 
 def check_heartbeat(row: Rendered) -> None:
@@ -79,8 +85,8 @@ def check_pacemaker(row: Rendered) -> None:
     name, major = row.release.split()
     debian = "corosync pacemaker pacemaker-cli-utils pcs"
     packages = {
-        "Debian": f"{debian} resource-agents fence-agents",
-        "Ubuntu": f"{debian} resource-agents-base resource-agents-extra fence-agents-base fence-agents-extra",
+        "Debian": f"{debian} resource-agents fence-agents curl",
+        "Ubuntu": f"{debian} resource-agents-base resource-agents-extra fence-agents-base fence-agents-extra curl",
     }.get(name, "corosync libknet1-plugins-all pacemaker pacemaker-cli pcs resource-agents fence-agents-all")
     rhel = f"rhel-{major}-for-x86_64-highavailability"
     repositories = {"Debian": [], "Ubuntu": ["universe"], "RHEL": [f"{rhel}-rpms", f"rhui-{rhel}-rhui-rpms"]}

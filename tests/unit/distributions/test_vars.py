@@ -64,7 +64,7 @@ def test_every_file_names_its_source_or_says_that_it_has_none() -> None:
 )
 def test_the_agents_of_an_inventory_get_the_names_of_the_distribution(release: str, expected: str) -> None:
     agents = ["resource-agents", "fence-agents-ipmilan", "fence-agents-sbd"]
-    run = make_run("pacemaker", make_facts(release), pacemaker_agent_packages=agents)
+    run = make_run("pacemaker", make_facts(release), pacemaker_agent_packages=agents, pacemaker_web_servers=[])
     assert run.render().configs["web1"]["packages"]["agents"] == expected.split()
 
 

@@ -136,7 +136,9 @@ def test_no_setting_of_the_role_can_be_overridden_silently(version: str) -> None
             ).render_settings()[key]
         except ValidationError:
             continue
-    assert accepted_settings == {"cluster.routing.allocation.awareness.attributes": "zone,other"}
+    # These are defaults without a variable.
+    keepalive = {f"transport.tcp.keep_{name}": "other" for name in ("idle", "interval", "count")}
+    assert accepted_settings == {"cluster.routing.allocation.awareness.attributes": "zone,other", **keepalive}
 
 
 @pytest.mark.parametrize("key", ["address", "transport_address"])

@@ -87,6 +87,7 @@ EFFECTS: dict[str, list[tuple[Any, ...]]] = {
 }
 #: The daemon loads these while it keeps its groups. Each node tells its peers which deadtime applies to it.
 RELOADED = {
+    "network_answers_arp": True,
     "keepalive": "0.5", "deadtime": "9", "warntime": "2", "initdead": "60", "deadping": "9", "monitor_interval": "9",
     "service_recovery_enabled": False, "service_restarts": 5, "on_stop_failure": "reset", "pings": ["192.0.2.2"],
     "ping_groups": [{"name": "routers", "members": ["192.0.2.2"]}], "ipfail_enabled": True, "enabled": False,

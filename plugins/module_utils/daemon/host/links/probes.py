@@ -84,7 +84,7 @@ class Probes:
             loop,
             lambda peer: self._nonce + peer.encode(),
             self._on_ping_reply,
-            lambda *_: None,
+            lambda *_arguments: None,
             lambda _ip: True,
             id_offset=1,
         )

@@ -56,7 +56,7 @@ def read_checks(state: State, cib: Element) -> Iterator[AgentReport]:
             if not summary.startswith("failing"):
                 continue
             remedy = f"Repair {options['unit']} there, and run crm_resource --refresh --resource {check.name}"
-        target = options.get("url") or "".join(list_programs(check))
+        target = options.get("url", "").partition("?")[0] or "".join(list_programs(check))
         text = f"the health check {check.name} ({target}) fails as the user {options.get('user')}: {error}"
         yield AgentReport(name=check.name, text=text, remedy=remedy, is_holder=is_holder, is_unknown=False)
 

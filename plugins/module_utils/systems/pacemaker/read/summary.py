@@ -13,7 +13,7 @@ from ..config.cib.describe import format_configuration
 from ..config.cib.elements import get_id, is_move_constraint, make_empty_cib, read_pairs
 from ..config.cib.existing import is_in_run_maintenance, list_fencing_ids, read_member_names, read_properties
 from ..config.cib.fencing import WATCHDOG_TIMEOUTS, list_first_devices, read_delay_ms
-from ..config.cib.group_agents import CHECK_AGENT
+from ..config.cib.group_agents import CHECK_AGENT, CLOUD_AGENT
 from ..config.cib.schema import parse_boolean, parse_duration_ms
 from ..config.status import CibSummary
 from .group_agents import list_agents
@@ -52,7 +52,7 @@ def summarize_cib(cib_or_none: Optional[Element]) -> CibSummary:
 
 
 def read_timers(cib: Element) -> dict[str, float]:
-    """Return ``transition-delay``, how long a ``monitor`` and a health check take, and the ``watchdog`` timeout."""
+    """Return ``transition-delay``, the time for ``monitor`` and checks, and the timeouts ``watchdog`` and ``cloud``."""
     properties = read_properties(cib)
     monitors = [
         operation.get("interval", "0")
@@ -62,7 +62,9 @@ def read_timers(cib: Element) -> dict[str, float]:
         and primitive.get("provider") != "steadfast"
         and primitive.get("type") != "IPaddr2"
     ]
+    calls_s = [float(address.parameters.get("seconds", "0")) for address in list_agents(cib, CLOUD_AGENT)]
     return {
+        "cloud": 1000 * max(calls_s, default=0),
         "transition-delay": parse_duration_ms(properties.get("transition-delay", "0")) or 0,
         "watchdog": max(parse_duration_ms(properties.get(name, "0")) or 0 for name in WATCHDOG_TIMEOUTS),
         "monitor": max((parse_duration_ms(interval) or 0 for interval in monitors), default=0) + _compute_check_ms(cib),

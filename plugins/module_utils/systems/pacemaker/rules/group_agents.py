@@ -14,7 +14,9 @@ from .files import MANUAL
 
 def _check_health(facts: PacemakerFacts) -> Iterator[Finding]:
     for host, state in facts.runtimes.items():
-        for report in state["slow"]["checks"] if state["slow"] else ():
+        if not state["slow"]:
+            continue
+        for report in state["slow"]["checks"]:
             yield Finding(
                 host,
                 report["text"],
@@ -26,7 +28,9 @@ def _check_health(facts: PacemakerFacts) -> Iterator[Finding]:
 
 def _check_routes(facts: PacemakerFacts) -> Iterator[Outcome]:
     for host, state in facts.runtimes.items():
-        for report in state["slow"]["cloud_addresses"] if state["slow"] else ():
+        if not state["slow"]:
+            continue
+        for report in state["slow"]["cloud_addresses"]:
             name = report["name"]
             if report["is_unknown"]:
                 yield NotChecked(f"whether the provider routes {name} here, because {report['text']}", host)

@@ -28,10 +28,9 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     members = [local for local in state["local"].values() if containers & set(local["containers"])]
     start_ms = sum(_UNIT_MS if local["unit"] else _ACTION_MS for local in members)
     start_ms += _UNIT_MS if len(members) == 1 and service.offer["has_services"] else 0
-    move = Bound(
-        timers["transition-delay"] + 2 * start_ms, "Pacemaker stops the resources, and starts them on another node"
-    )
-    node_loss = _compute_node_loss_bound(state, timers["transition-delay"] + start_ms)
+    delay_ms = timers["transition-delay"] + timers["cloud"]
+    move = Bound(delay_ms + 2 * start_ms, "Pacemaker stops the resources, and starts them on another node")
+    node_loss = _compute_node_loss_bound(state, delay_ms + start_ms)
     daemon_loss = _compute_daemon_loss_bound(state, move, node_loss)
     monitor = format_timer("the longest monitor interval with the health checks", timers["monitor"])
     banned = {ban["node"] for ban in state["bans"] if ban["resource"] in containers and not ban["promoted_only"]}
