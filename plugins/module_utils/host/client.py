@@ -75,27 +75,39 @@ def _ask_page(endpoint: Endpoint, timeout_s: float) -> str:
 
     An answer that is not HTTP is accepted: the server may want a client certificate, or another protocol.
     """
-    url = urlsplit(endpoint["url"])
-    address = endpoint["address"]
-    name = url.hostname or address
-    path = (url.path or "/") + (f"?{url.query}" if url.query else "")
-    host = f"[{name}]" if ":" in name else name
+    path = get_path(endpoint["url"])
     try:
-        connection = socket.create_connection((address, endpoint["port"]), timeout_s)
-        if url.scheme == "https":
-            # The question is whether it serves. The nodes need not trust its certificate.
-            context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-            context.check_hostname = False
-            context.verify_mode = ssl.CERT_NONE
-            connection = context.wrap_socket(connection, server_hostname=name)
-        with connection, connection.makefile("rb") as response:
-            connection.sendall(f"GET {path} HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n".encode())
-            status = re.match(rb"HTTP/\S+ (5\d\d)", response.readline(200))
+        status = request_status(endpoint, timeout_s)
     except socket.timeout:
         return f"no answer to GET {path} within {timeout_s:g} s"
     except OSError:
         return ""
-    return f"{SERVER_ERROR} {status[1].decode()} for GET {path}" if status else ""
+    return f"{SERVER_ERROR} {status} for GET {path}" if 500 <= status < 600 else ""
+
+
+def get_path(url: str) -> str:
+    """Return what a request for this URL names: its path and its query."""
+    parts = urlsplit(url)
+    return (parts.path or "/") + (f"?{parts.query}" if parts.query else "")
+
+
+def request_status(endpoint: Endpoint, timeout_s: float) -> int:
+    """Request the page, and return its status; 0 if the answer is not HTTP. Raises OSError."""
+    url = urlsplit(endpoint["url"])
+    name = url.hostname or endpoint["address"]
+    host = f"[{name}]" if ":" in name else name
+    request = f"GET {get_path(endpoint['url'])} HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n"
+    connection = socket.create_connection((endpoint["address"], endpoint["port"]), timeout_s)
+    if url.scheme == "https":
+        # The question is whether it serves. The nodes need not trust its certificate.
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        context.check_hostname = False
+        context.verify_mode = ssl.CERT_NONE
+        connection = context.wrap_socket(connection, server_hostname=name)
+    with connection, connection.makefile("rb") as response:
+        connection.sendall(request.encode())
+        status = re.match(rb"HTTP/\S+ (\d\d\d)", response.readline(200))
+    return int(status[1]) if status else 0
 
 
 def _ask_service(endpoint: Endpoint, timeout_s: float) -> str:

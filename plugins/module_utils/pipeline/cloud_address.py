@@ -8,7 +8,7 @@ import shlex
 from typing import TypedDict
 
 from .errors import check_single_line
-from .health_checks import LONGEST_S
+from .health_checks import LONGEST_S, NO_SHELL, needs_shell
 
 
 class _Status(TypedDict, total=False):
@@ -30,6 +30,8 @@ def check_cloud_address(variable: str, address: CloudAddress) -> list[str]:
     for key, command in address.items():
         if isinstance(command, str) and not _has_full_path(command):
             errors.append(f"{variable}.{key}: begin it with the full path of a program, and close its quotes")
+        elif isinstance(command, str) and needs_shell(command):
+            errors.append(f"{variable}.{key}: {NO_SHELL}")
     if not 1 <= address["timeout"] <= LONGEST_S:
         errors.append(f"{variable}.timeout: set it to 1 second or more, and at most a day")
     return errors

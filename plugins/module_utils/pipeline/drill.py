@@ -11,6 +11,7 @@ from urllib.parse import urlsplit
 
 from ..catalogue.clients import Declared, build_endpoint, find_page
 from ..drill.probe.spec import ProbeOptions
+from ..host.client import get_path
 from ..host.listeners import Offer, is_listening_at
 from .errors import ValidationError
 
@@ -123,7 +124,7 @@ def _build_probe(address: str, port: int, page: str, is_first: bool) -> ProbeOpt
     probe: ProbeOptions = {"name": f"port-{port}", "kind": "tcp", "target": address, "port": port, "interval_ms": 20}
     url = urlsplit(page)
     if page:
-        probe.update({"host": url.netloc, "path": (url.path or "/") + (f"?{url.query}" if url.query else "")})
+        probe.update({"host": url.netloc, "path": get_path(page)})
     if page or port in (*_HTTP_PORTS, *_HTTPS_PORTS):
         probe.update({"name": "page" if is_first else f"page-{port}", "kind": "http", "expect_status": ANY_ANSWER})
     if url.scheme == "https" or (not page and port in _HTTPS_PORTS):

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import ipaddress
+import re
 import shlex
 from collections.abc import Iterator, Sequence
 from typing import TypedDict
@@ -14,6 +15,7 @@ from .errors import check_single_line
 
 #: Where a check connects if it names no address. A host name would lead to the VIP, and so to another node.
 LOOPBACK = "127.0.0.1"
+NO_SHELL = "no shell runs the command. Write /bin/sh -c '...', or put an argument with | ; < > & into quotes"
 _KINDS = ("url", "tcp", "command")
 _SHORTEST_S = 0.1
 LONGEST_S = 86400
@@ -60,18 +62,34 @@ def parse_tcp(text: str) -> tuple[str, int]:
     return str(ipaddress.ip_address(address.strip("[]") or LOOPBACK)), int(port)
 
 
+def find_address(url: str) -> str:
+    """Return the IP address in a URL, or '' if it has a name."""
+    try:
+        return str(ipaddress.ip_address(urlsplit(url).hostname or ""))
+    except ValueError:
+        return ""
+
+
+def needs_shell(command: str) -> bool:
+    """Return whether a command has an operator of the shell outside of quotes. It would be a mere argument."""
+    unquoted = re.sub(r"""\\.|'[^']*'|"(\\.|[^"\\])*\"""", "x", command)
+    return bool(re.search(r"[|;<>]|&&| &", unquoted))
+
+
+def build_tcp_command(address: str, port: int) -> list[str]:
+    """Return a command that connects once."""
+    return ["/bin/bash", "-c", f":</dev/tcp/{address}/{port}"]
+
+
 def build_command(check: HealthCheck) -> list[str]:
     """Return program and arguments of one try. The caller ends it after the timeout. A URL needs curl."""
     if "command" in check:
         return shlex.split(check["command"])
     if "tcp" in check:
-        address, port = parse_tcp(check["tcp"])
-        return ["/bin/bash", "-c", f":</dev/tcp/{address}/{port}"]
+        return build_tcp_command(*parse_tcp(check["tcp"]))
     # The question is whether it serves. The node need not trust its certificate.
     command = ["/usr/bin/curl", "--disable", "--fail", "--silent", "--show-error", "--insecure", "--globoff"]
-    try:
-        ipaddress.ip_address(urlsplit(check["url"]).hostname or "")
-    except ValueError:
+    if not find_address(check["url"]):
         command += ["--connect-to", f"::{LOOPBACK}:"]
     return [*command, "--noproxy", "*", "--output", "/dev/null", check["url"]]
 
@@ -87,6 +105,8 @@ def _list_errors(check: HealthCheck) -> Iterator[str]:
             yield "write tcp as a port, or like 127.0.0.1:5432"
         else:
             yield "begin command with the full path of a program, and close its quotes"
+    elif needs_shell(check.get("command", "")):
+        yield NO_SHELL
     if "user" in check and "command" not in check:
         yield "user is only for a command. Remove it"
     if not (_SHORTEST_S <= check["interval"] <= LONGEST_S and _SHORTEST_S <= check["timeout"] <= LONGEST_S):

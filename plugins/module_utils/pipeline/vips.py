@@ -11,6 +11,7 @@ from ..catalogue.finding import Finding
 from ..catalogue.rule import Gate
 from ..host.network import AddressProbe, Interfaces
 from . import endings
+from .new_checks import NEW_CHECK_FAILS
 from .plan import shorten_reasons
 from .types import Action
 
@@ -31,7 +32,7 @@ SPLIT_DURING_CHANGE = Gate(
 )
 VIP_IS_GATEWAY = Gate("vip-is-gateway", "A new VIP is the default gateway", "The nodes lose their route", "always")
 VIP_IN_USE = Gate("vip-in-use", "Another machine answers at a new VIP", "Two machines have the address", "never")
-GATES = (RESTART_WITHOUT_STANDBY, SPLIT_DURING_CHANGE, *endings.GATES, VIP_IS_GATEWAY, VIP_IN_USE)
+GATES = (RESTART_WITHOUT_STANDBY, SPLIT_DURING_CHANGE, *endings.GATES, NEW_CHECK_FAILS, VIP_IS_GATEWAY, VIP_IN_USE)
 
 
 def order_nodes(members: Sequence[str], actions: Mapping[str, Action], held: Held) -> list[str]:

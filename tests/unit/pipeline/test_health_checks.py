@@ -4,12 +4,15 @@
 
 from __future__ import annotations
 
+import http.server
+import threading
 from pathlib import Path
 from typing import Any
 
 import pytest
 import yaml
 from module_utils.pipeline.health_checks import check_health_checks
+from module_utils.pipeline.new_checks import NewCheck, try_new_check
 
 DEFAULTS = {"interval": 2, "timeout": 1.5, "fall": 3, "rise": 2, "start_period": 30, "primary_only": False}
 LISTS = ("heartbeat_vip_groups", "keepalived_instances", "pacemaker_groups", "pacemaker_web_servers")
@@ -36,9 +39,30 @@ def test_they_are_written_alike(project: Path, variable: str) -> None:
         ({"tcp": "db:5432"}, "write tcp"),
         ({"command": "/bin/check 'secret"}, "close its quotes"),
         ({"tcp": "80", "timeout": float("inf")}, "at most a day"),
+        ({"command": "/bin/echo 'secret' | /bin/grep up"}, "no shell"),
+        ({"command": "/bin/sh -c 'a | b' \"c;\"", "rise": 0}, "1 or more"),
         ({"tcp": "80", "fall": 0}, "1 or more"),
     ],
 )
 def test_a_wrong_check_gets_one_error_without_its_value(keys: Any, advice: str) -> None:
     (error,) = check_health_checks("checks", [{**DEFAULTS, **keys}])
     assert (advice in error, "secret" in error) == (True, False)
+
+
+@pytest.mark.parametrize(("path", "is_refused"), [("/", False), ("/no-such-page", True)])
+def test_a_new_page_is_asked_on_this_node(path: str, is_refused: bool) -> None:
+    with http.server.HTTPServer(("127.0.0.1", 0), http.server.SimpleHTTPRequestHandler) as server:
+        threading.Thread(target=server.serve_forever).start()
+        check = NewCheck("web", [f"http://shop.invalid:{server.server_port}{path}"], "nobody", 60)
+        try:
+            findings = try_new_check(lambda _command: (0, "", ""), check)
+        finally:
+            server.shutdown()
+    assert [finding["rule"] for finding in findings] == ["new-check-fails"] * is_refused
+
+
+@pytest.mark.parametrize(("codes", "is_refused"), [([0], False), ([124, 0], False), ([1, 1], True)])
+def test_one_slow_answer_refuses_no_new_command(codes: list[int], is_refused: bool) -> None:
+    answers = iter(codes)
+    check = NewCheck("web", ["/bin/sh"], "nobody", 1)
+    assert bool(try_new_check(lambda _command: (next(answers), "", ""), check)) == is_refused

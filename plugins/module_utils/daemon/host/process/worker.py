@@ -68,7 +68,8 @@ class Outcome:
         if self.timed_out:
             return "did not end in time and was killed"
         tail = self.output.strip().splitlines()[-1:] or [""]
-        return f"exit code {self.code}" + (f": {tail[0][:200]}" if tail[0] else "")
+        text = "".join(character if character.isprintable() else " " for character in tail[0][:200])
+        return f"exit code {self.code}" + (f": {text}" if text else "")
 
 
 class ScriptFailure(TypedDict):

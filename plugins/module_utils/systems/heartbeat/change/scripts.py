@@ -8,9 +8,14 @@ import glob
 import os
 from collections.abc import Iterator
 
+from ....catalogue.finding import FindingData
 from ....daemon.config.machine import Machine
 from ....daemon.config.model import Configuration
+from ....host.process import Run
+from ....pipeline.health_checks import build_tcp_command
+from ....pipeline.new_checks import NewCheck, try_new_check
 from ....pipeline.types import Unmet
+from ..config.status import Status, list_held_groups
 
 #: the setting of the unit -> the directories that it hides from the daemon
 _HIDDEN = {
@@ -35,6 +40,19 @@ def find_missing_programs(configuration: Configuration, machine: Machine) -> Ite
         if not machine.user_exists(user):
             message = f"the health check {program} has the user {user}, who does not exist. Create that user first"
             yield {"prerequisites": ["packages"], "message": message}
+
+
+def try_new_checks(run: Run, old: Configuration, new: Configuration, status: Status) -> Iterator[FindingData]:
+    """Yield each new check that would kill the services that this node runs. Raises OSError."""
+    keys = [group["key"] for group in list_held_groups(status)]
+    held = [group for group in old.groups if group.key in keys and group.services()]
+    for check in new.settings.health_checks:
+        services = [group.services() for group in new.groups if group.has_name(check.group)]
+        # A service that this run adds cannot answer yet.
+        is_running = any(group.has_name(check.group) and group.services() in services for group in held)
+        if is_running and not check.primary_only and check not in old.settings.health_checks:
+            target = build_tcp_command(check.target[0], int(check.target[1])) if check.kind == "tcp" else check.target
+            yield from try_new_check(run, NewCheck(check.group, target, check.user, check.timeout_ms / 1000))
 
 
 def find_hidden_scripts(configuration: Configuration, config_dir: str, unit_text: str) -> Iterator[str]:

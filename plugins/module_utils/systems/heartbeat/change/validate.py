@@ -149,7 +149,7 @@ def validate_node(run: Run, ask: Ask, config: Config, is_installed: bool) -> Val
     shown_files = [entry for entry in config["daemon_files"] if not entry["path"][0].endswith("/authkeys")]
     validation: Validation = {
         "errors": errors,
-        "findings": [],
+        "findings": list(scripts.try_new_checks(run, *changes, status)) if changes and status else [],
         "files": files,
         "unmet": unmet + (support.find_unknown_units(run, config) if is_installed else []),
         "warnings": warnings,

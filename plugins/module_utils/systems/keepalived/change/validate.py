@@ -12,25 +12,27 @@ import os
 import re
 import shutil
 import time
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from typing import Optional
 
-from ....catalogue.finding import Finding
+from ....catalogue.finding import Finding, FindingData
 from ....catalogue.output import format_problem
-from ....host import packages, systemd
+from ....host import network, packages, systemd
 from ....host.files import diff_entries, diff_texts, find_differing, read_text
 from ....host.inspection import Node
 from ....host.process import Run
 from ....host.trust import describe_unsafe_files, format_refusal
+from ....pipeline.new_checks import NewCheck, try_new_check
 from ....pipeline.templates import RenderedFile, format_location, mask_secrets
 from ....pipeline.types import Unmet
-from ..config.calls import CURL
+from ..config.calls import CURL, PRIMARY_CHECK
+from ..config.checks import list_tracked_calls
 from ..config.header import parse_header
 from ..config.options import Options, find_daemon, read_options
 from ..config.parser import Document, parse_config
 from ..config.preprocessor import read_matching_files
 from ..config.restart_units import RestartUnits, read_restart_units
-from ..config.routers import list_passwords, read_routers
+from ..config.routers import list_passwords, list_vips, read_routers
 from ..read.config_test import (
     describe_test_error,
     describe_unsafe_includes,
@@ -121,7 +123,7 @@ def validate_node(run: Run, config: Config, is_check_mode: bool) -> Validation:
         **change,
         **files,
         "errors": [mask_secrets(error, passwords) for error in errors],
-        "findings": [],
+        "findings": list(_try_new_checks(run, old_document, new_document)) if is_changing and not unsafe else [],
         "unmet": unmet,
         "warnings": warnings,
         "is_pending": is_changing or bool(missing) or not is_installed,
@@ -136,6 +138,20 @@ def validate_node(run: Run, config: Config, is_check_mode: bool) -> Validation:
         "obsolete_units": restart_units.obsolete,
         "needs_backup": content not in ("", conf["content"]) and (header.is_edited or not header.shared_hash),
     }
+
+
+def _try_new_checks(run: Run, old: Document, new: Document) -> Iterator[FindingData]:
+    """Only a check for the primary takes the VIP from all nodes if it fails on all."""
+    for router in read_routers(old)[0]:
+        name = router["name"]
+        known = [call.options.get("id") for call in list_tracked_calls(old, name)]
+        for call in list_tracked_calls(new, name):
+            if call.kind != "health" or not call.section.value.startswith(PRIMARY_CHECK) or call.options["id"] in known:
+                continue
+            interfaces = network.parse_interfaces(link for link in network.read_links(run) if link["ifname"] != "lo")
+            if any(entry["address"] in list_vips([router]) for entries in interfaces.values() for entry in entries):
+                target = call.command[-1:] if list(call.command[:2]) == [CURL, "--disable"] else call.command
+                yield from try_new_check(run, NewCheck(name, target, call.user, float(call.options["timeout"])))
 
 
 def _diff_config(conf: RenderedFile, path_in_use: str) -> str:

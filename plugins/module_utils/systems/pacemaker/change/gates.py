@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from ....catalogue.rule import Gate
 from ....pipeline import endings, vips
+from ....pipeline.new_checks import NEW_CHECK_FAILS
 
 WRONG_UNIT_NAME = Gate(
     "wrong-unit-name",
@@ -83,6 +84,7 @@ GATES = (
     VERB_WITHOUT_QUORUM,
     NO_HAND_OVER,
     *endings.GATES,
+    NEW_CHECK_FAILS,
     vips.VIP_IS_GATEWAY,
     vips.VIP_IN_USE,
 )

@@ -8,23 +8,26 @@ import base64
 import ipaddress
 import os
 import re
+import shlex
 import socket
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Optional
 from xml.etree.ElementTree import Element
 
-from ....host import network
+from ....catalogue.finding import FindingData
+from ....host import network, systemd
 from ....host.files import diff_texts, read_text
 from ....host.packages import detect_os_family, find_missing
 from ....host.process import HostError, read_environment
 from ....pipeline.endings import refuse_endings
 from ....pipeline.errors import ValidationError
+from ....pipeline.new_checks import NewCheck, try_new_check
 from ....pipeline.templates import RenderedFile, format_location
 from ..config import daemons
-from ..config.cib.elements import MONITOR_ID_PREFIXES, get_id, list_primitives, make_empty_cib
+from ..config.cib.elements import MONITOR_ID_PREFIXES, Primitive, get_id, list_primitives, make_empty_cib
 from ..config.cib.existing import ExistingObjects, is_in_run_maintenance, read_properties
-from ..config.cib.group_agents import add_group_agents
+from ..config.cib.group_agents import CHECK_AGENT, add_group_agents
 from ..config.cib.merge import Scope
 from ..config.cib.rename import rename_nodes
 from ..config.cib.resources import AgentInputs, build_resources
@@ -34,7 +37,7 @@ from ..config.corosync import qdevice
 from ..config.corosync.parser import Keys, find_value_line, list_nodes, parse_config
 from ..read.cli import NOT_INSTALLED, Cli, MissingAgentError, are_tools_installed
 from ..read.files import describe_cib, extract_message
-from ..read.group_agents import check_root_programs
+from ..read.group_agents import check_root_programs, list_agents
 from ..read.local import read_local_resources
 from ..read.status import Move
 from ..rules.local import find_starts_beside_unit
@@ -257,6 +260,8 @@ def _validate_local_resources(cli: Cli, config: Config, validation: Validation) 
     for primitive in list_primitives(resources):
         resource = local[primitive.name]
         validation["errors"] += check_root_programs(primitive)
+        if primitive.agent == CHECK_AGENT and "unit" in primitive.parameters:
+            validation["findings"] += _try_check(cli, primitive)
         if parse_boolean(primitive.meta.get("is-managed")) is False:
             continue
         if resource["is_enabled"]:
@@ -268,6 +273,22 @@ def _validate_local_resources(cli: Cli, config: Config, validation: Validation) 
                 config["params"]["host"], start.text, start.remedy, subject=start.subject
             )
             validation["findings"].append(replace(refusal, command=start.command).to_data())
+
+
+def _try_check(cli: Cli, check: Primitive) -> list[FindingData]:
+    """Try a check if it is new, and a running cluster has its service here."""
+    options = check.parameters
+    if not systemd.is_running(systemd.read_unit(cli.run, options["unit"], "ActiveState", "MainPID")):
+        return []
+    try:
+        cib = cli.query_cib()
+    except HostError:
+        return []
+    units = [primitive.unit for primitive in list_primitives(cib.findall("configuration/resources/*"))]
+    if options["unit"] not in units or any(known.parameters == options for known in list_agents(cib, CHECK_AGENT)):
+        return []
+    target = [options["url"]] if "url" in options else shlex.split(options["command"])
+    return try_new_check(cli.run, NewCheck(options["group"], target, options["user"], float(options["seconds"])))
 
 
 def _has_pending_changes(config: Config, validation: Validation) -> bool:

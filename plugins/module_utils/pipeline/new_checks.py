@@ -1,0 +1,72 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Tries a new health check on the node that serves, before a typing error in it can end a service."""
+
+from __future__ import annotations
+
+import pwd
+import shutil
+from collections.abc import Sequence
+from typing import NamedTuple
+from urllib.parse import urlsplit
+
+from ..catalogue.finding import FindingData
+from ..catalogue.rule import Gate
+from ..host.client import Endpoint, request_status
+from ..host.process import Run
+from ..host.trust import describe_unsafe_files
+from .health_checks import LOOPBACK, find_address
+
+NEW_CHECK_FAILS = Gate(
+    "new-check-fails",
+    "A new health check fails on the node that serves",
+    "The service is killed, or the VIP leaves that node",
+)
+
+
+class NewCheck(NamedTuple):
+    """``target`` is a URL, or a program with its arguments."""
+
+    group: str
+    target: Sequence[str]
+    user: str
+    timeout_s: float
+
+
+def try_new_check(run: Run, check: NewCheck) -> list[FindingData]:
+    """Return a finding if the check fails twice. Raises OSError."""
+    error = _try_once(run, check) and _try_once(run, check)
+    if not error:
+        return []
+    text = f"the new health check {check.target[0].partition('?')[0]} fails where {check.group} serves: {error}"
+    remedy = "Correct the check, or change the service first"
+    return [NEW_CHECK_FAILS.refuse("", text, remedy, subject=check.group).to_data()]
+
+
+def _try_once(run: Run, check: NewCheck) -> str:
+    """A program or user that is missing, and an unsafe program, have messages of their own."""
+    program = check.target[0]
+    if not program.startswith("/"):
+        return _ask_page(program, check.timeout_s)
+    try:
+        account = pwd.getpwnam(check.user)
+    except KeyError:
+        return ""
+    if not shutil.which(program) or (account.pw_uid == 0 and describe_unsafe_files([program])):
+        return ""
+    limit = ["env", "--chdir=/", "timeout", "--kill-after=1", f"{check.timeout_s:g}"]
+    user = ["setpriv", f"--reuid={account.pw_uid}", f"--regid={account.pw_gid}", "--init-groups", "--reset-env"]
+    # Another user must not get the terminal of this session.
+    detach = ["sh", "-c", 'exec setsid --wait "$@" </dev/null >/dev/null 2>&1', "sh"]
+    code = run([*detach, *limit, *user, *check.target])[0]
+    return {0: "", 124: "timed out"}.get(code, f"exit code {code} as the user {check.user}")
+
+
+def _ask_page(url: str, timeout_s: float) -> str:
+    parts = urlsplit(url)
+    port = parts.port or (443 if parts.scheme == "https" else 80)
+    try:
+        status = request_status(Endpoint(address=find_address(url) or LOOPBACK, port=port, url=url), timeout_s)
+    except OSError as error:
+        return (error.strerror or str(error)).lower()
+    return "" if 0 < status < 400 else f"status {status or 'unknown'}"
