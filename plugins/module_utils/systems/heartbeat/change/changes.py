@@ -57,7 +57,10 @@ def find_moving_addresses(
     for group in new.groups:
         holder = get_holders(status).get(group.key) or status["node"]
         stays = new.settings.auto_failback is Failback.OFF or _was_moved_by_hand(group, status, running)
-        node = holder if stays else group.preferred
+        follows_primary = any(
+            check.primary_only and group.has_name(check.group) for check in new.settings.health_checks
+        )
+        node = holder if stays or follows_primary else group.preferred
         for address in group.addresses():
             if address.bare_ip() not in devices:
                 continue
