@@ -14,7 +14,7 @@ CHECK := lint unit
 TEST := $(CHECK) core-heartbeat
 INTEGRATION := $(addprefix integration-,daemon redis_cluster drill lab tomcat fault elasticsearch packages)
 DAEMON := simulation short-fuzz short-soak integration-daemon
-CI_TEST := $(TEST) ansible-lint plays-newest simulation short-fuzz $(INTEGRATION:%=short-%) short-soak \
+CI_TEST := $(TEST) ansible-lint short-plays simulation short-fuzz $(INTEGRATION:%=short-%) short-soak \
 	$(addprefix core-,pacemaker keepalived redis_cluster)
 CONTROLLER := ansible-lint plays-oldest plays-newest rendered sanity site
 GATE := $(CHECK) $(CONTROLLER) workflows $(DAEMON) $(INTEGRATION) $(addprefix example-,readme site $(SYSTEMS)) \
@@ -28,7 +28,7 @@ ROTATION := $(LONG_LISTS) $(LONG_LISTS:long-%=other-debian-%) \
 ALL := $(GATE) $(ROTATION) $(CI_TEST) $(MAIN_SCENARIOS:%=core-%)
 
 # Stages run two at a time, in three rounds. First those that keep a processor busy, so that they delay no cluster.
-BUSY := $(CHECK) $(CONTROLLER) workflows simulation short-fuzz slow-unit slow-simulation slow-fuzz
+BUSY := $(CHECK) $(CONTROLLER) workflows simulation short-plays short-fuzz slow-unit slow-simulation slow-fuzz
 # Last, and alone, those whose probes see false outages on a busy machine.
 # Beside another cluster, a long list also takes nearly twice as long.
 ALONE := long-% other-debian-% \
@@ -110,6 +110,10 @@ selinux: lab ## The confined daemons in an emulated machine with SELinux enforci
 # Variants of other targets.
 plays-oldest plays-newest:
 	@$(MAKE) plays ANSIBLE=$(@:plays-%=%)
+
+# Without the two files that run whole roles again and again. They take more than half of the time.
+short-plays:
+	@PYTEST_ADDOPTS="$(addprefix --ignore=tests/unit/roles/,test_any_play.py test_cluster.py)" $(MAKE) plays-newest
 
 elasticsearch-7 elasticsearch-8:
 	@STEADFAST_ELASTICSEARCH=$(@:elasticsearch-%=%) $(MAKE) core-elasticsearch

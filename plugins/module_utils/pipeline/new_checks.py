@@ -19,8 +19,8 @@ from .health_checks import LOOPBACK, find_address
 
 NEW_CHECK_FAILS = Gate(
     "new-check-fails",
-    "A new health check fails on the node that serves",
-    "The service is killed, or the VIP leaves that node",
+    "A new health check fails that can end a service",
+    "The service is killed, or the VIP may be on no node",
 )
 
 
