@@ -136,8 +136,8 @@ def test_no_setting_of_the_role_can_be_overridden_silently(version: str) -> None
             ).render_settings()[key]
         except ValidationError:
             continue
-    # These are defaults without a variable.
-    keepalive = {f"transport.tcp.keep_{name}": "other" for name in ("idle", "interval", "count")}
+    # From 7.4 on, these are defaults without a variable.
+    keepalive = {f"transport.tcp.keep_{name}": "other" for name in ("idle", "interval", "count") if version != "7.0.1"}
     assert accepted_settings == {"cluster.routing.allocation.awareness.attributes": "zone,other", **keepalive}
 
 
