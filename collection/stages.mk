@@ -24,6 +24,7 @@ ROTATION := $(LONG_LISTS) $(LONG_LISTS:long-%=other-debian-%) \
 	$(addprefix core-,$(filter-out heartbeat_interop,$(SIDE_SCENARIOS)) node tutorials) \
 	$(addprefix newest-,$(SIDE_SCENARIOS) node) oldest-tutorials \
 	$(foreach kind,verbs estates machines matrix,$(SYSTEMS:%=$(kind)-%)) elasticsearch-7 elasticsearch-8 security selinux \
+	$(addprefix workload-,haproxy postgresql large_redis java_apps lvs web_stack) \
 	$(addprefix cloud-,heartbeat keepalived pacemaker) $(addprefix slow-,unit simulation soak fuzz)
 ALL := $(GATE) $(ROTATION) $(CI_TEST) $(MAIN_SCENARIOS:%=core-%)
 
@@ -97,6 +98,9 @@ cloud-%: lab ## An Elastic IP, with the command aws and a stand-in for AWS: make
 	@source $(TOOLS)/uv-settings.sh; .venv/bin/uv pip install --quiet --python .venv/bin/python --target .cache/moto \
 		'moto[ec2]==5.2.7' flask==3.1.3 flask-cors==6.1.0
 	@$(LAB_PYTEST) tests/cloud --system $*
+
+workload-%: lab ## A worked example with other people's software: make workload-postgresql
+	@$(call in_lab,workload-$*) $(LAB_PYTEST) tests/workloads/test_$*.py
 
 matrix-sample: ## Two cells of the matrix
 	@$(MAKE) matrix-keepalived TESTS="-k 'service-kill/serving or cable-eth0/serving'"

@@ -40,6 +40,18 @@ EXAMPLES: Mapping[str, tuple[str, str, Mapping[str, tuple[str, ...]]]] = {
     "elasticsearch": ("docs/systems/elasticsearch.md", "elasticsearch", {"elasticsearch": ("es1", "es2", "es3")}),
     "tomcat": ("docs/systems/tomcat.md", "tomcat", {"tomcat": ("app1", "app2", "app3"), "mod_jk": ("lb1", "lb2")}),
 }
+#: The same for the worked examples with other people's software. Their tests in ``tests/workloads`` install it.
+WORKLOADS: Mapping[str, tuple[str, str, Mapping[str, tuple[str, ...]]]] = {
+    "haproxy": ("docs/examples/haproxy.md", "keepalived", {"keepalived": ("lb1", "lb2"), "web": _WEB}),
+    "postgresql": ("docs/examples/postgresql.md", "pacemaker", {"pacemaker": ("db1", "db2")}),
+    "large_redis": ("docs/examples/large-redis.md", "redis_cluster", {"redis_cluster": ("db1", "db2", "db3")}),
+    "java_apps": (
+        "docs/examples/java-applications.md",
+        "tomcat",
+        {"tomcat": ("app1", "app2"), "mod_jk": ("lb1", "lb2")},
+    ),
+}
+_PAGES = {**EXAMPLES, **WORKLOADS}
 
 
 @dataclass(frozen=True)
@@ -55,7 +67,7 @@ class Example:
     @property
     def system(self) -> str:
         """The system, and the name of its playbook."""
-        return EXAMPLES[self.name][1]
+        return _PAGES[self.name][1]
 
     @property
     def systems(self) -> list[str]:
@@ -85,7 +97,7 @@ class Example:
     @property
     def groups(self) -> Mapping[str, tuple[str, ...]]:
         """Group -> its machines."""
-        return EXAMPLES[self.name][2]
+        return _PAGES[self.name][2]
 
     @property
     def nodes(self) -> list[str]:
@@ -220,7 +232,7 @@ class Example:
         lab = yaml.safe_load(self._lab_inventory.read_text(encoding="utf-8"))["all"]
         example = yaml.safe_load(_replace_addresses(read_example(self.name), lab))
         if "all" not in example:
-            hosts = dict.fromkeys(EXAMPLES[self.name][2][self.system])
+            hosts = dict.fromkeys(_PAGES[self.name][2][self.system])
             example = {"all": {"children": {self.system: {"hosts": hosts, "vars": example}}}}
         (self.directory / "variables.yml").write_text(yaml.safe_dump(dict(self.variables)), encoding="utf-8")
         (self.directory / "inventory.yml").write_text(yaml.safe_dump(example, sort_keys=False), encoding="utf-8")
@@ -254,7 +266,7 @@ class Example:
 
 def read_example(name: str) -> str:
     """Return the first YAML block of the page of an example."""
-    page = (ROOT / EXAMPLES[name][0]).read_text(encoding="utf-8")
+    page = (ROOT / _PAGES[name][0]).read_text(encoding="utf-8")
     return str(re.findall(r"(?s)```yaml\n(.*?)```", page)[0])
 
 

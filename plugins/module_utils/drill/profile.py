@@ -102,6 +102,8 @@ class Profile:
     optional_probes: Sequence[str] = ()
     #: name of a probe -> its limits beside the outage, such as ``lost_writes: 0``
     limits: Mapping[str, Mapping[str, float]] = field(default_factory=dict)
+    #: Name of a probe -> a key of ``limits`` -> why the cluster has nothing that this measure could prove.
+    untested: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     #: by the names that the probes use in options such as ``password_file``
     files: Mapping[str, ClientFile] = field(default_factory=dict)
     #: addresses that move between the nodes
