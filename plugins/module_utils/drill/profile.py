@@ -114,6 +114,8 @@ class Profile:
     data_risk: str = ""
     #: the same for a restart of one of ``units``
     restart_risk: str = ""
+    #: Node -> the faults after which it must not rejoin by itself -> what the operator has to do. The series ends there.
+    rebuilds: Mapping[str, Mapping[Effect, str]] = field(default_factory=dict)
     #: what else clients may notice, or ''
     warning: str = ""
     #: brings back the present roles, if the cluster would not survive the next fault without that

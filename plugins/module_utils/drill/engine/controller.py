@@ -37,6 +37,8 @@ def finish_plan(machine: Machine, _assess: Assess) -> Phase:
     steps: list[PlannedStep] = []
     for drill in machine.queue:
         steps += plan_steps(settings, cluster, drill["steps"], probes, steps[-1].target if steps else "")
+        if steps[-1].rebuild:
+            break
     profile = cluster.profile
     progress = machine.progress
     lines = [f"{settings.system or 'Cluster'}: {', '.join(settings.nodes)}. {profile.summary if profile else ''}"]
@@ -49,6 +51,8 @@ def finish_plan(machine: Machine, _assess: Assess) -> Phase:
     rows = [[planned.title, planned.target, _describe_effect(planned)] for planned in steps]
     lines += ["", format_table(["FAULT", "NODE (NOW)", "CLIENTS NOTICE"], rows)]
     lines += ["", profile.warning] if profile and profile.warning else []
+    if steps and steps[-1].rebuild:
+        lines += ["", f"WARNING: The drill ends after '{steps[-1].title}'. {steps[-1].rebuild}"]
     if warnings := describe_other_systems(settings, cluster, steps):
         lines += ["", *warnings]
     if profile and profile.processes:
@@ -125,7 +129,8 @@ def finish_verdict(machine: Machine, _assess: Assess) -> Phase:
     if len(verdicts) < len(machine.steps):
         return _begin_step(machine)
     machine.step_verdicts = []
-    if "inconclusive" in verdicts and "fail" not in verdicts and machine.attempt < machine.settings.tries:
+    can_go_on = not machine.current.planned.rebuild
+    if can_go_on and "inconclusive" in verdicts and "fail" not in verdicts and machine.attempt < machine.settings.tries:
         machine.attempt += 1
         machine.messages.append(
             f"The drill could not be judged. Try {machine.attempt} of {machine.settings.tries} follows."
@@ -137,7 +142,7 @@ def finish_verdict(machine: Machine, _assess: Assess) -> Phase:
         machine.progress["done"].append(name)
     machine.attempt = 1
     machine.queue = machine.queue[1:]
-    return _begin_step(machine) if machine.queue else Phase.END
+    return _begin_step(machine) if machine.queue and can_go_on else Phase.END
 
 
 def find_failure(machine: Machine) -> str:
@@ -150,7 +155,7 @@ def find_failure(machine: Machine) -> str:
     counts = {"failed": verdicts.count("fail"), "could not be judged": verdicts.count("inconclusive")}
     failures = [f"{count} of {len(verdicts)} drills {outcome}" for outcome, count in counts.items() if count]
     if failures and machine.settings.enforce:
-        ending = "" if machine.faults else " All faults have ended."
+        ending = "" if machine.broken_nodes else " All faults have ended."
         return f"{', and '.join(failures)}. See {machine.report_dir}/report.html.{ending}"
     return ""
 

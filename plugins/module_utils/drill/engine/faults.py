@@ -77,6 +77,10 @@ def handle_fault(machine: Machine, host: str, reply: Reply) -> None:
         "uncertainty_ns": uncertainty_ns,
         "text": text,
     }
+    if planned.rebuild:
+        measurement.notes.append(f"The drill ends here, without {planned.target}. {planned.rebuild}")
+        if titles := machine.titles_left[1:]:
+            measurement.notes.append(f"Not played: {'; '.join(titles)}.")
     if planned.fault == "heal":
         del machine.faults[-1:]
     ended = _ENDS.get(planned.fault), planned.target

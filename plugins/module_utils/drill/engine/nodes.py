@@ -64,7 +64,7 @@ def list_settling_nodes(machine: Machine) -> list[str]:
     planned = machine.current.planned
     nodes = [node for node in list_intact_nodes(machine) if node != planned.target or planned.fault in RETURNS]
     nodes = [node for node in nodes if machine.settings.system or _get_settled_command(machine, node)]
-    return [*nodes, planned.target, *nodes] if planned.fault == "reboot" else nodes
+    return [*nodes, planned.target, *nodes] if planned.fault == "reboot" and not planned.rebuild else nodes
 
 
 def request_settling(machine: Machine, node: str) -> Request:
@@ -103,7 +103,7 @@ def request_check(machine: Machine, node: str) -> Request:
         if measurement
         else min(settings.timeout_seconds, _FIRST_WAIT_S)
     )
-    is_healed = measurement is not None and not machine.faults
+    is_healed = measurement is not None and not machine.broken_nodes
     arguments = _build_arguments(machine, node, commands.healthy or commands.settled * is_healed, timeout_s)
     queries = {"holder": commands.holder, "about": "" if node in machine.about else commands.about}
     queries["boot"] = _BOOT
@@ -122,7 +122,7 @@ def request_check(machine: Machine, node: str) -> Request:
         reads_clock=settings.may_break and node not in machine.clocks,
         restore=restore if restore and restore.node == node else None,
         node=arguments,
-        state=StateRequest(timeout_s, machine.broken_nodes, bool(machine.faults))
+        state=StateRequest(timeout_s, machine.broken_nodes, bool(machine.broken_nodes))
         if _can_judge_states(machine)
         else None,
         retry_s=timeout_s if measurement else 0,
@@ -167,7 +167,7 @@ def finish_check(machine: Machine, assess: Assess) -> Phase:
     # What a system chooses for a drill must not depend on the order of the reading.
     reading.states = {node: reading.states[node] for node in machine.settings.nodes if node in reading.states}
     reading.facts = {node: reading.facts[node] for node in machine.settings.nodes if node in reading.facts}
-    has_no_fault = not machine.faults
+    has_no_fault = not machine.broken_nodes
     can_assess = reading.states and not reading.problems
     assessment = assess(reading.states, reading.facts if has_no_fault else {}) if can_assess else Assessment()
     problems = reading.problems or assessment.node_problems
@@ -195,7 +195,7 @@ def find_stopped_unit(machine: Machine) -> str:
     """Return the unit that the present fault may leave stopped on its node, or ''."""
     planned = machine.current.planned
     unit = get_unit(machine.settings, machine.cluster, planned.target)
-    is_left = machine.settings.system and unit and planned.fault in _LEAVE_STOPPED
+    is_left = machine.settings.system and unit and planned.fault in _LEAVE_STOPPED and not planned.rebuild
     return (planned.restarts_unit or unit) if is_left else ""
 
 

@@ -125,8 +125,11 @@ class Machine:
 
     @property
     def broken_nodes(self) -> list[str]:
-        """The nodes that have a fault now."""
-        return sorted({fault.planned.target for fault in self.faults})
+        """The nodes that have a fault now, or that need a rebuild after it."""
+        nodes = {fault.planned.target for fault in self.faults}
+        if self.measurement and self.measurement.fault and self.measurement.planned.rebuild:
+            nodes.add(self.measurement.planned.target)
+        return sorted(nodes)
 
     @property
     def titles_left(self) -> list[str]:

@@ -82,6 +82,8 @@ class PlannedStep:
     missed_failover_ms: float = 0
     #: whether the node that has the VIP vanishes, so that a client of that VIP has to notice something
     loses_vip_holder: bool = False
+    #: see ``Profile.rebuilds``; or ''
+    rebuild: str = ""
 
     @property
     def fault(self) -> str:
@@ -106,7 +108,8 @@ def plan_steps(
         bound = bound and replace(bound, outage_ms=bound.outage_ms * settings.budget_factor)
         is_unwatched = effect is Effect.SERVICE and not _is_service_monitored(cluster.profile)
         budgets, is_derived = _merge_budgets(settings, cluster, step, probes, bound)
-        is_healed = following is None or step.get("heal", following["fault"] not in RETURNS)
+        rebuild = _find_rebuild(cluster.profile, target, effect)
+        is_healed = following is None or bool(rebuild) or step.get("heal", following["fault"] not in RETURNS)
         watch_s = _compute_watch_s(cluster.profile, effect, bound)
         seconds = (
             _SPARE_S + (0 if is_healed else _NEXT_STEP_S) + 2 * max(watch_s, bound.outage_ms / 1000 if bound else 0)
@@ -138,8 +141,11 @@ def plan_steps(
                 loses_vip_holder=step["fault"] in ("power_off", "isolate") and _has_vip(cluster.profile, target),
                 restarts_unit=options.get("unit", "") if is_unwatched and step["fault"] == "process_kill" else "",
                 cleanup_command=previous.cleanup_command if previous and step["fault"] in RETURNS else cleanup,
+                rebuild=rebuild,
             )
         )
+        if rebuild:
+            break
     return planned
 
 
@@ -285,6 +291,10 @@ def _find_bound(profile: Optional[Profile], target: str, effect: Optional[Effect
         return NO_OUTAGE
     bounds = profile.bounds[target]
     return bounds.get(effect) or bounds.get(_SIMILAR_EFFECTS.get(effect, effect))
+
+
+def _find_rebuild(profile: Optional[Profile], target: str, effect: Optional[Effect]) -> str:
+    return profile.rebuilds.get(target, {}).get(effect, "") if profile and effect else ""
 
 
 def _add_return(loss: Bound, return_bound: Optional[Bound]) -> Bound:
