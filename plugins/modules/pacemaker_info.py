@@ -169,6 +169,11 @@ manual_stop:
   type: str
   returned: always
   sample: ""
+needs_rebuild:
+  description: Whether this node went down as a primary of PostgreSQL, and stays stopped. RV(manual_stop) then says so.
+  type: bool
+  returned: always
+  sample: false
 problems:
   description: What is wrong, one sentence each. Empty when the cluster is healthy.
   type: list
@@ -196,7 +201,7 @@ prediction:
   description: With O(predicts), the C(errors) against the verb, its C(effects), and the C(resources) to move.
   type: dict
   returned: always
-  sample: {errors: [], effects: [], has_pause: false, resources: []}
+  sample: {errors: [], replica_errors: [], effects: [], has_pause: false, resources: []}
 fence_failures:
   description: With O(simulates_failover), each peer that this node could not fence, and why.
   type: dict

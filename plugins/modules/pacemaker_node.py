@@ -33,8 +33,10 @@ options:
         the move is removed, unless the resource would move back. It is also removed after a move that failed or was
         interrupted. It stays if the move takes longer than O(wait_timeout). A constraint of C(crm_resource --move) or
         C(--ban) stays, and is an error if it prevents the move.
+      - For a promotable clone, V(move) moves the promoted role.
       - V(clear) removes the constraints that moves have left, also those made by hand.
       - V(start_run_maintenance) and V(end_run_maintenance) are for the role. An operator's maintenance stays.
+      - V(wait_replica) waits until all that is promoted on O(node) can be promoted elsewhere. Run it on that node.
       - V(wait_offline) waits until a node has left or was fenced. V(remove) then removes it from the CIB.
     type: str
     required: true
@@ -48,6 +50,7 @@ options:
       - clear
       - start_run_maintenance
       - end_run_maintenance
+      - wait_replica
       - wait_offline
       - remove
   node:
@@ -100,7 +103,7 @@ constraint_is_kept:
   returned: when action is move and changed
   sample: false
 nodes:
-  description: Where the resource runs afterwards.
+  description: Where the resource runs afterwards. For a promotable clone, where it is promoted.
   type: list
   elements: str
   returned: when O(resource) is given and not in check mode

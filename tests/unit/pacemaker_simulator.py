@@ -42,6 +42,7 @@ def _load_defaults() -> dict[str, Any]:
 @cache
 def _compile(name: str) -> jinja2.Template:
     environment = jinja2.Environment(trim_blocks=True, lstrip_blocks=True, keep_trailing_newline=True)
+    environment.loader = jinja2.FileSystemLoader(ROOT / "roles/pacemaker/templates")
     environment.filters.update(ternary=lambda value, yes, no: yes if value else no, combine=lambda a, b: {**a, **b})
     source = (ROOT / "roles/pacemaker/templates" / name).read_text()
     return environment.from_string(source.removeprefix("#jinja2: lstrip_blocks: True\n"))

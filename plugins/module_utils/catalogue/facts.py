@@ -108,6 +108,8 @@ class Member(Generic[FilesT, RuntimeT]):
     can_serve: bool = False
     #: whether an operator has drained it
     is_drained: bool = False
+    #: whether it is right not to start it at boot
+    may_start_by_hand: bool = False
     #: If an operator has stopped it: a sentence that says so, with the command that starts it.
     manual_stop: str = ""
     #: those of ``vips`` that clients can find on its host, without prefix lengths

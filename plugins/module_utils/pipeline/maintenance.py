@@ -32,6 +32,8 @@ class Status(TypedDict):
     #: the number of its VIPs, masters or instances
     served: int
     is_drained: bool
+    #: see ``System.list_disabled_units``
+    disabled_units: list[str]
 
 
 class Stage(Members):

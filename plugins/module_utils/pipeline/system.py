@@ -101,6 +101,8 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     verbs: Mapping[str, Verb[ParamsT, StateT, ValuesT, ConfigT, ValidationT]] = field(default_factory=dict)
     #: For maintain, if ``list_served`` does not say it: return how much a node serves. 0 means that it is idle.
     count_served: Optional[Callable[[StateT], int]] = None
+    #: Return the units that the role maintain has to start after a reboot, in their order.
+    list_disabled_units: Callable[[StateT], Sequence[str]] = lambda _state: ()
     #: For systems with several daemons on a node: return the names of those that were stopped by hand.
     list_stopped: Optional[Callable[[Mapping[str, StateT]], Iterable[str]]] = None
     #: Return the hosts that are drained, by the verb or by hand.

@@ -18,3 +18,9 @@
     # SSH answers before the cluster software has been started.
     test_command: systemctl is-system-running | grep -qE 'running|degraded'
   when: maintain_reboot | bool
+
+- name: Start the cluster software that ran before, and does not start at boot
+  ansible.builtin.systemd_service:
+    name: "{{ item }}"
+    state: started
+  loop: "{{ __maintain_status.systems.values() | map(attribute='disabled_units') | flatten }}"

@@ -356,7 +356,7 @@ argument_specs:
       pacemaker_enabled:
         type: bool
         default: true
-        description: Whether the cluster starts at boot. A run starts it in both cases.
+        description: Whether the cluster starts at boot. A run and C(maintain) start it in both cases. Set it to false for a replicated database.
 
       # The CIB
       # CIB variables: begin
@@ -460,7 +460,7 @@ argument_specs:
             type: list
             elements: dict
             default: []
-            description: Operations. Each replaces what the agent recommends for its action; the others stay as recommended.
+            description: Operations. Each replaces what the agent recommends for its action and role; the others stay as recommended.
             options:
               action:
                 type: str
@@ -615,7 +615,7 @@ argument_specs:
             type: list
             elements: dict
             default: []
-            description: Operations. Each replaces what the agent recommends for its action; the others stay as recommended.
+            description: Operations. Each replaces what the agent recommends for its action and role; the others stay as recommended.
             options:
               action:
                 type: str
@@ -1167,7 +1167,7 @@ argument_specs:
       pacemaker_settle_timeout:
         type: int
         default: 180
-        description: Seconds that nodes get to come online, and the cluster to settle.
+        description: Seconds that nodes get to come online, the cluster to settle, and a replica to catch up.
       pacemaker_firewall_openings:
         type: list
         elements: dict

@@ -11,13 +11,22 @@
           - {path: ["{{ __pacemaker_render.config.agents[0].path | dirname }}"], state: directory}
           - {path: ["{{ __pacemaker_render.config.boot_delay.path | dirname }}"], state: directory}
 
-    - name: Install the agents for links, health checks and cloud addresses
+    - name: Install the agents for links, health checks and cloud addresses, and the start guard
       ansible.builtin.copy:
         dest: "{{ __pacemaker_render.config.agents[item].path }}"
         content: "{{ __pacemaker_render.config.agents[item].content }}"
         mode: "0755"
       loop: "{{ range(__pacemaker_render.config.agents | length) | list }}"
       diff: false
+
+    - name: Tell the start guard that Pacemaker has already started in this boot
+      ansible.builtin.copy:
+        dest: /run/steadfast-pacemaker-may-start
+        content: ""
+        mode: "0644"
+      when:
+        - __pacemaker_render.config.units.pacemaker.pid > 0
+        - "'ExecCondition' in __pacemaker_render.config.boot_delay.content"
 
     - name: Write the systemd drop-in that delays Pacemaker at boot
       ansible.builtin.copy:

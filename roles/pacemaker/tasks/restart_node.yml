@@ -2,6 +2,14 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
+# The node of the last turn may not have caught up yet.
+- name: Wait until another node can be promoted
+  steadfast.ha.pacemaker_node:
+    action: wait_replica
+    node: "{{ pacemaker_node_name }}"
+    wait_timeout: "{{ pacemaker_settle_timeout }}"
+  when: cluster_turn.needs_replica
+
 # The restart of corosync stops and starts the units that require it. systemd finishes that even if the run is interrupted.
 - name: Hand the resources over, and restart corosync and Pacemaker
   ansible.builtin.systemd_service:

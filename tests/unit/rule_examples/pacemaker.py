@@ -119,6 +119,7 @@ def build_state(number: int, text: str, cib: Element) -> Any:
         "failover": failover,
         "missing_files": {},
         "checks": [],
+        "alerts": [],
         "cloud_addresses": [],
         "unasked_devices": {},
     }
@@ -219,9 +220,20 @@ BAN = '<constraints><rsc_location id="cli-ban-web" rsc="web" node="node2" score=
 UNMONITORED = {"name": "app", "service": {"unit": "app"}, "recommended_operations": False}
 OPEN_LINKS = {f"corosync-unsigned udp/{port}": "open" for port in (5405, 5406)}
 REPORT = {"name": "web", "text": "exit code 1", "remedy": "Repair it", "is_holder": True, "is_unknown": False}
+DATABASE: Any = {
+    "resources": [{"name": "db", "agent": "ocf:heartbeat:pgsqlms"}],
+    "clones": [{"name": "db-clone", "resource": "db", "promotable": True}],
+}
+PROMOTED = put("resources/db", roles={"node1": "Promoted", "node2": "Unpromoted"})
 EXAMPLES: dict[str, Example] = {
+    "replica-not-promotable": example(
+        **DATABASE, on_all=combine(PROMOTED, put("cib/promotion_scores", db={"node1": "1001", "node2": "-1000"}))
+    ),
+    "database-needs-rebuild": example(on_second=stop_node(needs_rebuild=True, manual_stop="it stays stopped")),
+    "database-rejoins-at-boot": example(**DATABASE, on_all=PROMOTED),
     "health-check-fails": example(on_second=put("slow", checks=[REPORT])),
     "cloud-address-not-routed": example(on_second=put("slow", cloud_addresses=[REPORT])),
+    "notify-script-failed": example(on_second=put("slow", alerts=[REPORT])),
     "no-quorum": example(on_all=put("", quorate=False)),
     "cluster-split": example(on_second=put("", dc="node2")),
     "node-offline": example(on_all=LOST),

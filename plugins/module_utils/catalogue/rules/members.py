@@ -87,7 +87,7 @@ def _check_boot(facts: AnyFacts) -> Iterator[Finding]:
             text = f"process {member.pid} was not started by a unit"
             yield Finding(member.host, text, subject=member.label, instance=member.instance)
         for unit in member.units:
-            if facts.machines[member.host]["starts_at_boot"].get(unit) is False:
+            if facts.machines[member.host]["starts_at_boot"].get(unit) is False and not member.may_start_by_hand:
                 command = f"systemctl enable {unit}"
                 yield Finding(member.host, f"{unit} is not enabled", "", unit, member.instance, command=command)
 

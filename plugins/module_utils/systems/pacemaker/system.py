@@ -8,7 +8,7 @@ from ...pipeline.system import System
 from ...pipeline.types import Arguments, StateQuery
 from .adopt.variables import adopt_cluster, list_variables
 from .change.check import check_configs
-from .change.gates import GATES
+from .change.gates import GATES, is_replica_needed
 from .change.plan import plan_change
 from .config.layout import DEFAULT_LAYOUT, complete_layout
 from .config.packages import list_packages
@@ -24,6 +24,7 @@ from .config.render import (
 from .config.values import compute_values
 from .read.members import (
     describe_cluster,
+    list_disabled_units,
     list_drained,
     list_members,
     list_missing,
@@ -47,9 +48,15 @@ def build_state_arguments(query: StateQuery[Params]) -> Arguments:
     # the playbook opens the firewall of qnetd after the role, and checks the device then
     checked_later = query.get_variable(query.host, "__pacemaker_checked_later") or []
     request = query.request
+    wait_s = query.params["settle_timeout"] if is_replica_needed(request.acceptance) else 0
+    predicts = {"verb": request.verb, "resource": request.resource, "wait_s": wait_s}
     is_affected = request.verb in PREDICTED_VERBS and request.node in ("", query.host)
+    if request.verb == "move" and not is_affected and request.node in query.params["members"]:
+        # Only a primary knows what its replicas have received.
+        predicts["target"] = query.get_variable(request.node, "pacemaker_node_name") or request.node
+        is_affected = True
     return {
-        **({"predicts": {"verb": request.verb, "resource": request.resource}} if is_affected else {}),
+        **({"predicts": predicts} if is_affected else {}),
         "layout": query.params["layout"],
         "absent": query.absent,
         "wants_fencing": not query.params["configuration"]["without_fencing"],
@@ -82,6 +89,7 @@ PACEMAKER: System[Params, State, Values, Config, Validation] = System(
     describe_drill=describe_drill,
     verbs=VERBS,
     list_drained=list_drained,
+    list_disabled_units=list_disabled_units,
     logs="'journalctl -u corosync -u pacemaker'",
     list_packages=list_packages,
     facts=("distribution", "network", "platform"),

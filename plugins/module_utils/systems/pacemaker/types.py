@@ -200,7 +200,7 @@ class Failover(TypedDict):
 
 
 class AgentReport(TypedDict):
-    """What is wrong with a health check or a cloud address on this node."""
+    """What is wrong with a health check, a cloud address or an alert on this node."""
 
     #: the resource
     name: str
@@ -217,6 +217,7 @@ class SlowFacts(TypedDict):
 
     checks: list[AgentReport]
     cloud_addresses: list[AgentReport]
+    alerts: list[AgentReport]
     failover: Failover
     #: an alert, a resource or a fence device that may run here -> the files that it needs, and that this node lacks
     missing_files: dict[str, list[str]]
@@ -229,6 +230,8 @@ class Prediction(TypedDict):
 
     #: why the verb has to be refused
     errors: list[str]
+    #: why no other instance can take over from a promoted one
+    replica_errors: list[str]
     #: what clients would notice
     effects: list[str]
     #: whether one of these is a stop and a start elsewhere
@@ -252,6 +255,8 @@ class State(Status, DaemonState):  # type: ignore[misc]  # both bases declare 'r
     corosync: CorosyncState
     #: by the keys of ``pacemaker_services``
     units: dict[str, UnitState]
+    #: whether the start guard keeps Pacemaker stopped. Then ``manual_stop`` has its reason, and no run starts it.
+    needs_rebuild: bool
     #: pcsd or qdevice -> a warning, if an operator has stopped it
     stopped_helpers: dict[str, str]
     interfaces: Interfaces
@@ -357,6 +362,8 @@ class BootDelayValues(TypedDict):
 
     #: corosync's token and consensus timeouts; 0 without fencing
     delay_seconds: int
+    #: the program that may forbid the start, if the cluster has the agent pgsqlms; or ''
+    start_guard: str
 
 
 class Config(TypedDict):

@@ -21,7 +21,7 @@ from pacemaker_simulator import Simulator
 from pacemaker_variables import NOTHING_PENDING
 
 RECORDED = Path(__file__).parent / "recorded"
-NO_OBJECTION = {"prediction": {"errors": [], "effects": [], "has_pause": False, "resources": []}}
+NO_OBJECTION = {"prediction": {"errors": [], "replica_errors": [], "effects": [], "has_pause": False, "resources": []}}
 
 
 @pytest.mark.parametrize(

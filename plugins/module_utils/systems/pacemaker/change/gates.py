@@ -4,6 +4,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
+from ....catalogue.acceptance import Acceptance
+from ....catalogue.finding import Finding
 from ....catalogue.rule import Gate
 from ....pipeline import endings, vips
 from ....pipeline.new_checks import NEW_CHECK_FAILS
@@ -66,6 +70,11 @@ NO_HAND_OVER = Gate(
     "A resource would stop, or stay where it is",
     "always",
 )
+NO_REPLICA_READY = Gate(
+    "no-replica-ready",
+    "A promoted instance would stop, and no other is ready",
+    "Clients are not served, or the latest writes are lost",
+)
 
 GATES = (
     WRONG_UNIT_NAME,
@@ -83,8 +92,20 @@ GATES = (
     STARTS_OUTSIDE_CLUSTER,
     VERB_WITHOUT_QUORUM,
     NO_HAND_OVER,
+    NO_REPLICA_READY,
     *endings.GATES,
     NEW_CHECK_FAILS,
     vips.VIP_IS_GATEWAY,
     vips.VIP_IN_USE,
 )
+
+
+def refuse_demotion(reasons: Sequence[str]) -> list[Finding]:
+    """Return one finding for all reasons of ``wait_for_replicas``, or none."""
+    text = f"the primary would stop, but {'; '.join(dict.fromkeys(reasons))}"
+    return [NO_REPLICA_READY.refuse("", text, "Repair the replication, or wait for it")] if reasons else []
+
+
+def is_replica_needed(acceptance: Acceptance) -> bool:
+    """Return False if the operator has accepted that finding, so that nothing has to wait."""
+    return not acceptance.accepts(NO_REPLICA_READY.refuse("", "", ""))

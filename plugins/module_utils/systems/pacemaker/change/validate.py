@@ -39,11 +39,13 @@ from ..read.cli import NOT_INSTALLED, Cli, MissingAgentError, are_tools_installe
 from ..read.files import describe_cib, extract_message
 from ..read.group_agents import check_root_programs, list_agents
 from ..read.local import read_local_resources
+from ..read.replicas import wait_for_replicas
 from ..read.status import Move
+from ..read.summary import read_promotion_scores
 from ..rules.local import find_starts_beside_unit
 from ..types import Config, Validation
 from .endings import find_endings
-from .gates import STARTS_OUTSIDE_CLUSTER
+from .gates import STARTS_OUTSIDE_CLUSTER, refuse_demotion
 from .patch import CibPatcher
 from .pcs import check_pcs_setup, find_new_password
 
@@ -236,10 +238,23 @@ def compare_cib(patcher: CibPatcher, live: Element, config: Config, validation: 
         ending = find_endings(patcher.cli, live, merged, config["joining_nodes"], leaving)
         validation["cib_moves"] += [f"{name} ends" for name in ending]
         findings = refuse_endings("its resource, target-role and constraints in the variables", ending)
+        moves = [move for move in visible_moves if move["resource"].partition(":")[0] not in ending]
+        findings = [*findings, *refuse_demotion(_wait_for_successors(patcher.cli, live, moves, config))]
         validation["findings"] = [*validation["findings"], *(finding.to_data() for finding in findings)]
     validation["join_moves"] = [move["message"] for move in join_moves if _affects_clients(move, merged)]
     validation["undeclared"] = report["left_alone"]
     validation["diffs"] += report["diffs"]
+
+
+def _wait_for_successors(cli: Cli, live: Element, moves: Sequence[Move], config: Config) -> list[str]:
+    """Return why no replica is ready for a promoted instance that these moves stop. Raises HostError."""
+    reasons = []
+    for name in read_promotion_scores(live):
+        actions = [move for move in moves if move["resource"].partition(":")[0] == name]
+        target = next((move["target"] for move in actions if move["action"] == "promote"), "")
+        for node in sorted({move["source"] for move in actions} - {"", target}):
+            reasons += wait_for_replicas(cli, node, [name], config["params"]["settle_timeout"], target)
+    return reasons
 
 
 def _affects_clients(move: Move, *cibs: Element) -> bool:

@@ -36,6 +36,8 @@ DEFAULT_LAYOUT = Layout(
         "pcsd": "pcsd.service",
     },
 )
+#: unless PCMK_logfile names another one
+DEFAULT_LOG_PATH = "/var/log/pacemaker/pacemaker.log"
 #: fixed by the OCF standard
 AGENT_DIR = "/usr/lib/ocf/resource.d"
 LINK_AGENT_PATH = f"{AGENT_DIR}/steadfast/link"
@@ -44,6 +46,9 @@ FENCE_AGENT_DIR = "/usr/sbin"
 CHECK_AGENT_PATH = f"{AGENT_DIR}/steadfast/check"
 CLOUD_AGENT_PATH = f"{AGENT_DIR}/steadfast/cloud-address"
 LINK_FENCE_AGENT_PATH = f"{FENCE_AGENT_DIR}/fence_steadfast_link"
+START_GUARD_PATH = f"{FENCE_AGENT_DIR}/steadfast-pacemaker-guard"
+#: see start-guard.j2
+START_PERMIT_PATH = "/run/steadfast-pacemaker-may-start"
 LAYOUT_OPTION = {
     "type": "dict",
     "apply_defaults": True,

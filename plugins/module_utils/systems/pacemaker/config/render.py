@@ -22,11 +22,13 @@ from .corosync.parser import Keys, ParseError, index_nodes, parse_config
 from .corosync.qdevice import has_device
 from .corosync.timers import compute_detection_time, select_totem
 from .daemons import parse_environment
+from .databases import PAF, get_type
 from .layout import (
     CHECK_AGENT_PATH,
     CLOUD_AGENT_PATH,
     LINK_AGENT_PATH,
     LINK_FENCE_AGENT_PATH,
+    START_GUARD_PATH,
     get_boot_delay_path,
     get_config_path,
 )
@@ -41,6 +43,7 @@ AGENTS = {
     LINK_FENCE_AGENT_PATH: Template("pacemaker", "fence-link.j2", NoValues),
     CHECK_AGENT_PATH: Template("pacemaker", "check.j2", NoValues),
     CLOUD_AGENT_PATH: Template("pacemaker", "cloud-address.j2", NoValues),
+    START_GUARD_PATH: Template("pacemaker", "start-guard.j2", NoValues),
 }
 BOOT_DELAY = Template("pacemaker", "boot-delay.conf.j2", BootDelayValues)
 
@@ -67,7 +70,9 @@ def render_config(host: PacemakerHost, render: Render) -> Config:
         if node.name in state["nodes"] and state["nodes"][node.name]["online"]
     }
     delay_ms = 0 if configuration["without_fencing"] else compute_detection_time(select_totem(keys), len(nodes))
-    boot_delay = BootDelayValues(delay_seconds=math.ceil(delay_ms / 1000))
+    agents = [get_type(resource.get("agent") or "") for resource in configuration["resources"]]
+    start_guard = START_GUARD_PATH if PAF in agents or state["cib"]["has_paf"] else ""
+    boot_delay = BootDelayValues(delay_seconds=math.ceil(delay_ms / 1000), start_guard=start_guard)
     change = _derive_change(host, keys, corosync_conf["content"])
     return Config(
         corosync_conf=corosync_conf,

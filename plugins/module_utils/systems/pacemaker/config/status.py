@@ -6,6 +6,9 @@ from __future__ import annotations
 
 from typing import TypedDict
 
+#: primitive -> node -> the promotion score that its agent has set
+Scores = dict[str, dict[str, str]]
+
 
 class NodeStatus(TypedDict):
     """A node, as crm_mon shows it."""
@@ -129,6 +132,9 @@ class CibSummary(TypedDict):
     stops_all: bool
     #: the resources with a monitor that is disabled
     paused_monitors: list[str]
+    promotion_scores: Scores
+    #: whether a resource has the agent pgsqlms
+    has_paf: bool
     #: [resource, node, count] for each fail count
     fail_counts: list[list[str]]
     #: whether a run of the role has enabled maintenance mode, and not yet disabled it

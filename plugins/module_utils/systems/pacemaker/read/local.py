@@ -16,6 +16,7 @@ from ....host.listeners import Listener, Offer, build_offer
 from ....host.process import Run
 from ..config.cib.elements import Primitive, get_id, list_primitives
 from ..config.cib.group_agents import CHECK_AGENT, CLOUD_AGENT
+from ..config.databases import PROGRAMS, get_type
 from ..config.layout import AGENT_DIR
 from ..types import LocalResource
 
@@ -55,7 +56,7 @@ def list_offers(cib: Element, active_vips: Collection[str], sockets: Sequence[Li
             continue
         partners = set(vip.containers).union(*(names for names in colocations if not names.isdisjoint(vip.containers)))
         services = [
-            primitive.agent
+            PROGRAMS.get(get_type(primitive.agent), primitive.agent) if not primitive.unit else primitive.agent
             for primitive in primitives
             if not partners.isdisjoint(primitive.containers)
             and not (primitive.address or primitive.mount_point)

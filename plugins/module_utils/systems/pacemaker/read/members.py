@@ -13,6 +13,7 @@ from ....pipeline.vips import describe_holders
 from ..config.corosync.options import find_node_line, list_fixed_keys
 from ..config.corosync.parser import Config as ParsedConfig
 from ..config.corosync.parser import Keys, get_link_port, index_nodes, parse_config
+from ..config.databases import list_promoted, list_replicated
 from ..config.layout import get_config_path
 from ..config.nodes import get_own_name, list_available_nodes, list_own_addresses, list_resources_on
 from ..config.render import COROSYNC_CONF, parse_rendered
@@ -36,9 +37,10 @@ def list_members(state: State) -> list[PacemakerMember]:
     member.version = state["version"]
     member.manual_stop = state["manual_stop"]
     member.is_drained = _is_drained(state)
+    member.may_start_by_hand = bool(list_replicated(state))
     member.is_serving = bool(resources)
     member.can_serve = node in list_available_nodes(state)
-    member.role = f"runs {', '.join(resources)}" if resources else "runs no service"
+    member.role = f"runs {', '.join(_label_resources(state, node))}" if resources else "runs no service"
     member.held_vips = list_served_addresses(state)
     member.offers = state["offers"]
     member.services = sorted(
@@ -130,6 +132,18 @@ def _list_settings(config: ParsedConfig, locate: Callable[[int], str]) -> dict[s
     return settings
 
 
+def _label_resources(state: State, node: str) -> list[str]:
+    promoted = list_promoted(state, node)
+    return [f"{name} (promoted: the primary)" if name in promoted else name for name in list_resources_on(state, node)]
+
+
+def list_disabled_units(state: State) -> list[str]:
+    """Return the daemons that run, and that a boot would not start."""
+    units = state["units"]
+    services = [name for name in ("corosync", "qdevice", "pacemaker") if units[name]["pid"]]
+    return [state["layout"]["services"][name] for name in services if not units[name]["is_enabled"]]
+
+
 def _is_drained(state: State) -> bool:
     node = state["nodes"].get(get_own_name(state))
     return bool(node and node["standby"])
@@ -164,7 +178,7 @@ def describe_cluster(states: Mapping[str, State]) -> str:
     resources_by_node = {name: list_resources_on(state, name) for name in online}
     running = list(dict.fromkeys(resource for resources in resources_by_node.values() for resource in resources))
     banned = [name for name in online if not resources_by_node[name] and _is_banned_from_all(state, name, running)]
-    holders = describe_holders({name: resources_by_node[name] for name in online if name not in banned}, drained)
+    holders = describe_holders({name: _label_resources(state, name) for name in online if name not in banned}, drained)
     bans = [f"Constraints keep these resources off {', '.join(banned)}."] if banned else []
     return " ".join([holders, *bans])
 

@@ -29,16 +29,22 @@ from ..config.corosync.file import drop_inline_authkey, summarize_file
 from ..config.corosync.parser import parse_cmap
 from ..config.layout import Layout, get_config_path, get_key_path
 from ..config.nodes import list_awaited_nodes
+from ..rules.databases import find_unpromotable
 from ..rules.gate import check_node
 from ..types import CorosyncState, Expectation, SlowFacts, State
+from .alerts import read_alerts
 from .cli import Cli, read_cib_from_disk
 from .failover import find_missing_files, simulate_failover
 from .fence_check import check_fence_devices
 from .files import read_files
 from .group_agents import read_checks, read_cloud_addresses
 from .local import list_offers, read_local_resources
+from .replicas import ask_start_guard
 from .status import make_stopped_status
 from .summary import summarize_cib
+
+#: An agent notices a new replica only at its next monitor. A first copy may take hours, so no run waits longer.
+_SCORE_WAIT_S = 40
 
 
 @dataclass(frozen=True)
@@ -58,6 +64,11 @@ class Query:
 def read_state(node: Node, cli: Cli, query: Query) -> State:
     """Return the state of this node. Raises ValidationError, HostError and OSError."""
     state, cib = poll(lambda: _read_runtime(cli, query), lambda result: _is_final(result[0]), query.wait_s, 1)
+    if query.wait_s and any(find_unpromotable(state)) and _is_final(state):
+        wait_s = min(query.wait_s, _SCORE_WAIT_S)
+        state, cib = poll(
+            lambda: _read_runtime(cli, query), lambda result: not any(find_unpromotable(result[0])), wait_s, 2
+        )
     if "files" in query.parts:
         state["files"] = read_files(node, cli, state, cib)
         version = re.search(r"Pacemaker (\S+)", cli.try_output("pacemakerd", "--version"))
@@ -69,6 +80,7 @@ def read_state(node: Node, cli: Cli, query: Query) -> State:
         state["slow"] = SlowFacts(
             checks=list(read_checks(state, cib)),
             cloud_addresses=list(read_cloud_addresses(cli.run, state, cib, asks_provider=query.asks_fence_devices)),
+            alerts=read_alerts(state, cib),
             failover=simulate_failover(cli, state, cib),
             missing_files=find_missing_files(cli.run, state, cib),
             unasked_devices=unasked_devices,
@@ -115,6 +127,7 @@ def _read_runtime(cli: Cli, query: Query) -> tuple[State, Optional[Element]]:
     # A run stops the daemons only in its own maintenance mode, which the CIB on the disk shows.
     is_set_up = corosync["file"]["is_managed"] and not summary["in_run_maintenance"]
     manual_stop = _describe_manual_stop(cli, layout, corosync) if is_set_up and not status["running"] else ""
+    rebuild = ask_start_guard(cli.run) if summary["has_paf"] and not status["running"] else ""
     helpers = []
     if is_set_up and status["running"]:
         helpers = _list_stopped_helpers(units, corosync)
@@ -136,7 +149,8 @@ def _read_runtime(cli: Cli, query: Query) -> tuple[State, Optional[Element]]:
         "slow": None,
         "cib": summary,
         "corosync": corosync,
-        "manual_stop": manual_stop,
+        "manual_stop": rebuild or manual_stop,
+        "needs_rebuild": bool(rebuild),
         "stopped_helpers": {
             service: warning
             for service in helpers
@@ -160,7 +174,7 @@ def _read_runtime(cli: Cli, query: Query) -> tuple[State, Optional[Element]]:
         "notes": [],
         "lost_redundancy": [],
         "fence_failures": {},
-        "prediction": {"errors": [], "effects": [], "has_pause": False, "resources": []},
+        "prediction": {"errors": [], "replica_errors": [], "effects": [], "has_pause": False, "resources": []},
     }
     return state, cib
 

@@ -15,7 +15,8 @@ from ..config.cib.existing import is_in_run_maintenance, list_fencing_ids, read_
 from ..config.cib.fencing import WATCHDOG_TIMEOUTS, list_first_devices, read_delay_ms
 from ..config.cib.group_agents import CHECK_AGENT, CLOUD_AGENT
 from ..config.cib.schema import parse_boolean, parse_duration_ms
-from ..config.status import CibSummary
+from ..config.databases import PAF
+from ..config.status import CibSummary, Scores
 from .group_agents import list_agents
 
 
@@ -46,6 +47,8 @@ def summarize_cib(cib_or_none: Optional[Element]) -> CibSummary:
             for primitive in cib.findall("configuration/resources//primitive")
             if any(parse_boolean(op.get("enabled")) is False for op in primitive.findall("*/op[@name='monitor']"))
         ],
+        promotion_scores=read_promotion_scores(cib),
+        has_paf=bool(cib.findall(f"configuration/resources//primitive[@type='{PAF}']")),
         fail_counts=_list_fail_counts(cib),
         in_run_maintenance=is_in_run_maintenance(cib),
     )
@@ -105,6 +108,16 @@ def may_fail_back(cib: Element) -> bool:
     return prefers_node or all(
         pair.get("value") == "0" for pair in cib.findall(".//nvpair[@name='resource-stickiness']")
     )
+
+
+def read_promotion_scores(cib: Element) -> Scores:
+    """Return the promotion scores. One in the status counts before a permanent one."""
+    scores: Scores = {}
+    for node in (*cib.findall("configuration/nodes/node"), *cib.findall("status/node_state")):
+        for pair in node.iter("nvpair"):
+            if match := re.match(r"master-([^:]+)", pair.get("name", "")):
+                scores.setdefault(match[1], {})[node.get("uname", "")] = pair.get("value", "")
+    return scores
 
 
 def _list_fail_counts(cib: Element) -> list[list[str]]:

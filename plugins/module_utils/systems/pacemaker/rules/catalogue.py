@@ -9,13 +9,14 @@ from collections.abc import Sequence
 from ....catalogue.rules import machines, members, standbys, vips
 from ....catalogue.rules.clients import CLIENTS_NOT_SERVED
 from ..types import PacemakerRule
-from . import cib, corosync, corosync_errors, exposure, fencing, group_agents, local, membership, status
+from . import cib, corosync, corosync_errors, databases, exposure, fencing, group_agents, local, membership, status
 
 RULES: Sequence[PacemakerRule] = (
     CLIENTS_NOT_SERVED,
     *membership.RULES,
     *status.RULES,
     *local.RULES,
+    *databases.RULES,
     *group_agents.RULES,
     *fencing.RULES,
     *cib.RULES,

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Rules for the health checks and the cloud address of a group."""
+"""Rules for the health checks and the cloud address of a group, and for alerts."""
 
 from __future__ import annotations
 
@@ -38,7 +38,29 @@ def _check_routes(facts: PacemakerFacts) -> Iterator[Outcome]:
                 yield Finding(host, f"{name}: {report['text']}", subject=name, remedy=report["remedy"])
 
 
+def _check_alerts(facts: PacemakerFacts) -> Iterator[Outcome]:
+    for host, state in facts.runtimes.items():
+        if not state["slow"]:
+            continue
+        for report in state["slow"]["alerts"]:
+            if report["is_unknown"]:
+                yield NotChecked(report["text"], host)
+            else:
+                yield Finding(host, report["text"], subject=report["name"], remedy=report["remedy"])
+
+
 RULES: Sequence[PacemakerRule] = (
+    Rule(
+        "notify-script-failed",
+        "medium",
+        "upkeep",
+        needs=["runtime", "slow"],
+        check=_check_alerts,
+        title="The script of an alert has failed",
+        consequence="Nobody is told of a failover",
+        remedy="Repair the script",
+        source=MANUAL,
+    ),
     Rule(
         "health-check-fails",
         "high",

@@ -14,6 +14,7 @@ from ....catalogue.rule import Rule
 from ..config.nodes import get_own_name, is_banned, is_managed_here
 from ..config.status import ResourceStatus
 from ..types import LocalResource, PacemakerFacts, PacemakerRule, State
+from .databases import find_unpromotable
 from .files import MANUAL
 from .node import OnEachNode, index_node_hosts, list_running_states
 
@@ -145,6 +146,7 @@ def find_stranded(state: State) -> Iterator[Finding]:
         f"A move has left the ban {ban}: run steadfast.ha.pacemaker_clear -e ha_resource={resource}"
         for ban, resource in failover["move_bans"].items()
     ]
+    causes = [finding.text for finding in find_unpromotable(state) if node in (finding.critical_hosts or ())]
     yield Finding(
         "",
         f"if {node} fails, no other node may run {', '.join(failover['stranded'])}",
@@ -152,7 +154,7 @@ def find_stranded(state: State) -> Iterator[Finding]:
         command="crm_mon --one-shot --include=bans,failcounts",
         is_intended=failover["is_intended"],
         level="medium" if len(state["nodes"]) == 1 else None,
-        remedy=". ".join(["See standby, constraints, capacities and fail counts", *remedies]),
+        remedy=". ".join([*(causes or ["See standby, constraints, capacities and fail counts"]), *remedies]),
     )
 
 

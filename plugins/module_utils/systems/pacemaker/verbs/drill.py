@@ -7,6 +7,7 @@ from __future__ import annotations
 from ....drill.profile import NO_OUTAGE, Bound, Effect, Profile
 from ....pipeline.drill import DrillQuery, choose_vip, format_timer
 from ..config.corosync.timers import compute_consensus_timeout, compute_token_timeout, select_totem
+from ..config.databases import get_type, list_databases, list_promoted, list_replicated
 from ..config.nodes import get_own_name
 from ..types import LocalResource, State
 
@@ -17,6 +18,10 @@ _UNIT_MS = 2000
 _ELECTION_MS = 1000
 #: fence_ipmilan switches off and on, waits two seconds after each (``power_wait``), and asks for the state.
 _FENCING_MS = 6000
+#: A database writes a checkpoint, restarts or ends its recovery, and its agent is notified before and after.
+_PROMOTION_MS = 6000
+#: These may end in the fencing of the node.
+_UNCLEAN = (Effect.SILENCE, Effect.CRASH, Effect.HANG, Effect.FULL_DISK)
 
 
 def describe_drill(query: DrillQuery[State]) -> Profile:
@@ -28,6 +33,8 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     members = [local for local in state["local"].values() if containers & set(local["containers"])]
     start_ms = sum(_UNIT_MS if local["unit"] else _ACTION_MS for local in members)
     start_ms += _UNIT_MS if len(members) == 1 and service.offer["has_services"] else 0
+    promoted = list_promoted(state, get_own_name(state))
+    start_ms += _PROMOTION_MS if promoted else 0
     delay_ms = timers["transition-delay"] + timers["cloud"]
     move = Bound(delay_ms + 2 * start_ms, "Pacemaker stops the resources, and starts them on another node")
     node_loss = _compute_node_loss_bound(state, delay_ms + start_ms)
@@ -39,8 +46,13 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         resource["agent"].endswith(("Filesystem", "LVM-activate", "drbd")) for resource in state["resources"].values()
     )
     is_fenced = state["fencing"]["enabled"]
+    warning = "A node that is cut off or loses its power is fenced." if is_fenced else ""
+    if replicated := ", ".join(list_replicated(state)):
+        warning += f" A lost primary of {replicated} needs a rebuild."
+    databases = ", ".join(list_databases(state))
+    unchecked = {"lost_writes": f"the drill writes nothing into {databases}"}
     return Profile(
-        summary=service.summary,
+        summary=service.summary + (f" It is the primary of {', '.join(promoted)}." if promoted else ""),
         holder=service.holder,
         standbys=[
             node
@@ -71,8 +83,24 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         },
         cleanup_command="crm_resource --cleanup",
         data_risk="without fencing, two nodes then write to the same storage" if has_storage and not is_fenced else "",
-        warning="A node that is cut off or loses its power is fenced." if is_fenced else "",
+        warning=warning.strip(),
+        untested={probe["name"]: unchecked for probe in service.probes[1:] or service.probes} if databases else {},
+        rebuilds={node: _describe_rebuilds(node_state) for node, node_state in query.states.items()},
     )
+
+
+def _describe_rebuilds(state: State) -> dict[Effect, str]:
+    """Return the faults after which a primary on this node must not rejoin by itself."""
+    names = [name for name in list_replicated(state) if name in list_promoted(state, get_own_name(state))]
+    effects = list(_UNCLEAN) if names else []
+    # This agent leaves a lock file after a clean stop, too.
+    if any(get_type(state["resources"][name]["agent"]) == "pgsql" for name in names):
+        effects += [Effect.STOP, Effect.REBOOT]
+    advice = (
+        f"Once another node is promoted, {', '.join(names)} needs a rebuild on the former primary, which cannot take "
+        "over until then. You have to do that yourself: see docs/examples/postgresql.md."
+    )
+    return dict.fromkeys(effects, advice)
 
 
 def _compute_node_loss_bound(state: State, start_ms: float) -> Bound:

@@ -27,9 +27,21 @@ class _Preference(NamedTuple):
 
 
 def list_resource_nodes(resource: str, status: Status) -> list[str]:
-    """Return the nodes on which a resource, or a member of it, runs."""
+    """Return the nodes on which a resource, or a member of it, runs. For a promotable clone: is promoted."""
+    if _is_promotable(resource, status):
+        return status["clones"][resource]["promoted"]
     primitives = [primitive for name, primitive in status["resources"].items() if is_part_of(name, resource, status)]
     return sorted({node for primitive in primitives for node in primitive["nodes"]})
+
+
+def build_move_constraint(resource: str, node: str, score: str, status: Status) -> Element:
+    """Return the constraint of a move. Of a promotable clone, only the promoted role moves."""
+    role = "Promoted" if _is_promotable(resource, status) else None
+    return make_element("rsc_location", id=MOVE_ID_PREFIX + resource, rsc=resource, node=node, score=score, role=role)
+
+
+def _is_promotable(resource: str, status: Status) -> bool:
+    return resource in status["clones"] and status["clones"][resource]["promotable"]
 
 
 def plan_move(resource: str, node: str, status: Status, cib: Element, prefix: str = "") -> Operation:
@@ -63,13 +75,7 @@ def plan_move(resource: str, node: str, status: Status, cib: Element, prefix: st
             f"{prefix}node: {resource} runs on {', '.join(current_nodes)}, so name the target node of the move"
         )
     score = "INFINITY" if node else "-INFINITY"
-    location = make_element(
-        "rsc_location",
-        id=MOVE_ID_PREFIX + group_or_resource,
-        rsc=group_or_resource,
-        node=node or current_nodes[0],
-        score=score,
-    )
+    location = build_move_constraint(group_or_resource, node or current_nodes[0], score, status)
     targets = [node] if node else [name for name in status["nodes"] if name not in current_nodes]
     return Operation(
         [("cibadmin", "--scope=constraints", "--modify", "--allow-create", "--xml-text", to_text(location))],

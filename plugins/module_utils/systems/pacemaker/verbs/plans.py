@@ -18,6 +18,7 @@ from ..change import gates
 from ..change.plan import plan_change
 from ..change.preconditions import ClusterChange
 from ..config.corosync.parser import index_nodes
+from ..config.databases import list_promoted
 from ..config.nodes import get_own_name, list_available_nodes, list_resources_on
 from ..read.members import list_drained
 from ..rules.local import can_start_all
@@ -62,16 +63,19 @@ def plan_move(cluster: PacemakerCluster) -> Plan:
 def plan_restart(cluster: PacemakerCluster) -> Plan:
     """Restart corosync and Pacemaker on one node at a time. A Pacemaker that stops hands over by itself."""
     order = _read_nodes(cluster).order_restarts(cluster.request.node)
+    order.sort(key=lambda host: bool(list_promoted(cluster.states[host], get_own_name(cluster.states[host]))))
     changes = {host: cluster.configs[host]["change"]["reasons"] for host in order}
     vip_verbs.require_no_pending_changes(_SYSTEM, changes)
     require_acceptance(
         [finding for host in order for finding in _check_quorum_without(cluster, host)], cluster.request.acceptance
     )
     expected = _build_expected(cluster.states[order[0]])
+    has_primary = any(clone["promoted"] for clone in cluster.states[order[0]]["clones"].values())
+    turn = {"expected": expected, "needs_replica": has_primary and gates.is_replica_needed(cluster.request.acceptance)}
     return Plan(
         steps=[_build_step(cluster, host) for host in order],
         tasks=["rolling"],
-        turns=[Turn(host, {host: {"expected": expected}}, ["restart_node", "wait_healthy"]) for host in order],
+        turns=[Turn(host, {host: turn}, ["restart_node", "wait_healthy"]) for host in order],
         expected=dict.fromkeys(cluster.states, expected),
         outcome=f"corosync and Pacemaker were restarted on {', '.join(order)}.",
     )
@@ -142,11 +146,13 @@ def _build_step(cluster: PacemakerCluster, host: str) -> Step:
     verb = cluster.request.verb
     prediction = state["prediction"]
     refusals = [gates.NO_HAND_OVER.refuse("", error, "") for error in prediction["errors"]]
+    reasons = [reason for other in cluster.states.values() for reason in other["prediction"]["replica_errors"]]
+    refusals += gates.refuse_demotion(reasons)
     if not state["quorate"] and verb != "undrain":
         text = f"{host} has no quorum, so no resource can move"
         refusals.append(gates.VERB_WITHOUT_QUORUM.refuse("", text, "steadfast.ha.pacemaker_verify says why"))
     require_acceptance(refusals, cluster.request.acceptance)
-    effects = shorten_reasons(prediction["effects"])
+    effects = shorten_reasons([*prediction["replica_errors"], *prediction["effects"]])
     pause = "no answer between stop and start: " if prediction["has_pause"] else ""
     return Step(host, verb, REQUESTED, pause + effects or "nothing")
 

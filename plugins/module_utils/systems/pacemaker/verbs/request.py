@@ -9,11 +9,16 @@ from dataclasses import dataclass, field
 from typing import TypedDict
 from xml.etree.ElementTree import Element
 
+from ....catalogue.acceptance import Acceptance
 from ....host.process import poll
 from ....pipeline.errors import ValidationError
+from ....pipeline.refusal import require_acceptance
+from ..change.gates import refuse_demotion
+from ..config.databases import list_promoted
 from ..config.nodes import describe_unclean_node
 from ..config.status import Status
 from ..read.cli import Cli
+from ..read.replicas import wait_for_replicas
 from . import moves, operations
 from .operations import Operation
 
@@ -61,6 +66,7 @@ _PLANNERS: dict[str, Callable[[str, str, Status, Element], Operation]] = {
     "end_run_maintenance": lambda _node, _resource, status, cib: operations.plan_run_maintenance(
         status, cib, enable=False
     ),
+    "wait_replica": lambda _node, _resource, _status, _cib: Operation(),
     "wait_offline": lambda node, _resource, status, _cib: _require_offline(node, status),
     "remove": lambda node, _resource, status, _cib: operations.plan_node_removal(node, status),
 }
@@ -71,7 +77,7 @@ _FOR_FORMER_NODES = ("wait_offline", "remove")
 
 def plan_request(request: Request, status: Status, cib: Element) -> Operation:
     """Return the commands for an action of pacemaker_node, such as standby or move. Raises ValidationError."""
-    if not request.node and request.action in ("standby", "unstandby", *_FOR_FORMER_NODES):
+    if not request.node and request.action in ("standby", "unstandby", "wait_replica", *_FOR_FORMER_NODES):
         raise ValidationError(f"node: is required for {request.action}. For a playbook: -e ha_node=NAME")
     if not request.resource and request.action in ("move", "clear"):
         raise ValidationError(f"resource: is required for {request.action}. For a playbook: -e ha_resource=NAME")
@@ -88,6 +94,9 @@ def run_request(cli: Cli, request: Request, outcome: Outcome, *, check_mode: boo
     if action in _FOR_FORMER_NODES:
         poll(cli.read_status, lambda status: not operations.may_run_resources(request.node, status), timeout_s, 1)
     operation = plan_request(request, cli.read_status(), cli.query_cib())
+    if action == "wait_replica":
+        reasons = wait_for_replicas(cli, request.node, list_promoted(cli.read_status(), request.node), timeout_s)
+        require_acceptance(refuse_demotion(reasons), Acceptance())
     starts_move = action == "move" and bool(operation.commands)
     if action == "end_run_maintenance" and operation.commands:
         cli.wait_until_idle(timeout_s)

@@ -28,6 +28,8 @@ def describe_footprint(_variables: object, params: Params, _config: Optional[Con
         paths.CLOUD_AGENT_PATH,
         paths.LINK_AGENT_PATH,
         paths.LINK_FENCE_AGENT_PATH,
+        paths.START_GUARD_PATH,
+        paths.START_PERMIT_PATH,
         params["environment_file"],
     ]
     if params["adopted"]:

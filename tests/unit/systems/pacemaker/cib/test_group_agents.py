@@ -11,6 +11,7 @@ from typing import Any
 from xml.etree.ElementTree import Element
 
 import pytest
+from module_utils.host.trust import find_unsafe_part
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.pacemaker.config.cib.elements import to_text
 from module_utils.systems.pacemaker.read.cli import Cli
@@ -75,6 +76,7 @@ class Pair:
         (directory / "kills").touch()
         (directory / "a.runs").touch()
         defaults = {"seconds": "60", "fall": "3", "rise": "2", "start_period": "0", "checks": "c", "user": "root"}
+        defaults["command"] = "/bin/true"
         self.variables = {f"OCF_RESKEY_{name}": value for name, value in {**defaults, **parameters}.items()}
         self.variables.update(PATH=f"{directory}:{os.defpath}", DIR=str(directory), MANAGED=managed)
         self.variables.update(OCF_RESOURCE_INSTANCE="c:0", OCF_RESKEY_CRM_meta_interval="2000")
@@ -121,3 +123,26 @@ def test_the_agent(
     parameters: dict[str, str], rounds: str, holders: str, kills: str, *, order: str, tmp_path: Path
 ) -> None:
     assert Pair(tmp_path, **parameters).play(rounds, order) == (holders, kills)
+
+
+@pytest.mark.skipif(os.getuid() != 0, reason="needs root")
+@pytest.mark.parametrize(
+    ("change", "is_safe"),
+    [
+        ("true", True),
+        ("chmod 1777 real", True),
+        ("chmod g+w real", True),
+        ("chown -h 65534 links/next", True),
+        ("chmod o+w real/*", False),
+        ("chown 65534 real", False),
+        ("chgrp 65534 real; chmod g+w real", False),
+        ("chmod 777 links", False),
+        ("chmod 1777 links; chown -h 65534 links/next", False),
+    ],
+)
+def test_root_runs_only_what_the_plan_would_allow(change: str, is_safe: bool, tmp_path: Path) -> None:
+    script = "mkdir real links; touch 'real/a b'; ln -s '../real/a b' links/next; ln -s $PWD/links/next program"
+    subprocess.run(["sh", "-ec", f"umask 22; {script}; {change}"], cwd=tmp_path, check=True, timeout=60)
+    assert Pair(tmp_path, command=f"{tmp_path}/program", unit="app", fall="1").play("-", "a") == ("a", "")
+    assert ("cannot be started" not in (tmp_path / "a.c").read_text()) == is_safe
+    assert (not find_unsafe_part(f"{tmp_path}/program")) == is_safe

@@ -167,7 +167,7 @@ def _choose_operations(
 ) -> list[Operation]:
     """Return the operations of a primitive, always with a monitor unless recommendations are off.
 
-    The agent's recommendations, then the shortcut's, then the user's. Each layer replaces the actions it names.
+    The agent's recommendations, then the shortcut's, then the user's. Each layer replaces by action and role.
     """
     declared = entry.get("operations") or []
     for operation_path, operation in enumerate_paths(f"{path}.operations", declared):
@@ -181,13 +181,34 @@ def _choose_operations(
     operations = [] if agent is None else list(_list_recommended_operations(agent))
     for layer in (shortcut_operations, declared):
         replaced = set(map(_get_action_and_role, layer))
-        operations = [operation for operation in operations if _get_action_and_role(operation) not in replaced] + list(
-            layer
-        )
+        kept = [operation for operation in operations if _get_action_and_role(operation) not in replaced]
+        operations = [*_separate_intervals(kept, layer), *layer]
     # a resource without a monitor is not highly available
     if not any(operation["action"] == "monitor" for operation in operations):
         operations.append({"action": "monitor"})
     return operations
+
+
+def _separate_intervals(recommended: Sequence[Operation], fixed: Sequence[Operation]) -> list[Operation]:
+    """Return recommended operations that Pacemaker can tell from each other and from ``fixed``: by their intervals."""
+    # A monitor without a role is one for the unpromoted instances.
+    has_unpromoted = ("monitor", "Unpromoted") in map(_get_action_and_role, [*recommended, *fixed])
+    operations: list[Operation] = []
+    for operation in sorted(recommended, key=lambda entry: not entry.get("role")):
+        others = [other for other in (*fixed, *operations) if other["action"] == operation["action"]]
+        used = {parse_duration_ms(_get_interval(other)) for other in others}
+        interval_ms = parse_duration_ms(_get_interval(operation)) or 0
+        if interval_ms not in used:
+            operations.append(operation)
+        elif operation["action"] == "monitor" and (operation.get("role") or not has_unpromoted):
+            while interval_ms in used:
+                interval_ms += 1000
+            operations.append({**operation, "interval": f"{interval_ms:.0f}ms"})
+    return operations
+
+
+def _get_interval(operation: Operation) -> str:
+    return operation.get("interval") or ("10s" if operation["action"] == "monitor" else "0s")
 
 
 def _get_action_and_role(operation: Operation) -> tuple[str, str]:
@@ -211,7 +232,7 @@ def _build_operations(path: str, resource: str, operations: Sequence[Operation])
     for operation in sorted(operations, key=_get_action_and_role):
         action = operation["action"]
         operation_path = f"{path}.operations[{action}]"
-        interval = operation.get("interval") or ("10s" if action == "monitor" else "0s")
+        interval = _get_interval(operation)
         interval_ms = parse_duration_ms(interval)
         if action == "monitor" and not interval_ms:
             raise ValidationError(f"{operation_path}.interval: must be greater than 0 for a monitor")

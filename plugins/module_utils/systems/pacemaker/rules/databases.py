@@ -1,0 +1,88 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Rules for promotable clones, such as a replicated database."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from ....catalogue.finding import Finding
+from ....catalogue.rule import Rule
+from ..config.databases import describe_replica, judge_replicas, list_replicated
+from ..types import PacemakerFacts, PacemakerRule, State
+from .files import MANUAL
+from .node import OnEachNode
+
+_PAF_MANUAL = "clusterlabs.github.io/PAF/administration.html"
+
+
+def find_unpromotable(state: State) -> Iterator[Finding]:
+    """Yield each running instance that its agent would not let take over. It is high if no other one could."""
+    for name, resource in state["resources"].items():
+        primaries = [node for node, role in resource["roles"].items() if role == "Promoted"]
+        # Without monitors, the scores are out of date.
+        if not primaries or state["maintenance_mode"] or not resource["managed"]:
+            continue
+        reasons = judge_replicas(state, state["cib"]["promotion_scores"], name, primaries[0])
+        is_alone = all(reasons.values())
+        for node, reason in reasons.items():
+            if reason and node in resource["nodes"]:
+                yield Finding(
+                    "",
+                    describe_replica(name, node, reason),
+                    subject=f"{name}/{node}",
+                    level=None if is_alone else "medium",
+                    critical_hosts=primaries if is_alone else (),
+                )
+
+
+def _check_rebuilds(facts: PacemakerFacts) -> Iterator[Finding]:
+    for host, state in facts.runtimes.items():
+        if state["needs_rebuild"]:
+            yield Finding(host, "it went down as a primary, so Pacemaker stays stopped there", subject=host)
+
+
+def _check_boot(facts: PacemakerFacts) -> Iterator[Finding]:
+    for host, state in facts.runtimes.items():
+        if state["units"]["pacemaker"]["is_enabled"]:
+            for name in list_replicated(state):
+                text = f"Pacemaker starts at boot, but after a crash {name} may need a repair first"
+                yield Finding(host, text, subject=name)
+
+
+RULES: Sequence[PacemakerRule] = (
+    Rule(
+        "replica-not-promotable",
+        "high",
+        "failover",
+        needs=["runtime"],
+        check=OnEachNode("takeover", find_unpromotable, is_for_cluster=True),
+        title="An instance of a promotable clone cannot be promoted",
+        consequence="It does not take over from the primary",
+        remedy="See in the log of the service there why it does not replicate",
+        source=MANUAL,
+        is_transient=True,
+    ),
+    Rule(
+        "database-needs-rebuild",
+        "high",
+        "failover",
+        needs=["runtime"],
+        check=_check_rebuilds,
+        title="A former primary of PostgreSQL has not been rebuilt",
+        consequence="That node cannot take over",
+        remedy="Rebuild it as docs/examples/postgresql.md shows",
+        source=_PAF_MANUAL,
+    ),
+    Rule(
+        "database-rejoins-at-boot",
+        "medium",
+        "data",
+        needs=["runtime"],
+        check=_check_boot,
+        title="A cluster with a replicated database starts at boot",
+        consequence="A crashed node may rejoin with other data than the primary has, or be fenced after each boot",
+        remedy="Set pacemaker_enabled: false. See docs/examples/postgresql.md",
+        source=_PAF_MANUAL,
+    ),
+)
