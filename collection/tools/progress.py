@@ -28,7 +28,7 @@ DEFAULT_DURATIONS = ROOT / "collection" / "tools" / "usual_seconds.json"
 LOCAL_DURATIONS = Path("build", "usual_seconds.json")
 
 #: The line that a drill prints with its verdict. It is shown as soon as it is there.
-RESULT = re.compile(r"^(?:PASS|FAIL|INCONCLUSIVE|MEASURED)  \S")
+RESULT = re.compile(r"^(?:PASS|FAIL|INCONCLUSIVE|PARTLY TESTED|MEASURED)  \S")
 
 LONGEST_LINE = 10_000
 STATUS_INTERVAL_SECONDS = 15.0

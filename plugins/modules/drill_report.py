@@ -88,7 +88,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 verdict:
-  description: V(pass), V(fail), V(inconclusive), or V(measured) without a budget.
+  description: V(pass), V(fail), V(inconclusive), V(untested), or V(measured) without a budget.
   type: str
   returned: success
   sample: pass

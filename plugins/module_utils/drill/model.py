@@ -50,6 +50,8 @@ class Detail(TypedDict, total=False):
     #: the node that has taken a write, and whether a replica has it
     by: str
     protected: bool
+    #: whether the user has a session that the server gave out, and whether another one has just begun
+    has_session: bool
     lost_session: bool
     #: the earlier attempt whose answer is still due
     waits_for: int

@@ -33,6 +33,7 @@ class Measure:
     is_exact: bool = False
     """Blind time cannot change this measure: a write that was not sent is not lost, and a lost session shows at the
     next request."""
+    why_untested: str = "this probe does not measure that"
 
     def format_value(self, value: int) -> str:
         """Return the value with its unit, for people."""
@@ -57,17 +58,34 @@ def format_duration(value: int) -> str:
 
 #: whether the cluster has recovered. It has no value and no budget, and is reported only if it fails.
 HEALTH = Measure("health", "", "health", False)
+_NO_SESSION = "the page gave the probe no session. Ask a page that does"
+_NO_WRITE = "the probe has no write that it can read back"
+_NO_COPY = "no replica has confirmed a write of the probe"
 _ROWS = (
     HEALTH,
     Measure("outage_us", "outage_ms", "outage", True),
     Measure("longest_outage_us", "longest_outage_ms", "longest outage", True),
     Measure("errors", "errors", "attempts lost", False),
     Measure("wrong", "wrong", "wrong answers", False),
-    Measure("lost_sessions", "lost_sessions", "sessions lost", False, is_exact=True),
-    Measure("lost_writes", "lost_writes", "acknowledged writes lost", False, is_exact=True),
-    Measure("lost_protected_writes", "lost_protected_writes", "protected writes lost", False, is_exact=True),
-    Measure("duplicates", "duplicates", "writes that are there twice", False, is_exact=True),
-    Measure("unpromised_writes", "unpromised_writes", "writes kept without acknowledgement", False, is_exact=True),
+    Measure("lost_sessions", "lost_sessions", "sessions lost", False, is_exact=True, why_untested=_NO_SESSION),
+    Measure("lost_writes", "lost_writes", "acknowledged writes lost", False, is_exact=True, why_untested=_NO_WRITE),
+    Measure(
+        "lost_protected_writes",
+        "lost_protected_writes",
+        "protected writes lost",
+        False,
+        is_exact=True,
+        why_untested=_NO_COPY,
+    ),
+    Measure("duplicates", "duplicates", "writes that are there twice", False, is_exact=True, why_untested=_NO_WRITE),
+    Measure(
+        "unpromised_writes",
+        "unpromised_writes",
+        "writes kept without acknowledgement",
+        False,
+        is_exact=True,
+        why_untested=_NO_WRITE,
+    ),
     Measure("two_holders_us", "two_holders_ms", "time with two holders", True),
     Measure("stale_us", "stale_ms", "time with a stale neighbour entry", True),
     Measure("moves", "moves", "moves", False),
@@ -80,7 +98,9 @@ MEASURES: Mapping[str, Measure] = {measure.name: measure for measure in _ROWS}
 
 def collect_write_measures(writes: WriteSummary) -> dict[str, int]:
     """Return the measures of a probe whose writes have been read back."""
-    protected = {} if writes.protected is None else {"lost_protected_writes": len(writes.lost_protected)}
+    if not writes.acknowledged:
+        return {}
+    protected = {"lost_protected_writes": len(writes.lost_protected)} if writes.protected else {}
     return {
         **protected,
         "lost_writes": len(writes.lost),
@@ -102,7 +122,7 @@ def collect_measures(analysis: ProbeAnalysis, kind: str = "") -> dict[str, int]:
     if analysis.holder_periods:
         measures["moves"] = analysis.moves
         measures["two_holders_us"] = analysis.two_holders_us
-    if kind == "session":
+    if analysis.has_session or analysis.lost_sessions:
         measures["lost_sessions"] = analysis.lost_sessions
     if kind == "neighbour":
         measures["stale_us"] = analysis.stale_us

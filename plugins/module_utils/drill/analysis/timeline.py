@@ -95,6 +95,8 @@ class ProbeAnalysis:
     holder_periods: Sequence[HolderPeriod]
     moves: int
     two_holders_us: int
+    has_session: bool
+    """Whether a server gave out a session."""
     lost_sessions: int
     """How often a server began another session than the one it was asked for."""
     stale_us: int
@@ -179,6 +181,7 @@ def analyse_samples(samples: Sequence[Sample], interval_us: int, *, fault_us: in
         holder_periods=holder_periods,
         moves=count_moves(holder_periods),
         two_holders_us=sum_two_holders_us(since_fault, interval_us),
+        has_session=bool(_count_with_detail(ordered, "has_session")),
         lost_sessions=_count_with_detail(ordered, "lost_session"),
         stale_us=_count_with_detail([sample for sample in since_fault if not is_lost(sample)], "entry") * interval_us,
     )

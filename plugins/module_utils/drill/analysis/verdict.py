@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from enum import Enum
 from typing import Optional, TypedDict
 
@@ -19,6 +19,8 @@ class Result(str, Enum):
     FAIL = "fail"
     INCONCLUSIVE = "inconclusive"
     """Within budget as far as it was seen, but too much was not seen."""
+    UNTESTED = "untested"
+    """The probe had nothing to prove a measure with: no session, no write, no replica."""
     MEASURED = "measured"
     """No budget was set."""
 
@@ -37,6 +39,10 @@ class Evidence:
     interval_us: int
     hidden_us: int
     """How much outage may be hidden in blind time."""
+    untested: Mapping[str, str] = field(default_factory=dict)
+    """Measure -> why the cluster has nothing that it could prove."""
+    is_unread: bool = False
+    """Writes were made, and could not be read back afterwards. They may be lost."""
 
 
 class Verdict(TypedDict):
@@ -78,17 +84,27 @@ def judge_probe(probe: str, evidence: Evidence, budget: Budget) -> list[Row]:
     limits = dict(budget.limits)
     rows = [_judge_outage(probe, evidence, limits.pop("outage_us", None), budget)]
     for name, limit in limits.items():
-        rows.append(_judge_measure(probe, MEASURES[name], limit, evidence, budget))
+        row = _judge_measure(probe, MEASURES[name], limit, evidence, budget)
+        if name not in evidence.untested or row.result in (Result.FAIL, Result.INCONCLUSIVE):
+            rows.append(row)
+    judged = {row.measure for row in rows}
+    for name, cause in evidence.untested.items():
+        if name not in judged:
+            rows.append(_build_untested(probe, MEASURES[name], limits.get(name), cause))
     return rows
 
 
 def combine_results(results: Iterable[Result]) -> Result:
     """Return the worst of the results. It is "measured" only if none of them had a budget."""
     distinct = set(results)
-    for result in (Result.FAIL, Result.INCONCLUSIVE, Result.PASS):
+    for result in (Result.FAIL, Result.INCONCLUSIVE, Result.UNTESTED, Result.PASS):
         if result in distinct:
             return result
     return Result.MEASURED
+
+
+def _build_untested(probe: str, measure: Measure, limit: Optional[int], cause: str) -> Row:
+    return Row(probe, measure.name, None, limit, Result.UNTESTED, f"{measure.label}: not tested: {cause}")
 
 
 def _judge_outage(probe: str, evidence: Evidence, limit: Optional[int], budget: Budget) -> Row:
@@ -106,9 +122,11 @@ def _judge_outage(probe: str, evidence: Evidence, limit: Optional[int], budget: 
 
 def _judge_measure(probe: str, measure: Measure, limit: Optional[int], evidence: Evidence, budget: Budget) -> Row:
     value = evidence.measures.get(measure.name)
-    if value is None:
-        reason = f"{measure.label}: not measured. The probe does not count that, or could not read its writes back"
+    if value is None and evidence.is_unread:
+        reason = f"{measure.label}: not tested: the writes could not be read back, and may be lost"
         return Row(probe, measure.name, None, limit, Result.INCONCLUSIVE, reason)
+    if value is None:
+        return _build_untested(probe, measure, limit, measure.why_untested)
     value_text = measure.format_value(value)
     if limit is None:
         return Row(probe, measure.name, value, None, Result.MEASURED, f"{measure.label} {value_text}, no budget set")

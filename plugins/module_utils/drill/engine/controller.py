@@ -23,7 +23,7 @@ from .state import Machine, Measurement, Phase
 from .steps import PlannedStep, describe_other_systems, find_data_risk, has_local_standby, plan_steps
 from .types import Assess, DrillError, Reply, Request
 
-_GOOD = ("pass", "measured")
+_GOOD = ("pass", "measured", "untested")
 _UNKNOWN_CLOCK = Clock(offset_ns=0, uncertainty_ns=10**9)
 
 
@@ -100,6 +100,7 @@ def request_verdict(machine: Machine, _host: str) -> Request:
             "notes": measurement.notes,
             "error": machine.error,
             "expects_outage": measurement.planned.loses_vip_holder and not settings.probes,
+            "untested": profile.untested if profile and not settings.probes else {},
         }
     )
 
@@ -148,6 +149,9 @@ def find_failure(machine: Machine) -> str:
         return machine.error + (advice if can_resume else _describe_steps_left(machine))
     verdicts = list(machine.verdicts.values())
     counts = {"failed": verdicts.count("fail"), "could not be judged": verdicts.count("inconclusive")}
+    if machine.settings.probes:
+        # Then each limit is one that the user has asked for.
+        counts["did not test a measure of their budget"] = verdicts.count("untested")
     failures = [f"{count} of {len(verdicts)} drills {outcome}" for outcome, count in counts.items() if count]
     if failures and machine.settings.enforce:
         ending = "" if machine.faults else " All faults have ended."

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import base64
 import os
+from collections.abc import Mapping
 from pathlib import Path
 from typing import TypedDict
 
@@ -56,6 +57,7 @@ class ReportArguments(TypedDict, total=False):
     error: str
     #: see ``RunInput``
     expects_outage: bool
+    untested: Mapping[str, Mapping[str, str]]
 
 
 class ReportReply(TypedDict):
@@ -88,6 +90,7 @@ def read_run(arguments: ReportArguments) -> Run:
             notes=arguments.get("notes", []),
             error=arguments.get("error", ""),
             expects_outage=arguments.get("expects_outage", False),
+            untested=arguments.get("untested", {}),
         )
     )
 

@@ -63,6 +63,8 @@ class RunInput:
     error: str = ""
     #: whether the fault has taken away the only node that can answer the probes
     expects_outage: bool = False
+    #: see ``Profile``
+    untested: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
 
 
 def create_report(title: str, now_ns: int, about: Optional[Mapping[str, str]] = None) -> Report:
@@ -109,7 +111,16 @@ def build_run(drill: RunInput) -> Run:
         write_measures, write_notes = _summarize_writes(recording, index)
         notes += [f"{spec['name']}: {note}" for note in write_notes]
         measures.update(write_measures)
-        evidence = Evidence(measures, analysis.sent, analysis.ok, analysis.recovered, interval_us, analysis.hidden_us)
+        evidence = Evidence(
+            measures,
+            analysis.sent,
+            analysis.ok,
+            analysis.recovered,
+            interval_us,
+            analysis.hidden_us,
+            untested=drill.untested.get(spec["name"], {}),
+            is_unread="error" in recording.readbacks.get(index, {}),
+        )
         rows += judge_probe(spec["name"], evidence, get_budget(drill.budgets, spec["name"], spec["kind"]))
         probes.append(_build_probe_result(spec, shifted, analysis, measures))
     if drill.error:

@@ -15,13 +15,14 @@ VERDICT_LABELS: Mapping[str, str] = {
     "pass": "within budget",
     "fail": "failed",
     "inconclusive": "inconclusive",
+    "untested": "not tested",
     "measured": "measured",
 }
 
 
 def format_verdict(result: str) -> str:
-    """Return the verdict as one upper-case word for tables."""
-    return result.upper()
+    """Return the verdict in upper case, for tables."""
+    return "NOT TESTED" if result == "untested" else result.upper()
 
 
 def format_time(at_ns: int) -> str:
@@ -82,10 +83,16 @@ def format_headline(report: Report) -> str:
     count = f"{len(runs)} drill{'s' if len(runs) != 1 else ''}"
     failed = sum(run["verdict"] == "fail" for run in runs)
     inconclusive = sum(run["verdict"] == "inconclusive" for run in runs)
+    untested = {
+        MEASURES[row["measure"]].label for run in runs for row in run["verdicts"] if row["result"] == "untested"
+    }
+    gaps = f"; not tested: {', '.join(sorted(untested))}" if untested else ""
     if failed:
-        return f"{failed} of {count} failed"
+        return f"{failed} of {count} failed{gaps}"
     if inconclusive:
-        return f"{inconclusive} of {count} could not be judged"
+        return f"{inconclusive} of {count} could not be judged{gaps}"
+    if untested:
+        return f"{count}, no outage over its budget{gaps}"
     if report["verdict"] == "pass":
         return f"{count}, {'all' if len(runs) != 1 else 'it stayed'} within budget"
     return f"{count}, measured without budgets"

@@ -34,19 +34,20 @@ def _render_case(run: Run, row: Verdict) -> str:
     if row["result"] == "inconclusive":
         # Not a failure of the cluster, but no proof either: a CI job must not go green on it.
         return f'{head}>\n      <error message={_quote(row["reason"])} type="blind">{text}</error>\n    </testcase>'
-    if row["result"] == "measured":
+    if row["result"] in ("measured", "untested"):
         return f"{head}>\n      <skipped message={_quote(row['reason'])}/>\n    </testcase>"
     return f"{head}>\n      <system-out>{text}</system-out>\n    </testcase>"
 
 
 def _render_suite(run: Run) -> str:
     results = [row["result"] for row in run["verdicts"]]
+    skipped = results.count("measured") + results.count("untested")
     stamp = format_time(run["fault"]["at_ns"])[:19].replace(" ", "T")
     seconds = (run["span"]["end_us"] - run["span"]["begin_us"]) / 1e6
     head = (
         f'  <testsuite name={_quote(run["title"])} id={_quote(run["id"])} tests="{len(results)}" '
         f'failures="{results.count("fail")}" errors="{results.count("inconclusive")}" '
-        f'skipped="{results.count("measured")}" time="{seconds:.3f}" timestamp="{stamp}" '
+        f'skipped="{skipped}" time="{seconds:.3f}" timestamp="{stamp}" '
         f"hostname={_quote(run['client']['host'])}>"
     )
     return "\n".join([head, *(_render_case(run, row) for row in run["verdicts"]), "  </testsuite>"])

@@ -9,6 +9,8 @@ from collections.abc import Sequence
 from .formatting import explain_outage, find_longest_outage_us, format_headline, format_measure, format_verdict
 from .types import Report, Run
 
+_ALWAYS_SHOWN = ("outage_us", "lost_sessions")
+
 
 def format_table(head: Sequence[str], rows: Sequence[Sequence[str]], right: Sequence[int] = ()) -> str:
     """Return a text table with a header. The columns with the indexes in ``right`` are right-aligned."""
@@ -30,7 +32,7 @@ def render_text(report: Report) -> str:
         fault = run["title"]
         for row in run["verdicts"]:
             # After a failure, operators also want to know that no write is lost.
-            if row["measure"] != "outage_us" and run["verdict"] == row["result"] == "pass" and not row["value"]:
+            if row["measure"] not in _ALWAYS_SHOWN and run["verdict"] == row["result"] == "pass" and not row["value"]:
                 continue
             measure = "" if row["measure"] == "outage_us" else f" {row['measure'].rsplit('_us', 1)[0]}"
             rows.append(
@@ -49,6 +51,7 @@ def render_text(report: Report) -> str:
     for run in report["runs"]:
         lines = [explain_outage(run)] if run.get("cause") and find_longest_outage_us(run) else []
         reasons += [f"  {run['title']}: {line}" for line in [*lines, *_list_breaches(run)]]
+    reasons += dict.fromkeys(f"  {line}" for run in report["runs"] for line in _list_untested(run))
     if reasons:
         parts += ["", "Why:", *reasons]
     return "\n".join([*parts, "", format_headline(report), ""])
@@ -56,7 +59,13 @@ def render_text(report: Report) -> str:
 
 def render_result(run: Run) -> str:
     """Return one drill in one line: the verdict, the outage, its cause, and what is over the budget."""
-    return f"{format_verdict(run['verdict'])}  {run['title']}: {'; '.join([explain_outage(run), *_list_breaches(run)])}"
+    parts = [explain_outage(run), *_list_breaches(run), *_list_untested(run)]
+    verdict = "PARTLY TESTED" if run["verdict"] == "untested" else format_verdict(run["verdict"])
+    return f"{verdict}  {run['title']}: {'; '.join(parts)}"
+
+
+def _list_untested(run: Run) -> list[str]:
+    return [f"{row['probe']}: {row['reason']}" for row in run["verdicts"] if row["result"] == "untested"]
 
 
 def _list_breaches(run: Run) -> list[str]:

@@ -84,7 +84,7 @@ def test_blind_time_hides_no_lost_write_and_no_lost_session() -> None:
 
 def test_a_budget_for_what_the_probe_cannot_measure_is_not_kept() -> None:
     rows = judge_probe("vip", make_evidence(), parse_budgets({"*": {"lost_writes": 0}})["*"])
-    assert rows[1].result is Result.INCONCLUSIVE
+    assert rows[1].result is Result.UNTESTED
 
 
 def test_budgets_by_name_then_kind_then_everything() -> None:
@@ -110,5 +110,7 @@ def test_the_combined_result_is_the_worst(results: list[Result]) -> None:
         assert combined is Result.FAIL
     elif Result.INCONCLUSIVE in results:
         assert combined is Result.INCONCLUSIVE
+    elif Result.UNTESTED in results:
+        assert combined is Result.UNTESTED
     else:
         assert (combined is Result.PASS) == (Result.PASS in results)

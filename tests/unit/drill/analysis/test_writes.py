@@ -83,7 +83,7 @@ def test_a_lost_write_fails_the_drill_and_is_named() -> None:
 
 
 def test_writes_that_were_not_read_back_prove_nothing() -> None:
-    for readback in (None, {"error": "connection refused"}):
+    for readback, result in ((None, "untested"), ({"error": "connection refused"}, "inconclusive")):
         run = run_with(readback)
-        assert {row["measure"]: row["result"] for row in run["verdicts"]}["lost_writes"] == "inconclusive"
+        assert {row["measure"]: row["result"] for row in run["verdicts"]}["lost_writes"] == run["verdict"] == result
     assert run["notes"] == ["cart: the writes could not be read back: connection refused"]

@@ -240,12 +240,13 @@ def test_names_from_outside_cannot_break_out(extension: str, make_run: Make, mak
 
 def test_junit_has_a_suite_per_run_and_a_case_per_verdict(make_run: Make, make_report: Make) -> None:
     unsure = make_run(run_id="r3", title="Blind", budgets={"*": {"lost_writes": 0}})
+    unsure["verdicts"][1]["result"] = "inconclusive"
     report = make_report(make_run(), make_run(run_id="r2", title="Cut", gap_us=900_000), unsure)
     root = ElementTree.fromstring(render_junit(report))
     suites = {suite.get("name"): suite for suite in root}
     assert [suites[name].get("failures") for name in suites] == ["0", "2", "0"]
-    assert suites["Blind"].get("errors") == "2"
-    assert suites["Blind"].get("skipped") == "2"
+    assert suites["Blind"].get("errors") == "1"
+    assert suites["Blind"].get("skipped") == "3"
     failure = suites["Cut"].find("testcase/failure")
     assert failure is not None
     assert failure.get("message") == "outage 900 ms, 250 ms over the budget of 650 ms"
