@@ -25,7 +25,9 @@
     - role: steadfast.ha.pacemaker
 
 - name: Set up qnetd
-  hosts: &qnetd "{{ qnetd | default('pacemaker_qnetd' if 'pacemaker_qnetd' in groups else 'all:!all') }}"
+  hosts: &qnetd >-
+    {{ 'all:!all' if query('steadfast.ha.cluster_hosts', 'pacemaker') == ['all:!all']
+       else qnetd | default('pacemaker_qnetd' if 'pacemaker_qnetd' in groups else 'all:!all') }}
   become: true
   tasks:
     - name: Run qnetd

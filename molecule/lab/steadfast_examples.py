@@ -42,6 +42,12 @@ EXAMPLES: Mapping[str, tuple[str, str, Mapping[str, tuple[str, ...]]]] = {
 }
 #: The same for the worked examples with other people's software. Their tests in ``tests/workloads`` install it.
 WORKLOADS: Mapping[str, tuple[str, str, Mapping[str, tuple[str, ...]]]] = {
+    # Elasticsearch decides which machines it needs.
+    "web_stack": (
+        "docs/examples/web-stack.md",
+        "elasticsearch",
+        {"mod_jk": ("lb1", "lb2"), "tomcat": ("app1", "app2"), "elasticsearch": ("data1", "data2", "data3")},
+    ),
     "haproxy": ("docs/examples/haproxy.md", "keepalived", {"keepalived": ("lb1", "lb2"), "web": _WEB}),
     "postgresql": ("docs/examples/postgresql.md", "pacemaker", {"pacemaker": ("db1", "db2")}),
     "large_redis": ("docs/examples/large-redis.md", "redis_cluster", {"redis_cluster": ("db1", "db2", "db3")}),
@@ -227,10 +233,14 @@ class Example:
     def _lab_inventory(self) -> Path:
         return ROOT / "build" / "lab" / self.lab_name / "inventory.yml"
 
+    def read_inventory(self) -> str:
+        """Return the inventory, or the variables of its group, as the user has written them."""
+        return read_example(self.name)
+
     def write_inventory(self) -> None:
         """Write the operator's files from the page."""
         lab = yaml.safe_load(self._lab_inventory.read_text(encoding="utf-8"))["all"]
-        example = yaml.safe_load(_replace_addresses(read_example(self.name), lab))
+        example = yaml.safe_load(_replace_addresses(self.read_inventory(), lab))
         if "all" not in example:
             hosts = dict.fromkeys(_PAGES[self.name][2][self.system])
             example = {"all": {"children": {self.system: {"hosts": hosts, "vars": example}}}}

@@ -15,5 +15,8 @@
         hosts: "{{ query('ansible.builtin.inventory_hostnames', *([__target] | flatten)) }}"
         is_single: "{{ __target_is_single | default(false) }}"
         has_tags: "{{ __target_has_tags | default(false) }}"
+        is_site: "{{ __target_is_site | default(false) }}"
       run_once: true
+      # A site need not have every system.
+      when: __site_layer is undefined or __target_is_site is defined
       tags: [always]

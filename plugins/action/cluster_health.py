@@ -27,6 +27,8 @@ from ..plugin_utils.variables import Option
 #: Nodes are read one after the other, and an address may just be moving. So a disagreement is checked again.
 TRIES = 6
 PAUSE_S = 0.5
+#: Seconds after which the state of a node is out of date, because another node has waited for so long.
+STALE_S = 20
 
 
 class TaskResult(TypedDict, total=False):
@@ -35,6 +37,8 @@ class TaskResult(TypedDict, total=False):
     verdict: Literal["healthy", "unhealthy", "inherited", "again"]
     msg: str
     tries: int
+    #: for the next reading, in seconds
+    wait: float
     #: The warnings. Ansible would take a key of that name out of the result.
     notes: list[str]
     findings: list[FindingData]
@@ -96,6 +100,8 @@ class ActionModule(StepAction):
         if tries < TRIES and not has_settled and all(finding.rule in may_pass for finding in verdict.errors):
             time.sleep(PAUSE_S)
             return {"verdict": "again", "tries": tries, "msg": "; ".join(problems)}
+        if tries <= TRIES and _has_stale_state(cluster):
+            return {"verdict": "again", "tries": TRIES, "wait": 0, "msg": "; ".join(problems)}
         # A warning may name the cause, such as a member that was stopped by hand.
         for warning in list_warnings(verdict):
             Display().warning(warning)
@@ -111,3 +117,8 @@ class ActionModule(StepAction):
         ]
         findings = [finding.to_data() for finding in verdict.findings]
         return {"verdict": "unhealthy", "msg": "\n".join(filter(None, lines)), "findings": findings}
+
+
+def _has_stale_state(cluster: AnyCluster) -> bool:
+    ends: list[float] = [state["read_between"][1] for state in cluster.states.values() if "read_between" in state]
+    return bool(ends) and max(ends) - min(ends) > STALE_S

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from typing import TypedDict
 
+from ..module_utils.pipeline.site_health import ALL_PASSED
 from ..module_utils.pipeline.verbs import VerbResult
 from ..plugin_utils.locks import release_locks
 from ..plugin_utils.output import CHECK_MODE_OUTCOME
@@ -56,9 +57,7 @@ class ActionModule(StepAction):
             "warnings": health["notes"],
             "findings": health["findings"],
             "health": health["msg"],
-            "outcome": "No check has failed, but read the warnings above."
-            if health["notes"]
-            else "All checks have passed.",
+            "outcome": "No check has failed, but read the warnings above." if health["notes"] else ALL_PASSED,
         }
 
     def _describe_verb(self) -> VerbResult:

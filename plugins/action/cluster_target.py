@@ -25,15 +25,23 @@ class ActionModule(ActionBase):
             "patterns": names,
             "hosts": names,
             "is_single": {"type": "bool", "default": False},
+            "is_site": {"type": "bool", "default": False},
             "has_tags": {"type": "bool", "default": False},
         }
         arguments = self.validate_argument_spec(argument_spec=spec)[1]
         patterns = ", ".join(f"'{pattern}'" for pattern in arguments["patterns"])
+        if arguments["is_site"] and (task_vars.get("target") or task_vars.get("balancers")):
+            stop_with_reason(
+                self,
+                "This playbook works on every cluster of the inventory. Remove target and balancers. "
+                "For one cluster, use --limit, or the playbook of its system.",
+            )
         if not arguments["hosts"]:
+            option = "" if arguments["is_site"] else "add -e target=GROUP, or "
             stop_with_reason(
                 self,
                 f"The inventory has no hosts in {patterns}. Name your inventory with -i FILE.\n"
-                "If your group has another name, add -e target=GROUP, or say it once in the variables of that group, "
+                f"If your group has another name, {option}say it once in the variables of that group, "
                 "as in 'keepalived_group: web'.",
             )
         if arguments["is_single"] and len(arguments["patterns"]) > 1:

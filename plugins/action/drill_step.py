@@ -16,17 +16,26 @@ from ansible.utils.display import Display
 
 from ..module_utils.catalogue import clients
 from ..module_utils.drill.engine.controller import find_failure
-from ..module_utils.drill.engine.machine import begin_series, build_request, handle_reply
+from ..module_utils.drill.engine.machine import begin_clusters, begin_next_cluster, build_request, handle_reply
 from ..module_utils.drill.engine.state import Machine, Phase
-from ..module_utils.drill.engine.types import CONTROLLER, Assessment, DrillError, NodeFacts, Reply, Request
+from ..module_utils.drill.engine.types import (
+    CONTROLLER,
+    Assessment,
+    DrillError,
+    Layer,
+    NodeFacts,
+    Reply,
+    Request,
+    Settings,
+    StateRequest,
+)
 from ..module_utils.pipeline.clients import parse_client_ports
-from ..module_utils.pipeline.drill import DrillQuery
 from ..module_utils.pipeline.errors import ValidationError
 from ..module_utils.pipeline.types import CommonParams, StateQuery
 from ..plugin_utils.ansible_internals import connect_to_controller, forget_remote_directory, list_extra_names
 from ..plugin_utils.connection import watch_connection
 from ..plugin_utils.drill_clock import measure_clock
-from ..plugin_utils.drill_health import assess_states
+from ..plugin_utils.drill_health import assess_layers
 from ..plugin_utils.drill_settings import DrillVariables
 from ..plugin_utils.drill_store import load_machine, save_machine
 from ..plugin_utils.locks import release_locks
@@ -42,12 +51,21 @@ _MAY_FAIL = (Phase.PLAN, Phase.JUDGE, Phase.END)
 _RETRY_S = 1
 
 
+class _Lock(TypedDict):
+    system: str
+    hosts: list[str]
+
+
+class _Series(TypedDict):
+    title: str
+    locks: list[_Lock]
+
+
 class _Result(TypedDict, total=False):
     changed: bool
     skipped: bool
-    system: str
     hosts: list[str]
-    may_break: bool
+    series: list[_Series]
     verdicts: dict[str, str]
     report_dir: str
     #: the Python that Ansible has found on the host, so that it does not search again
@@ -95,22 +113,28 @@ class ActionModule(ActionBase):
                 "A drill needs all nodes of its cluster. Remove --limit. To choose a cluster, add -e target=GROUP.",
             )
         try:
-            system, nodes = self._variables.find_cluster()
+            stacks = self._variables.find_stacks()
         except ValidationError as error:
             stop_with_reason(self, str(error))
-        return {"system": system or "drill", "hosts": list(nodes)}
+        return {"hosts": list(dict.fromkeys(node for stack in stacks for node in stack.nodes))}
 
     def _begin_series(self, is_gameday: bool) -> _Result:
         try:
-            settings = self._variables.read_settings(is_gameday=is_gameday, is_check_mode=self._is_check_mode())
-            parse_client_ports(self._variables.get_host_variable(settings.nodes[0], clients.VARIABLE))
-            save_machine(begin_series(settings))
+            clusters = self._variables.read_settings(is_gameday=is_gameday, is_check_mode=self._is_check_mode())
+            for settings in clusters:
+                for layer in settings.layers:
+                    parse_client_ports(self._variables.get_host_variable(layer.nodes[0], clients.VARIABLE))
+            machine = begin_clusters(clusters)
         except (ValidationError, DrillError) as error:
             stop_with_reason(self, str(error))
-        return {"may_break": settings.may_break}
+        save_machine(machine)
+        return {"series": [_describe_series(settings) for settings in (machine.settings, *machine.following)]}
 
     def _end_series(self, machine: Machine) -> _Result:
         release_locks(machine.settings.nodes)
+        if machine.following and not machine.error:
+            save_machine(begin_next_cluster(machine))
+            return {}
         if machine.verdicts:
             # Only here and in the phase JUDGE: Jinja and the templates take time to load.
             from ..plugin_utils.drill_report import render_summary  # noqa: PLC0415
@@ -118,6 +142,8 @@ class ActionModule(ActionBase):
             print_section(
                 "Result: drill", render_summary(machine.report_dir, None if machine.progress else machine.verdicts)
             )
+        if left_out := self._variables.describe_left_out():
+            Display().display(left_out)
         if failure := find_failure(machine):
             stop_with_reason(self, failure)
         if not machine.settings.may_break and not self._is_check_mode():
@@ -162,13 +188,8 @@ class ActionModule(ActionBase):
             reply.node = self._run_module("drill_node", request.node)
             reply.node["is_controller"] = _is_this_machine(reply.node)
         if request.state:
-            system = SYSTEMS[self._machine.settings.system]
-            query: StateQuery[CommonParams] = StateQuery(
-                None, self._variables.get_host_variable, host, request.state.absent, request.state.is_fault_measured
-            )
-            arguments = {**system.build_state_arguments(query), "wait": request.state.wait_s}
-            started = time.time()
-            reply.state = {**self._run_module(f"{system.name}_info", arguments), "read_between": [started, time.time()]}
+            layers = [layer for layer in self._machine.settings.layers if host in layer.nodes]
+            reply.state = {layer.system: self._read_state(layer, host, request.state) for layer in layers}
         if request.probe:
             reply.probe = self._run_module("drill_probe", request.probe)
         if request.fault:
@@ -177,6 +198,15 @@ class ActionModule(ActionBase):
             from ..plugin_utils.drill_report import add_to_report  # noqa: PLC0415
 
             reply.report = add_to_report(request.report)
+
+    def _read_state(self, layer: Layer, host: str, request: StateRequest) -> object:
+        absent = [node for node in request.absent if node in layer.nodes]
+        query: StateQuery[CommonParams] = StateQuery(
+            None, self._variables.get_host_variable, host, absent, request.is_fault_measured
+        )
+        arguments = {**SYSTEMS[layer.system].build_state_arguments(query), "wait": request.wait_s}
+        started = time.time()
+        return {**self._run_module(f"{layer.system}_info", arguments), "read_between": [started, time.time()]}
 
     def _run_module(self, name: str, arguments: object) -> Any:
         """Run a module without logging: arguments and result may contain secrets. Raises OSError if it fails."""
@@ -190,12 +220,12 @@ class ActionModule(ActionBase):
         return to_builtin(result)
 
     def _assess(self, states: Mapping[str, object], facts: Mapping[str, NodeFacts]) -> Assessment:
-        settings = self._machine.settings
-        get_variable = self._variables.get_host_variable
-        ports = parse_client_ports(get_variable(settings.nodes[0], clients.VARIABLE))
-        open_ports = {node: entry["ports"] for node, entry in facts.items()}
-        query = DrillQuery(states, open_ports, settings.vip, ports, get_variable, bool(settings.probes))
-        return assess_states(SYSTEMS[settings.system], query, settings.acceptance, is_whole=bool(facts))
+        return assess_layers(self._machine.settings, self._variables.get_host_variable, states, facts)
+
+
+def _describe_series(settings: Settings) -> _Series:
+    locks = [_Lock(system=layer.system or "drill", hosts=list(layer.nodes)) for layer in settings.layers]
+    return {"title": settings.label or ", ".join(settings.nodes), "locks": locks if settings.may_break else []}
 
 
 def _is_this_machine(facts: NodeFacts) -> bool:

@@ -14,7 +14,7 @@ description:
 author: the steadfast.ha authors (@steadfast-ha)
 options:
   _terms:
-    description: The name of a system.
+    description: The name of a system. In the playbooks C(site) and C(verify), also V(all).
     type: list
     elements: str
     required: true
@@ -37,7 +37,7 @@ from typing import Any
 from ansible.errors import AnsibleError
 from ansible.plugins.lookup import LookupBase
 
-from ..module_utils.pipeline.targets import list_patterns
+from ..module_utils.pipeline.targets import list_patterns, list_site_patterns
 from ..plugin_utils.inventory import open_inventory
 
 
@@ -46,6 +46,8 @@ class LookupModule(LookupBase):
 
     def run(self, terms: Sequence[str], variables: Any = None, **_options: object) -> list[str]:
         """See RETURN."""
+        if layer := self._read(variables, "__site_layer"):
+            return list_site_patterns(open_inventory(variables), terms[0], layer)
         try:
             node = self._read(variables, "ha_node")
         except AnsibleError:

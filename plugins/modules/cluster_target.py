@@ -29,6 +29,10 @@ options:
     type: list
     elements: str
     required: true
+  is_site:
+    description: Whether the playbook works on all systems. Then C(target) is refused.
+    type: bool
+    default: false
   has_tags:
     description: Whether the playbook has the tags V(install), V(config) and V(verify).
     type: bool

@@ -225,6 +225,11 @@ options:
     description: With O(state=collected), go on for so long unless an attempt was lost. A fault may act late.
     type: float
     default: 0
+  return_sessions:
+    description: With O(state=collected), return the cookies of the V(session) probes. They are secrets.
+    type: bool
+    default: false
+    version_added: 2.0.0
 notes:
   - If the user may not ping, V(icmp) connects to the closed TCP port 9 instead. V(neighbour) needs root.
 seealso:
@@ -255,6 +260,10 @@ problems:
   type: dict
   returned: unless O(state=absent)
   sample: {page: "connection refused at 192.0.2.10:80"}
+sessions:
+  description: The cookies. Give them to another run as O(files), and it continues the sessions.
+  type: dict
+  returned: with O(return_sessions)
 samples:
   description: The samples for M(steadfast.ha.drill_report), compressed and in base64.
   type: str
@@ -326,6 +335,7 @@ def main() -> None:
             "steady_ms": {"type": "float", "default": 2000},
             "timeout": {"type": "float", "default": 60},
             "watch_seconds": {"type": "float", "default": 0},
+            "return_sessions": {"type": "bool", "default": False},
         },
         required_if=[("state", "started", ["probes"]), ("state", "tried", ["probes"])],
     )

@@ -220,6 +220,15 @@ script_failures:
   type: list
   elements: dict
   returned: always
+fault_causes:
+  description: For each instance in the state fault, those of RV(failed_scripts) that it tracks.
+  type: dict
+  returned: always
+virtual_services:
+  description: Each virtual server of LVS as C(server), whether the kernel has it, and its real servers that serve.
+  type: list
+  elements: dict
+  returned: always
 not_primary:
   description: The instances that are in the state fault only because a check with C(primary_only) fails.
   type: list

@@ -16,13 +16,15 @@ from ansible.template import Templar
 
 from ..module_utils.catalogue.acceptance import Acceptance
 from ..module_utils.drill.engine.series import group_steps
-from ..module_utils.drill.engine.types import CONTROLLER, Commands, Drill, Settings
+from ..module_utils.drill.engine.types import CONTROLLER, Commands, Drill, Layer, Settings
 from ..module_utils.pipeline.controller import check_writable
 from ..module_utils.pipeline.errors import ValidationError, raise_errors, suggest
-from ..module_utils.pipeline.inventory import ROLES, Inventory, choose_cluster
+from ..module_utils.pipeline.inventory import ROLES, InventoryCluster
+from ..module_utils.pipeline.stacks import ALL, Stack, choose_stacks, list_stacks
 from .acceptance import check_accepted_names, check_removed_switches, read_acceptance
 from .ansible_internals import get_raw_variables
 from .drill_store import load_progress
+from .inventory import open_inventory
 from .variables import find_misspelt, load_options, resolve_variables, to_builtin
 
 _COMMANDS = tuple(f"drill_{field.name}_command" for field in dataclasses.fields(Commands))
@@ -41,6 +43,7 @@ class DrillVariables:
         self._hostvars = task_vars["hostvars"]
         self._options = load_options(["drill"])
         self._groups = to_builtin(task_vars["groups"])
+        self._inventory = open_inventory(task_vars)
 
     def get_host_variable(self, host: str, name: str) -> Any:
         """Return a variable of the inventory, or None. One that needs the defaults of a role counts as not set."""
@@ -49,9 +52,37 @@ class DrillVariables:
         except AnsibleError:
             return None
 
-    def read_settings(self, *, is_gameday: bool, is_check_mode: bool) -> Settings:
-        """Return the settings. Raises ValidationError."""
-        system, nodes = self.find_cluster()
+    def read_settings(self, *, is_gameday: bool, is_check_mode: bool) -> list[Settings]:
+        """Return the settings of each cluster to drill. Raises ValidationError."""
+        stacks = self.find_stacks()
+        clusters = [self._read_stack(stack, is_gameday, is_check_mode) for stack in stacks]
+        if len(clusters) == 1:
+            return clusters
+        if is_gameday:
+            raise ValidationError("A game day works on one cluster. Name one: -e ha_system=SYSTEM -e target=GROUP")
+        systems = [settings.system for settings in clusters]
+        return [
+            dataclasses.replace(
+                settings,
+                id=f"{clusters[0].id}-{number}",
+                label=settings.system if systems.count(settings.system) == 1 else stack.title,
+                may_break=all(other.may_break for other in clusters),
+                enforce=any(other.enforce for other in clusters),
+                report_dir=clusters[0].report_dir,
+            )
+            for number, (stack, settings) in enumerate(zip(stacks, clusters), 1)
+        ]
+
+    def describe_left_out(self) -> str:
+        """Return which clusters a drill leaves out, although the user has named none; or ''."""
+        if any(self._task_vars.get(name) for name in (*_SHARED, "drill_nodes")):
+            return ""
+        chosen = self.find_stacks()
+        titles = "; ".join(stack.title for stack in list_stacks(self._inventory) if stack not in chosen)
+        return titles and f"Not drilled: {titles}. To drill them, too, add -e ha_system={ALL}."
+
+    def _read_stack(self, stack: Stack, is_gameday: bool, is_check_mode: bool) -> Settings:
+        nodes = stack.nodes
         # Not only drill_: a slip in the prefix of drill_fault would widen one drill to the whole series.
         names = [
             name for name in {*self._task_vars, *get_raw_variables(self._hostvars, nodes[0])} if name.startswith("d")
@@ -69,7 +100,10 @@ class DrillVariables:
             Settings(id=f"{time.strftime('%Y%m%dT%H%M%S', time.gmtime())}-{os.getpid()}", **plain),
             acceptance=self._read_acceptance(nodes[0]),
             nodes=nodes,
-            system=system,
+            system=stack.cluster.system,
+            layers=[
+                Layer(entry.system, entry.nodes, self._read_acceptance(entry.nodes[0])) for entry in stack.clusters
+            ],
             may_break=values["confirm"] and not is_check_mode,
             client=self._find_host("drill_client", values["client"]),
             power_host=self._find_host("drill_power_host", values["power_host"]),
@@ -90,13 +124,15 @@ class DrillVariables:
         raise_errors([*check_removed_switches(["drill"], variables, template), *check_accepted_names(acceptance.names)])
         return acceptance
 
-    def find_cluster(self) -> tuple[str, Sequence[str]]:
-        """Return the system, which may be empty, and its nodes. Raises ValidationError."""
+    def find_stacks(self) -> list[Stack]:
+        """Return what is drilled. The system is empty if the collection does not know it. Raises ValidationError."""
         system, target, nodes = (
             to_builtin(self._templar.template(self._task_vars.get(name) or "")) for name in (*_SHARED, "drill_nodes")
         )
-        if system and system not in ROLES:
-            raise ValidationError(f"ha_system: unknown system {suggest(system, ROLES)}")
+        if system and system not in (*ROLES, ALL):
+            raise ValidationError(f"ha_system: unknown system {suggest(system, [*ROLES, ALL])}")
+        if system == ALL and nodes:
+            raise ValidationError(f"drill_nodes names one cluster, and ha_system={ALL} asks for all. Remove one")
         hosts = [
             host
             for name in (nodes if isinstance(nodes, list) else (nodes or target).replace(":", ",").split(","))
@@ -105,17 +141,14 @@ class DrillVariables:
             )
         ]
         if nodes and (system or any(self._task_vars.get(name) for name in _OWN_JUDGEMENT)):
-            return system, hosts
-        inventory = Inventory(
-            self._groups, self.get_host_variable, lambda host: get_raw_variables(self._hostvars, host)
-        )
+            return [Stack(InventoryCluster(system, tuple(hosts)))]
         try:
-            cluster = choose_cluster(inventory, system, hosts)
+            stacks = choose_stacks(self._inventory, system, hosts)
         except ValidationError:
             if nodes and self._task_vars.get("drill_vip"):
-                return "", hosts
+                return [Stack(InventoryCluster("", tuple(hosts)))]
             raise
-        return cluster.system, hosts if nodes else list(cluster.nodes)
+        return [Stack(InventoryCluster(stacks[0].cluster.system, tuple(hosts)))] if nodes else stacks
 
     def _find_host(self, variable: str, name: str) -> str:
         """Of a group, the first host is taken."""

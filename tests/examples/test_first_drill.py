@@ -34,7 +34,8 @@ def list_files_on_controller(example: UserExample) -> list[str]:
 
 def test_the_drill_passes(example: UserExample) -> None:
     assert " ".join(COMMAND) in (ROOT / "README.md").read_text(encoding="utf-8")
-    output = example.check_playbook(*COMMAND)
+    # tests/workloads has the drill of Tomcats together with their VIP.
+    output = example.check_playbook(*COMMAND, *(["-e", "ha_system=tomcat"] if example.system == "tomcat" else []))
     report = json.loads((example.directory / "build/drill/report.json").read_text(encoding="utf-8"))
     assert [run["verdict"] for run in report["runs"]] == ["pass"] * 5
     assert len(output.splitlines()) <= 60 * len(re.findall(r"(?m)^[A-Z]+  .*: ", output.partition("Run each drill")[2]))

@@ -32,6 +32,8 @@ _SYSCTL = (
     "net/ipv4/ip_nonlocal_bind",
     "net/ipv4/conf/*/promote_secondaries",
     "net/ipv4/conf/*/arp_ignore",
+    "net/ipv4/conf/*/forwarding",
+    "net/ipv6/conf/all/forwarding",
 )
 #: the rules that a unit loads at boot -> that unit
 _BOOT_RULES = {

@@ -92,6 +92,10 @@ class Profile:
     processes: Mapping[str, Mapping[str, object]] = field(default_factory=dict)
     #: All members are on the holder, so that only the loss of its unit can be survived. The client runs there, too.
     is_one_machine: bool = False
+    #: in a stack, the node that has the VIP in front of ``holder``
+    balancer: str = ""
+    #: node -> how its unit logs, if not as ``log_reader`` says
+    log_readers: Mapping[str, str] = field(default_factory=dict)
     #: further daemons of the cluster itself; their loss is judged like that of ``units``
     other_units: Sequence[str] = ()
     #: a unit that the cluster starts where it belongs -> an address that it moves with, or ''

@@ -23,6 +23,7 @@ SERVICE_RULES = (
     "no-takeover",
     "not-one-master",
     "notify-script-failed",
+    "real-server-down",
     "resource-cannot-start",
     "resource-not-as-declared",
     "resource-unhealthy",

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import os
 import pwd
 import shutil
 from collections.abc import Sequence
@@ -38,7 +39,8 @@ def try_new_check(run: Run, check: NewCheck) -> list[FindingData]:
     error = _try_once(run, check) and _try_once(run, check)
     if not error:
         return []
-    text = f"the new health check {check.target[0].partition('?')[0]} fails where {check.group} serves: {error}"
+    place = f"on {os.uname().nodename}, where {check.group} serves"
+    text = f"the new health check {check.target[0].partition('?')[0]} fails {place}: {error}"
     remedy = "Correct the check, or change the service first"
     return [NEW_CHECK_FAILS.refuse("", text, remedy, subject=check.group).to_data()]
 

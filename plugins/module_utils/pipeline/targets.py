@@ -4,7 +4,26 @@
 
 from __future__ import annotations
 
-from .inventory import Inventory, list_clusters, list_memberships
+from .inventory import ROLES, Inventory, list_clusters, list_memberships
+
+#: matches no host, and gives no warning
+NO_HOSTS = "all:!all"
+
+
+def list_site_patterns(inventory: Inventory, system: str, layer: str) -> list[str]:
+    """Return the patterns of a system, or of ``all``, in a playbook that works on every system.
+
+    ``layer`` is ``any``; or ``front`` and ``back`` for a system that runs on a host of Tomcat or mod_jk, and does not.
+    """
+    clusters = list_clusters(inventory)
+    if system == "all":
+        systems = dict.fromkeys(cluster.system for cluster in clusters)
+        return [pattern for name in systems for pattern in list_patterns(inventory, name)] or list(ROLES)
+    nodes = {node for cluster in clusters if cluster.system == system for node in cluster.nodes}
+    is_front = any(cluster.system == "tomcat" and nodes.intersection(cluster.nodes) for cluster in clusters)
+    if nodes and layer in ("any", "front" if is_front else "back"):
+        return list_patterns(inventory, system)
+    return [NO_HOSTS]
 
 
 def list_patterns(

@@ -27,6 +27,8 @@ class Nodes:
     #: the hosts that would serve if they got the addresses
     ready: Sequence[str]
     drained: Sequence[str]
+    #: the hosts on which a check with ``primary_only`` fails
+    replicas: Sequence[str] = ()
 
     def require_running(self, host: str) -> None:
         """Refuse if the daemon of a host does not answer."""
@@ -36,7 +38,7 @@ class Nodes:
 
     def require_successor(self, host: str) -> None:
         """Refuse if no other host could serve."""
-        if not set(self.ready) - {host}:
+        if not set(self.ready) - {host, *self.replicas}:
             raise ValidationError(
                 f"No other node can take over from {host}, so clients would not be served",
                 *(self._explain_not_ready(other) for other in self.states if other != host),
@@ -73,6 +75,8 @@ class Nodes:
     def _explain_not_ready(self, host: str) -> str:
         if host in self.drained:
             return describe_drained(self.system, host)
+        if host in self.replicas:
+            return f"{host} is not the primary, as a check with primary_only says. Switch your database over first"
         reasons = shorten_reasons(self.states[host]["problems"])
         return f"{host} cannot serve: {reasons or f'steadfast.ha.{self.system}_verify says why'}"
 

@@ -20,6 +20,8 @@ Held = Mapping[str, Sequence[str]]
 #: the reason in the plan for a node that leaves
 FORMER_MEMBER = "it is no longer a member; its secrets are removed, and its software stays"
 
+_ONLY_ON_PRIMARY = "A check with primary_only keeps the VIP on this node, so choose a quiet time for this run"
+
 RESTART_WITHOUT_STANDBY = Gate(
     "restart-without-standby",
     "The only node that can serve has to restart",
@@ -48,21 +50,23 @@ def order_nodes(members: Sequence[str], actions: Mapping[str, Action], held: Hel
     return sorted(order, key=lambda member: actions[member] in ("start", "write"))
 
 
-def check_takeover(restarts: Mapping[str, Sequence[str]], held: Held, ready: Sequence[str]) -> list[Finding]:
+def check_takeover(
+    restarts: Mapping[str, Sequence[str]], held: Held, ready: Sequence[str], replicas: Sequence[str] = ()
+) -> list[Finding]:
     """Return a finding for each holder that has to restart while no other node is ``ready`` to take over.
 
-    ``restarts``: each node that restarts -> the reasons.
+    ``restarts``: each node that restarts -> the reasons. On ``replicas``, a check with ``primary_only`` fails.
     """
     return [
         RESTART_WITHOUT_STANDBY.refuse(
             node,
             f"it holds {', '.join(held[node])} and has to restart ({shorten_reasons(reasons)}), but no other node is "
             "ready to take over",
-            "Bring one back first",
+            _ONLY_ON_PRIMARY if set(replicas) - {node} else "Bring one back first",
             subject=node,
         )
         for node, reasons in restarts.items()
-        if held[node] and not set(ready) - {node}
+        if held[node] and not set(ready) - {node, *replicas}
     ]
 
 

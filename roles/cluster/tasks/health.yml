@@ -5,7 +5,7 @@
 - name: Wait until every node is healthy
   steadfast.ha.cluster_state:
     system: "{{ cluster_system }}"
-    wait: "{{ __cluster_settle_timeout }}"
+    wait: "{{ __cluster_health.wait | default(__cluster_settle_timeout) }}"
     parts: "{{ ['files', 'runtime', 'machine'] + (__cluster_is_verifying | default(false)) | ternary(['slow'], []) }}"
     absent: "{{ __cluster_absent }}"
     expected: "{{ cluster_expected | default(__cluster_plan.expected[inventory_hostname] | default({})) | combine(__cluster_common_expected) }}"

@@ -20,35 +20,9 @@
     phase: "{{ __drill_kind }}"
   register: __drill_beginning
 
-- name: Lock the cluster
-  ansible.builtin.include_role:
-    name: steadfast.ha.cluster
-    tasks_from: lock_cluster
-    apply:
-      become: "{{ drill_become }}"
-  vars:
-    cluster_locked: "{{ __drill_cluster }}"
-  when: __drill_beginning.may_break
-
-- name: Check the cluster before the first fault
-  ansible.builtin.import_tasks: "{{ role_path }}/tasks/check.yml"
-
-- name: Find a client that reaches the service
-  steadfast.ha.drill_step:
-    phase: client
-  loop: "{{ query('steadfast.ha.drill_pending', 'client') }}"
-  delegate_to: "{{ item }}"
-  become: false
-  check_mode: false
-
-- name: Show the plan
-  steadfast.ha.drill_step:
-    phase: plan
-
-- name: Run the drills
-  ansible.builtin.import_tasks: "{{ role_path }}/tasks/series.yml"
-
-- name: Show the verdict of the drills
-  steadfast.ha.drill_step:
-    phase: end
-  register: drill_result
+- name: Drill one cluster after the other
+  ansible.builtin.include_tasks: "{{ role_path }}/tasks/cluster.yml"
+  loop: "{{ __drill_beginning.series }}"
+  loop_control:
+    loop_var: __drill_series
+    label: "{{ __drill_series.title }}"

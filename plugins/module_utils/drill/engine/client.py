@@ -126,13 +126,14 @@ def request_probes(machine: Machine, host: str) -> Request:
     if missing := _list_missing_files(machine):
         return Request(node={"files": {name: path for name, (node, path) in missing.items() if node == host}})
     files = profile.files if profile and not settings.probes else {}
+    texts = {name: machine.client_files.get(name, file.text) for name, file in files.items()}
     return Request(
         reads_clock=host not in machine.clocks,
         probe={
             "state": "started",
             "run_id": machine.current.id,
             "probes": [_require_replicas(machine, probe) for probe in machine.probes],
-            "files": {name: machine.client_files.get(name, file.text) for name, file in files.items()},
+            "files": {**texts, **machine.sessions},
             "max_seconds": 2 * _BASELINE_TIMEOUT_S + 2 * max(settings.timeout_seconds, _compute_timeout_s(machine)),
             "steady_ms": settings.baseline_ms,
             "timeout": min(settings.timeout_seconds, _BASELINE_TIMEOUT_S) + settings.baseline_ms / 1000,
@@ -178,6 +179,7 @@ def request_samples(machine: Machine, _host: str) -> Request:
             "steady_ms": machine.settings.steady_ms,
             "timeout": _compute_timeout_s(machine),
             "watch_seconds": measurement.planned.watch_s,
+            "return_sessions": machine.settings.is_stack and not machine.settings.probes,
         }
     )
 
@@ -186,6 +188,7 @@ def handle_samples(machine: Machine, host: str, reply: Reply) -> None:
     """Store the samples. A service that has not come back gives a note, not an error."""
     measurement = machine.current
     measurement.samples = reply.probe.get("samples", "")
+    machine.sessions = reply.probe.get("sessions", {})
     if reply.error:
         machine.fail(f"The samples of '{measurement.planned.title}' are lost. On {host}: {reply.error}")
     if any(0 < fault.deadline_ns < reply.done_ns for fault in machine.faults):

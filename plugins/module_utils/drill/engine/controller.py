@@ -39,7 +39,8 @@ def finish_plan(machine: Machine, _assess: Assess) -> Phase:
         steps += plan_steps(settings, cluster, drill["steps"], probes, steps[-1].target if steps else "")
     profile = cluster.profile
     progress = machine.progress
-    lines = [f"{settings.system or 'Cluster'}: {', '.join(settings.nodes)}. {profile.summary if profile else ''}"]
+    subject = " behind ".join(settings.systems) or "Cluster"
+    lines = [f"{subject}: {', '.join(settings.nodes)}. {profile.summary if profile else ''}"]
     targets = ", ".join(f"{probe['name']} ({format_target(probe)})" for probe in probes)
     lines.append(f"The client is {describe_client(machine)}. It asks: {targets}.")
     if progress:
@@ -75,13 +76,15 @@ def request_verdict(machine: Machine, _host: str) -> Request:
     if machine.progress:
         about.update(seed=machine.progress["seed"], order=", ".join(machine.progress["order"]))
     reader = settings.log_reader or (profile.log_reader if profile else "key-value")
+    readers = profile.log_readers if profile else {}
+    subject = " behind ".join(settings.systems) or ", ".join(settings.nodes)
     return Request(
         report={
             "report_dir": machine.report_dir,
-            "title": settings.title or f"Failover drill: {settings.system or ', '.join(settings.nodes)}",
+            "title": settings.title or f"Failover drill: {subject}",
             "about": about,
             "run_id": _format_run_id(machine),
-            "run_title": measurement.planned.title,
+            "run_title": ": ".join(filter(None, [settings.label, measurement.planned.title])),
             "samples": measurement.samples,
             "fault": measurement.fault,
             "client_clock": machine.clocks[machine.client],
@@ -90,7 +93,7 @@ def request_verdict(machine: Machine, _host: str) -> Request:
                     "node": node,
                     "text": text,
                     "format": settings.log_format,
-                    "reader": reader,
+                    "reader": readers.get(node, reader),
                     "clock": machine.clocks.get(node, _UNKNOWN_CLOCK),
                 }
                 for node, text in measurement.logs.items()
@@ -146,7 +149,8 @@ def find_failure(machine: Machine) -> str:
     if machine.error:
         can_resume = machine.progress and machine.verdicts
         advice = " The same command goes on from here. For a new day, add -e drill_resume_enabled=false."
-        return machine.error + (advice if can_resume else _describe_steps_left(machine))
+        cluster = f"{machine.settings.label}: " if machine.settings.label else ""
+        return cluster + machine.error + (advice if can_resume else _describe_steps_left(machine))
     verdicts = list(machine.verdicts.values())
     counts = {"failed": verdicts.count("fail"), "could not be judged": verdicts.count("inconclusive")}
     if machine.settings.probes:
@@ -161,7 +165,7 @@ def find_failure(machine: Machine) -> str:
 
 def _describe_steps_left(machine: Machine) -> str:
     titles = [f"'{format_title(step)}'" for drill in machine.queue for step in drill["steps"]]
-    titles = titles[len(machine.step_verdicts) :]
+    titles = titles[len(machine.step_verdicts) :] + [settings.label for settings in machine.following]
     return f" Not measured: {', '.join(titles)}." if machine.verdicts and titles else ""
 
 
@@ -233,6 +237,7 @@ def _begin_step(machine: Machine) -> Phase:
     """Start the next step. All steps of a drill are planned before its first one, while there is no fault."""
     if not machine.step_verdicts:
         machine.probes = list_probes(machine)
+        machine.sessions = {}
         machine.cluster_before = machine.cluster
         steps = machine.queue[0]["steps"]
         machine.steps = plan_steps(machine.settings, machine.cluster, steps, machine.probes, machine.last_target)

@@ -13,7 +13,8 @@ are removed, and the faults are healed.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
 from typing import NamedTuple
 
 from . import client, controller, faults, nodes
@@ -69,6 +70,24 @@ def begin_series(settings: Settings) -> Machine:
         by_name = {drill["name"]: drill for drill in drills}
         drills = [by_name[name] for name in progress["order"] if name not in progress["done"]]
     return Machine(settings, drills, progress, pending=list(settings.nodes))
+
+
+def begin_clusters(clusters: Sequence[Settings]) -> Machine:
+    """Return the machine of the first cluster. Raises DrillError if the drills of any cluster are invalid.
+
+    Of several clusters, each is checked and planned before the first one is broken: they may share machines.
+    """
+    for settings in clusters:
+        list_drills(settings)
+    series = list(clusters)
+    if len(clusters) > 1 and clusters[0].may_break:
+        series = [*(replace(settings, may_break=False) for settings in clusters[1:]), *clusters]
+    return replace(begin_series(series[0]), following=series[1:])
+
+
+def begin_next_cluster(machine: Machine) -> Machine:
+    """Return the machine that follows one that has ended. The verdicts add up."""
+    return replace(begin_series(machine.following[0]), following=machine.following[1:], verdicts=machine.verdicts)
 
 
 def build_request(machine: Machine) -> Request:

@@ -100,7 +100,8 @@ def request_check(machine: Machine, node: str) -> Request:
     measurement = machine.measurement
     timeout_s = (
         _compute_remaining_timeout(machine, settings.timeout_seconds)
-        if measurement
+        # The drill of another cluster may have broken the same machines.
+        if measurement or machine.verdicts
         else min(settings.timeout_seconds, _FIRST_WAIT_S)
     )
     is_healed = measurement is not None and not machine.faults

@@ -38,6 +38,19 @@ def build_standard_series(has_power_switch: bool) -> list[Drill]:
     )
 
 
+def build_stack_series(has_power_switch: bool) -> list[Drill]:
+    """Return the one drill of a stack. Its user keeps the same session through all steps."""
+    steps: list[Step] = []
+    for target, name in (("balancer", "balancer"), ("holder", "Tomcat")):
+        if has_power_switch:
+            steps.append({"title": f"Power loss of the user's {name}", "fault": "power_off", "target": target})
+        else:
+            steps.append({"title": f"The user's {name} is cut off", "fault": "isolate", "target": target})
+        ending = "power_on" if has_power_switch else "heal"
+        steps.append({"title": f"Return of the {name}", "fault": ending, "target": "last"})
+    return [{"name": "stack", "steps": steps}]
+
+
 def group_steps(steps: Sequence[Step]) -> list[Drill]:
     """Return a series as drills. A step stays with the one before if that has left something broken."""
     drills: list[Drill] = []
@@ -54,7 +67,8 @@ def list_drills(settings: Settings) -> list[Drill]:
     has_power_switch = all(
         commands.power_off and commands.power_on for commands in map(settings.get_commands, settings.nodes)
     )
-    drills = list(settings.drills) or build_standard_series(has_power_switch)
+    build_series = build_stack_series if settings.is_stack else build_standard_series
+    drills = list(settings.drills) or build_series(has_power_switch)
     names = [drill["name"] for drill in drills]
     errors = [
         f"drill_gameday: give '{name}' a unique name, with at most 32 letters, digits, - and _"
@@ -93,8 +107,9 @@ def begin_gameday(settings: Settings, drills: Sequence[Drill]) -> Progress:
 def _check_step(settings: Settings, step: Step, *, is_first: bool, has_power_switch: bool) -> Iterator[str]:
     fault = step["fault"]
     options = step.get("options", {})
-    if step["target"] not in (*_ROLES, *settings.nodes):
-        yield f"unknown target {suggest_word(step['target'], (*_ROLES, *settings.nodes))}"
+    targets = [*_ROLES, *(["balancer"] if settings.is_stack else []), *settings.nodes]
+    if step["target"] not in targets:
+        yield f"unknown target {suggest_word(step['target'], targets)}"
     for peer in set(step.get("from", ())) - {"others", *settings.nodes}:
         yield f"unknown node in 'from': {suggest_word(peer, ('others', *settings.nodes))}"
     try:

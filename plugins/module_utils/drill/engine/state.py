@@ -85,6 +85,8 @@ class Machine:
     #: the drills that are left; the first is running
     queue: list[Drill]
     progress: Optional[Progress] = None
+    #: the series of other clusters, which run after this one
+    following: list[Settings] = field(default_factory=list)
     phase: Phase = Phase.CHECK
     #: the hosts that have yet to answer in this phase
     pending: list[str] = field(default_factory=list)
@@ -105,6 +107,8 @@ class Machine:
     steps: list[PlannedStep] = field(default_factory=list)
     step_verdicts: list[str] = field(default_factory=list)
     attempt: int = 1
+    #: file -> the cookies with which the user of a stack goes on in the next step
+    sessions: dict[str, str] = field(default_factory=dict, repr=False)
     measurement: Optional[Measurement] = None
     measurement_count: int = 0
     last_target: str = ""

@@ -158,10 +158,18 @@ def find_data_risk(planned: PlannedStep, cluster: Cluster) -> str:
 
 def describe_other_systems(settings: Settings, cluster: Cluster, steps: Sequence[PlannedStep]) -> list[str]:
     """Return a warning for each node that also runs other systems, if a step breaks more than one unit."""
-    if not settings.system or all(planned.fault in (*_UNIT_FAULTS, "heal") for planned in steps):
+    losses = [planned for planned in steps if planned.fault not in (*_UNIT_FAULTS, *RETURNS)]
+    if not settings.system:
         return []
-    # Not only the present targets: the holder changes during a series.
-    others = {node: sorted(set(facts.get("systems", ())) - {settings.system}) for node, facts in cluster.facts.items()}
+    targets = {planned.target for planned in losses}
+    if any(planned.step["target"] not in settings.nodes for planned in losses):
+        # The holder changes during a series.
+        targets.update([cluster.profile.holder, *cluster.profile.standbys] if cluster.profile else settings.nodes)
+    others = {
+        node: sorted(set(facts.get("systems", ())) - set(settings.systems))
+        for node, facts in cluster.facts.items()
+        if node in targets
+    }
     return [
         f"WARNING: {node} also runs {', '.join(names)}. Its loss interrupts their clients, too"
         f"{', and Pacemaker may fence it' if 'pacemaker' in names else ''}. "
@@ -185,6 +193,10 @@ def get_unit(settings: Settings, cluster: Cluster, node: str) -> str:
 
 def _choose_target(settings: Settings, cluster: Cluster, step: Step, last_target: str) -> str:
     target = step["target"]
+    if target == "balancer" and target not in settings.nodes:
+        if cluster.profile is None:
+            raise DrillError(f"'{format_title(step)}': the balancer is not known. {cluster.profile_error}.")
+        return cluster.profile.balancer
     if target not in ("holder", "other"):
         return last_target if target == "last" else target
     if len(cluster.holders) != 1:
@@ -262,7 +274,7 @@ def _build_start_options(profile: Profile, unit: str) -> FaultOptions:
 
 
 def _has_vip(profile: Optional[Profile], node: str) -> bool:
-    return profile is not None and bool(profile.vips) and profile.holder == node
+    return profile is not None and bool(profile.vips) and node == (profile.balancer or profile.holder)
 
 
 def _is_unit_among(unit: str, units: Sequence[str]) -> bool:
@@ -275,7 +287,9 @@ def _is_service_monitored(profile: Optional[Profile]) -> bool:
     Unknown counts as yes: to start a service that the cluster has moved would make it run twice. A profile describes
     one address. If there are more, the service may belong to another one.
     """
-    return profile is None or len(set(profile.vips)) > 1 or Effect.SERVICE in profile.bounds.get(profile.holder, {})
+    if profile is None or len(set(profile.vips)) > 1:
+        return True
+    return Effect.SERVICE in profile.bounds.get(profile.balancer or profile.holder, {})
 
 
 def _find_bound(profile: Optional[Profile], target: str, effect: Optional[Effect]) -> Optional[Bound]:

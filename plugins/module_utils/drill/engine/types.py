@@ -77,6 +77,16 @@ class Commands:
 
 
 @dataclass(frozen=True)
+class Layer:
+    """One cluster whose health a drill judges."""
+
+    system: str
+    nodes: Sequence[str]
+    #: ``ha_accept`` of its group
+    acceptance: Acceptance = field(default_factory=Acceptance)
+
+
+@dataclass(frozen=True)
 class Settings:
     """The variables of the role, without their prefix."""
 
@@ -85,6 +95,10 @@ class Settings:
     nodes: Sequence[str]
     #: empty for a system that this collection does not know
     system: str = ""
+    #: the cluster of ``system``; in a stack, then the one that has the VIP
+    layers: Sequence[Layer] = ()
+    #: names the cluster in a report that has several, or ''
+    label: str = ""
     #: false without ``drill_confirm``, and in check mode
     may_break: bool = False
     #: ``ha_accept``
@@ -117,6 +131,16 @@ class Settings:
     seed: str = ""
     #: of the last game day, if it may be continued
     progress: Optional[Progress] = None
+
+    @property
+    def is_stack(self) -> bool:
+        """Whether Tomcats are drilled together with the VIP of their balancers."""
+        return len(self.layers) > 1
+
+    @property
+    def systems(self) -> list[str]:
+        """Those of the layers."""
+        return [layer.system for layer in self.layers] or [self.system]
 
     def get_commands(self, node: str) -> Commands:
         """Return the commands for a node."""
@@ -196,7 +220,7 @@ class Reply:
     error: str = ""
     clock: Optional[Clock] = None
     node: NodeFacts = field(default_factory=NodeFacts)
-    #: only the system can read it
+    #: system -> its state, which only that system can read
     state: object = None
     probe: ProbeReply = field(default_factory=ProbeReply)
     fault: FaultReply = field(default_factory=FaultReply)

@@ -39,6 +39,7 @@ class ProbeArguments(TypedDict, total=False):
     steady_ms: float
     timeout: float
     watch_seconds: float
+    return_sessions: bool
 
 
 class ProbeReply(TypedDict, total=False):
@@ -49,6 +50,8 @@ class ProbeReply(TypedDict, total=False):
     problems: dict[str, str]
     #: the samples file, compressed with gzip, in base64
     samples: str
+    #: file -> cookies. As ``files`` of another run, they continue the sessions.
+    sessions: dict[str, str]
 
 
 def start_probes(run: RunDirectory, arguments: ProbeArguments) -> ProbeReply:
@@ -92,8 +95,11 @@ def collect_samples(run: RunDirectory, arguments: ProbeArguments) -> ProbeReply:
     run.stop()
     run.read_back(_REMOVE_S if problems else _READ_S)
     samples = gzip.compress(Path(run.get_samples_path()).read_bytes(), 6, mtime=0)
+    reply: ProbeReply = {"changed": True, "problems": problems, "samples": base64.b64encode(samples).decode()}
+    if arguments.get("return_sessions"):
+        reply["sessions"] = {path.name: path.read_text("utf-8") for path in Path(run.path).glob("session-*.json")}
     run.remove()
-    return {"changed": True, "problems": problems, "samples": base64.b64encode(samples).decode()}
+    return reply
 
 
 def remove_probes(run: RunDirectory, _arguments: Optional[ProbeArguments] = None) -> ProbeReply:

@@ -17,6 +17,7 @@ from ...host.start_programs import StartPrograms
 from ...pipeline.templates import RenderedFile
 from ...pipeline.types import Action, Cluster, CommonParams, CommonValidation, DaemonState, Host
 from .config.routers import Router
+from .config.virtual_servers import RealServer, VirtualServer
 from .config.weights import WeightedCheck
 
 
@@ -140,8 +141,7 @@ class Files(TypedDict):
     weighted_checks: list[WeightedCheck]
     #: the file that drains the node, or ''
     maintenance_file: str
-    #: file and line of each virtual server whose real servers have the VIP, too
-    direct_routing: list[str]
+    virtual_servers: list[VirtualServer]
     #: the instances that track nothing
     unchecked_instances: list[str]
     #: the parts that the parser does not understand
@@ -207,6 +207,14 @@ class Delays(TypedDict):
     cloud: float
 
 
+class VirtualService(TypedDict):
+    """A virtual server, as the kernel has it."""
+
+    server: VirtualServer
+    is_loaded: bool
+    serving: list[RealServer]
+
+
 class State(DaemonState):
     """See RETURN of the module keepalived_info."""
 
@@ -245,7 +253,9 @@ class State(DaemonState):
     has_selinux: bool
     not_checked: list[str]
     failed_scripts: list[str]
+    fault_causes: dict[str, list[str]]
     script_failures: list[ScriptFailure]
+    virtual_services: list[VirtualService]
     not_primary: list[str]
     cloud_addresses: dict[str, CloudRoute]
 

@@ -93,7 +93,7 @@ def test_lost_sessions_are_counted_for_session_probes() -> None:
         "wrong": 2,
         "lost_sessions": 1,
     }
-    assert "lost_sessions" not in collect_measures(analysis, "http")
+    assert "lost_sessions" not in collect_measures(analyse_samples(rows[:1], 10), "session")
 
 
 @pytest.mark.parametrize(

@@ -13,7 +13,7 @@ from ....pipeline.errors import group_by_message
 from ....pipeline.plan import Plan, Step, Turn, shorten_reasons
 from ....pipeline.refusal import RefusalError
 from ..config.render import HARESOURCES, describe_foreign_files
-from ..read.members import describe_group, list_drained
+from ..read.members import describe_group, list_drained, list_replicas
 from ..types import FormerMember, HeartbeatCluster
 from .migration.plan import is_migration, plan_migration
 
@@ -154,7 +154,7 @@ def _check_takeover(cluster: HeartbeatCluster) -> list[Finding]:
         )
     ]
     restarts = {host: entry["reasons"] for host, entry in validations.items() if entry["action"] == "restart"}
-    return vips.check_takeover(restarts, _get_held(cluster), ready)
+    return vips.check_takeover(restarts, _get_held(cluster), ready, list_replicas(cluster.states))
 
 
 def _list_ending(cluster: HeartbeatCluster) -> list[str]:

@@ -101,6 +101,20 @@ def describe_cluster(states: Mapping[str, State]) -> str:
     return summary
 
 
+def list_replicas(states: Mapping[str, State]) -> list[str]:
+    """Return the nodes that a check with ``primary_only`` keeps from a group of another node."""
+    return [
+        host
+        for host, state in states.items()
+        if state["running"]
+        and any(
+            check["primary_only"] and check["state"] == "failing" and group["state"] != "held"
+            for group in state["status"]["groups"]
+            for check in group.get("checks", ())
+        )
+    ]
+
+
 def list_drained(states: Mapping[str, State]) -> list[str]:
     """Return the hosts whose daemons report that they are drained."""
     return [host for host, state in states.items() if _is_drained(state)]

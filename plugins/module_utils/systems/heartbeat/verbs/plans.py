@@ -12,7 +12,7 @@ from ....pipeline.plan import Plan, Step, Turn
 from ....pipeline.verbs import Verb
 from ....pipeline.vip_verbs import REQUESTED, Nodes, describe_move
 from ..config.status import GroupStatus, get_peer_states, list_active_peers, list_addresses
-from ..read.members import describe_group, list_drained, list_served
+from ..read.members import describe_group, list_drained, list_replicas, list_served
 from ..types import HeartbeatCluster, State
 from .rotation import list_stages
 
@@ -127,7 +127,14 @@ def _read_nodes(cluster: HeartbeatCluster) -> Nodes:
     vip_verbs.require_cluster(_SYSTEM, states)
     drained = list_drained(states)
     ready = [host for host, state in states.items() if host not in drained and _can_serve(state)]
-    return Nodes(_SYSTEM, states, {host: list_served(state) for host, state in states.items()}, ready, drained)
+    return Nodes(
+        _SYSTEM,
+        states,
+        {host: list_served(state) for host, state in states.items()},
+        ready,
+        drained,
+        list_replicas(states),
+    )
 
 
 def _can_serve(state: State) -> bool:

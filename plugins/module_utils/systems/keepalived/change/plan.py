@@ -17,7 +17,7 @@ from ....pipeline.refusal import RefusalError
 from ..config.render import CONF
 from ..config.routers import list_vips
 from ..config.timing import compute_bounds
-from ..rules.runtime import list_ready_nodes
+from ..rules.runtime import list_ready_nodes, list_replicas
 from ..types import Config, KeepalivedCluster, Params, Validation
 from .check import NOT_UNDERSTOOD, check_understood
 
@@ -225,7 +225,9 @@ def _check_order(cluster: KeepalivedCluster) -> list[Finding]:
             "restarts, one node at a time"
         )
         return [RESTARTS_ALL.refuse("", text, "Make them in two runs. If you accept this, all nodes restart at once")]
-    return vips.check_takeover(restarts, _get_held_instances(cluster), list_ready_nodes(cluster.states))
+    return vips.check_takeover(
+        restarts, _get_held_instances(cluster), list_ready_nodes(cluster.states), list_replicas(cluster.states)
+    )
 
 
 def _list_remaining_instances(cluster: KeepalivedCluster, host: str) -> list[str]:

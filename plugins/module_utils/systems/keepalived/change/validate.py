@@ -25,7 +25,7 @@ from ....host.trust import describe_unsafe_files, format_refusal
 from ....pipeline.new_checks import NewCheck, try_new_check
 from ....pipeline.templates import RenderedFile, format_location, mask_secrets
 from ....pipeline.types import Unmet
-from ..config.calls import CURL, PRIMARY_CHECK
+from ..config.calls import CURL, PRIMARY_CHECK, Call
 from ..config.checks import list_tracked_calls
 from ..config.header import parse_header
 from ..config.options import Options, find_daemon, read_options
@@ -144,14 +144,23 @@ def _try_new_checks(run: Run, old: Document, new: Document) -> Iterator[FindingD
     """Only a check for the primary takes the VIP from all nodes if it fails on all."""
     for router in read_routers(old)[0]:
         name = router["name"]
-        known = [call.options.get("id") for call in list_tracked_calls(old, name)]
-        for call in list_tracked_calls(new, name):
-            if call.kind != "health" or not call.section.value.startswith(PRIMARY_CHECK) or call.options["id"] in known:
+        known = [_describe_check(name, call) for call in _list_primary_checks(old, name)]
+        for call in _list_primary_checks(new, name):
+            check = _describe_check(name, call)
+            if check in known:
                 continue
             interfaces = network.parse_interfaces(link for link in network.read_links(run) if link["ifname"] != "lo")
             if any(entry["address"] in list_vips([router]) for entries in interfaces.values() for entry in entries):
-                target = call.command[-1:] if list(call.command[:2]) == [CURL, "--disable"] else call.command
-                yield from try_new_check(run, NewCheck(name, target, call.user, float(call.options["timeout"])))
+                yield from try_new_check(run, check)
+
+
+def _list_primary_checks(document: Document, instance: str) -> list[Call]:
+    calls = list_tracked_calls(document, instance)
+    return [call for call in calls if call.kind == "health" and call.section.value.startswith(PRIMARY_CHECK)]
+
+
+def _describe_check(instance: str, call: Call) -> NewCheck:
+    return NewCheck(instance, [call.page] if call.page else call.command, call.user, float(call.options["timeout"]))
 
 
 def _diff_config(conf: RenderedFile, path_in_use: str) -> str:

@@ -61,6 +61,11 @@ class Call:
     status_command: Sequence[str] = ()
 
     @property
+    def page(self) -> str:
+        """The URL of a health check, or ''."""
+        return self.command[-1] if self.kind == "health" and list(self.command[:2]) == [CURL, "--disable"] else ""
+
+    @property
     def result_path(self) -> str:
         """The file with the result of its last run."""
         return f"{RESULTS_DIR}/{self.options['id']}.json"

@@ -8,9 +8,9 @@ import re
 from urllib.parse import urlsplit
 
 from ..types import Delays
-from .calls import CLOUD_ADDRESS, CURL, Call, compute_period_s, list_calls
+from .calls import CLOUD_ADDRESS, Call, compute_period_s, list_calls
 from .errors import TRACK_DEFINITIONS
-from .parser import Document, Statement, find_all, get_value, merge_blocks, walk_statements
+from .parser import Document, Statement, find_all, get_value, merge_blocks
 
 #: the name of the ``track_file`` that drains a node
 _MAINTENANCE_SWITCH = "steadfast_maintenance"
@@ -87,18 +87,6 @@ def describe_checks(document: Document, instance: str) -> set[str]:
     return checks
 
 
-def find_direct_routing(document: Document) -> list[str]:
-    """Return file and line of each virtual server whose real servers have the VIP, too."""
-    return [
-        server.location
-        for server in find_all(document.statements, "virtual_server")
-        if any(
-            line.value.startswith(("DR", "TUN"))
-            for line in find_all(walk_statements(server.block), "lvs_method", "lb_kind")
-        )
-    ]
-
-
 def list_tracked_calls(document: Document, instance: str) -> list[Call]:
     """Return the scripts that decide about an instance."""
     sections = list_sections(document, instance)
@@ -136,8 +124,7 @@ def compute_health_check_s(interval: float, timeout: float, fall: float) -> floa
 
 def list_pages(document: Document, instance: str) -> list[str]:
     """Return the URLs of the health checks of an instance."""
-    commands = [call.command for call in list_tracked_calls(document, instance) if call.kind == "health"]
-    return [command[-1] for command in commands if list(command[:2]) == [CURL, "--disable"]]
+    return [call.page for call in list_tracked_calls(document, instance) if call.page]
 
 
 def list_checked_ports(document: Document, instance: str) -> list[int]:

@@ -17,12 +17,13 @@ from ....catalogue.rules.members import CONFIG_INVALID
 from ....host.inspection import Node
 from ....host.secret_lines import mask_after_keywords
 from ..config.calls import is_for_one_node
-from ..config.checks import find_direct_routing, find_maintenance_file, find_unchecked_instances
+from ..config.checks import find_maintenance_file, find_unchecked_instances
 from ..config.errors import check_file
 from ..config.header import Header
 from ..config.parser import Document, Statement, find_all, find_last, get_value, merge_blocks, walk_statements
 from ..config.render import NOT_SHARED
 from ..config.routers import list_passwords, read_routers
+from ..config.virtual_servers import read_virtual_servers
 from ..config.weights import read_weighted_checks
 from ..types import Files, Line
 
@@ -55,7 +56,7 @@ def describe_files(node: Node, document: Document, header: Header, findings: Col
         "file_findings": [replace(entry, text=node.mask(entry.text)).to_data() for entry in (*errors, *findings)],
         "weighted_checks": read_weighted_checks(document),
         "maintenance_file": find_maintenance_file(document),
-        "direct_routing": find_direct_routing(document),
+        "virtual_servers": read_virtual_servers(document),
         "unchecked_instances": find_unchecked_instances(document),
         "unreadable": [node.mask(entry) for entry in unreadable],
         "included_paths": list(document.included_paths),

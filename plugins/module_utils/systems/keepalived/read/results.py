@@ -37,6 +37,7 @@ def add_results(state: State, document: Document, failed: Mapping[str, str]) -> 
         causes = {call.section.value for call in calls if (name, call.section.value) not in weighted} & failed.keys()
         if instance["state"] == "fault":
             fatal |= causes
+            state["fault_causes"][name] = sorted(causes)
             if causes and all(cause.startswith(PRIMARY_CHECK) for cause in causes):
                 state["not_primary"].append(name)
     state["failed_scripts"] = sorted(fatal)
@@ -62,6 +63,16 @@ def ask_providers(run: Run, state: State, document: Document) -> None:
             continue
         code, output, _errors = run([runner, "status", f"id={call.options['id']}", "--"])
         address["error"] = "status_command has given no answer" if code else output.strip()
+
+
+def describe_unwatched(document: Document) -> list[str]:
+    """Return a message for each notify script that keepalived starts itself. It does not look at the result."""
+    return [
+        f"{call.line.location}: whether {call.command[0]} (user {call.user}) succeeds. To know that, put it into the "
+        "key 'notify' of its instance or sync group"
+        for call in list_calls(document, "keepalived_script")
+        if call.line.keyword != "script" and not call.kind
+    ]
 
 
 def _find_held_cloud_calls(state: State, document: Document) -> dict[str, Call]:
@@ -91,7 +102,7 @@ def _list_failed_checks(state: State, document: Document, failed: Mapping[str, s
             yield ScriptFailure(
                 kind="starting" if is_starting else "check",
                 name=name,
-                program=call.command[0],
+                program=call.page.partition("?")[0] or call.command[0],
                 user=call.user if call.kind else failed[name],
                 error=result.get("error", ""),
                 result_path="",

@@ -37,7 +37,8 @@ from ..types import Params, State
 from .config_test import check_present_file
 from .dump import request_dump, request_failed_scripts
 from .files import describe_files
-from .results import add_results, ask_providers
+from .lvs import add_virtual_services
+from .results import add_results, ask_providers, describe_unwatched
 from .scripts import check_scripts
 
 #: Seconds to wait for the dump. Without VRRP, as for virtual servers alone, there is no process that writes one.
@@ -92,10 +93,14 @@ def read_state(
     remaining_s = wait_s - (time.monotonic() - started)
     if not all(reading.state["neighbours"].values()) or not (_is_healthy_or_stopped(reading) or remaining_s <= 0):
         reading = poll(lambda: read(_NEIGHBOUR_TIMEOUT_S), _is_healthy_or_stopped, remaining_s, 0.25)
+    if reading.state["running"]:
+        add_virtual_services(reading.state, reading.document)
     if "files" in parts:
         _add_files(node, reading)
     if "slow" in parts:
         ask_providers(node.run, reading.state, reading.document)
+        if reading.header.shared_hash:
+            reading.state["not_checked"] += describe_unwatched(reading.document)
     return reading.state
 
 
@@ -194,6 +199,8 @@ def _read_runtime(run: Run, daemon: Daemon, holds: Sequence[str], neighbour_time
         "not_checked": unreadable,
         "failed_scripts": [],
         "script_failures": [],
+        "fault_causes": {},
+        "virtual_services": [],
         "not_primary": [],
         "cloud_addresses": {},
     }

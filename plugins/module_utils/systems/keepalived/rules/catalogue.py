@@ -11,7 +11,7 @@ from ....catalogue.rules.clients import CLIENTS_NOT_SERVED
 from ....catalogue.rules.exposures import build_rules
 from ....catalogue.rules.standbys import SERVICE_CONFIG
 from ..types import KeepalivedRule
-from . import checks, instances, results, runtime
+from . import checks, instances, lvs, results, runtime
 from .exposure import DANGERS
 
 RULES: Sequence[KeepalivedRule] = (
@@ -21,6 +21,7 @@ RULES: Sequence[KeepalivedRule] = (
     *instances.RULES,
     *checks.RULES,
     *results.RULES,
+    *lvs.RULES,
     SERVICE_CONFIG,
     *build_rules(DANGERS),
     *members.RULES,

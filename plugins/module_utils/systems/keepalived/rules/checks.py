@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from ....catalogue.finding import Finding, Level, NotChecked, Outcome
+from ....catalogue.finding import Finding, Level
 from ....catalogue.rule import Rule
 from ..config.routers import get_location
 from ..config.weights import WeightedCheck
@@ -58,21 +58,12 @@ def _explain_useless_check(facts: KeepalivedFacts, host: str, files: Files, chec
     return ()
 
 
-def _check_tracking(facts: KeepalivedFacts) -> Iterator[Outcome]:
+def _check_tracking(facts: KeepalivedFacts) -> Iterator[Finding]:
     """It is not known whether there is a service: an address may be only a gateway."""
     for host, files, router in list_routers(facts.members):
         if router["name"] in files["unchecked_instances"] and len(facts.hosts) > 1:
             text = f"{router['name']} tracks no script, process or file"
             yield Finding(host, text, get_location(router), router["name"])
-    for member in facts.members:
-        if member.files is None:
-            continue
-        for location in member.files["direct_routing"]:
-            reason = (
-                f"{location}: with direct routing or a tunnel, the real servers have the VIP, too. If they answer ARP "
-                "for it, clients bypass the balancer. Set net.ipv4.conf.all.arp_ignore=1 and arp_announce=2 there"
-            )
-            yield NotChecked(reason, member.host)
 
 
 def _check_services(facts: KeepalivedFacts) -> Iterator[Finding]:

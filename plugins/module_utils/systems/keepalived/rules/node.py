@@ -31,11 +31,12 @@ def describe_failure(failure: ScriptFailure) -> str:
     return f"{failure['name']} ({', '.join(filter(None, details))})"
 
 
-def _explain_fault(state: State) -> str:
-    if any(name.startswith(FIREWALL_CHECK) for name in state["failed_scripts"]):
+def _explain_fault(state: State, instance: str) -> str:
+    causes = state["fault_causes"].get(instance, state["failed_scripts"])
+    if any(name.startswith(FIREWALL_CHECK) for name in causes):
         return "the firewall of this node drops its input"
     details = {failure["name"]: describe_failure(failure) for failure in state["script_failures"]}
-    failed = ", ".join(details.get(name, name) for name in state["failed_scripts"])
+    failed = ", ".join(details.get(name, name) for name in causes)
     return f"the check {failed} fails" if failed else "a check fails, or an interface is down"
 
 
@@ -59,7 +60,8 @@ def find_faults(host: str, state: State) -> Iterator[Finding]:
         role = instance["state"]
         is_waiting = state["is_in_maintenance"] or is_blocked_by_arp_check(state) or name in state["not_primary"]
         if role == "fault" and not is_waiting:
-            yield Finding(host, f"{name} is in state fault: {_explain_fault(state)}", subject=name, command=command)
+            text = f"{name} is in state fault: {_explain_fault(state, name)}"
+            yield Finding(host, text, subject=name, command=command)
         elif role not in ("master", "backup", "fault"):
             yield Finding(host, f"{name} is in state {role}", subject=name, command=command)
 

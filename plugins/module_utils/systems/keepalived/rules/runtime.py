@@ -40,11 +40,8 @@ def _index_instances(states: Mapping[str, State]) -> dict[str, dict[str, Instanc
 def _check_masters(facts: KeepalivedFacts) -> Iterator[Outcome]:
     states = list_states(facts)
     instances = _index_instances(states)
-    if any(state["running"] for state in states.values()) and not instances:
-        reason = (
-            "keepalived runs no VRRP instance, and virtual servers are not examined. If that is intended, set "
-            "ha_client_ports to []"
-        )
+    if any(state["running"] and not state["virtual_services"] for state in states.values()) and not instances:
+        reason = "keepalived runs no VRRP instance or virtual server. If that is intended, set ha_client_ports to []"
         yield NotChecked(reason, hides_service=True)
     for name, by_host in instances.items():
         masters = [host for host, instance in by_host.items() if instance["state"] == "master"]
@@ -136,6 +133,11 @@ def list_ready_nodes(states: Mapping[str, State]) -> list[str]:
         for host, state in states.items()
         if can_serve(state) and not state["not_primary"] and not any(check_standby(host, states))
     ]
+
+
+def list_replicas(states: Mapping[str, State]) -> list[str]:
+    """Return the nodes that a check with ``primary_only`` keeps from an instance."""
+    return [host for host, state in states.items() if state["not_primary"]]
 
 
 def can_serve(state: State) -> bool:

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from ....drill.profile import NO_OUTAGE, REACTION_MS, Bound, Effect, Profile
+from ....host.listeners import Listener, Offer
 from ....pipeline.drill import DrillQuery, choose_vip, format_timer
 from ..config.timing import compute_bounds
 from ..types import Delays, State
@@ -15,7 +16,7 @@ _CLOUD_REPEAT_MS = 10_000
 
 def describe_drill(query: DrillQuery[State]) -> Profile:
     """Return the profile of one VRRP instance. Raises ValidationError."""
-    service = choose_vip({node: state["offers"] for node, state in query.states.items()}, query)
+    service = choose_vip({node: _list_offers(state) for node, state in query.states.items()}, query)
     name = service.offer["name"]
     state = query.states[service.holder]
     instances = {
@@ -68,3 +69,17 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         vips=[address for node_state in query.states.values() for address in node_state["vips"]],
         bystanders=[node for node in query.states if node not in instances],
     )
+
+
+def _list_offers(state: State) -> list[Offer]:
+    """A virtual server has no socket. But a client outside of the cluster can ask it as if it had one."""
+    servers = [entry["server"] for entry in state["virtual_services"] if entry["server"]["name"].startswith("TCP")]
+    offers: list[Offer] = []
+    for offer in state["offers"]:
+        listeners = [
+            Listener(protocol="tcp", address=server["address"], port=server["port"], owners=[], pids=[], uid=0)
+            for server in servers
+            if server["address"] in offer["addresses"] and server["port"]
+        ]
+        offers.append({**offer, "listeners": {**offer["listeners"], "LVS": listeners}} if listeners else offer)
+    return offers

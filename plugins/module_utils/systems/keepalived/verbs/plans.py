@@ -13,7 +13,7 @@ from ....pipeline.verbs import Verb
 from ....pipeline.vip_verbs import REQUESTED, Nodes, describe_move
 from ..change.plan import plan_change
 from ..read.members import list_drained
-from ..rules.runtime import list_ready_nodes
+from ..rules.runtime import list_ready_nodes, list_replicas
 from ..types import KeepalivedCluster
 
 _SYSTEM = "keepalived"
@@ -114,7 +114,7 @@ def _read_nodes(cluster: KeepalivedCluster) -> Nodes:
     states = cluster.states
     vip_verbs.require_cluster(_SYSTEM, states)
     held = {host: state["held_here"] for host, state in states.items()}
-    return Nodes(_SYSTEM, states, held, list_ready_nodes(states), list_drained(states))
+    return Nodes(_SYSTEM, states, held, list_ready_nodes(states), list_drained(states), list_replicas(states))
 
 
 def _stays_drained(cluster: KeepalivedCluster, host: str) -> bool:

@@ -1,0 +1,55 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Action site_verdict: print the health of all clusters as one table."""
+
+from __future__ import annotations
+
+from typing import Any, Optional, TypedDict
+
+from ansible.plugins.action import ActionBase
+
+from ..module_utils.drill.report.text import format_table
+from ..module_utils.pipeline.inventory import list_clusters
+from ..module_utils.pipeline.site_health import ClusterHealth, HostHealth, judge_cluster
+from ..plugin_utils.ansible_internals import get_raw_variables
+from ..plugin_utils.inventory import open_inventory
+from ..plugin_utils.output import STOPS_ON_ALL_HOSTS, print_section
+from ..plugin_utils.variables import to_builtin
+
+
+class TaskResult(TypedDict):
+    """The rows of the table."""
+
+    clusters: list[ClusterHealth]
+    #: empty if no cluster has failed
+    error: str
+
+
+class ActionModule(ActionBase):
+    _requires_connection = False
+
+    def run(self, tmp: Optional[str] = None, task_vars: Any = None) -> TaskResult:
+        """It does not fail, so that the next task can save the rows."""
+        super().run(tmp, task_vars)
+        clusters = list_clusters(open_inventory(task_vars))
+        hosts = {node: _read_host(task_vars["hostvars"], node) for cluster in clusters for node in cluster.nodes}
+        selected = task_vars["ansible_play_hosts_all"] if task_vars.get("ansible_limit") else hosts
+        rows = [judge_cluster(cluster, hosts, selected) for cluster in clusters]
+        failed = [row for row in rows if row["result"] == "failed"]
+        for row in failed:
+            print_section(f"Failed: {row['system']} ({', '.join(row['nodes'])})", row["detail"], color="red")
+        cells = [
+            [row["system"], ", ".join(row["nodes"]), row["result"].upper(), row["detail"].partition("\n")[0]]
+            for row in rows
+        ]
+        print_section("Result: verify", format_table(["SYSTEM", "NODES", "RESULT", "DETAIL"], cells))
+        return {"clusters": rows, "error": f"{len(failed)} of {len(rows)} clusters failed." if failed else ""}
+
+
+def _read_host(hostvars: Any, host: str) -> HostHealth:
+    variables = get_raw_variables(hostvars, host) if host in hostvars else {}
+    reasons = to_builtin(variables.get("__site_failed", {}))
+    return HostHealth(
+        passed=to_builtin(variables.get("__site_passed", {})),
+        failed={system: "" if STOPS_ON_ALL_HOSTS in reason else reason for system, reason in reasons.items()},
+    )

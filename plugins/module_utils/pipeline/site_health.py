@@ -1,0 +1,48 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The table with which the playbook verify ends: one row for each cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from typing import Literal, NamedTuple, TypedDict
+
+from .inventory import InventoryCluster
+
+ALL_PASSED = "All checks have passed."
+
+
+class HostHealth(NamedTuple):
+    """What the checks of each system have said on one host."""
+
+    #: system -> who serves what, and the outcome
+    passed: Mapping[str, Sequence[str]]
+    #: system -> the reason. It is empty if another host has it.
+    failed: Mapping[str, str]
+
+
+class ClusterHealth(TypedDict):
+    """One row."""
+
+    system: str
+    nodes: list[str]
+    result: Literal["healthy", "warnings", "failed", "not checked"]
+    detail: str
+
+
+def judge_cluster(
+    cluster: InventoryCluster, hosts: Mapping[str, HostHealth], selected: Collection[str]
+) -> ClusterHealth:
+    """Return the row of a cluster. ``selected`` are the hosts that --limit leaves."""
+    system = cluster.system
+    row = ClusterHealth(system=system, nodes=list(cluster.nodes), result="failed", detail="No member was reached.")
+    reasons = [hosts[node].failed[system] for node in cluster.nodes if system in hosts[node].failed]
+    passes = [hosts[node].passed[system] for node in cluster.nodes if system in hosts[node].passed]
+    if reasons:
+        return {**row, "detail": "\n".join(dict.fromkeys(filter(None, reasons))) or "The reason is above."}
+    if passes:
+        summary, outcome = passes[0]
+        return {**row, "result": "healthy" if outcome == ALL_PASSED else "warnings", "detail": summary}
+    if set(cluster.nodes).isdisjoint(selected):
+        return {**row, "result": "not checked", "detail": "--limit leaves it out."}
+    return row

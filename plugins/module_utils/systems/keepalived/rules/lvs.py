@@ -1,0 +1,124 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Rules for the virtual servers of LVS."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+
+from ....catalogue.finding import Finding, Level, NotChecked, Outcome
+from ....catalogue.rule import Rule
+from ..config.virtual_servers import format_endpoint
+from ..types import KeepalivedFacts, KeepalivedRule, VirtualService
+from .runtime import list_states
+
+_FORWARDING = {4: "net.ipv4.ip_forward", 6: "net.ipv6.conf.all.forwarding"}
+
+
+def _is_forwarding(sysctl: Mapping[str, str], family: int) -> bool:
+    """IPv4 can also be switched on for single interfaces."""
+    pattern = r"net\.ipv4\.(ip_forward|conf\.(?!lo\.|default\.).+\.forwarding)" if family == 4 else _FORWARDING[6]
+    return any(value != "0" and re.fullmatch(pattern, name.replace("/", ".")) for name, value in sysctl.items())
+
+
+def _check_forwarding(facts: KeepalivedFacts) -> Iterator[Finding]:
+    for member in facts.members:
+        if member.files is None or member.host not in facts.machines:
+            continue
+        machine = facts.machines[member.host]
+        local = {
+            "127.0.0.1",
+            "::1",
+            *(entry["address"] for entries in machine["interfaces"].values() for entry in entries),
+        }
+        for server in member.files["virtual_servers"]:
+            remote = {real["address"] for real in server["real_servers"] if real["method"] == "NAT"} - local
+            for family in sorted({6 if ":" in address else 4 for address in remote}):
+                if not _is_forwarding(machine["sysctl"], family):
+                    yield Finding(
+                        member.host,
+                        f"the virtual server {server['name']} uses NAT, and {_FORWARDING[family]} is 0",
+                        server["location"],
+                        _name_subject(server["name"]),
+                        remedy=f"Add '{_FORWARDING[family]}: 1' to keepalived_sysctl. The node is a router then",
+                    )
+
+
+def _list_gaps(facts: KeepalivedFacts) -> Iterator[NotChecked]:
+    """The real servers are not in the play."""
+    for member in facts.members:
+        servers = member.files["virtual_servers"] if member.files else []
+        for server in servers:
+            methods = {real["method"] for real in server["real_servers"]}
+            if methods - {"NAT"}:
+                reason = (
+                    "with direct routing or a tunnel, the real servers have the VIP, too. If they answer ARP "
+                    "for it, clients bypass the balancer. Set net.ipv4.conf.all.arp_ignore=1 and arp_announce=2 there"
+                )
+                yield NotChecked(f"{server['location']}: {reason}", member.host)
+            if "NAT" in methods:
+                reason = "with NAT, the real servers have to route their answers through the master"
+                yield NotChecked(f"{server['location']}: {reason}", member.host)
+
+
+def _check_path(facts: KeepalivedFacts) -> Iterator[Outcome]:
+    yield from _check_forwarding(facts)
+    yield from _list_gaps(facts)
+
+
+def _check_real_servers(facts: KeepalivedFacts) -> Iterator[Finding]:
+    for host, state in list_states(facts).items():
+        held = [address for name in state["held_here"] for address in state["instances"][name]["addresses"]]
+        for service in state["virtual_services"]:
+            server = service["server"]
+            if state["is_in_maintenance"] or (server["suspends_checks"] and server["address"] not in held):
+                continue
+            if text := _describe_problem(service):
+                # At the end of a run, the first checks may still be under way. Only verify reads the slow part.
+                may_be_starting = server["starts_empty"] and service["is_loaded"] and "slow" not in facts.parts
+                level: Level = "medium" if service["serving"] or may_be_starting else "high"
+                subject = _name_subject(server["name"])
+                yield Finding(host, f"the virtual server {server['name']} {text}", subject=subject, level=level)
+
+
+def _describe_problem(service: VirtualService) -> str:
+    if not service["is_loaded"]:
+        return "is not in the kernel, which may lack the module ip_vs"
+    down = [real for real in service["server"]["real_servers"] if real not in service["serving"]]
+    names = ", ".join(format_endpoint(real["address"], real["port"]) for real in down)
+    if not service["serving"]:
+        return f"has no real server that serves. Down, or without a weight: {names or 'all'}"
+    return names and f"is not served by {names}"
+
+
+def _name_subject(name: str) -> str:
+    """``ha_accept`` takes one word."""
+    return name.rsplit(maxsplit=1)[-1]
+
+
+RULES: Sequence[KeepalivedRule] = (
+    Rule(
+        "lvs-no-forwarding",
+        "high",
+        "service",
+        needs=["files", "machine"],
+        check=_check_path,
+        title="LVS uses NAT, and the node forwards no packets",
+        consequence="No answer of a real server reaches its client",
+        remedy="Switch forwarding on, with keepalived_sysctl",
+        source="ipvsadm(8)",
+    ),
+    Rule(
+        "real-server-down",
+        "high",
+        "service",
+        needs=["runtime"],
+        check=_check_real_servers,
+        title="A real server of LVS does not serve",
+        consequence="If no other is left, the clients of its virtual server are not served",
+        remedy="Start the service there, or correct its check. The journal of keepalived has the result of each check",
+        source="ipvsadm(8)",
+        is_transient=True,
+    ),
+)
