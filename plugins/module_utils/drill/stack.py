@@ -39,6 +39,7 @@ def join_profiles(front: Profile, back: Profile) -> Profile:
         optional_probes=[*back.optional_probes, *(probe["name"] for probe in pings)],
         bounds=bounds,
         vips=front.vips,
+        rebuilds=front.rebuilds,
         bystanders=[node for node in front.bystanders if node not in back.units],
         data_risk=front.data_risk or back.data_risk,
         restart_risk=front.restart_risk or back.restart_risk,
