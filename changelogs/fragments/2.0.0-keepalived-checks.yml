@@ -5,7 +5,7 @@
 minor_changes:
   - keepalived - an instance can have ``health_checks``, ``firewall_check`` and ``cloud_address``. None is added to an existing inventory.
   - keepalived - an instance with ``cloud_address`` or a notify script needs no address.
-  - tomcat - the first example gives the balancers a VIP. Without ``ha_system``, a drill of such an inventory breaks the Tomcats.
+  - tomcat - the first example gives the balancers a VIP.
 breaking_changes:
   - keepalived - verify fails if a check with a weight fails on all nodes, or if the notify script of the master has not ended with 0.
     If that is intended, add ``check-fails-everywhere`` or ``notify-script-failed`` to ``ha_accept``.

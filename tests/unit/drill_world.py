@@ -88,6 +88,7 @@ class World:
             self.probes = {probe["run_id"]} if probe["state"] == "started" else set()
             reply.probe = {"problems": self.unanswered.get(host, {}) if probe["state"] == "tried" else {}}
             reply.probe.update({"samples": "x"} if probe["state"] == "collected" else {})
+            reply.probe.update({"sessions": {"session": probe["run_id"]}} if probe.get("return_sessions") else {})
         if fault := request.fault:
             reply.fault = {"t0": {"wall_ns": 1}, "uncertainty_ns": 0}
             kind = fault.get("kind", "")

@@ -47,6 +47,7 @@ argument_specs:
             type: str
             default: holder
             description: A node, V(holder), V(other) for a node that would take over, or V(last) for that of the step before.
+              In a stack, V(balancer) is the node with the VIP.
           title:
             type: str
             description: For the report.

@@ -15,11 +15,15 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from module_utils.host.process import poll
 
 import drill
-from drill.analysis.measures import collect_measures
+from drill.analysis.measures import collect_measures, parse_budgets
 from drill.analysis.timeline import analyse_samples
+from drill.model import Outcome
 from drill.probe.samples import read_recording_file
+from drill.probe.spec import KINDS
+from drill.report.build import Fault, RunInput, build_run
 
 pytestmark = pytest.mark.needs_root
 PROBE_COMMAND = str(Path(__file__).with_name("probe_command.py"))
@@ -186,3 +190,49 @@ def test_an_address_without_a_holder_times_out(network: Network) -> None:
     samples, _interval_us = network.finish()["v4"]
     assert samples
     assert {sample.outcome.value for sample in samples} <= {"timeout", "pending"}
+
+
+#: answers as a web server, an echo service and an Elasticsearch node
+SERVER = """
+import http.server, socket, threading
+class Handler(http.server.BaseHTTPRequestHandler):
+    def do_GET(self):
+        self.wfile.write(b'HTTP/1.0 200 OK\\r\\n\\r\\n{"status": "green", "master_node": "a"}')
+threading.Thread(target=http.server.ThreadingHTTPServer(("", 80), Handler).serve_forever).start()
+echo = socket.socket(type=socket.SOCK_DGRAM)
+echo.bind(("VIP", 80))
+print(flush=True)
+while True:
+    echo.sendto(*echo.recvfrom(2000))
+""".replace("VIP", VIP)
+#: These promise that data is kept. Their own tests lose it on purpose.
+KINDS_WITH_DATA = {"command", "session", "redis", "elasticsearch"}
+
+
+def test_each_kind_that_promises_an_answer_fails_if_the_address_goes_away(network: Network) -> None:
+    kinds = sorted(set(KINDS) - KINDS_WITH_DATA)
+    path = f"{network.base}/r/samples.jsonl"
+
+    def list_outcomes() -> list[bool]:
+        return [
+            any(sample.outcome is Outcome.OK for sample in samples[-3:])
+            for samples in read_recording_file(path).samples
+        ]
+
+    network.hold("a")
+    command = ["ip", "netns", "exec", network.get_namespace("a"), sys.executable, "-c", SERVER]
+    with subprocess.Popen(command, stdout=subprocess.PIPE) as server:
+        try:
+            assert server.stdout
+            server.stdout.readline()
+            common = {"target": VIP, "port": 80, "interval_ms": 100}
+            network.start([{"name": kind, "kind": kind, **common} for kind in kinds])
+            assert all(poll(list_outcomes, all, 30, 0.2))
+            network.release("a")
+            poll(list_outcomes, lambda outcomes: not any(outcomes), 30, 0.2)
+        finally:
+            server.kill()
+    network.finish()
+    fault = Fault("none", "a", time.time_ns())
+    run = build_run(RunInput("r", "", fault, read_recording_file(path), budgets=parse_budgets({"*": 100})))
+    assert {row["probe"]: row["result"] for row in run["verdicts"]} == dict.fromkeys(kinds, "fail")

@@ -8,7 +8,9 @@ from typing import Any
 
 import pytest
 from module_utils.pipeline.errors import ValidationError
-from module_utils.pipeline.inventory import Inventory, InventoryCluster, choose_cluster
+from module_utils.pipeline.inventory import Inventory, InventoryCluster
+from module_utils.pipeline.stacks import choose_stacks
+from module_utils.pipeline.targets import NO_HOSTS, list_site_patterns
 
 
 def make_inventory(variables: Any = None, **groups: list[str]) -> Inventory:
@@ -18,15 +20,34 @@ def make_inventory(variables: Any = None, **groups: list[str]) -> Inventory:
     return Inventory({"all": hosts, **groups}, lambda host, name: hostvars[host].get(name), hostvars.__getitem__)
 
 
+def choose_cluster(inventory: Inventory, system: str, hosts: list[str]) -> InventoryCluster:
+    (stack,) = choose_stacks(inventory, system, hosts)
+    assert stack.front is None
+    return stack.cluster
+
+
 def test_the_only_cluster_is_taken_with_its_balancers() -> None:
     inventory = make_inventory(tomcat=["a", "b"], mod_jk=["lb"], clients=["c"])
     assert choose_cluster(inventory, "", []) == InventoryCluster("tomcat", ("a", "b", "lb"))
 
 
-def test_the_address_of_the_balancers_is_drilled_only_if_it_is_named() -> None:
-    inventory = make_inventory(tomcat=["a", "b"], mod_jk=["l1", "l2"], keepalived=["l1", "l2"])
-    assert choose_cluster(inventory, "", []).system == "tomcat"
-    assert choose_cluster(inventory, "keepalived", []).system == "keepalived"
+@pytest.mark.parametrize("front", ["keepalived", "heartbeat", "pacemaker"])
+@pytest.mark.parametrize("balancers", [["l1", "l2"], ["a", "b"]])
+def test_tomcats_are_drilled_with_their_vip_unless_a_layer_is_named(front: str, balancers: list[str]) -> None:
+    inventory = make_inventory(tomcat=["a", "b"], mod_jk=balancers, redis_cluster=["r"], **{front: balancers})
+    (stack,) = choose_stacks(inventory, "", [])
+    assert [cluster.system for cluster in stack.clusters] == ["tomcat", front]
+    assert choose_stacks(inventory, "", stack.nodes) == [stack]
+    assert [entry.cluster.system for entry in choose_stacks(inventory, "all", [])] == ["redis_cluster", "tomcat"]
+    assert [choose_cluster(inventory, name, []).system for name in ("tomcat", front)] == ["tomcat", front]
+
+
+def test_a_site_builds_a_database_before_the_tomcats_and_their_vip_after_them() -> None:
+    inventory = make_inventory(tomcat=["a"], mod_jk=["l1", "l2"], heartbeat=["l1", "l2"], pacemaker=["d1", "d2"])
+    for layer, first, other in (("back", "pacemaker", "heartbeat"), ("front", "heartbeat", "pacemaker")):
+        assert list_site_patterns(inventory, first, layer) == [first]
+        assert list_site_patterns(inventory, other, layer) == [NO_HOSTS]
+    assert list_site_patterns(inventory, "keepalived", "any") == [NO_HOSTS]
 
 
 def test_several_clusters_are_listed_until_one_is_named() -> None:

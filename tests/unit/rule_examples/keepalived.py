@@ -9,9 +9,11 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from keepalived_group import PATH, Group
+from keepalived_group import PATH, Group, parse
 from module_utils.catalogue.facts import Clients
 from module_utils.catalogue.finding import Finding
+from module_utils.systems.keepalived.config.virtual_servers import read_virtual_servers
+from module_utils.systems.keepalived.read.lvs import describe_service
 from module_utils.systems.keepalived.rules.node import list_problems
 
 from rule_examples import Example, Scene
@@ -43,6 +45,7 @@ vrrp_instance VI_1 {
     notify_fault "/usr/local/bin/mail.sh now"
 }
 """
+NAT = "virtual_server 192.0.2.10 80 {\nreal_server 198.51.100.21 80 {\n}\n}\n"
 UNICAST = "unicast_peer {\n@n1 192.0.2.12\n@n2 192.0.2.11\n}\ninterface"
 NGINX: Any = {"protocol": "tcp", "address": "0.0.0.0", "port": 80, "owners": ["nginx"]}
 OFFER: Any = {
@@ -125,6 +128,11 @@ def build_real_server(directory: Path) -> Scene:
     return scene
 
 
+def lose_real_servers(state: Any) -> None:
+    (server,) = read_virtual_servers(parse(NAT))
+    state["virtual_services"] = [describe_service(server, {server["name"]: []})]
+
+
 def build_edited(directory: Path) -> Scene:
     group = build_group(directory)
     group.run_file("n2", group.running["n2"] + "# by hand\n")
@@ -196,6 +204,8 @@ EXAMPLES: dict[str, Example] = {
     "check-fails-everywhere": build_failing_everywhere,
     "notify-script-failed": on_node(lambda state: fail_script(state, "takeover"), host="n1"),
     "cloud-address-not-routed": on_node(fail_provider, host="n1"),
+    "lvs-no-forwarding": in_file("vrrp_script", NAT + "vrrp_script"),
+    "real-server-down": on_node(lose_real_servers, host="n1"),
     "member-not-ready": in_instance(state="fault"),
     "vrrp-open": on_machine(exposures={"vrrp-open vrrp": "open"}),
     # the shared rules

@@ -238,6 +238,15 @@ def test_names_from_outside_cannot_break_out(extension: str, make_run: Make, mak
         assert all(line.count("|") >= 2 for line in text.splitlines() if line.startswith("|"))
 
 
+@pytest.mark.parametrize("measure", ["lost_sessions", "lost_writes", "lost_protected_writes"])
+def test_each_page_says_what_was_not_tested(make_run: Make, make_report: Make, measure: str) -> None:
+    report = make_report(make_run(), make_run(run_id="r2", budgets={"*": {"outage_ms": 9000, measure: 0}}))
+    assert report["verdict"] == "untested"
+    assert all(
+        "over its budget; not tested: " in render(report) for render in (render_text, render_markdown, render_html)
+    )
+
+
 def test_junit_has_a_suite_per_run_and_a_case_per_verdict(make_run: Make, make_report: Make) -> None:
     unsure = make_run(run_id="r3", title="Blind", budgets={"*": {"lost_writes": 0}})
     unsure["verdicts"][1]["result"] = "inconclusive"

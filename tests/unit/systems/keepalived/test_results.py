@@ -12,8 +12,9 @@ import pytest
 from keepalived_group import WEB, Group, parse
 from module_utils.catalogue.rule import apply_rules
 from module_utils.pipeline.assessment import collect_facts
+from module_utils.pipeline.vips import check_takeover
 from module_utils.systems.keepalived.config import calls, checks, timing
-from module_utils.systems.keepalived.read.results import add_results
+from module_utils.systems.keepalived.read.results import add_results, describe_unwatched
 from module_utils.systems.keepalived.rules import results, runtime
 from module_utils.systems.keepalived.rules.node import list_problems
 from module_utils.systems.keepalived.system import KEEPALIVED
@@ -73,6 +74,10 @@ def test_a_replica_is_healthy_but_no_successor() -> None:
     group.states["n2"]["instances"]["web"]["state"] = "fault"
     assert not read(group, "n2", "primary_check_web_1", error="exit code 1", counts_from=0)["problems"]
     assert runtime.list_ready_nodes(group.states) == ["n1"]
+    (refusal,) = check_takeover(
+        {"n1": ["a change"]}, {"n1": ["web"]}, ["n1", "n2"], runtime.list_replicas(group.states)
+    )
+    assert "primary_only" in refusal.remedy
     assert not judge(group, "slow").findings
     read(group, "n1", error="exit code 1", counts_from=0, is_excused=True)
     assert any(finding.is_outage for finding in judge(group, "slow").findings)
@@ -96,6 +101,12 @@ def test_a_failed_notify_script_is_an_error_only_on_the_master() -> None:
     findings = judge(group).findings
     assert [finding.is_outage for finding in findings] == [True, False]
     assert "(/root/bin/take, user keepalived_script, exit code 127)" in findings[0].text
+
+
+def test_a_notify_line_whose_result_nobody_keeps_is_not_checked() -> None:
+    group = start(notify={"master": "/bin/take"}, extra="notify_fault /bin/mail postmaster")
+    (message,) = describe_unwatched(parse(group.running["n1"]))
+    assert "/bin/mail (user postmaster)" in message
 
 
 def test_a_cloud_address_is_a_problem_of_the_master_until_it_is_assigned() -> None:

@@ -16,7 +16,14 @@ def test_a_slow_answer_at_a_vip_does_not_take_the_whole_wait(monkeypatch: pytest
 
     def read(*arguments: float) -> Mock:
         mac = "02:00:00:00:00:01" if arguments[-1] > 1 else ""
-        return Mock(state={"problems": [] if mac else ["silent"], "manual_stop": "", "neighbours": {"192.0.2.10": mac}})
+        return Mock(
+            state={
+                "problems": [] if mac else ["silent"],
+                "running": False,
+                "manual_stop": "",
+                "neighbours": {"192.0.2.10": mac},
+            }
+        )
 
     monkeypatch.setattr(state, "_read_runtime", read)
     monkeypatch.setattr(time, "sleep", slept.append)

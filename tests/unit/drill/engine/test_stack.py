@@ -1,0 +1,72 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The drill of Tomcats behind a VIP, and of several clusters in one run."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+from drill_world import PROFILE, SILENCE, VIP, World
+from module_utils.drill.engine.controller import find_failure
+from module_utils.drill.engine.machine import begin_clusters, begin_next_cluster
+from module_utils.drill.engine.steps import describe_other_systems, plan_steps
+from module_utils.drill.engine.types import DrillError, Layer, Settings
+from module_utils.drill.profile import Bound, Effect, Profile
+from module_utils.drill.stack import join_profiles
+
+NODES = ["n1", "n2", "n3", "n4"]
+LAYERS = [Layer("tomcat", NODES), Layer("keepalived", NODES[:2])]
+FRONT = replace(PROFILE, units=dict.fromkeys(NODES[:2], "keepalived.service"), bystanders=[])
+
+
+def describe_tomcats(holder: str, standby: str) -> Profile:
+    units = dict.fromkeys([holder, standby], "tomcat.service")
+    bounds = {node: dict.fromkeys(Effect, Bound(3000)) for node in units}
+    return Profile(
+        "", holder, [standby], units, "juli", [{"name": "user", "kind": "session", "target": VIP, "path": "/"}], bounds
+    )
+
+
+def test_one_session_lives_through_the_loss_of_a_balancer_and_of_a_tomcat() -> None:
+    world = World(join_profiles(FRONT, describe_tomcats("n3", "n4")))
+    assert not find_failure(world.play(nodes=NODES, layers=LAYERS))
+    assert [fault["target"] for fault in world.list_faults()] == ["n1", "n3"]
+    files = [request.probe["files"] for _host, request in world.requests if request.probe and "files" in request.probe]
+    assert [entry.get("session") for entry in files] == [None, "t-1", "t-2", "t-3"]
+    budgets = [report["budgets"]["user"]["outage_ms"] for report in world.list_reports()]
+    assert budgets[::2] == [2 * SILENCE.outage_ms + 1000, 3000]
+
+
+def test_a_node_with_both_layers_may_cost_both_failovers() -> None:
+    profile = join_profiles(FRONT, describe_tomcats("n2", "n1"))
+    assert profile.bounds["n2"][Effect.SILENCE].outage_ms == 2 * SILENCE.outage_ms + 1000 + 3000
+
+
+def test_only_nodes_that_a_step_can_break_are_warned_of() -> None:
+    machine = World(describe_tomcats("n3", "n4")).play(nodes=NODES, may_break=False)
+    for facts in machine.cluster.facts.values():
+        facts["systems"] = ["keepalived"]
+    steps = plan_steps(machine.settings, machine.cluster, machine.queue[-1]["steps"], [], "")
+    assert [line.split()[1] for line in describe_other_systems(machine.settings, machine.cluster, steps)] == NODES[2:]
+
+
+def test_each_cluster_is_checked_before_the_first_fault_and_an_early_failure_counts() -> None:
+    clusters = [Settings(name, NODES, may_break=True) for name in "ab"]
+    machine = begin_clusters(clusters)
+    order = [(settings.id, settings.may_break) for settings in (machine.settings, *machine.following)]
+    assert order == [("b", False), ("a", True), ("b", True)]
+    machine.verdicts["a-1"] = "fail"
+    assert "1 of 1 drills failed" in find_failure(begin_next_cluster(machine))
+    with pytest.raises(DrillError, match="unknown target"):
+        begin_clusters(
+            [
+                replace(clusters[0], drills=[{"name": "x", "steps": [{"fault": "isolate", "target": "balancer"}]}]),
+                clusters[1],
+            ]
+        )
+
+
+def test_a_measure_that_was_not_tested_fails_only_the_probes_of_the_user() -> None:
+    assert not find_failure(World(verdicts=["untested"]).play())
+    assert "did not test" in find_failure(World(verdicts=["untested"]).play(probes=PROFILE.probes[:1]))
