@@ -12,9 +12,11 @@ unanswered.
 
 from __future__ import annotations
 
+import contextlib
 import http.client
 import json
 import os
+import re
 from collections.abc import Mapping
 
 from ..model import Detail, Outcome
@@ -25,11 +27,16 @@ from .prober import ReadError, ReadRequest, WriteProber
 from .spec import ProbeSpec
 
 READ_SECONDS = 30
+_DELETION = re.compile(r";\s*max-age=(0|-\d+)\s*(;|$)", re.IGNORECASE)
 
 
 def get_cookie_path(run_id: str, name: str) -> str:
-    """Return the file in the run directory that keeps the cookies of a probe for the read-back."""
+    """Return the file in the run directory that keeps the cookies of a probe for the read-back and the next step."""
     return f"{get_default_base()}/{run_id}/session-{name}.json"
+
+
+def _remove_route(cookie: str) -> str:
+    return cookie.strip('"').partition(".")[0]
 
 
 class SessionCheck(HttpCheck):
@@ -39,26 +46,31 @@ class SessionCheck(HttpCheck):
         super().__init__({**spec.options, "session": True}, spec.target, spec.port)
         self.name = str(spec.options.get("session_cookie") or "JSESSIONID")
         self.cookie_path = path
-        self.is_read_back = "read_path" in spec.options
         self.session_id = ""
 
+    def resume(self) -> None:
+        """Go on with the session of an earlier step, if its cookies are saved."""
+        with contextlib.suppress(FileNotFoundError), open(self.cookie_path, encoding="utf-8") as file:
+            self.cookies = json.load(file)
+            self.session_id = _remove_route(self.cookies.get(self.name, ""))
+
     def check_response(self, response: Response) -> tuple[Outcome, Detail]:
-        """Check the response like HttpCheck. It is also wrong if the session cookie is missing or has a new id."""
+        """Check the response like HttpCheck. It is also wrong if the server ends the session, or starts another."""
         before = dict(self.cookies)
         outcome, detail = super().check_response(response)
-        session = self.cookies.get(self.name, "").split(".", 1)[0]
-        if self.cookies != before and self.is_read_back:
-            self._save_cookies()
-        if not session:
-            return (
-                (Outcome.WRONG, {**detail, "why": f"no cookie {self.name}"})
-                if outcome is Outcome.OK
-                else (outcome, detail)
-            )
         previous = self.session_id
-        self.session_id = session
-        if previous and previous != session:
-            return Outcome.WRONG, {**detail, "lost_session": True, "why": "the session is lost, another one began"}
+        # The option ``cookie`` only chooses a server. A session is what the server has given out.
+        for line in response.get_headers("set-cookie"):
+            name, _equals, value = line.partition(";")[0].strip().partition("=")
+            if name == self.name:
+                self.session_id = "" if _DELETION.search(line) else _remove_route(value)
+        if (self.session_id or previous) and (self.cookies != before or self.session_id != previous):
+            self._save_cookies()
+        if previous and previous != self.session_id:
+            why = f"the session is lost, {'another one began' if self.session_id else 'its cookie was deleted'}"
+            return Outcome.WRONG, {**detail, "has_session": True, "lost_session": True, "why": why}
+        if self.session_id and outcome is Outcome.OK:
+            return outcome, {**detail, "has_session": True}
         return outcome, detail
 
     def _save_cookies(self) -> None:
@@ -73,10 +85,11 @@ class SessionProber(HttpProber, WriteProber):
     """One user. Options are those of ``http``, and ``read_path``, ``session_cookie`` and ``tcp_keepalive``."""
 
     def open(self) -> None:
-        """Begin without a session."""
+        """Begin with the saved session, or without one."""
         super().open()
         self.template = str(self.spec.options["path"])
         self.check = SessionCheck(self.spec, get_cookie_path(self.run_id, self.spec.name))
+        self.check.resume()
 
     def send(self, seq: int) -> None:
         """Send the request of an attempt, unless the previous one is still open."""

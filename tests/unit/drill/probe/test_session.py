@@ -47,13 +47,32 @@ def test_another_session_is_a_wrong_answer_once(check: SessionCheck) -> None:
     check.check_response(make_response("JSESSIONID=AB.one"))
     assert check.check_response(make_response("JSESSIONID=CD.two")) == (
         Outcome.WRONG,
-        {"lost_session": True, "why": "the session is lost, another one began"},
+        {"has_session": True, "lost_session": True, "why": "the session is lost, another one began"},
     )
     assert check.check_response(make_response())[0] is Outcome.OK
 
 
-def test_a_page_without_a_session_is_found_out(check: SessionCheck) -> None:
-    assert check.check_response(make_response()) == (Outcome.WRONG, {"why": "no cookie JSESSIONID"})
+@pytest.mark.parametrize("cookie", ["", "JSESSIONID=begin.one"])
+def test_only_the_server_can_give_out_a_session(tmp_path: Path, cookie: str) -> None:
+    check = SessionCheck(parse_probe({**OPTIONS, "cookie": cookie}), str(tmp_path / "c"))
+    assert check.check_response(make_response("theme=dark", status=302)) == (Outcome.OK, {})
+    assert not (tmp_path / "c").exists()
+    assert check.check_response(make_response("JSESSIONID=AB.one")) == (Outcome.OK, {"has_session": True})
+    assert check.check_response(make_response()) == (Outcome.OK, {"has_session": True})
+
+
+@pytest.mark.parametrize("cookie", ["JSESSIONID=", "JSESSIONID=AB.one; Max-Age=0"])
+def test_a_deleted_cookie_is_a_lost_session(check: SessionCheck, cookie: str) -> None:
+    check.check_response(make_response("JSESSIONID=AB.one"))
+    assert check.check_response(make_response(cookie))[1]["lost_session"]
+
+
+def test_the_next_step_goes_on_with_the_saved_session(check: SessionCheck) -> None:
+    check.check_response(make_response("JSESSIONID=AB.one"))
+    later = SessionCheck(parse_probe({**OPTIONS, "cookie": "JSESSIONID=begin.two"}), check.cookie_path)
+    later.resume()
+    assert b"Cookie: JSESSIONID=AB.one\r\n" in later.build_request()
+    assert later.check_response(make_response("JSESSIONID=CD.two"))[1]["lost_session"]
 
 
 def test_a_first_cookie_only_chooses_where_the_session_begins(tmp_path: Path) -> None:
