@@ -23,7 +23,7 @@ from .state import Machine, Measurement, Phase
 from .steps import PlannedStep, describe_other_systems, find_data_risk, has_local_standby, plan_steps
 from .types import Assess, DrillError, Reply, Request
 
-_GOOD = ("pass", "measured")
+_GOOD = ("pass", "measured", "untested")
 _UNKNOWN_CLOCK = Clock(offset_ns=0, uncertainty_ns=10**9)
 
 
@@ -41,7 +41,8 @@ def finish_plan(machine: Machine, _assess: Assess) -> Phase:
             break
     profile = cluster.profile
     progress = machine.progress
-    lines = [f"{settings.system or 'Cluster'}: {', '.join(settings.nodes)}. {profile.summary if profile else ''}"]
+    subject = " behind ".join(settings.systems) or "Cluster"
+    lines = [f"{subject}: {', '.join(settings.nodes)}. {profile.summary if profile else ''}"]
     targets = ", ".join(f"{probe['name']} ({format_target(probe)})" for probe in probes)
     lines.append(f"The client is {describe_client(machine)}. It asks: {targets}.")
     if progress:
@@ -79,13 +80,15 @@ def request_verdict(machine: Machine, _host: str) -> Request:
     if machine.progress:
         about.update(seed=machine.progress["seed"], order=", ".join(machine.progress["order"]))
     reader = settings.log_reader or (profile.log_reader if profile else "key-value")
+    readers = profile.log_readers if profile else {}
+    subject = " behind ".join(settings.systems) or ", ".join(settings.nodes)
     return Request(
         report={
             "report_dir": machine.report_dir,
-            "title": settings.title or f"Failover drill: {settings.system or ', '.join(settings.nodes)}",
+            "title": settings.title or f"Failover drill: {subject}",
             "about": about,
             "run_id": _format_run_id(machine),
-            "run_title": measurement.planned.title,
+            "run_title": ": ".join(filter(None, [settings.label, measurement.planned.title])),
             "samples": measurement.samples,
             "fault": measurement.fault,
             "client_clock": machine.clocks[machine.client],
@@ -94,7 +97,7 @@ def request_verdict(machine: Machine, _host: str) -> Request:
                     "node": node,
                     "text": text,
                     "format": settings.log_format,
-                    "reader": reader,
+                    "reader": readers.get(node, reader),
                     "clock": machine.clocks.get(node, _UNKNOWN_CLOCK),
                 }
                 for node, text in measurement.logs.items()
@@ -104,6 +107,7 @@ def request_verdict(machine: Machine, _host: str) -> Request:
             "notes": measurement.notes,
             "error": machine.error,
             "expects_outage": measurement.planned.loses_vip_holder and not settings.probes,
+            "untested": profile.untested if profile and not settings.probes else {},
         }
     )
 
@@ -150,9 +154,13 @@ def find_failure(machine: Machine) -> str:
     if machine.error:
         can_resume = machine.progress and machine.verdicts
         advice = " The same command goes on from here. For a new day, add -e drill_resume_enabled=false."
-        return machine.error + (advice if can_resume else _describe_steps_left(machine))
+        cluster = f"{machine.settings.label}: " if machine.settings.label else ""
+        return cluster + machine.error + (advice if can_resume else _describe_steps_left(machine))
     verdicts = list(machine.verdicts.values())
     counts = {"failed": verdicts.count("fail"), "could not be judged": verdicts.count("inconclusive")}
+    if machine.settings.probes:
+        # Then each limit is one that the user has asked for.
+        counts["did not test a measure of their budget"] = verdicts.count("untested")
     failures = [f"{count} of {len(verdicts)} drills {outcome}" for outcome, count in counts.items() if count]
     if failures and machine.settings.enforce:
         ending = "" if machine.broken_nodes else " All faults have ended."
@@ -162,7 +170,7 @@ def find_failure(machine: Machine) -> str:
 
 def _describe_steps_left(machine: Machine) -> str:
     titles = [f"'{format_title(step)}'" for drill in machine.queue for step in drill["steps"]]
-    titles = titles[len(machine.step_verdicts) :]
+    titles = titles[len(machine.step_verdicts) :] + [settings.label for settings in machine.following]
     return f" Not measured: {', '.join(titles)}." if machine.verdicts and titles else ""
 
 
@@ -234,6 +242,7 @@ def _begin_step(machine: Machine) -> Phase:
     """Start the next step. All steps of a drill are planned before its first one, while there is no fault."""
     if not machine.step_verdicts:
         machine.probes = list_probes(machine)
+        machine.sessions = {}
         machine.cluster_before = machine.cluster
         steps = machine.queue[0]["steps"]
         machine.steps = plan_steps(machine.settings, machine.cluster, steps, machine.probes, machine.last_target)
