@@ -17,9 +17,11 @@ pytestmark = pytest.mark.logged
 PREPARE, REBUILD, RECOVER = re.findall(
     r"(?s)```sh\n(.*?)```", (ROOT / "docs/examples/postgresql.md").read_text("utf-8")
 )
-EXAMPLE = Example("postgresql", "workload")
+#: Each node sees the load of the whole lab, and would run one action at a time.
+LAB = {"pacemaker_properties": {"load-threshold": "5000%"}, "pacemaker_operation_defaults": {"timeout": "60s"}}
+EXAMPLE = Example("postgresql", "workload", LAB)
 PSQL = "timeout 10 /usr/lib/postgresql/15/bin/psql -XAtq -h $VIP -U postgres"
-WRITER = f"""while sleep 0.3; do
+WRITER = f"""while sleep 0.5; do
     id=$(date +%s%3N)
     PGCONNECT_TIMEOUT=2 {PSQL} -c "INSERT INTO rows VALUES ($id)" && echo $id >> /root/acknowledged
 done"""

@@ -59,8 +59,9 @@ def find_failures(log: str, paths: Mapping[str, str], user: str) -> Iterator[tup
         if not errors:
             continue
         pid, error = max(errors, key=lambda failure: failure[0] in names)
-        others = [other for other in event.started if other != name]
-        is_certain = pid in names or len(event.failures) > len(others)
+        named = {names.get(process) for process, _error in event.failures}
+        others = [other for other in event.started if other not in (name, *named)]
+        is_certain = pid in names or len(errors) > len(others)
         doubt = "" if is_certain else f", or {' or '.join(sorted(set(others)))} at the same time,"
         yield name, f"the alert {name} ({path}){doubt} has failed as the user {user}: {error}"
 
@@ -79,7 +80,7 @@ def _parse_log(log: str) -> tuple[dict[str, _Event], dict[str, str]]:
             event.second = second
             event.started.append(match[1])
             events[match[1]] = event
-        elif match := re.search(r": ([\w.-]+)\[(\d+)\] (timed out)?", message):
+        elif match := re.search(r": (?:Alert agent )?([\w.-]+)\[(\d+)\] (timed out)?", message):
             names[match[2]] = match[1]
             timed_out = match[2] if match[3] else timed_out
         elif match := re.search(r"Alert \[(\d+)\] completed but exited with status (\d+)", message):

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+from ....drill.probe.spec import ProbeOptions
 from ....drill.profile import NO_OUTAGE, Bound, Effect, Profile
 from ....pipeline.drill import DrillQuery, choose_vip, format_timer
 from ..config.corosync.timers import compute_consensus_timeout, compute_token_timeout, select_totem
@@ -62,7 +63,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         units={node: entry["layout"]["services"]["pacemaker"] for node, entry in query.states.items()},
         other_units=[state["layout"]["services"]["corosync"]],
         log_reader="level",
-        probes=service.probes,
+        probes=[_slow_down(probe) if databases else probe for probe in service.probes],
         optional_probes=service.optional_probes,
         bounds={
             service.holder: {
@@ -87,6 +88,11 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         untested={probe["name"]: unchecked for probe in service.probes[1:] or service.probes} if databases else {},
         rebuilds={node: _describe_rebuilds(node_state) for node, node_state in query.states.items()},
     )
+
+
+def _slow_down(probe: ProbeOptions) -> ProbeOptions:
+    """PostgreSQL starts a process for each connection."""
+    return {**probe, "interval_ms": 100} if probe["kind"] == "tcp" else probe
 
 
 def _describe_rebuilds(state: State) -> dict[Effect, str]:
