@@ -32,7 +32,7 @@ NOTHING_PENDING = {
     "findings": (),
     "new_password": "",
     **dict.fromkeys(("enabled_units", "active_resources", "join_moves", "new_addresses", "diffs"), ()),
-    **dict.fromkeys(("environment_differs", "agents_differ", "boot_delay_differs"), False),
+    **dict.fromkeys(("environment_differs", "agents_differ", "drop_ins_differ"), False),
 }
 
 

@@ -88,7 +88,7 @@ def _build_pacemaker(directory: Path, _is_down: bool) -> list[_Node]:
             {**pacemaker.VARIABLES, "cluster_name": "lab", "addresses": cluster.params[host]["addresses"]},
             state,
             cluster.validations[host],
-            {"boot_delay_differs": True},
+            {"drop_ins_differ": True},
         )
         for host, state in cluster.states.items()
     ]

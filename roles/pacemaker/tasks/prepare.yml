@@ -5,11 +5,11 @@
 - name: Install the role's agents, and set what starts at boot
   when: inventory_hostname in __pacemaker_hosts.prepare
   block:
-    - name: Create the directories for the agents and Pacemaker's systemd drop-in
+    - name: Create the directories for the agents and the systemd drop-ins
       steadfast.ha.node_files:
         files:
           - {path: ["{{ __pacemaker_render.config.agents[0].path | dirname }}"], state: directory}
-          - {path: ["{{ __pacemaker_render.config.boot_delay.path | dirname }}"], state: directory}
+          - {path: "{{ __pacemaker_render.config.drop_ins | map(attribute='path') | map('dirname') | unique | list }}", state: directory}
 
     - name: Install the agents for links, health checks and cloud addresses, and the start guard
       ansible.builtin.copy:
@@ -26,20 +26,21 @@
         mode: "0644"
       when:
         - __pacemaker_render.config.units.pacemaker.pid > 0
-        - "'ExecCondition' in __pacemaker_render.config.boot_delay.content"
+        - __pacemaker_render.config.drop_ins | selectattr('template', 'eq', 'start-guard.conf.j2') | list | length > 0
 
-    - name: Write the systemd drop-in that delays Pacemaker at boot
+    - name: Write the systemd drop-ins that keep a fenced node from returning too early
       ansible.builtin.copy:
-        dest: "{{ __pacemaker_render.config.boot_delay.path }}"
-        content: "{{ __pacemaker_render.config.boot_delay.content }}"
+        dest: "{{ __pacemaker_render.config.drop_ins[item].path }}"
+        content: "{{ __pacemaker_render.config.drop_ins[item].content }}"
         mode: "0644"
+      loop: "{{ range(__pacemaker_render.config.drop_ins | length) | list }}"
       diff: false
-      register: __pacemaker_boot_delay
+      register: __pacemaker_drop_ins
 
     - name: Reload systemd  # noqa: no-handler
       ansible.builtin.systemd_service:
         daemon_reload: true
-      when: __pacemaker_boot_delay is changed
+      when: __pacemaker_drop_ins is changed
 
     # A unit that runs is not stopped: it may serve clients.
     - name: Disable the units that Pacemaker starts

@@ -19,6 +19,7 @@ EXCEPTIONS = {
     "pacemaker/tasks/services.yml": "the mark of a stop has to be gone after a reboot",
     "pacemaker/tasks/prepare.yml": "the permit of the start guard has to be gone after a reboot",
     "pacemaker/templates/start-guard.j2": "the same permit, and a default of the agent pgsqlms",
+    "pacemaker/templates/start-guard.conf.j2": "the guard is beside the fence agents",
     "pacemaker/templates/fence-link.j2": "reads the state of the link monitor",
     "elasticsearch/verbs/uninstall.py": "where dnf and systemd put a repository and a cache",
     "pacemaker/verbs/uninstall.py": "where the packages keep their state and logs",

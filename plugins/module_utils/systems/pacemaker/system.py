@@ -18,6 +18,7 @@ from .config.render import (
     BOOT_DELAY,
     COROSYNC_CONF,
     ENVIRONMENT,
+    GUARD_DROP_IN,
     list_secrets,
     render_config,
 )
@@ -67,7 +68,7 @@ def build_state_arguments(query: StateQuery[Params]) -> Arguments:
 
 PACEMAKER: System[Params, State, Values, Config, Validation] = System(
     name="pacemaker",
-    templates=(COROSYNC_CONF, ENVIRONMENT, *AGENTS.values(), BOOT_DELAY),
+    templates=(COROSYNC_CONF, ENVIRONMENT, *AGENTS.values(), BOOT_DELAY, GUARD_DROP_IN),
     parse_params=parse_params,
     build_state_arguments=build_state_arguments,
     compute_values=compute_values,

@@ -362,8 +362,6 @@ class BootDelayValues(TypedDict):
 
     #: corosync's token and consensus timeouts; 0 without fencing
     delay_seconds: int
-    #: the program that may forbid the start, if the cluster has the agent pgsqlms; or ''
-    start_guard: str
 
 
 class Config(TypedDict):
@@ -373,7 +371,8 @@ class Config(TypedDict):
     packages: Packages
     environment: RenderedFile
     agents: list[RenderedFile]
-    boot_delay: RenderedFile
+    #: the delay at boot; with the agent pgsqlms also those that call the start guard
+    drop_ins: list[RenderedFile]
     #: that of the params, with what corosync.conf decides about the fencing of a pair
     configuration: Configuration
     #: whether an adopted cluster runs with these settings already, so that they work
@@ -404,7 +403,7 @@ class Validation(CommonValidation):
     upgrades: list[str]
     environment_differs: bool
     agents_differ: bool
-    boot_delay_differs: bool
+    drop_ins_differ: bool
     #: units of declared resources that start at boot
     enabled_units: list[str]
     #: declared resources that are active on this node already

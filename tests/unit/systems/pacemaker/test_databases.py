@@ -109,7 +109,7 @@ def test_the_start_guard(
     (tmp_path / file).touch()
     config = Simulator(1, cib_dir=str(tmp_path), resources=resources).check().configs["db1"]
     guard = config["agents"][-1]
-    assert f"ExecCondition={guard['path']}" in config["boot_delay"]["text"]
+    assert sum(f"ExecCondition={guard['path']}" in file["text"] for file in config["drop_ins"]) == 2
     command = [sys.executable, "-c", guard["text"].replace('"/run/', f'"{tmp_path}/'), "unit"]
     result = subprocess.run(command, capture_output=True, check=False, timeout=60)
     assert (result.returncode == 0, result.stderr) == (may_start, b"")

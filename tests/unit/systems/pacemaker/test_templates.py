@@ -242,6 +242,6 @@ def test_all_secrets_are_masked() -> None:
 
 def test_the_delay_at_boot_covers_token_and_consensus() -> None:
     # 20 s, and 1.2 times that
-    drop_in = Simulator(2, totem={"token": 20000}).check().configs["db1"]["boot_delay"]["content"]
+    drop_in = Simulator(2, totem={"token": 20000}).check().configs["db1"]["drop_ins"][0]["content"]
     assert "|| sleep 44'" in drop_in
     assert "TimeoutStartSec=104" in drop_in

@@ -183,8 +183,8 @@ def _plan_node(cluster: PacemakerCluster, host: str, restarts_all: bool) -> Iter
     state = cluster.states[host]
     if validation["agents_differ"]:
         yield Phase.PREPARE, Step(host, "install the agents of the role", "one is missing, or has another version")
-    if validation["boot_delay_differs"]:
-        yield Phase.PREPARE, Step(host, "set Pacemaker's delay at boot", "a fenced node must not return too early")
+    if validation["drop_ins_differ"]:
+        yield Phase.PREPARE, Step(host, "set when Pacemaker may start", "a fenced node must not return too early")
     for unit in validation["enabled_units"]:
         yield Phase.PREPARE, Step(host, f"disable {unit} at boot", "Pacemaker starts it, and it must not run twice")
     if validation["certificate_reason"]:

@@ -64,7 +64,7 @@ def validate_node(cli: Cli, config: Config, *, check_mode: bool) -> Validation:
         diff_texts(file["path"], read_text(file["path"]), file["content"], secret_keywords=["key"]),
         diff_texts(params["environment_file"], old_block, new_block),
     ]
-    for support in (*config["agents"], config["boot_delay"]):
+    for support in (*config["agents"], *config["drop_ins"]):
         diffs.append(diff_texts(support["path"], read_text(support["path"]), support["content"]))
     test_errors = run_corosync_test(cli, file)
     has_pcs = params["manage_pcs"] and not config["values"]["is_pcsd_stopped"]
@@ -83,7 +83,7 @@ def validate_node(cli: Cli, config: Config, *, check_mode: bool) -> Validation:
         upgrades=find_upgrades(cli, upgradable),
         environment_differs=old_block != new_block,
         agents_differ=any(read_text(agent["path"]) != agent["content"] for agent in config["agents"]),
-        boot_delay_differs=read_text(config["boot_delay"]["path"]) != config["boot_delay"]["content"],
+        drop_ins_differ=any(read_text(file["path"]) != file["content"] for file in config["drop_ins"]),
         enabled_units=[],
         active_resources=[],
         new_addresses=[],
@@ -317,7 +317,7 @@ def _has_pending_changes(config: Config, validation: Validation) -> bool:
             config["in_run_maintenance"],
             validation["diffs"],
             validation["agents_differ"],
-            validation["boot_delay_differs"],
+            validation["drop_ins_differ"],
             validation["enabled_units"],
             validation["missing_packages"],
             validation["upgrades"],

@@ -70,6 +70,12 @@ def get_boot_delay_path(layout: Layout) -> str:
     return f"/etc/systemd/system/{unit}.service.d/steadfast-boot-delay.conf"
 
 
+def list_guard_drop_ins(layout: Layout) -> list[str]:
+    """Return the paths of the drop-ins that call the start guard."""
+    units = [layout["services"][name].removesuffix(".service") for name in ("corosync", "pacemaker")]
+    return [f"/etc/systemd/system/{unit}.service.d/steadfast-start-guard.conf" for unit in units]
+
+
 def get_key_path(layout: Layout) -> str:
     """Return the path of corosync's key."""
     return f"{layout['config_dir']}/authkey"

@@ -31,6 +31,7 @@ from .layout import (
     START_GUARD_PATH,
     get_boot_delay_path,
     get_config_path,
+    list_guard_drop_ins,
 )
 from .packages import choose_packages
 
@@ -45,6 +46,7 @@ AGENTS = {
     CLOUD_AGENT_PATH: Template("pacemaker", "cloud-address.j2", NoValues),
     START_GUARD_PATH: Template("pacemaker", "start-guard.j2", NoValues),
 }
+GUARD_DROP_IN = Template("pacemaker", "start-guard.conf.j2", NoValues)
 BOOT_DELAY = Template("pacemaker", "boot-delay.conf.j2", BootDelayValues)
 
 PacemakerHost = Host[Params, State, Values]
@@ -71,15 +73,17 @@ def render_config(host: PacemakerHost, render: Render) -> Config:
     }
     delay_ms = 0 if configuration["without_fencing"] else compute_detection_time(select_totem(keys), len(nodes))
     agents = [get_type(resource.get("agent") or "") for resource in configuration["resources"]]
-    start_guard = START_GUARD_PATH if PAF in agents or state["cib"]["has_paf"] else ""
-    boot_delay = BootDelayValues(delay_seconds=math.ceil(delay_ms / 1000), start_guard=start_guard)
+    boot_delay = BootDelayValues(delay_seconds=math.ceil(delay_ms / 1000))
+    drop_ins = [render(BOOT_DELAY, boot_delay, get_boot_delay_path(params["layout"]))]
+    if PAF in agents or state["cib"]["has_paf"]:
+        drop_ins += [render(GUARD_DROP_IN, NoValues(), path) for path in list_guard_drop_ins(params["layout"])]
     change = _derive_change(host, keys, corosync_conf["content"])
     return Config(
         corosync_conf=corosync_conf,
         packages=choose_packages(params, has_qdevice=has_device(keys)),
         environment=environment,
         agents=[render(template, NoValues(), path) for path, template in AGENTS.items()],
-        boot_delay=render(BOOT_DELAY, boot_delay, get_boot_delay_path(params["layout"])),
+        drop_ins=drop_ins,
         configuration=configuration,
         is_proven=params["adopted"] and state["quorate"] and change["action"] in ("none", "write"),
         current_addresses=state["cib"]["addresses"],

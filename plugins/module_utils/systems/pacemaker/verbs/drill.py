@@ -19,8 +19,8 @@ _UNIT_MS = 2000
 _ELECTION_MS = 1000
 #: fence_ipmilan switches off and on, waits two seconds after each (``power_wait``), and asks for the state.
 _FENCING_MS = 6000
-#: A database writes a checkpoint, restarts or ends its recovery, and its agent is notified before and after.
-_PROMOTION_MS = 6000
+#: A database writes a checkpoint, restarts or ends its recovery, and its agent is notified up to six times.
+_PROMOTION_MS = 10000
 #: These may end in the fencing of the node.
 _UNCLEAN = (Effect.SILENCE, Effect.CRASH, Effect.HANG, Effect.FULL_DISK)
 

@@ -183,7 +183,7 @@ def _list_other_changes(cluster: PacemakerCluster, host: str) -> list[str]:
     has_new_key = params["current_authkey"] != cluster.values[host]["authkey"]
     config = cluster.configs[host]
     # A newer collection brings newer agents, which need no restart.
-    support_files = (*config["agents"], config["boot_delay"])
+    support_files = (*config["agents"], *config["drop_ins"])
     headers = tuple(f"--- {file['path']}\n" for file in support_files)
     diffs = [diff for diff in validation["diffs"] if not diff.startswith(headers)]
     changes = {

@@ -24,6 +24,7 @@ def describe_footprint(_variables: object, params: Params, _config: Optional[Con
     files = [
         paths.get_config_path(layout),
         paths.get_boot_delay_path(layout),
+        *paths.list_guard_drop_ins(layout),
         paths.CHECK_AGENT_PATH,
         paths.CLOUD_AGENT_PATH,
         paths.LINK_AGENT_PATH,
