@@ -167,6 +167,8 @@ def test_the_start_after_all_nodes_went_down() -> None:
             EXAMPLE.lab.power_off(node)
         for node in roles:
             EXAMPLE.lab.power_on(node)
+        shell(roles[0], "systemctl start pacemaker; ! systemctl is-active corosync pacemaker")
+        for node in roles:
             shell(node, RECOVER)
         play("pacemaker")
     assert find_roles() == roles
