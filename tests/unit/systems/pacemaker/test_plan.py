@@ -28,6 +28,7 @@ from pacemaker_simulator import Machine, Simulator, judge
 AUTHKEY = base64.b64encode(b"k" * 128).decode()
 VIP = {
     **dict.fromkeys(("failed", "blocked", "orphaned", "cloned"), False),
+    "roles": {},
     "agent": "ocf:heartbeat:IPaddr2",
     "nodes": ["db3"],
     "active": True,

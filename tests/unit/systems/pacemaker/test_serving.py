@@ -30,7 +30,7 @@ VARIABLES = {
     "web_servers": [{"name": "web", "address": "192.0.2.100/24", "unit": "nginx"}],
     "resources": [{"name": "data", "filesystem": {"device": "/dev/vdb", "directory": "/srv/", "type": "ext4"}}],
 }
-FLAGS = dict.fromkeys(("failed", "blocked", "orphaned", "cloned"), False)
+FLAGS = {**dict.fromkeys(("failed", "blocked", "orphaned", "cloned"), False), "roles": {}}
 EXPECTED = {"web-vip": "192.0.2.100", "web-server": ""}
 
 
@@ -225,3 +225,15 @@ def test_a_node_without_its_daemons_serves_until_it_is_fenced(has_watchdog: bool
     crash, silence = (profile.bounds["db1"][effect] for effect in (Effect.CRASH, Effect.SILENCE))
     assert (crash.delay_ms + crash.outage_ms, crash.delay_ms == 0) == (silence.outage_ms, has_watchdog)
     assert profile.managed_units == {"nginx.service": "192.0.2.100"}
+
+
+@pytest.mark.parametrize(
+    ("agent", "effects"), [("pgsqlms", {Effect.SILENCE}), ("pgsql", {Effect.SILENCE, Effect.STOP}), ("galera", set())]
+)
+def test_the_drill_of_a_database(agent: str, effects: set[Effect], check_host: Any) -> None:
+    offer = {"name": "web-vip", "addresses": ["192.0.2.100"], "has_services": True, "listeners": {}}
+    status = {"agent": f"ocf:heartbeat:{agent}", "roles": {"db1": "Promoted"}}
+    state = check_host("db1", {"status": status, "state": {"offers": [offer]}})
+    profile = describe_drill(DrillQuery({"db1": state}, {"db1": []}, "", None, lambda _host, _name: None))
+    assert profile.rebuilds["db1"].keys() & {Effect.SILENCE, Effect.STOP} == effects
+    assert list(profile.untested["ping"]) == ["lost_writes"]

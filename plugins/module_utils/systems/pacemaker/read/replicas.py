@@ -37,6 +37,9 @@ def wait_for_replicas(cli: Cli, primary: str, names: Collection[str], timeout_s:
             name = primitive.name
             if name not in names or name not in list_promoted(status, primary):
                 continue
+            # A clone with one instance promises no copy.
+            if status["clones"][primitive.containers[-1]]["instances"] < 2:
+                continue
             reasons = judge_replicas(status, read_promotion_scores(cib), name, primary)
             reasons = {node: reason for node, reason in reasons.items() if target in ("", node)}
             if get_type(primitive.agent) == PAF:

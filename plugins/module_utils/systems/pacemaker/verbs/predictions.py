@@ -41,7 +41,7 @@ def predict_verb(
     replica_errors = wait_for_replicas(cli, node, [] if verb == "undrain" else list_promoted(status, node), wait_s)
     cib = cli.query_cib()
     moves = _simulate(cli, status, _set_standby(cib, node, is_on=verb != "undrain"))
-    errors = []
+    errors: list[str] = []
     if verb != "undrain":
         errors += _check_stays(status, node, moves)
         stranded = list(_list_stranded(status, node, moves))

@@ -146,3 +146,17 @@ def test_root_runs_only_what_the_plan_would_allow(change: str, is_safe: bool, tm
     assert Pair(tmp_path, command=f"{tmp_path}/program", unit="app", fall="1").play("-", "a") == ("a", "")
     assert ("cannot be started" not in (tmp_path / "a.c").read_text()) == is_safe
     assert (not find_unsafe_part(f"{tmp_path}/program")) == is_safe
+
+
+@pytest.mark.skipif(os.getuid() != 0, reason="needs root")
+@pytest.mark.parametrize("mode", [0o755, 0o757])
+def test_the_same_holds_for_a_cloud_address(mode: int, tmp_path: Path) -> None:
+    program = tmp_path / "assign"
+    program.write_text("#!/bin/sh\ntouch called\n")
+    program.chmod(mode)
+    script = Simulator(1).check().configs["db1"]["agents"][3]["text"].replace("/run/", "result")
+    variables = {"OCF_RESKEY_assign_command": str(program), "OCF_RESKEY_seconds": "60"}
+    command = ["sh", "-c", f"sleep() {{ exit 0; }}\n{script}", "agent", "keep-route"]
+    subprocess.run(command, cwd=tmp_path, env=variables, check=True, timeout=60)
+    assert (tmp_path / "called").exists() == (mode == 0o755)
+    assert ("another user" in (tmp_path / "result").read_text()) == (mode == 0o757)
