@@ -58,6 +58,12 @@ class Demo:
         else:
             title = f"4/4 Break {self.system} in every way and measure what a client sees"
             sets = ["--extra-vars", f"@{drills}/demo.yml", "--extra-vars", f"@{drills}/gameday.yml"]
+            if self.system == "tomcat":
+                # A Tomcat does not catch up after a cut. The next drill goes on, with new sessions.
+                sets += [
+                    "--extra-vars",
+                    "ha_accept=drill-destroys-data,sessions-not-copied,session-attributes-not-copied",
+                ]
             playbook = ["playbooks/gameday.yml", *sets]
             report_variables = {"drill_report_dir": str(self.report.parent.absolute())}
         extra_vars = json.dumps({"drill_confirm": True, **report_variables})

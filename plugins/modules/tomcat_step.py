@@ -37,6 +37,9 @@ options:
   peers:
     description: For V(wait_members), the peers that each instance has to list as members.
     type: dict
+  copy_check:
+    description: For V(wait_members), whose sessions each instance has to have, as the plan describes it.
+    type: dict
   restart:
     description: For V(restart), the instances to restart, as the plan describes them.
     type: dict
@@ -128,11 +131,13 @@ def reload_apache(module: AnsibleModule) -> None:
 
 
 def wait_for_members(module: AnsibleModule) -> None:
-    """Wait until each Tomcat instance lists its peers as cluster members."""
+    """Wait until each Tomcat instance lists its peers as cluster members, and has their sessions."""
     params = module.params
-    problems = service.wait_for_members(module.run_command, params["service_name"], params["peers"], params["timeout"])
+    problems = service.wait_for_members(
+        module.run_command, params["service_name"], params["peers"], params["timeout"], params["copy_check"]
+    )
     if problems:
-        module.fail_json(msg=f"sessions would be lost: {'; '.join(problems)}.")
+        module.fail_json(msg=f"sessions would be lost: {'; '.join(problems)}")
     module.exit_json(changed=False, failure="")
 
 
@@ -176,6 +181,7 @@ def main() -> None:
             "config": {"type": "dict"},
             "files_index": {"type": "int", "default": 0},
             "peers": {"type": "dict"},
+            "copy_check": {"type": "dict"},
             "restart": {"type": "dict"},
             "remove": {"type": "dict"},
             "service_name": {"type": "str", "default": DEFAULT_SERVICE_NAME},

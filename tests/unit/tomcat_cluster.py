@@ -55,6 +55,7 @@ UNCHANGED = {
     "missing": [],
     "needs_second_test": False,
     "not_replicated": [],
+    "needs": {},
     "is_recorded": True,
     "apache_action": "none",
     "apache_reasons": [],

@@ -101,6 +101,7 @@ class ClusterModel:
             "switched": {name: {"activation": value, "configured": "active"} for name, value in self.switched.items()},
             "is_stopped_by_hand": False,
             "pages": self.expected["lb"]["balancer"]["pages"],
+            "session_cookies": {},
             "problems": [],
         }
         return states

@@ -23,13 +23,14 @@ from module_utils.catalogue.facts import NODE_PARTS
 from module_utils.host.inspection import Node
 from module_utils.systems.tomcat.config.mod_jk.parser import parse_live_files
 from module_utils.systems.tomcat.config.mod_jk.schema import REVISION_PROPERTY
-from module_utils.systems.tomcat.read import ajp, balancer, daemons, drains, sessions, status
+from module_utils.systems.tomcat.read import ajp, balancer, copies, daemons, drains, sessions, status
 from module_utils.systems.tomcat.read.state import Query, read_state
 from pipeline_run import ROOT, AnyCluster
 from tomcat_cluster import UNCHANGED, make_run
 
 #: No process has it.
 PID = 2**22 + 1
+KEY = "0" * 36
 VIP = "192.0.2.10"
 TEMPLATES = {
     "config_template": "tomcat/templates/server.xml.j2",
@@ -73,6 +74,10 @@ class Nodes:
         self.is_sticky = True
         self.shares_sessions = True
         self.has_firewall = True
+        self.cookie = "JSESSIONID"
+        self.log = ""
+        #: host -> what its Tomcat finds when it compares its sessions
+        self.comparisons: dict[str, str] = {}
 
         places = {
             host: {
@@ -117,7 +122,8 @@ class Nodes:
         for archive in config["installation"]["archives"].values():
             self._write(archive["path"], "").write_bytes(Path(archive["file"]).read_bytes())
         peers = [peer for peer in self.expected[host]["peers"] if peer["id"] != f"{host}/main"]
-        self.write_members(host, "pid {}\n" + "".join(f"member {peer['address']} {peer['port']}\n" for peer in peers))
+        members = "".join(f"member {peer['address']} {peer['port']}\n" for peer in peers)
+        self.write_members(host, f"pid {{}}\nkey {KEY}\n{members}")
 
     def _install_apache(self, host: str) -> None:
         config = self.cluster.configs[host]["balancer"]
@@ -136,6 +142,8 @@ class Nodes:
         return host not in (*self.crashed, *self.stopped_by_hand)
 
     def _run(self, host: str, command: Sequence[str]) -> tuple[int, str, str]:
+        if command[0] == "journalctl":
+            return 0, self.log, ""
         is_tomcat = bool(self.cluster.configs[host]["tomcat"])
         unit = "steadfast-tomcat@main.service" if is_tomcat else "apache2.service"
         if list(command[:2]) != ["systemctl", "show"] or command[2][:6] != unit[:6] or not self.expected[host]:
@@ -159,13 +167,16 @@ class Nodes:
     def _get_status(self, _address: str, _port: int, _path: str, secret: str, *_more: Any, **_options: Any) -> int:
         return self.page_status if secret else self.status_without_secret
 
-    def _get(self, address: str, *_arguments: Any, **_options: Any) -> ajp.Response:
+    def _get(self, address: str, _port: int, path: str, *_arguments: Any, **_options: Any) -> ajp.Response:
+        if path == copies.PAGE:
+            lines = [text for host, text in self.comparisons.items() if self.addresses[host] == address]
+            return ajp.Response(200, (), "\n".join(["", *lines, "end"]).encode())
         name = "1" if self.shares_sessions else address.replace(".", "")
         return ajp.Response(self.page_status, (f"JSESSIONID={name}.route",))
 
     def _fetch(self, _url: str, _host: str = "", cookie: str = "") -> ajp.Response:
         route = cookie.partition(".")[2] if self.is_sticky else "other"
-        return ajp.Response(self.page_status, (f"JSESSIONID=1.{route}",))
+        return ajp.Response(self.page_status, (f"{self.cookie}=1.{route}",))
 
     def _read_members(self, host: str, _url: str) -> Optional[list[status.Member]]:
         if not self._is_up(host) or host in self.hanging:

@@ -118,6 +118,8 @@ class Profile:
     data_risk: str = ""
     #: the same for a restart of one of ``units``
     restart_risk: str = ""
+    #: node -> what only that node has, although its peers should have a copy
+    sole_copies: Mapping[str, str] = field(default_factory=dict)
     #: Node -> the faults after which it must not rejoin by itself -> what the operator has to do. The series ends there.
     rebuilds: Mapping[str, Mapping[Effect, str]] = field(default_factory=dict)
     #: what else clients may notice, or ''

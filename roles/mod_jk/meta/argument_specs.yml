@@ -235,6 +235,9 @@ argument_specs:
           url:
             type: str
             description: Where nodes fetch it.
+          file:
+            type: path
+            description: The archive on the controller, in place of C(url).
           checksum:
             type: str
             description: Its checksum, such as C(sha256:...).

@@ -15,6 +15,15 @@
     dest: "{{ mod_jk_build_dir }}/steadfast-build/source.tar.gz"
     checksum: "{{ mod_jk_source.checksum }}"
     mode: "0644"
+  when: __mod_jk_source_file | length == 0
+
+# The step params has compared its checksum.
+- name: Copy the source of mod_jk from the controller
+  ansible.builtin.copy:
+    src: "{{ __mod_jk_source_file }}"
+    dest: "{{ mod_jk_build_dir }}/steadfast-build/source.tar.gz"
+    mode: "0644"
+  when: __mod_jk_source_file | length > 0
 
 - name: Unpack the source of mod_jk
   ansible.builtin.unarchive:

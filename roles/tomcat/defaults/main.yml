@@ -22,6 +22,7 @@ tomcat_ajp_secret: ""
 tomcat_executor: {}
 tomcat_engine_valves: []
 tomcat_valves: []
+tomcat_realm: {}
 tomcat_cluster_enabled: true
 tomcat_send_options: 6
 tomcat_manager: delta
@@ -35,6 +36,7 @@ tomcat_replication_filter: ""
 tomcat_farm: {}
 tomcat_applications: []
 tomcat_application_files: {}
+tomcat_writable_dirs: []
 tomcat_java_options: "-Xms128m -Xmx512m"
 tomcat_environment: {}
 tomcat_user: tomcat

@@ -154,6 +154,20 @@ argument_specs:
             type: dict
             default: {}
             description: Attributes to their values.
+      tomcat_realm:
+        type: dict
+        default: {}
+        description: Where Tomcat looks up the users of applications with a C(<login-config>). Without it, no such login works.
+        options:
+          class:
+            type: str
+            description: Class, short (C(JNDIRealm)) or full. C(UserDatabaseRealm) reads C(conf/tomcat-users.xml) of the instance.
+          options:
+            type: dict
+            description: Attributes to their values.
+          credential_handler:
+            type: dict
+            description: Attributes of its C(<CredentialHandler>), such as C(algorithm), if the stored passwords are hashed.
       tomcat_cluster_enabled:
         type: bool
         default: true
@@ -265,6 +279,11 @@ argument_specs:
         type: dict
         default: {}
         description: Application to a file on the controller that replaces that of the inventory, for one run.
+      tomcat_writable_dirs:
+        type: list
+        elements: str
+        default: []
+        description: Directories outside of the instance that applications may write to. They have to exist. All others are read-only for Tomcat.
       tomcat_java_options:
         type: str
         default: -Xms128m -Xmx512m

@@ -30,6 +30,7 @@
     tasks_from: build
   vars:
     __mod_jk_module_file: "{{ __tomcat_config.balancer.module_file }}"
+    __mod_jk_source_file: "{{ __tomcat_config.balancer.source_file }}"
   when: "'mod_jk' in __tomcat_missing"
 
 - name: Store the archives of the applications

@@ -2,10 +2,11 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Wait until each Tomcat lists all others as members
+- name: Wait until each Tomcat lists all others, and has their sessions
   steadfast.ha.tomcat_step:
     step: wait_members
     peers: "{{ cluster_turn.peers }}"
+    copy_check: "{{ cluster_turn.copy_check | default(omit, true) }}"
     service_name: "{{ tomcat_service_name }}"
     timeout: "{{ tomcat_settle_timeout }}"
   # The role cluster stops the run with the reason.

@@ -219,7 +219,8 @@ class Site:
         run = self.nodes[host].run
         config = self.cluster.configs[host]
         if task == "wait_members":
-            return "; ".join(service.wait_for_members(run, "steadfast-tomcat", arguments["peers"], timeout_s))
+            check = arguments.get("copy_check")
+            return "; ".join(service.wait_for_members(run, "steadfast-tomcat", arguments["peers"], timeout_s, check))
         if task == "drain":
             self._drain(arguments)
         if "restart" in arguments:

@@ -20,6 +20,17 @@ public void jspInit() {
 if (request.getParameter("write") != null) {
     session.setAttribute(request.getParameter("write"), true);
 }
+if (request.getParameter("unserializable") != null) {
+    session.setAttribute("list", new ArrayList<>(Arrays.asList(new Object())));
+}
+// A Tomcat whose jdk.serialFilter refuses this class is like a version of the application that has changed it.
+if (request.getParameter("bits") != null) {
+    session.setAttribute("bits", new BitSet());
+}
+if (request.getParameter("logout") != null) {
+    session.invalidate();
+    return;
+}
 // A slow page: it notes its start in this file, and ends when the file is removed.
 if (request.getParameter("hold") != null) {
     Path file = Paths.get(request.getParameter("hold"));

@@ -207,6 +207,6 @@ def test_after_writes_on_both_sides_of_a_cut_a_restart_needs_consent(site: Any) 
     assert site.plan(environment={}).turns
 
 
-@pytest.mark.parametrize("path", ["", "membership.jsp", "WEB-INF/membership.jsp", "../../work/members", "membership"])
+@pytest.mark.parametrize("path", ["", "membership.jsp", "WEB-INF/membership.jsp", "../../work/members", "copies"])
 def test_no_client_reaches_the_list_of_members(site: Any, path: str) -> None:
     assert sessions.fetch(f"{site.url}/.steadfast/{path}", "", "").status in (400, 404)

@@ -77,6 +77,14 @@ def with_cart(web_xml: str = "<distributable/>", **variables: Any) -> Example:
     return build
 
 
+def with_shop(web_xml: str) -> Example:
+    def build(directory: Path) -> Scene:
+        archive = write_archive(directory / "shop.war", f"<distributable/>{web_xml}")
+        return declared(applications=[{"name": "shop", "file": archive}])(directory)
+
+    return build
+
+
 def build_application_missing(directory: Path) -> Scene:
     (directory / "site.j2").write_text("<VirtualHost *:80>\nJkMount /* loadbalancer\n</VirtualHost>\n")
     return with_cart(mod_jk_site_template=str(directory / "site.j2"))(directory)
@@ -145,6 +153,17 @@ EXAMPLES: dict[str, Example] = {
     "sessions-out-of-date": spoilt(
         lambda nodes: nodes.write_members("app1", "pid {}\nmember 192.0.2.12 4000\ndropped 192.0.2.12 4000\n")
     ),
+    "sessions-not-copied": running(comparisons={"app1": "lacks shop 19 192.0.2.12 4000"}),
+    "session-attributes-not-copied": running(comparisons={"app1": "broken shop 3 java.lang.Object"}),
+    "replication-errors": running(
+        log="SEVERE [org.apache.catalina.ha.session.DeltaManager] Unable to load\njava.io.StreamCorruptedException"
+    ),
+    "directory-read-only": running(log="java.io.FileNotFoundException: /srv/shop/a (Read-only file system)"),
+    "session-cookie-differs": with_shop(
+        "<session-config><cookie-config><name>S</name></cookie-config></session-config>"
+    ),
+    "session-cookie-ignored": running(cookie="SHOP"),
+    "login-without-realm": with_shop("<login-config><auth-method>BASIC</auth-method></login-config>"),
     "ajp-port-reachable": spoilt(lambda nodes: vars(nodes).update(has_firewall=False), firewall_check_enabled=True),
     "route-mismatch": edited('jvmRoute="{{ instance.route }}"', 'jvmRoute="{{ instance.route }}-typo"'),
     "ajp-mismatch": edited("{{ worker.secret }}", "other"),

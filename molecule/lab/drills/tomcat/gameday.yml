@@ -5,7 +5,8 @@
 # A game day on the lab's workers and balancers. It takes the probes and hooks of the demo:
 #
 #   ansible-playbook -i ... playbooks/gameday.yml -e @molecule/lab/drills/tomcat/demo.yml \
-#     -e @molecule/lab/drills/tomcat/gameday.yml -e drill_confirm=yes
+#     -e @molecule/lab/drills/tomcat/gameday.yml -e drill_confirm=yes \
+#     -e ha_accept=drill-destroys-data,sessions-not-copied,session-attributes-not-copied
 #
 # Budgets are those of the demo.
 

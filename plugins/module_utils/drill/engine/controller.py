@@ -104,7 +104,7 @@ def request_verdict(machine: Machine, _host: str) -> Request:
             ],
             "budgets": measurement.planned.budgets,
             "cause": measurement.planned.cause,
-            "notes": measurement.notes,
+            "notes": measurement.notes + ([profile.warning] if profile and profile.warning else []),
             "error": machine.error,
             "expects_outage": measurement.planned.loses_vip_holder and not settings.probes,
             "untested": profile.untested if profile and not settings.probes else {},

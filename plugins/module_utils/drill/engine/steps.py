@@ -157,7 +157,10 @@ def find_data_risk(planned: PlannedStep, cluster: Cluster) -> str:
         return "what is not yet on the disk is lost"
     if planned.fault == "clock":
         return "data that expires is deleted early"
-    if cluster.profile and planned.fault in ("service_stop", "service_restart", "process_kill", "power_off", "reboot"):
+    stops = ("service_stop", "service_restart", "process_kill", "power_off", "reboot")
+    if cluster.profile and planned.target in cluster.profile.sole_copies and planned.fault in (*stops, "isolate"):
+        return cluster.profile.sole_copies[planned.target]
+    if cluster.profile and planned.fault in stops:
         return cluster.profile.restart_risk
     return cluster.profile.data_risk if cluster.profile and planned.fault in _SPLITS else ""
 

@@ -10,7 +10,7 @@ from ...host.network import Interfaces
 from ...host.process_unit import ProcessUnit
 from ...host.start_programs import StartPrograms
 from ...pipeline.types import Cluster, CommonParams, CommonState, CommonValidation
-from .config.catalina.types import Fault, InstanceState, Peer, TomcatConfig, TomcatInstance, TomcatParams
+from .config.catalina.types import Fault, InstanceState, Needs, Peer, TomcatConfig, TomcatInstance, TomcatParams
 from .config.facts import Files
 from .config.mod_jk.types import (
     Backend,
@@ -192,6 +192,8 @@ class Validation(CommonValidation):
     units: list[str]
     #: applications without ``<distributable/>``
     not_replicated: list[str]
+    #: of the applications whose archive is on the node
+    needs: dict[str, Needs]
     #: whether the test of an instance has to wait for the user or the directories
     needs_second_test: bool
     #: each instance that has to start or restart -> the reasons

@@ -37,6 +37,8 @@ HARMLESS: dict[str, Any] = {
     "tomcat_executor": {"maxThreads": 9},
     "tomcat_engine_valves": [{"class": "RemoteIpValve"}],
     "tomcat_valves": [{"class": "AccessLogValve"}],
+    "tomcat_realm": {"class": "UserDatabaseRealm", "credential_handler": {"algorithm": "SHA-256"}},
+    "tomcat_writable_dirs": ["/srv/shop"],
     "tomcat_send_options": 8,
     "tomcat_receiver_options": {"maxThreads": 9},
     "tomcat_sender_options": {"poolSize": 9},

@@ -19,6 +19,7 @@ from ..config.ports import is_loopback, is_wildcard
 from ..config.rollout import ANY_PATH, Batch, Rollout
 from ..config.states import list_carried_pages, list_peers_lacking_writes
 from ..read.members import describe_rendered_balancer
+from ..rules.copies import refuse_gaps, refuse_unknown
 from ..rules.workers import find_config_errors, find_mount_errors, find_shadowed_sites
 from ..types import TomcatCluster
 from .effects import list_ending_pages, list_ending_paths
@@ -183,6 +184,18 @@ def check_reported_members(
         text = f"no list of members from {name}, so the stop of a Tomcat may lose session writes"
         remedy = "Look for /.steadfast in its log. After an upgrade of the role, the list comes with a restart"
         yield MEMBERS_UNKNOWN.refuse("", text, remedy, subject=name)
+
+
+def check_copies(rollout: Rollout, ignored: Collection[str]) -> Iterator[Finding]:
+    """Yield the sessions that have no copy now, except those of ``ignored`` peers. The nodes check again later."""
+    for name, state in rollout.instances.items():
+        copies = state["copies"]
+        if not copies or name not in rollout.targets:
+            continue
+        yield from refuse_gaps(name, copies, ignored)
+        for fault in state["faults"]:
+            if copies["is_partial"] and fault["rule"] == "replication-errors":
+                yield refuse_unknown(name, fault["text"])
 
 
 def check_new_filters(rollout: Rollout, ids: Sequence[str]) -> Iterator[Finding]:

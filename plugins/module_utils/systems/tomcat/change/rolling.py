@@ -14,11 +14,11 @@ from typing import Optional, TypedDict
 from ....catalogue.finding import Finding
 from ....pipeline.endings import refuse_other_member
 from ....pipeline.plan import Step, Turn, shorten_reasons
-from ..config.catalina.types import Peer, Restart
+from ..config.catalina.types import CopyCheck, Peer, Restart
 from ..config.mod_jk.parser import parse_rendered
 from ..config.mod_jk.types import WorkerUse
 from ..config.rollout import Batch, Rollout
-from ..config.states import collect_instances
+from ..config.states import collect_instances, list_peers_lacking_writes
 from ..read.instances import describe_server
 from ..types import ScheduleEntry, TomcatCluster
 from . import gates
@@ -63,6 +63,8 @@ class MembersTurn(TypedDict):
 
     #: name of an instance of this host -> the peers that it has to list
     peers: dict[str, list[Peer]]
+    #: None if no instance stops whose sessions can have a copy
+    copy_check: Optional[CopyCheck]
 
 
 class RemoveTurn(TypedDict):
@@ -148,7 +150,7 @@ class RollingChange:
         if self.obstacles:
             return
         if leaving:
-            self._plan_membership_wait(", ".join(leaving))
+            self._plan_membership_wait(", ".join(leaving), list(leaving))
         self._plan_drain_before_removal(list(leaving))
         self._plan_apache_loads(is_forced=bool(rollout.batches))
         self._plan_removals(leaving, self._params["drain_seconds"])
@@ -302,7 +304,33 @@ class RollingChange:
             *gates.check_new_filters(self.rollout, ids),
         ]
         self.findings += losses
-        return ["session writes that only it has are lost"] if losses else []
+        return (["session writes that only it has are lost"] if losses else []) + self._check_copies(ids)
+
+    def _check_copies(self, ids: Sequence[str]) -> list[str]:
+        """Return the effect if sessions have no copy when these instances stop, and note them in ``findings``."""
+        check = self._build_copy_check(ids)
+        findings = list(gates.check_copies(self.rollout, check["ignored"])) if check else []
+        self.findings += findings
+        return ["sessions without a copy are lost"] if findings else []
+
+    def _build_copy_check(self, ids: Sequence[str]) -> Optional[CopyCheck]:
+        """Return how to judge the copies before these instances stop. None if their sessions cannot stay anyway."""
+        clustered = self.rollout.list_clustered_instances()
+        has_sessions = any(name in clustered or name not in self.rollout.targets for name in ids)
+        if not has_sessions or set(clustered) <= set(ids):
+            return None
+        staying = [peer["id"] for peer in self._peers if peer["id"] not in ids]
+        # The gate session-writes-lost asks for these.
+        cut_off = [name for name in ids if set(list_peers_lacking_writes(self._cluster.states, name)) - self._finished]
+        if any(name not in self.rollout.targets for name in cut_off):
+            return None
+        acceptance = self._cluster.request.acceptance
+        return CopyCheck(
+            ignored=[*staying, *cut_off],
+            peers=self._peers,
+            accepted=list(acceptance.names),
+            is_extra=acceptance.is_extra,
+        )
 
     def _describe_session_loss(self, ids: Sequence[str]) -> str:
         """Return which sessions end when these instances stop, for their present and their new applications."""
@@ -323,6 +351,14 @@ class RollingChange:
             serving = [state for state in answering if any(page.startswith(f"{path}/") for path in state["serves"])]
             return all(page in state["failing"] for state in serving)
 
+        copy_check = self._build_copy_check(batch.ids) if peers and self.rollout.list_served_paths(batch.ids) else None
+        if copy_check:
+            # It gets the sessions from one peer. After a cut, another one can have more.
+            copy_check["ignored"] = [
+                name
+                for name in peers
+                if set(list_peers_lacking_writes(self._cluster.states, name)) - {*self._finished, *batch.ids}
+            ]
         return Restart(
             host=batch.host,
             start=_to_instance_names(batch.start),
@@ -333,21 +369,24 @@ class RollingChange:
             ),
             failing=sorted({page for state in states.values() for page in state["failing"] if fails_everywhere(page)}),
             peers=[peer for peer in self._peers if peer["id"] in peers],
+            copy_check=copy_check,
         )
 
-    def _plan_membership_wait(self, turn_name: str) -> None:
-        """Add a turn that waits until the cluster membership is complete.
+    def _plan_membership_wait(self, turn_name: str, ids: Sequence[str] = (), *, needs_members: bool = True) -> None:
+        """Add a turn that waits until the cluster membership is complete, and the sessions of ``ids`` have copies.
 
         Before an instance stops, each running one has to list all others. Otherwise some lack its sessions.
         """
         clustered = self.rollout.list_clustered_instances()
         unchecked = [name for name in clustered if not self.rollout.reports_members(name)]
         self.unchecked_members = self.unchecked_members or unchecked
+        copy_check = self._build_copy_check(ids)
         arguments: dict[str, MembersTurn] = {}
         for name in filter(self.rollout.reports_members, clustered):
             host, _slash, own_name = name.rpartition("/")
-            if peers := [peer for peer in self._peers if peer["id"] in clustered and peer["id"] != name]:
-                arguments.setdefault(host, MembersTurn(peers={}))["peers"][own_name] = peers
+            peers = [peer for peer in self._peers if needs_members and peer["id"] in clustered and peer["id"] != name]
+            if peers or copy_check:
+                arguments.setdefault(host, MembersTurn(peers={}, copy_check=copy_check))["peers"][own_name] = peers
         if arguments:
             self.turns.append(Turn(turn_name, arguments, ["wait_members"]))
 
@@ -392,7 +431,10 @@ class RollingChange:
             losses.insert(0, _INTERRUPTION)
         self.steps[-1] = Step(step.node, step.action, step.reason, join_effects([*losses, step.clients]))
         if rollout.list_served_paths(batch.ids):
-            self._plan_membership_wait(name)
+            self._plan_membership_wait(name, batch.ids)
+        elif self._build_copy_check(batch.ids):
+            # Its pages fail, and the restart may be the repair. But it can still have the only copy of a session.
+            self._plan_membership_wait(name, batch.ids, needs_members=False)
         if self._balancers and any(map(rollout.find_serving_state, batch.start)):
             drains = {
                 host: self._build_drain_arguments(

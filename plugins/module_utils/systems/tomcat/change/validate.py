@@ -12,7 +12,7 @@ import stat
 from typing import Optional
 
 from ....host import systemd
-from ....host.accounts import find_unused_account
+from ....host.accounts import acting_as, find_unused_account
 from ....host.files import FileEntry, hash_file, is_left_alone, read_text
 from ....host.inspection import Node
 from ....host.process import Run
@@ -51,6 +51,7 @@ def validate(run: Run, config: Config) -> Validation:
         applications=[],
         units=[],
         not_replicated=[],
+        needs={},
         needs_second_test=False,
         instances={},
         stopped_instances=[],
@@ -63,6 +64,7 @@ def validate(run: Run, config: Config) -> Validation:
     )
     if config["tomcat"]:
         _check_installation(config["tomcat"], validation)
+        _check_writable_dirs(config["tomcat"], validation)
         _check_instances(run, config["tomcat"], validation)
     if config["balancer"] and not config["balancer"]["is_stopped_by_hand"]:
         _check_apache(run, config["balancer"], validation)
@@ -96,8 +98,29 @@ def _check_installation(config: TomcatConfig, validation: Validation) -> None:
         is_present = hash_file(archive["path"]) == archive["sha256"] and os.path.exists(archive["deployed"])
         if not is_present:
             validation["applications"].append(name)
-        elif not war.inspect_archive(archive["path"], is_thorough=False).is_distributable:
+            continue
+        content = war.inspect_archive(archive["path"], is_thorough=False)
+        if not content.is_distributable:
             validation["not_replicated"].append(name)
+        if content.needs:
+            validation["needs"][name] = content.needs
+
+
+def _check_writable_dirs(config: TomcatConfig, validation: Validation) -> None:
+    """They are the user's. The role creates none, because a missing one may be a file system that is not mounted."""
+    user = config["user"]
+    for path in config["writable_dirs"]:
+        advice = f"Give it to the user {user}"
+        if not os.path.isdir(path):
+            message = f"tomcat_writable_dirs: {path} is not a directory. Create it. {advice}"
+            validation["unmet"].append(Unmet(prerequisites=["packages", "disks"], message=message))
+        elif not ({"user", "group"}.isdisjoint(validation["missing"]) and _can_write(user, path)):
+            validation["warnings"].append(f"tomcat_writable_dirs: Tomcat has no right to write to {path}. {advice}")
+
+
+def _can_write(user: str, path: str) -> bool:
+    with acting_as(find_service_account(user)):
+        return os.access(path, os.W_OK, effective_ids=True)
 
 
 def _has_directories(entry: FileEntry, tomcat_uid: int) -> bool:

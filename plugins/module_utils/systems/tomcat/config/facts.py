@@ -7,6 +7,7 @@ from __future__ import annotations
 from typing import Optional, TypedDict
 
 from ....catalogue.exposure import Exposure
+from .catalina.types import Needs
 from .mod_jk.types import Directives
 
 
@@ -77,6 +78,8 @@ class TomcatFiles(TypedDict):
     networks: list[str]
     #: context path -> the web.xml that lacks <distributable/>, or ''
     applications: dict[str, str]
+    #: context path -> its needs, if they are known
+    needs: dict[str, Needs]
     #: False for the rendered files of an adopted Tomcat, whose applications may stay where they were
     has_all_applications: bool
     #: name of an application -> a digest of its archive

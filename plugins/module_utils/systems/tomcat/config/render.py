@@ -87,6 +87,7 @@ def _render_tomcat(host: Host[Params, State, Values], tomcat: TomcatParams, rend
         secret=values["secret"],
         secret_file=tomcat["secret_file"],
         installation=catalina.describe_installation(tomcat, bases),
+        writable_dirs=tomcat["writable_dirs"],
         instances=instances,
         stopped_by_hand=[name for name, state in host.state["instances"].items() if state["is_stopped_by_hand"]],
     )

@@ -20,7 +20,7 @@ from .mod_jk.types import Backend, BalancerParams, BalancerState, Workers, Worke
 from .mod_jk.workers import list_members
 from .ports import is_wildcard
 from .rollout import Batch, Rollout
-from .states import list_stale_instances
+from .states import list_gaps, list_stale_instances
 
 #: The instances that restart together -> what answers in their place until then, or None.
 Group = dict[str, Optional[InstanceState]]
@@ -47,7 +47,14 @@ def order_restarts(
     serving = {name: rollout.find_serving_state(name) for name in targets}
 
     drained = {backend["host"] for backend in backends if backend["is_stopped"]}
-    stale_ids = set(list_stale_instances(cluster.states))
+    gaps = list_gaps(cluster.states)
+    # An object that is not serializable ends with its Tomcat. Until then, it spoils the start of each other one.
+    stale_ids = (
+        set(list_stale_instances(cluster.states))
+        or {name for name, gap in gaps if gap["kind"] == "lacks"}
+        or {name for name, gap in gaps if gap["kind"] == "broken"}
+        or {name for name, _gap in gaps}
+    )
 
     def rank_batch(batch: Batch) -> tuple[bool, bool, bool, bool]:
         # What serves least goes first: its restart costs least, and afterwards it can take users.
@@ -87,6 +94,7 @@ def _predict_state(instance: TomcatInstance, backend: Backend) -> InstanceState:
         not_replicated=[],
         receiver="",
         membership=None,
+        copies=None,
         applications=instance["applications"],
         paths=backend["paths"],
         serves=backend["paths"],

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 
 from ....host.client import Endpoint
 from ..types import State
-from .catalina.types import InstanceState
+from .catalina.types import Gap, InstanceState
 from .catalina.war import to_context_path
 
 
@@ -89,6 +89,18 @@ def list_peers_lacking_writes(states: Mapping[str, State], name: str) -> list[st
         return [peer for peer in running if peer in states[host]["dropped_peers"].get(own_name, ())]
     # A host that has left the inventory is not asked. After a cut, it has dropped those that have dropped it.
     return [peer for peer in running if name in states[peer.rpartition("/")[0]]["returned_peers"]]
+
+
+def list_gaps(states: Mapping[str, State]) -> list[tuple[str, Gap]]:
+    """Return the sessions without a whole copy, each with the instance that reports them."""
+    reports = {name: instance["copies"] for name, instance in collect_instances(states).items()}
+    return [(name, gap) for name, copies in reports.items() if copies for gap in copies["gaps"]]
+
+
+def is_from_cut(states: Mapping[str, State], name: str, gap: Gap) -> bool:
+    """Return whether the instance that reports a gap, or the peer that has the sessions, was out of the cluster."""
+    returned = {peer for state in states.values() for peer in state["returned_peers"]}
+    return gap["kind"] != "broken" and not returned.isdisjoint([name, gap["source"]])
 
 
 def list_served(state: State) -> list[str]:

@@ -33,6 +33,7 @@ HOST = b"\xa0\x0b"
 COOKIE = b"\xa0\x09"
 SET_COOKIE = b"\xa0\x07"
 #: The status with which a connector answers a wrong secret.
+UNAUTHORIZED = 401
 FORBIDDEN = 403
 #: Any user can listen on the port of a stopped Tomcat, and answer without an end.
 MAX_BODY_BYTES = 32 << 20

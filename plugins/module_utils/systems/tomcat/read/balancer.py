@@ -47,10 +47,13 @@ def read_balancer(
         is_stopped_by_hand=False,
         pages=[],
         has_unverified_sites=False,
+        session_cookies={},
+        protected_pages=[],
         endpoints=[],
         problems=[],
         faults=[],
         unverified=list(parsed.errors),
+        not_checked=[],
     )
     if all_members is None:
         text = f"Apache does not answer at {url}" if url else "mod_jk is not set up"
@@ -156,7 +159,10 @@ def _check_page(
     visits += [(url, host, file.workers[name].route) for url, host in urls[:1] for name in members]
     is_refused = bool(visits)
     for url, host, route in visits:
-        code, rule, problems = _check_url(page, url, host, route)
+        code, rule, problems = _check_url(page, url, host, route, state)
+        if code == ajp.UNAUTHORIZED and not page["may_deny"] and _is_protected(page, file, members):
+            state["protected_pages"].append(path)
+            return
         if page["may_deny"] and code in (401, 403):
             continue
         is_refused = False
@@ -164,6 +170,9 @@ def _check_page(
             text = f"{url}{host and ' as ' + host}{route and ' at ' + route}: {'; '.join(problems)}"
             state["faults"].append(_build_fault(rule, text, path))
             return
+    routes = [file.workers[name].route for name in members]
+    if urls and routes and (cookie := sessions.find_session_cookie(*urls[0], page["cookie"], routes)):
+        state["session_cookies"][path] = cookie
     if page["replicated"] and len(members) > 1:
         for problem in _check_replication(page, file, members):
             state["faults"].append(_build_fault("session-not-replicated", f"{path}: {problem}", path))
@@ -172,6 +181,16 @@ def _check_page(
             f"{path}: it is not known whether port {page['port']} serves: its access rules refuse the balancer itself. "
             "Add 'Require local' to them, or set verify: false for this site in mod_jk_sites"
         )
+
+
+def _is_protected(page: Page, file: WorkersFile, members: Sequence[str]) -> bool:
+    """Return whether it is Tomcat that asks for a password. Its own node judges whether it should."""
+    if page["session"] or not members:
+        return False
+    try:
+        return request_at_worker(file, page, page["path"], members[0], "").status == ajp.UNAUTHORIZED
+    except ajp.AjpError:
+        return False
 
 
 def _list_addresses(page: Page, sockets: Sequence[Listener], addresses: Sequence[str]) -> list[str]:
@@ -191,7 +210,7 @@ def _list_urls(page: Page, addresses: Sequence[str]) -> list[tuple[str, str]]:
     return [(url, name) for url in urls for name in page["names"]]
 
 
-def _check_url(page: Page, url: str, host: str, route: str) -> tuple[int, str, list[str]]:
+def _check_url(page: Page, url: str, host: str, route: str, state: BalancerState) -> tuple[int, str, list[str]]:
     """Start a session at the worker of ``route``, if any. Return the last status, a rule, and what is wrong."""
     first_route = route if page["sticky"] else ""
     try:
@@ -203,7 +222,13 @@ def _check_url(page: Page, url: str, host: str, route: str) -> tuple[int, str, l
     if code >= 400:
         return code, "page-fails", [f"answers with {code}{_FORBIDDEN_CAUSES if code == ajp.FORBIDDEN else ''}"]
     if code >= 300 and page["members"] and not route:
-        return code, "page-fails", sessions.check_redirects(url, host)
+        sites = [other for other in state["pages"] if host in other["names"] or other["names"] == [""]]
+        served = {("https" if other["is_tls"] else "http", other["port"]) for other in sites}
+        problems, elsewhere = sessions.check_redirects(url, host, served)
+        reason = f"{page['path']} redirects to {elsewhere}, which no site here serves. A proxy in front has to"
+        if elsewhere and reason not in state["not_checked"]:
+            state["not_checked"].append(reason)
+        return code, "page-fails", problems
     if not route or not (page["sticky"] or page["replicated"]) or not (page["session"] or page_sessions[0].name):
         return code, "", []
     if not page["session"]:

@@ -102,6 +102,9 @@ def describe_tomcat(node: Node, tomcat: FoundTomcat, name: str, label: str, *, i
                 if entry.has_sessions
             }
             facts = files.describe_tomcat(server, tomcat.locate, " ".join(tomcat.options), applications, surroundings)
+            for entry in tomcat.applications:
+                if entry.has_sessions and entry.needs:
+                    facts["needs"][to_context_path(entry.name)] = entry.needs
             daemon["files"] = Files(tomcat=facts, balancer=None)
         if is_thorough:
             daemon["version"] = _read_version(tomcat.home)

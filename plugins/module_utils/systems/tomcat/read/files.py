@@ -95,6 +95,7 @@ def describe_tomcat(
         multicast_groups=groups,
         networks=list(surroundings.networks),
         applications=dict(applications),
+        needs={},
         has_all_applications=True,
         archives={},
         ports=[*ports, *(f"udp/{group.rpartition(':')[2]}" for group in groups[:1])],

@@ -44,6 +44,7 @@ def describe_server(server: parser.Server, applications: Sequence[str]) -> Insta
         peer_timeout_ms=server.peer_timeout_ms,
         receiver=format_endpoint(server.receiver.address, server.receiver.port) if server.receiver else "",
         membership=None,
+        copies=None,
         applications=sorted(applications),
         paths=paths,
         serves=list(paths),
@@ -118,6 +119,7 @@ def build_unknown_state(applications: Sequence[str]) -> InstanceState:
         peer_timeout_ms=0,
         receiver="",
         membership=None,
+        copies=None,
         applications=sorted(applications),
         paths=sorted(set(map(to_context_path, applications))),
         serves=[],
@@ -150,8 +152,18 @@ def _request_pages(tomcat: FoundTomcat, pages: Pages, uid: Optional[int], state:
         state["faults"].append(Fault(rule="tomcat-not-answering", text=text, subject=server.route, location=connector))
         state["answers"] = False
         return
-    state["failing"] = {page: status for page, status in statuses.items() if status >= 400}
+    with acting_as(tomcat.account):
+        logins = [entry.name for entry in tomcat.applications if entry.needs and entry.needs["has_login"]]
+    protected = [page for name in logins for page in pages.get(to_context_path(name), ())]
+    state["failing"] = {
+        page: status
+        for page, status in statuses.items()
+        if status >= 400 and not (status == ajp.UNAUTHORIZED and page in protected)
+    }
+    advice = {ajp.UNAUTHORIZED: ". In tomcat_applications, name pages that need no login"}
     state["faults"] += [
-        Fault(rule="page-fails", text=f"{page} answers with {status}", subject=page, location="")
+        Fault(
+            rule="page-fails", text=f"{page} answers with {status}{advice.get(status, '')}", subject=page, location=""
+        )
         for page, status in state["failing"].items()
     ]

@@ -7,7 +7,7 @@ from __future__ import annotations
 import contextlib
 import hashlib
 import ipaddress
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from functools import partial
 from typing import Optional
 
@@ -16,7 +16,7 @@ from ....catalogue.finding import Finding
 from ....pipeline.templates import format_location
 from ..config.catalina import parser
 from ..config.catalina.types import Fault, InstanceConfig, TomcatParams
-from ..config.catalina.war import to_context_path
+from ..config.catalina.war import add_context_needs, to_context_path
 from ..config.facts import BalancerFacts, Files, TomcatFiles
 from ..config.mod_jk.parser import parse_rendered
 from ..config.mod_jk.schema import DIRECTIVES
@@ -145,7 +145,7 @@ def list_planned_members(params: Params, config: Config, validation: Validation)
             address = config["expected"]["tomcats"][f"{params['host']}/{name}"]["address"]
             # The check of the rendered files reports a ParseError with file and line.
             with contextlib.suppress(parser.ParseError):
-                tomcat = _describe_rendered_tomcat(params["tomcat"], instance, address, validation["not_replicated"])
+                tomcat = _describe_rendered_tomcat(params["tomcat"], instance, address, validation)
                 tomcat["name"] = name
                 tomcat["has_all_applications"] = not params["former_units"]
                 members.append(_describe_files(Files(tomcat=tomcat, balancer=None), name))
@@ -156,13 +156,13 @@ def list_planned_members(params: Params, config: Config, validation: Validation)
 
 
 def _describe_rendered_tomcat(
-    params: TomcatParams, instance: InstanceConfig, address: str, not_replicated: Sequence[str]
+    params: TomcatParams, instance: InstanceConfig, address: str, validation: Validation
 ) -> TomcatFiles:
     environment = instance["environment"]["text"]
     server = parser.parse_server(instance["server_xml"]["text"], environment)
     lacking = [entry["name"] for entry in params["settings"]["applications"] if entry["is_distributable"] is False]
     applications = {
-        to_context_path(name): f"{name}.war" if name in (*lacking, *not_replicated) else ""
+        to_context_path(name): f"{name}.war" if name in (*lacking, *validation["not_replicated"]) else ""
         for name in instance["contexts"]
     }
     tomcat = files.describe_tomcat(
@@ -172,6 +172,11 @@ def _describe_rendered_tomcat(
         applications,
         files.Surroundings([address], [], _resolve_without_node, _digest),
     )
+    for entry in params["settings"]["applications"]:
+        name = entry["name"]
+        if name in instance["contexts"] and (needs := entry["needs"] or validation["needs"].get(name)):
+            context = parser.parse_xml(instance["contexts"][name]["text"]).root
+            tomcat["needs"][to_context_path(name)] = add_context_needs(needs, context)
     return {**tomcat, "archives": {name: params["archives"][name]["sha256"] for name in instance["contexts"]}}
 
 

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Reads which peers a running Tomcat lists as members of its cluster.
 
-A page without a URL, ``membership.jsp`` of the role, writes them to a file. So no client can ask for them.
+The page ``membership.jsp`` of the role writes them to a file. So no client can ask for them.
 """
 
 from __future__ import annotations
@@ -22,13 +22,24 @@ _MAX_BYTES = 1 << 16
 _LINE = re.compile(r"^(member|missed|dropped) ([0-9a-f.:]+) (\d{1,5})$", re.MULTILINE)
 
 
-def read_membership(base: str, pid: int) -> Optional[Membership]:
-    """Return the members of the instance in ``base``, or None if the process ``pid`` has not written them."""
+def _read_file(base: str, pid: int) -> str:
     try:
         text = read_bytes(os.path.join(base, "work", "members"), _MAX_BYTES).decode(errors="replace")
     except OSError:  # The account of Tomcat can put anything there.
-        return None
-    if not text.startswith(f"pid {pid}\n"):
+        return ""
+    return text if text.startswith(f"pid {pid}\n") else ""
+
+
+def read_request_key(base: str, pid: int) -> str:
+    """Return the key for which an instance compares its sessions, or ''. One that 1.0.0 has set up has none."""
+    match = re.search(r"(?m)^key ([0-9a-f-]{36})$", _read_file(base, pid))
+    return match[1] if match else ""
+
+
+def read_membership(base: str, pid: int) -> Optional[Membership]:
+    """Return the members of the instance in ``base``, or None if the process ``pid`` has not written them."""
+    text = _read_file(base, pid)
+    if not text:
         return None
     rows = [(kind, _format_receiver(address, int(port))) for kind, address, port in _LINE.findall(text)]
     return Membership(
@@ -52,6 +63,12 @@ def _resolve_endpoints(peer: Peer) -> set[str]:
     except OSError:
         addresses = [peer["address"]]
     return {_format_receiver(address, peer["port"]) for address in addresses}
+
+
+def identify_member(address: str, port: int, peers: Sequence[Peer]) -> str:
+    """Return ``HOST/NAME`` of a member, or ``ADDRESS:PORT`` if it is none of these peers."""
+    receiver = _format_receiver(address, port)
+    return next((peer["id"] for peer in peers if receiver in _resolve_endpoints(peer)), receiver)
 
 
 def check_members(membership: Membership, peers: Sequence[Peer]) -> list[str]:

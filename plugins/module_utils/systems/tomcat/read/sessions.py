@@ -7,7 +7,7 @@ from __future__ import annotations
 import contextlib
 import http.client
 import ssl
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from typing import NamedTuple, Optional
 from urllib.parse import quote, urljoin, urlsplit
 
@@ -146,8 +146,27 @@ def request_in_session(url: str, host: str, cookie: str, first_route: str, reque
     return status, sessions
 
 
-def check_redirects(url: str, host: str, fetch: Callable[[str, str, str], Response] = fetch) -> list[str]:
-    """Return why the redirects of a page lead nowhere. ``url`` has an address of this node; ``host``: the site."""
+def find_session_cookie(url: str, host: str, expected: str, routes: Sequence[str]) -> str:
+    """Return the name of the cookie in which a page keeps a session, or ''. mod_jk reads the ``expected`` one."""
+    with contextlib.suppress(OSError):
+        response = fetch(url, host, f"{expected}=begin.{routes[0]}")
+        for name in (expected, *(header.partition("=")[0].strip() for header in response.cookies)):
+            session_id = get_session_id(response, name, "")
+            session = parse_session_id(session_id)
+            if session.name and session.route in routes:
+                cookies = "; ".join(f"{cookie}={session_id}" for cookie in {expected, name})
+                next_id = get_session_id(fetch(url, host, cookies), name, session_id)
+                return name if parse_session_id(next_id).name == session.name else ""
+    return ""
+
+
+def check_redirects(
+    url: str, host: str, served: Collection[tuple[str, int]], fetch: Callable[[str, str, str], Response] = fetch
+) -> tuple[list[str], str]:
+    """Return why the redirects of a page lead nowhere, and where they leave the ``served`` schemes and ports, or ''.
+
+    ``url`` has an address of this node. ``host`` is the name of the site.
+    """
     first = urlsplit(url)
     cookies = dict[str, str]()
     location = url
@@ -155,17 +174,19 @@ def check_redirects(url: str, host: str, fetch: Callable[[str, str, str], Respon
         try:
             response = fetch(url, host, "; ".join(cookies.values()))
             if response.status == 404 or response.status >= 500:
-                return [f"redirects to {location}, which answers with {response.status}. {_REDIRECT_ADVICE}"]
+                return [f"redirects to {location}, which answers with {response.status}. {_REDIRECT_ADVICE}"], ""
             target = urlsplit(urljoin(url, response.location))
             # The request names the site without a port, so a redirect within the site has none either.
             present = urlsplit(url)
             port = target.port or (present.port if target.scheme == present.scheme else None)
         except (OSError, ValueError) as error:
-            return [f"redirects to {location}, which does not answer on this node ({error}). {_REDIRECT_ADVICE}"]
+            return [f"redirects to {location}, which does not answer on this node ({error}). {_REDIRECT_ADVICE}"], ""
         if not response.location or target.hostname not in (host.lower(), first.hostname):
-            return []
+            return [], ""
+        port = port or (443 if target.scheme == "https" else 80)
+        if (target.scheme, port) not in served:
+            return [], f"{target.scheme} on port {port}"
         cookies.update({header.partition("=")[0]: header.partition(";")[0] for header in response.cookies})
-        endpoint = format_endpoint(str(first.hostname), port or (443 if target.scheme == "https" else 80))
         location = response.location
-        url = target._replace(netloc=endpoint).geturl()
-    return [f"redirects to {location} again and again. {_REDIRECT_ADVICE}"]
+        url = target._replace(netloc=format_endpoint(str(first.hostname), port)).geturl()
+    return [f"redirects to {location} again and again. {_REDIRECT_ADVICE}"], ""

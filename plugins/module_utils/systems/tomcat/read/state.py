@@ -26,8 +26,10 @@ from ..types import Daemon, Expected, State
 from . import ajp, daemons, membership, status
 from .apache import FoundApache, find_apache, read_role_apache
 from .balancer import read_balancer
+from .copies import read_copies
 from .found_pages import find_pages, read_found_balancer
 from .instances import read_instance
+from .journal import read_log_faults
 from .tomcats import FoundTomcat, describe_unit, find_tomcats
 from .units import InstanceUnit, find_instances
 
@@ -128,6 +130,10 @@ def _add_tomcat(
     """Add a Tomcat to a state, and return it. ``unit`` is that of an instance of the role. Raises OSError."""
     if unit:
         instance = read_instance(tomcat, query.expected["instances"].get(name, {}) if query.expected else {}, unit)
+        if instance["answers"] and instance["membership"] and instance["membership"]["members"]:
+            instance["copies"] = read_copies(unit, query.expected["peers"] if query.expected else [])
+        if instance["running"] and "files" in query.parts:
+            instance["faults"] += read_log_faults(node.run, unit)
     else:
         with acting_as(tomcat.account):
             instance = read_instance(tomcat, {})
@@ -266,6 +272,7 @@ def _add_balancer(state: State, balancer: BalancerState, daemon: Daemon) -> None
     state["balancer"] = balancer
     state["daemons"].append(daemon)
     state["problems"] += balancer["problems"]
+    daemon["not_checked"] += balancer["not_checked"]
 
 
 def _finish_state(node: Node, query: Query, state: State) -> None:

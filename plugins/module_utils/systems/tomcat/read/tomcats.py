@@ -13,6 +13,7 @@ import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
+from typing import Optional
 
 from ....host import systemd
 from ....host.accounts import ROOT, Account, acting_as, find_unit_account
@@ -24,7 +25,8 @@ from ....host.process_table import Process
 from ....host.process_unit import ProcessUnit, describe_process
 from ..config.catalina import parser
 from ..config.catalina.edit import remove_comments, set_receiver_port
-from ..config.catalina.war import inspect_archive, to_context_path
+from ..config.catalina.types import Needs
+from ..config.catalina.war import Content, add_context_needs, inspect_archive, parse_needs, to_context_path
 from .units import InstanceUnit
 
 _OF_TOMCAT = ("manager", "host-manager", "docs", "examples", ".steadfast")
@@ -62,8 +64,25 @@ class FoundApplication:
         """Whether its web.xml has <distributable/>. An archive that cannot be read is not said to lack it."""
         if self.directory:
             return "<distributable" in remove_comments(read_text(self.descriptor))
-        content = inspect_archive(self.archive, is_thorough=False)
-        return content.is_distributable or bool(content.errors)
+        return self._content.is_distributable or bool(self._content.errors)
+
+    @cached_property
+    def needs(self) -> Optional[Needs]:
+        """What it expects of Tomcat and mod_jk; None if its files are not understood."""
+        context_file = self.context_file or (self.directory and f"{self.directory}/META-INF/context.xml")
+        try:
+            if self.directory:
+                needs: Optional[Needs] = parse_needs(parser.parse_xml(read_text(self.descriptor)).root)
+            else:
+                needs = self._content.needs
+            context = read_text(context_file) if context_file else ""
+            return add_context_needs(needs, parser.parse_xml(context).root) if needs and context else needs
+        except (parser.ParseError, OSError):
+            return None
+
+    @cached_property
+    def _content(self) -> Content:
+        return inspect_archive(self.archive, is_thorough=False)
 
 
 @dataclass(frozen=True)

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from ....catalogue.rules import machines, members
 from ....catalogue.rules.clients import CLIENTS_NOT_SERVED
 from ....catalogue.rules.exposures import build_rules
-from . import connections, replication, reserve, runtime, workers
+from . import applications, connections, copies, replication, reserve, runtime, workers
 from .cluster import TomcatRule
 from .exposure import DANGERS
 
@@ -20,6 +20,8 @@ RULES: Sequence[TomcatRule] = (
     *connections.RULES,
     *workers.RULES,
     *replication.RULES,
+    *copies.RULES,
+    *applications.RULES,
     *build_rules(DANGERS),
     *members.RULES,
     *machines.RULES,

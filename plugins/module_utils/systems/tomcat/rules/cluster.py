@@ -120,6 +120,11 @@ def list_balancers(facts: TomcatFacts) -> list[Balancer]:
     ]
 
 
+def collect_states(facts: TomcatFacts) -> dict[str, State]:
+    """Return the state of each host that was asked."""
+    return {member.host: member.runtime.state for member in facts.members if member.runtime}
+
+
 def list_hosts(facts: TomcatFacts, program: str) -> list[str]:
     """Return the hosts with a tomcat, or with a mod_jk."""
     return list(dict.fromkeys(member.host for member in facts.members if member.program == program))

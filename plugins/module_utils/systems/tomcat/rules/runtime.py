@@ -10,16 +10,20 @@ from dataclasses import replace
 from ....catalogue.finding import Finding, NotChecked, Outcome
 from ....catalogue.rule import Rule
 from ..config.states import list_carried_pages, list_peers_lacking_writes, list_stale_instances
-from ..types import State
-from .cluster import CLUSTER_HOW_TO, WORKERS_REFERENCE, TomcatFacts, TomcatRule, list_connections, list_hosts, report
+from .cluster import (
+    CLUSTER_HOW_TO,
+    WORKERS_REFERENCE,
+    TomcatFacts,
+    TomcatRule,
+    collect_states,
+    list_connections,
+    list_hosts,
+    report,
+)
 
 _REQUEST = "a request on the node"
 _STATUS = "Tomcat Connectors, Status Worker Reference"
 _MEMBERSHIP = "the members that each Tomcat reports"
-
-
-def _collect_states(facts: TomcatFacts) -> dict[str, State]:
-    return {member.host: member.runtime.state for member in facts.members if member.runtime}
 
 
 def _check_dead_workers(facts: TomcatFacts) -> Iterator[Finding]:
@@ -50,7 +54,7 @@ def _check_missing_peers(facts: TomcatFacts) -> Iterator[Finding]:
 
 def _check_unknown_pages(facts: TomcatFacts) -> Iterator[Outcome]:
     """Yield why it is not known whether the pages are served."""
-    for host, state in _collect_states(facts).items():
+    for host, state in collect_states(facts).items():
         yield from (NotChecked(reason, host, hides_service=True) for reason in state["unverified"])
     runtimes = [(member, member.runtime) for member in facts.members if member.runtime]
     served = {f"{path}/" for _member, runtime in runtimes if runtime.instance for path in runtime.instance["serves"]}
@@ -60,21 +64,24 @@ def _check_unknown_pages(facts: TomcatFacts) -> Iterator[Outcome]:
         if runtime.balancer and runtime.balancer["running"]:
             requested = [f"{page['path']}/" for page in runtime.balancer["pages"] if page["members"]]
             hides_service = not requested and not runtime.balancer["has_unverified_sites"]
+            advice = "Mount one of its pages in mod_jk_sites"
+            if runtime.balancer["has_unverified_sites"]:
+                advice = "Sites with verify: false are not asked"
             for path in sorted(served):
                 if not any(page.startswith(path) for page in requested):
-                    reason = f"no page of {path} was requested through Apache. Mount one of its pages in mod_jk_sites"
+                    reason = f"no page of {path} was requested through Apache. {advice}"
                     yield NotChecked(reason, member.label, hides_service)
 
 
 def _check_carried_sessions(facts: TomcatFacts) -> Iterator[Finding]:
-    for path, is_carried in list_carried_pages(_collect_states(facts)).items():
+    for path, is_carried in list_carried_pages(collect_states(facts)).items():
         if not is_carried:
             text = f"a session of {path} does not reach all Tomcats"
             yield Finding("", text, subject=path, critical_hosts=list_hosts(facts, "tomcat"))
 
 
 def _check_stale_instances(facts: TomcatFacts) -> Iterator[Finding]:
-    states = _collect_states(facts)
+    states = collect_states(facts)
     for name in list_stale_instances(states):
         host, _slash, instance = name.rpartition("/")
         remedy = ""

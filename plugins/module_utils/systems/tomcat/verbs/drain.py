@@ -15,6 +15,7 @@ from ....catalogue.finding import Finding
 from ....catalogue.rule import Gate
 from ....pipeline.plan import Plan, Step, Turn
 from ....pipeline.refusal import require_acceptance
+from ..change.effects import join_effects
 from ..change.plan import build_expected
 from ..change.rolling import RollingChange
 from ..config.rollout import ANY_PATH
@@ -91,8 +92,10 @@ class _WorkerChange(RollingChange):
         states = self._cluster.states
         consent = ""
         if self._is_pending:
-            if self.rollout.list_served_paths(self._ids):
-                self._plan_membership_wait(self._node)
+            losses = self._check_copies(self._ids)
+            require_acceptance(self.findings, self._cluster.request.acceptance)
+            is_serving = bool(self.rollout.list_served_paths(self._ids))
+            self._plan_membership_wait(self._node, self._ids, needs_members=is_serving)
             drains = {
                 host: self._build_drain_arguments(
                     list(self.rollout.find_workers(host, self._ids)), balancer["status_url"], needs_spare=True
@@ -101,7 +104,7 @@ class _WorkerChange(RollingChange):
                 if (balancer := state["balancer"]) and balancer["running"]
             }
             self.turns.append(Turn(self._node, drains, ["drain"]))
-            clients = self._describe_session_loss(self._ids)
+            clients = join_effects([*losses, self._describe_session_loss(self._ids)])
             self.steps.append(Step(", ".join(self._ids), "send its users to the others", "drain", clients))
             if peers := {peer for name in self._ids for peer in list_peers_lacking_writes(states, name)} - {*self._ids}:
                 consent = f"Users lose the session writes that did not reach {', '.join(sorted(peers))} during a cut"

@@ -7,7 +7,7 @@ The VIP of the balancers belongs to heartbeat or keepalived, and so do its drill
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 
 from ....drill.probe.spec import ProbeOptions
 from ....drill.profile import Bound, Effect, Profile
@@ -15,8 +15,11 @@ from ....host.process_table import BY_HAND_PREFIX
 from ....pipeline.drill import ANY_ANSWER, DrillQuery, format_timer
 from ....pipeline.errors import ValidationError
 from ..config.catalina.instances import format_unit
-from ..config.mod_jk.types import WorkerState
-from ..config.states import collect_instances, list_vips
+from ..config.catalina.types import InstanceState
+from ..config.catalina.war import to_context_path
+from ..config.mod_jk.types import Page, WorkerState
+from ..config.states import collect_instances, is_from_cut, list_gaps, list_vips
+from ..rules.copies import describe_gap
 from ..types import State
 
 #: Milliseconds until a Tomcat has taken a session over, or has sent all sessions to one that returns.
@@ -41,8 +44,16 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
             "No balancer has a page to ask. Add pages to tomcat_applications. "
             "If the roles have not built this cluster, set mod_jk_context_paths"
         )
-    page = max(pages, key=lambda page: (page["replicated"], page["session"], len(page["members"])))
     instances = collect_instances(query.states)
+    applications = _list_applications(instances.values())
+    cookies = balancer["session_cookies"]
+
+    def rank_page(page: Page) -> tuple[bool, bool, bool, bool, int]:
+        is_copied = applications.get(_find_application(applications, page), False)
+        has_session = page["path"] in cookies or page["session"]
+        return is_copied and has_session, page["replicated"], page["session"], has_session, len(page["members"])
+
+    page = max(pages, key=rank_page)
     workers = [balancer["workers"][name] for name in page["members"] if name in balancer["workers"]]
     workers = [{**worker, "instance": _find_instance(query.states, worker)} for worker in workers]
     # The loss of the balancer that is asked would be another drill.
@@ -61,7 +72,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         format_timer("the time that a Tomcat waits for a silent peer", peer_timeout_ms) if peer_timeout_ms else ""
     )
     silence = Bound(timeout_ms + peer_timeout_ms + _TAKEOVER_MS, ", and ".join(filter(None, [ping, peer_wait])))
-    takeover = Bound(_TAKEOVER_MS, "another Tomcat takes the session over")
+    takeover = Bound(_TAKEOVER_MS, "another Tomcat answers")
     reconnect = Bound(peer_timeout_ms + _TAKEOVER_MS, "the Tomcats connect to each other again")
     bounds = {
         Effect.STOP: takeover,
@@ -84,8 +95,12 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         "host": next((name for name in page["names"] if name and "*" not in name), ""),
         "tls": page["is_tls"],
         "verify_tls": False,
-        "expect_status": ANY_ANSWER if page["may_deny"] else [],
-        "session_cookie": page["cookie"],
+        "expect_status": ANY_ANSWER
+        if page["may_deny"]
+        else [401]
+        if page["path"] in balancer["protected_pages"]
+        else [],
+        "session_cookie": cookies.get(page["path"], page["cookie"]),
         # mod_jk sends a user to the route in the cookie, also if no Tomcat knows that session.
         "cookie": f"{page['cookie']}=drill.{workers[0]['route']}",
         "timeout_ms": _TIMEOUT_MS,
@@ -95,6 +110,12 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     is_foreign = query.states[holder]["is_discovered"] or query.get_variable(holder, "tomcat_former_units")
     node_bounds = {**dict.fromkeys(names, peer_bounds), holder: bounds}
     own_bounds = node_bounds.get(balancer_host, {}) if is_foreign else {}
+    is_promised = bool(peer_timeout_ms) and applications.get(_find_application(applications, page), True)
+    untested = ""
+    if not is_promised:
+        untested = f"{page['path']} does not replicate them, so the users of a lost Tomcat are logged out"
+    elif page["path"] not in cookies and not page["session"]:
+        untested = f"{page['path']} gives out no session. Add a page that does to pages in tomcat_applications"
     return Profile(
         summary=f"The user of the drill begins at {workers[0]['instance']}, behind {balancer_host}.",
         holder=holder,
@@ -108,15 +129,50 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         is_one_machine=bool(is_foreign) and len(query.states) == 1 and len(places) > 1,
         log_reader="juli",
         probes=[probe],
-        limits={"user": {"lost_sessions": 0}} if peer_timeout_ms else {},
+        limits={"user": {"lost_sessions": 0}} if is_promised else {},
+        untested={"user": {"lost_sessions": untested}} if untested else {},
+        sole_copies=_describe_sole_copies(query.states),
         # Each Tomcat waits until its peers have a copy of a session, so none is idle.
         bounds={**node_bounds, balancer_host: {**own_bounds, Effect.SERVICE: _APACHE_RESTART}},
         vips=[vip for addresses in vips.values() for vip in addresses],
         bystanders=[node for node in vips if not query.states[node]["instances"]],
-        warning=""
-        if peer_timeout_ms
-        else "Sessions are not replicated. The users of a Tomcat that is lost have to log in again.",
+        warning=_describe_sessions(applications, page, "" if query.has_own_probes else untested),
     )
+
+
+def _list_applications(instances: Iterable[InstanceState]) -> dict[str, bool]:
+    """Return each context path, with a slash at its end -> whether all its Tomcats replicate its sessions."""
+    applications: dict[str, bool] = {}
+    for instance in instances:
+        for name in (*instance["applications"], *instance["not_replicated"]):
+            path = f"{to_context_path(name)}/"
+            is_copied = bool(instance["replication"]) and name not in instance["not_replicated"]
+            applications[path] = applications.get(path, True) and is_copied
+    return applications
+
+
+def _find_application(paths: Iterable[str], page: Page) -> str:
+    return max((path for path in paths if f"{page['path']}/".startswith(path)), key=len, default="")
+
+
+def _describe_sessions(applications: Mapping[str, bool], page: Page, untested: str) -> str:
+    sentences = [f"Sessions are not tested: {untested}."] if untested else []
+    if local := sorted(path for path, is_copied in applications.items() if not is_copied):
+        sentences.append(f"Users of {', '.join(local)} are logged out when their Tomcat stops.")
+    if not page["sticky"]:
+        sentences.append("Without sticky_session, a Tomcat that dies during a request can lose that session.")
+    return " ".join(sentences)
+
+
+def _describe_sole_copies(states: Mapping[str, State]) -> dict[str, str]:
+    """Return the hosts with sessions that a peer has missed during a cut. Other gaps fail the health check."""
+    return {
+        gap["source"].rpartition("/")[0]: (
+            f"{describe_gap(name, gap).text}. Restart it first: steadfast.ha.tomcat_restart"
+        )
+        for name, gap in list_gaps(states)
+        if is_from_cut(states, name, gap)
+    }
 
 
 def _find_instance(states: Mapping[str, State], worker: WorkerState) -> str:

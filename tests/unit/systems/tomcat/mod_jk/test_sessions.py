@@ -184,5 +184,14 @@ def test_a_redirect_has_to_end_at_a_page(location: str, problem: str) -> None:
             return Response(302, ("visit=1; Path=/",), location=location)
         return Response(200 if (url, cookie) == (f"{SITE}/shop/login", "visit=1") else 404, ())
 
-    problems = check_redirects(f"{SITE}/shop/", "shop.example", fetch)
+    problems, elsewhere = check_redirects(f"{SITE}/shop/", "shop.example", [("http", 8080), ("https", 443)], fetch)
+    assert not elsewhere
     assert [problem in message for message in problems] == [True] * bool(problem)
+
+
+def test_a_redirect_to_a_tls_proxy_is_named_and_not_followed() -> None:
+    def fetch(url: str, _host: str, _cookie: str) -> Response:
+        assert url.startswith(SITE)
+        return Response(302, (), location="https://shop.example/shop/")
+
+    assert check_redirects(f"{SITE}/shop/", "shop.example", [("http", 8080)], fetch) == ([], "https on port 443")

@@ -18,13 +18,14 @@ from .....host.process_unit import attach_process
 from .....host.systemd import ADMIN_DIR, systemctl
 from .....uninstall.record import record_predecessors
 from ...config.catalina.instances import format_unit, is_found_unit
-from ...config.catalina.types import RESTART_MARK, InstanceState, Membership, Peer, Restart, TomcatConfig
+from ...config.catalina.types import RESTART_MARK, CopyCheck, InstanceState, Membership, Peer, Restart, TomcatConfig
 from ...config.file_set import write_path
 from ...read import membership
 from ...read.instances import Pages, read_instance
+from ...read.journal import find_log_faults
 from ...read.tomcats import describe_unit, find_tomcats
 from ...read.units import InstanceUnit, find_instances, read_units
-from . import unpacked
+from . import copies, unpacked
 from .files import collect_files
 from .sandbox import summarize_log
 
@@ -62,6 +63,7 @@ def restart_instances(run: Run, config: TomcatConfig, restart: Restart, timeout_
     except (OSError, HostError) as error:
         return f"{error}. No instance was stopped."
     _try_systemctl(run, ["stop"], service_name, names)
+    refusal = ""
     try:
         for name, files in file_sets.items():
             if name in restart["healthy"]:
@@ -69,6 +71,8 @@ def restart_instances(run: Run, config: TomcatConfig, restart: Restart, timeout_
                 files.commit()
             unpacked.remove_applications(instances[name]["base"], files.write())
         errors = _start_instances(run, service_name, pages, timeout_s) or _check_joined(run, service_name, restart)
+        if not errors and (refusal := _check_transfer(run, service_name, restart)):
+            errors = ["it has started without all sessions. If a class has changed, keep its serialVersionUID"]
     except OSError as error:
         errors = [str(error)]
     if not errors:
@@ -92,7 +96,7 @@ def restart_instances(run: Run, config: TomcatConfig, restart: Restart, timeout_
         result = "runs as it did before" if were_running or former_units else "is stopped, as it was before"
         for name in marks.keys() & were_running:
             write_path(marks[name], None)
-    return f"{'; '.join(errors)}. It has its former files back, and {result}."
+    return f"{'; '.join(errors)}. It has its former files back, and {result}. {refusal}".rstrip()
 
 
 def _record_former_units(run: Run, units: Sequence[str]) -> None:
@@ -128,8 +132,14 @@ def remove_instances(run: Run, service_name: str, names: Sequence[str], drain_se
     systemctl(run, "disable", "--now", *(format_unit(service_name, name) for name in names))
 
 
-def wait_for_members(run: Run, service_name: str, peers: Mapping[str, Sequence[Peer]], timeout_s: float) -> list[str]:
-    """Wait until each instance lists its peers as members. Return what is still wrong after ``timeout_s`` seconds."""
+def wait_for_members(
+    run: Run,
+    service_name: str,
+    peers: Mapping[str, Sequence[Peer]],
+    timeout_s: float,
+    copy_check: Optional[CopyCheck] = None,
+) -> list[str]:
+    """Wait until each instance lists its peers, and then until it has the sessions. Return what is still wrong."""
 
     def find_problems() -> list[str]:
         problems = []
@@ -138,11 +148,24 @@ def wait_for_members(run: Run, service_name: str, peers: Mapping[str, Sequence[P
             problems += [f"instance {name}: {message}" for message in messages]
         return problems
 
-    return poll(find_problems, lambda problems: not problems, timeout_s, 0.2)
+    problems = poll(find_problems, lambda problems: not problems, timeout_s, 0.2)
+    if problems or not copy_check:
+        return problems
+    refusal = copies.wait_for_copies(lambda: _read_units(run, service_name, list(peers)), copy_check, timeout_s)
+    return [refusal] if refusal else []
+
+
+def _check_transfer(run: Run, service_name: str, restart: Restart) -> str:
+    check = restart["copy_check"]
+    return copies.check_transfer(run, _read_units(run, service_name, restart["start"]), check) if check else ""
+
+
+def _read_units(run: Run, service_name: str, names: Sequence[str]) -> dict[str, InstanceUnit]:
+    return read_units(run, [format_unit(service_name, name) for name in names])
 
 
 def _read_memberships(run: Run, service_name: str, names: Sequence[str]) -> dict[str, Optional[Membership]]:
-    units = read_units(run, [format_unit(service_name, name) for name in names])
+    units = _read_units(run, service_name, names)
     return {name: membership.read_membership(units[name].base, units[name].pid) for name in names}
 
 
@@ -185,7 +208,7 @@ def _start_instances(run: Run, service_name: str, pages: Mapping[str, Pages], ti
     with contextlib.suppress(HostError):
         systemctl(run, "daemon-reload")
     _try_systemctl(run, ["start"], service_name, list(pages))
-    units = read_units(run, [format_unit(service_name, name) for name in pages])
+    units = _read_units(run, service_name, list(pages))
     errors = {name: _wait_until_healthy(run, units[name], pages[name], timeout_s) for name in pages}
     return [f"instance {name}: {error}" for name, error in errors.items() if error]
 
@@ -206,5 +229,7 @@ def _wait_until_healthy(run: Run, unit: InstanceUnit, pages: Pages, timeout_s: f
     instance = poll(read_state, is_settled, timeout_s, 0.5)
     if not instance["problems"]:
         return ""
-    summary = summarize_log(read_log(), has_ended=not instance["answers"])
-    return f"{'; '.join(instance['problems'])}. Its log: {summary or 'no error'}"
+    log = read_log()
+    problems = [*instance["problems"], *(fault["text"] for fault in find_log_faults(log))]
+    summary = summarize_log(log, has_ended=not instance["answers"])
+    return f"{'; '.join(problems)}. Its log: {summary or 'no error'}"

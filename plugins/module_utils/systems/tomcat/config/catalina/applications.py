@@ -66,11 +66,13 @@ def parse_application(entry: ApplicationEntry, directory: str, api: war.Api) -> 
         raise ValidationError(f"{where}: set either file or url")
     _check_context(where, entry)
     is_distributable: Optional[bool] = None
+    needs = None
     if file:
         file, checksum = check_local_file(where, file, checksum)
         content = war.inspect_archive(file, is_thorough=False)
         raise_errors(f"{where}: {error}" for error in content.check("" if entry["convert"] else api))
         is_distributable = content.is_distributable
+        needs = content.needs
     match = _SHA256.fullmatch(checksum)
     if match is None:
         raise ValidationError(f"{where}: it needs a checksum, sha256: and 64 hexadecimal digits")
@@ -78,7 +80,7 @@ def parse_application(entry: ApplicationEntry, directory: str, api: war.Api) -> 
     file_name = f"{name}-{match[1][:16]}.war"
     deployed = f"{directory}/{'jakarta-' if entry['convert'] else ''}{file_name}"
     return (
-        Application(name=name, pages=list_pages(name, entry["pages"]), is_distributable=is_distributable),
+        Application(name=name, pages=list_pages(name, entry["pages"]), is_distributable=is_distributable, needs=needs),
         Archive(file=file, url=url, sha256=match[1], path=f"{directory}/{file_name}", deployed=deployed),
     )
 

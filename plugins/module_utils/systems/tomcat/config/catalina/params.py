@@ -32,6 +32,8 @@ _MANAGED_ENVIRONMENT: Mapping[str, str] = {
     "CATALINA_OPTS": ", and use tomcat_java_options",
     "STEADFAST_REVISION": "",
 }
+#: A setting of the unit -> the directories that it hides from Tomcat.
+_HIDDEN_DIRS = {"ProtectHome": r"/(home|root|run/user)(/|$)", "PrivateTmp": r"(/var)?/tmp(/|$)"}
 #: Variables that templates write into a line of the unit or of the environment file.
 _SINGLE_LINE = ("user", "base_dir", "home", "java_options", "instances", "environment", "http_address", "farm")
 
@@ -42,6 +44,8 @@ def parse_tomcat_params(variables: Variables) -> tuple[TomcatParams, list[str]]:
     for entry in (variables, *variables["instances"]):
         _check_environment(entry.get("environment") or {})
     _check_server(variables)
+    _check_realm(variables["realm"])
+    _check_writable_dirs(variables["writable_dirs"], variables["unit_extra"])
     if variables["cluster_enabled"]:
         _check_cluster(variables)
     archive: Source = variables["archive"].copy()
@@ -77,6 +81,7 @@ def parse_tomcat_params(variables: Variables) -> tuple[TomcatParams, list[str]]:
         archive=archive,
         archives={application["name"]: stored for application, stored in parsed},
         ajp_address=str(variables["ajp_options"].get("address") or ""),
+        writable_dirs=variables["writable_dirs"],
         has_farm=bool(variables["farm"]),
         firewall_check_enabled=variables["firewall_check_enabled"],
         open_ports=_list_open_ports(variables["firewall_openings"]) if variables.get("node_manage_firewall") else None,
@@ -95,6 +100,7 @@ def parse_settings(variables: Variables, inspected_applications: Sequence[Applic
             name=str(entry["name"]),
             pages=applications.list_pages(str(entry["name"]), _to_list(entry.get("pages", ["/"]))),
             is_distributable=None,
+            needs=None,
         )
         for entry in variables.get("applications", [])
     ]
@@ -155,6 +161,24 @@ def _check_server(variables: Variables) -> None:
         for valve in variables[name]:
             if "." not in valve["class"]:
                 schema.check_name(f"tomcat_{name}", valve["class"], schema.VALVES)
+
+
+def _check_realm(realm: Mapping[str, object]) -> None:
+    name = str(realm.get("class") or "")
+    if any(realm.values()) and "." not in name:
+        schema.check_name("tomcat_realm: class", name, schema.REALMS)
+
+
+def _check_writable_dirs(paths: Sequence[str], unit_extra: str) -> None:
+    for path in paths:
+        if not re.fullmatch(r"(/[\w.@+ -]+)+/?", path) or not {".", ".."}.isdisjoint(path.split("/")):
+            raise ValidationError(f"tomcat_writable_dirs: invalid path {path!r}. Write one such as /srv/shop")
+        for setting, pattern in _HIDDEN_DIRS.items():
+            if re.match(pattern, path) and setting not in unit_extra:
+                raise ValidationError(
+                    f"tomcat_writable_dirs: the unit hides {path} from Tomcat. Use a directory below /srv or /var/lib, "
+                    f"or add {setting}=no to tomcat_unit_extra"
+                )
 
 
 def _check_cluster(variables: Variables) -> None:

@@ -122,6 +122,8 @@ VALVES: Mapping[str, str] = {
 }
 
 
+#: The realms that have a short name.
+REALMS = ("UserDatabaseRealm", "MemoryRealm", "DataSourceRealm", "JNDIRealm", "JAASRealm")
 #: Attributes that the role sets itself -> the variable to use instead.
 MANAGED: Mapping[str, str] = {
     "address": "tomcat_address, tomcat_http_address or tomcat_cluster_address",
@@ -165,7 +167,9 @@ def check_attributes(variable: str, names: Collection[str], known: Collection[st
 
 
 def expand_class(name: str) -> str:
-    """Return the full class name of a valve or an interceptor, or '' for a class that Tomcat no longer needs."""
+    """Return the full class name of a valve, realm or interceptor, or '' for one that Tomcat no longer needs."""
+    if name in REALMS:
+        return f"org.apache.catalina.realm.{name}"
     name = RENAMED.get(name, name)
     return INTERCEPTORS[name][0] if name in INTERCEPTORS else VALVES.get(name, name)
 

@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from typing import Optional, TypedDict, Union
+from typing import Literal, Optional, TypedDict, Union
 
 from .....host.files import FileEntry
 from .....pipeline.templates import RenderedFile
@@ -70,6 +70,17 @@ class Opening(TypedDict, total=False):
     port: Union[int, str, list[Union[int, str]]]
 
 
+class Needs(TypedDict):
+    """What the files of an application expect of Tomcat and mod_jk."""
+
+    #: the name of its session cookie; '' if they set none
+    cookie: str
+    #: whether Tomcat asks its users for their passwords
+    has_login: bool
+    #: whether it brings a <Realm> for that
+    has_realm: bool
+
+
 class Application(TypedDict):
     """What balancers need to know of an application."""
 
@@ -78,6 +89,7 @@ class Application(TypedDict):
     pages: list[str]
     #: None if the archive is not on the controller
     is_distributable: Optional[bool]
+    needs: Optional[Needs]
 
 
 class Archive(TypedDict):
@@ -141,6 +153,7 @@ class TomcatParams(TypedDict):
     #: address in ``tomcat_ajp_options``, or ''
     ajp_address: str
     has_farm: bool
+    writable_dirs: list[str]
     firewall_check_enabled: bool
     #: the ports of ``tomcat_firewall_openings``; None unless the role node manages the firewall
     open_ports: Optional[list[str]]
@@ -228,6 +241,7 @@ class TomcatConfig(TypedDict):
     secret: str
     secret_file: str
     installation: Installation
+    writable_dirs: list[str]
     instances: dict[str, InstanceConfig]
     #: instances that get their files, but are not started
     stopped_by_hand: list[str]
@@ -242,6 +256,39 @@ class Membership(TypedDict):
     missed: list[str]
     #: those that have been out of the cluster, and have not restarted since
     dropped: list[str]
+
+
+class Gap(TypedDict):
+    """Sessions of one application that have no whole copy. ``copies.jspf`` of the role explains the kinds."""
+
+    kind: Literal["lacks", "differs", "broken"]
+    #: the context path; / for ROOT
+    path: str
+    count: int
+    #: For broken, the class. Otherwise the peer that has them: ``HOST/NAME``, or ``ADDRESS:PORT`` of an unknown one.
+    source: str
+
+
+class Copies(TypedDict):
+    """What an instance has found when it compared its sessions with those of its members."""
+
+    gaps: list[Gap]
+    #: why the comparison has failed, for all members or for one
+    errors: list[str]
+    #: whether it or a member runs without the role's present files, and cannot compare
+    is_partial: bool
+
+
+class CopyCheck(TypedDict):
+    """How a node judges the copies of sessions around the stop of some instances."""
+
+    #: the peers that keep running, or whose loss of sessions has a consent of its own
+    ignored: list[str]
+    #: to give the members their names
+    peers: list[Peer]
+    #: ``ha_accept``, and whether it comes from the command line
+    accepted: list[str]
+    is_extra: bool
 
 
 class Fault(TypedDict):
@@ -283,6 +330,8 @@ class InstanceState(TypedDict):
     receiver: str
     #: None without a cluster, and if the instance does not report it
     membership: Optional[Membership]
+    #: None unless it answers, and has members
+    copies: Optional[Copies]
     #: the names of its applications
     applications: list[str]
     #: the context paths that it has, and those of them that answer
@@ -319,3 +368,5 @@ class Restart(TypedDict):
     failing: list[str]
     #: peers that have to be reachable, and to accept the instances as members
     peers: list[Peer]
+    #: None if they need not have the sessions of their peers afterwards
+    copy_check: Optional[CopyCheck]

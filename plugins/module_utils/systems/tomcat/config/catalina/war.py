@@ -15,6 +15,7 @@ from typing import Literal
 from xml.etree import ElementTree
 
 from .....host.paths import open_regular_file
+from .types import Needs
 
 #: The package of the servlet API; empty if either will do, or if it is not known.
 Api = Literal["javax", "jakarta", ""]
@@ -34,6 +35,7 @@ class Content:
     context: ElementTree.Element | None = None
     #: why Tomcat would not replicate its sessions, although its web.xml has <distributable/>
     replication_errors: list[str] = field(default_factory=list)
+    needs: Needs | None = None
 
     def check(self, api: Api) -> list[str]:
         """Return why a Tomcat with this servlet API cannot run it. ``api`` is empty if it is not known yet."""
@@ -154,11 +156,30 @@ def inspect_archive(path: str, is_thorough: bool = True) -> Content:
             context = _read_xml(archive, "META-INF/context.xml", "Context")
             is_distributable = descriptor.find("{*}distributable") is not None
             errors = _check_replication(archive, descriptor, context) if is_distributable and is_thorough else []
-            return Content(is_distributable, [], _detect_api(archive, descriptor), context, errors)
+            needs = add_context_needs(parse_needs(descriptor), context)
+            return Content(is_distributable, [], _detect_api(archive, descriptor), context, errors, needs)
     except ValueError as error:
         return Content(errors=[str(error)])
     except (zipfile.BadZipFile, zlib.error, OSError, EOFError, RuntimeError) as error:
         return Content(errors=[f"the file is not a web application archive: {error}"])
+
+
+def parse_needs(descriptor: ElementTree.Element) -> Needs:
+    """Return what a web.xml expects."""
+    cookie = descriptor.findtext("{*}session-config/{*}cookie-config/{*}name", "").strip()
+    method = descriptor.findtext("{*}login-config/{*}auth-method", "").strip()
+    return Needs(cookie=cookie, has_login=method in ("BASIC", "DIGEST", "FORM", "CLIENT-CERT"), has_realm=False)
+
+
+def add_context_needs(needs: Needs, context: ElementTree.Element | None) -> Needs:
+    """Return the needs of an application with this <Context>, which wins over web.xml."""
+    if context is None:
+        return needs
+    return Needs(
+        cookie=context.get("sessionCookieName") or needs["cookie"],
+        has_login=needs["has_login"],
+        has_realm=needs["has_realm"] or context.find("Realm") is not None,
+    )
 
 
 def merge_contexts(rendered: ElementTree.Element, packed: ElementTree.Element) -> ElementTree.Element:

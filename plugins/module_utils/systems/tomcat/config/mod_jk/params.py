@@ -10,6 +10,7 @@ from dataclasses import replace
 
 from .....pipeline.errors import ValidationError, check_single_line, raise_errors
 from .....pipeline.types import Variables
+from ..catalina.applications import check_local_file
 from ..lines import Remarks, split_text
 from . import schema
 from .layout import build_layout, get_workers_file
@@ -82,6 +83,9 @@ def parse_balancer_params(
 
     if not (variables["mod_jk_source"] or variables["mod_jk_packages"] or "jk" in distribution["packages"]):
         raise ValidationError("this distribution has no package of mod_jk. Set mod_jk_source, or mod_jk_packages")
+    source = variables["mod_jk_source"].copy()
+    if source.get("file"):
+        source["file"] = check_local_file("mod_jk_source", source["file"], source["checksum"])[0]
     params = BalancerParams(
         host=variables["host"],
         secret=variables["mod_jk_secret"] or "",
@@ -101,7 +105,7 @@ def parse_balancer_params(
         uri_map=uri_map,
         verify_pages=variables["mod_jk_verify_pages"],
         layout=layout,
-        source=variables["mod_jk_source"],
+        source=source,
         packages=variables["mod_jk_packages"],
         packages_by_need=distribution["packages"],
         repositories=distribution["repositories"],

@@ -166,6 +166,7 @@ def render_balancer(
         disabled_sites=params["disabled_sites"],
         module_file=module_file,
         builds_module=bool(params["source"]),
+        source_file=params["source"].get("file", ""),
         packages=params["packages"]
         or [package for name in needed for package in params["packages_by_need"].get(name, [])],
         settle_timeout=params["settle_timeout"],

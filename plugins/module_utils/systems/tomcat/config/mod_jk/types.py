@@ -204,6 +204,8 @@ class BalancerConfig(TypedDict):
     disabled_sites: list[str]
     module_file: str
     builds_module: bool
+    #: its source on the controller, or ''
+    source_file: str
     packages: list[str]
     settle_timeout: int
     #: worker -> the instance behind it
@@ -303,9 +305,14 @@ class BalancerState(TypedDict):
     pages: list[Page]
     #: whether a site has ``verify: false``
     has_unverified_sites: bool
+    #: the path of each page that gives out a session and keeps it -> the name of its cookie
+    session_cookies: dict[str, str]
+    #: the paths of the pages for which Tomcat asks for a password
+    protected_pages: list[str]
     #: where other hosts reach these pages
     endpoints: list[Endpoint]
     problems: list[str]
     faults: list[Fault]
     #: why it is not known whether it serves
     unverified: list[str]
+    not_checked: list[str]

@@ -1,0 +1,116 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Rules for whether the sessions have arrived at the peers.
+
+The gate before the stop of a Tomcat refuses by the same names. So one consent also holds for the run's health check.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
+
+from ....catalogue.finding import Finding, NotChecked, Outcome
+from ....catalogue.rule import Rule
+from ..config.catalina.types import Copies, Gap
+from ..config.states import is_from_cut
+from .cluster import CLUSTER_HOW_TO, TomcatFacts, TomcatMember, TomcatRule, collect_states
+
+_COMPARISON = "the sessions that each Tomcat reports"
+
+
+def describe_gap(instance: str, gap: Gap) -> Finding:
+    """Return the finding for what an instance has reported."""
+    sessions = f"{gap['count']} session{'s' if gap['count'] > 1 else ''} of {gap['path']}"
+    texts = {
+        "lacks": f"{instance} lacks {sessions} that {gap['source']} has",
+        "differs": f"{instance} lacks attributes in {sessions} that {gap['source']} serves",
+        "broken": f"{instance} cannot copy {sessions}: {gap['source']} is not serializable. A peer that restarts may "
+        f"then get no session of {gap['path']} at all",
+    }
+    rule = SESSIONS_NOT_COPIED if gap["kind"] == "lacks" else ATTRIBUTES_NOT_COPIED
+    return rule.complete(Finding("", texts[gap["kind"]], subject=gap["path"]))
+
+
+def refuse_gaps(instance: str, copies: Copies, ignored: Collection[str]) -> list[Finding]:
+    """Return why no Tomcat may stop, by the report of one instance. What it lacks of ``ignored`` peers is not lost."""
+    gaps = [gap for gap in copies["gaps"] if gap["source"] not in ignored]
+    return [replace(describe_gap(instance, gap), refusal="consent") for gap in gaps]
+
+
+def refuse_unknown(instance: str, reason: str) -> Finding:
+    """Return the refusal for an instance that cannot show that the sessions have copies."""
+    text = f"it is not known whether {instance} and its peers have the same sessions: {reason}"
+    return SESSIONS_NOT_COPIED.complete(Finding("", text, subject="unknown", refusal="consent", remedy="Read its log"))
+
+
+def _list_reports(facts: TomcatFacts) -> Iterator[tuple[TomcatMember, Copies]]:
+    for member in facts.members:
+        if member.runtime and member.runtime.instance and (copies := member.runtime.instance["copies"]):
+            yield member, copies
+
+
+def _list_findings(facts: TomcatFacts, kinds: Collection[str]) -> Iterator[Finding]:
+    states = collect_states(facts)
+    for member, copies in _list_reports(facts):
+        name = f"{member.host}/{member.instance}"
+        for gap in copies["gaps"]:
+            if gap["kind"] in kinds:
+                finding = describe_gap(name, gap)
+                # Tomcat never catches up after a cut. Like sessions-out-of-date, that is a warning.
+                yield replace(finding, stake="data") if is_from_cut(states, name, gap) else finding
+
+
+def _check_sessions(facts: TomcatFacts) -> Iterator[Outcome]:
+    yield from _list_findings(facts, ["lacks"])
+    for member, copies in _list_reports(facts):
+        reasons = list(copies["errors"])
+        if copies["is_partial"]:
+            reasons.append("a Tomcat compares them only after steadfast.ha.tomcat has restarted it")
+        for reason in reasons:
+            yield NotChecked(f"whether it has the sessions of its peers: {reason}", member.label)
+
+
+def _check_attributes(facts: TomcatFacts) -> Iterator[Finding]:
+    return _list_findings(facts, ["differs", "broken"])
+
+
+SESSIONS_NOT_COPIED: TomcatRule = Rule(
+    "sessions-not-copied",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=_check_sessions,
+    title="A Tomcat lacks sessions that a peer has",
+    consequence="Their users are logged out when that peer stops",
+    remedy="Correct the error in its log, and restart it with steadfast.ha.tomcat_restart. Or wait until they end",
+    source=_COMPARISON,
+    is_transient=True,
+)
+ATTRIBUTES_NOT_COPIED: TomcatRule = Rule(
+    "session-attributes-not-copied",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=_check_attributes,
+    title="Attributes of sessions do not reach the peers",
+    consequence="A failover loses them. A Tomcat that restarts may get none of the other sessions either",
+    remedy="Make each attribute serializable, or leave it out by sessionAttributeNameFilter in tomcat_manager_options",
+    source=_COMPARISON,
+    is_transient=True,
+)
+RULES: Sequence[TomcatRule] = (
+    SESSIONS_NOT_COPIED,
+    ATTRIBUTES_NOT_COPIED,
+    Rule(
+        "replication-errors",
+        "high",
+        "data",
+        needs=["runtime"],
+        check=None,
+        title="A Tomcat has logged errors of session replication",
+        consequence="Sessions or their changes have not reached a peer",
+        remedy="Make each attribute of a session serializable, and readable for all versions of the application",
+        source=CLUSTER_HOW_TO,
+    ),
+)

@@ -1,0 +1,62 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""No Tomcat is stopped while the sessions have no copies."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Iterator
+from typing import Any
+
+import pytest
+from module_utils.pipeline.errors import ValidationError
+from module_utils.systems.tomcat.read import sessions
+
+pytestmark = pytest.mark.needs_root
+
+
+@contextlib.contextmanager
+def open_session(site: Any, route: str, query: str) -> Iterator[str]:
+    response = sessions.fetch(f"{site.url}/shop/?{query}", "", f"JSESSIONID=begin.{route}")
+    cookie = f"JSESSIONID={sessions.get_session_id(response, 'JSESSIONID', '')}"
+    try:
+        yield cookie
+    finally:
+        sessions.fetch(f"{site.url}/shop/?logout", "", cookie)
+
+
+def test_an_object_that_cannot_be_copied_after_the_plan_stops_the_next_turn(site: Any) -> None:
+    turn = next(turn for turn in site.plan(environment={"GATE": "yes"}).turns if turn.tasks == ["wait_members"])
+    with open_session(site, "app1", "unserializable"):
+        for host, reason in (("app1", "java.lang.Object is not serializable"), ("app2", "lacks attributes in 1")):
+            refusal = site.run_task("wait_members", host, turn.hosts[host], timeout_s=0)
+            assert reason in refusal
+            assert refusal.endswith("-e ha_accept=session-attributes-not-copied:/shop")
+    assert site.run_task("wait_members", "app1", turn.hosts["app1"]) == ""
+
+
+@pytest.mark.slow
+def test_a_version_that_cannot_read_the_sessions_is_rolled_back(site: Any) -> None:
+    with open_session(site, "app1", "bits") as cookie:
+        plan = site.plan(environment={"JAVA_OPTS": "-Djdk.serialFilter=!java.util.BitSet"})
+        restart = next(turn for turn in plan.turns if turn.tasks == ["restart"])
+        failure = site.run_task("restart", "app1", restart.hosts["app1"])
+        assert "runs as it did before" in failure
+        assert failure.endswith("-e ha_accept=sessions-not-copied:/shop")
+        site.wait_until_healthy()
+        assert b"bits" in sessions.fetch(f"{site.url}/shop/", "", cookie).body
+
+
+@pytest.mark.slow
+def test_the_backup_manager_passes_the_gate_unless_a_session_cannot_be_copied(site: Any) -> None:
+    before = site.variables
+    site.apply(site.plan(manager="backup"))
+    site.wait_until_healthy()
+    with open_session(site, "app1", "write=0") as cookie:
+        site.apply(site.plan(environment={"BACKUP": "yes"}))
+        assert "sessions-not-copied" not in str(site.wait_until_healthy())
+        assert sessions.fetch(f"{site.url}/shop/", "", cookie).body.split() == [b"0"]
+    with open_session(site, "app1", "unserializable"), pytest.raises(ValidationError, match="not serializable"):
+        site.plan(environment={})
+    site.variables = before
+    site.apply(site.plan())

@@ -1,0 +1,114 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What plan, verify and drill make of the sessions, the login and the directories of an application."""
+
+from __future__ import annotations
+
+import dataclasses
+from pathlib import Path
+from typing import Any
+
+import pytest
+from checkup_world import judge_states
+from module_utils.catalogue.acceptance import Acceptance
+from module_utils.drill.profile import Profile
+from module_utils.pipeline.drill import DrillQuery
+from module_utils.pipeline.errors import ValidationError
+from module_utils.pipeline.plan import Plan
+from module_utils.pipeline.types import Request
+from module_utils.systems.tomcat.system import TOMCAT
+from pipeline_run import consent, decide
+from tomcat_cluster import UNCHANGED, get_instance, list_warnings, render_cluster
+from tomcat_nodes import KEY, Nodes, write_archive
+
+APP1_LACKS = {"app1": "lacks shop 19 192.0.2.12 4000"}
+LOGIN = "<distributable/><login-config><auth-method>BASIC</auth-method></login-config>"
+COOKIE = "<distributable/><session-config><cookie-config><name>SHOP</name></cookie-config></session-config>"
+
+
+def declare(directory: Path, **descriptors: str) -> list[dict[str, str]]:
+    return [
+        {"name": name, "file": write_archive(directory / f"{name}.war", text)} for name, text in descriptors.items()
+    ]
+
+
+def plan_restart(nodes: Nodes, host: str, acceptance: Acceptance) -> Plan:
+    cluster = nodes.build_cluster()
+    validations = {**cluster.validations, host: {**UNCHANGED, "instances": {"main": ["differs"]}}}
+    return decide(TOMCAT, dataclasses.replace(cluster, validations=validations, request=Request(acceptance))).plan
+
+
+def describe_drill(nodes: Nodes) -> Profile:
+    return TOMCAT.describe_drill(DrillQuery(nodes.read_states(), {}, "", None, lambda _host, _name: None))
+
+
+def test_the_tomcat_with_the_only_copy_stops_only_with_consent(tmp_path: Path) -> None:
+    nodes = Nodes(tmp_path, mod_jk_sites=[{"name": "shop", "mounts": ["/*"], "verify": False}])
+    nodes.comparisons = APP1_LACKS
+    assert plan_restart(nodes, "app1", consent()).steps[0].clients == "nothing"
+    with pytest.raises(ValidationError, match=r"-e ha_accept=sessions-not-copied:/shop$"):
+        plan_restart(nodes, "app2", Acceptance(["sessions-not-copied:/shop"]))
+    assert "are lost" in plan_restart(nodes, "app2", consent("sessions-not-copied:/shop")).steps[0].clients
+    assert "Mount one" not in str(judge_states(TOMCAT, nodes.read_states()).not_checked)
+
+
+def test_a_tomcat_that_cannot_compare_is_judged_by_its_log(tmp_path: Path) -> None:
+    nodes = Nodes(tmp_path)
+    nodes.write_members("app1", "pid {}\nmember 192.0.2.12 4000\n")
+    assert plan_restart(nodes, "app2", consent()).turns
+    nodes.log = "SEVERE [org.apache.catalina.ha.session.DeltaManager] Unable\njava.io.NotSerializableException: a.B"
+    with pytest.raises(ValidationError, match="sessions-not-copied:unknown"):
+        plan_restart(nodes, "app2", consent())
+
+
+def test_after_a_cut_verify_warns_and_a_drill_spares_the_only_copy(tmp_path: Path) -> None:
+    nodes = Nodes(tmp_path)
+    nodes.comparisons = APP1_LACKS
+    nodes.write_members("app2", f"pid {{}}\nkey {KEY}\nmember 192.0.2.11 4000\ndropped 192.0.2.11 4000\n")
+    assert judge_states(TOMCAT, nodes.read_states()).errors == []
+    assert list(describe_drill(nodes).sole_copies) == ["app2"]
+
+
+def test_a_drill_asks_a_replicated_application_and_names_the_others(tmp_path: Path) -> None:
+    profile = describe_drill(Nodes(tmp_path, applications=declare(tmp_path, admin="", shop="<distributable/>")))
+    assert (profile.probes[0]["path"], profile.untested) == ("/shop/", {})
+    assert "Users of /admin/ are logged out" in profile.warning
+
+
+@pytest.mark.parametrize(("web_xml", "status", "reason"), [("", 200, "logged out"), (LOGIN, 401, "no session")])
+def test_a_drill_says_that_sessions_are_not_tested(tmp_path: Path, web_xml: str, status: int, reason: str) -> None:
+    nodes = Nodes(tmp_path, applications=declare(tmp_path, shop=web_xml))
+    nodes.page_status = status
+    assert judge_states(TOMCAT, nodes.read_states()).errors == []
+    profile = describe_drill(nodes)
+    assert reason in profile.untested["user"]["lost_sessions"]
+    assert "not tested" in profile.warning
+
+
+def test_401_without_a_container_login_fails(tmp_path: Path) -> None:
+    nodes = Nodes(tmp_path)
+    nodes.page_status = 401
+    assert "page-fails" in {finding.rule for finding in judge_states(TOMCAT, nodes.read_states()).errors}
+
+
+def test_the_named_variables_end_the_warnings(tmp_path: Path) -> None:
+    variables: dict[str, Any] = {"realm": {"class": "JNDIRealm"}, "mod_jk_balancer_options": {"session_cookie": "SHOP"}}
+    assert list_warnings(applications=declare(tmp_path, shop=COOKIE + LOGIN), **variables) == []
+    [warning] = list_warnings(applications=declare(tmp_path, shop=COOKIE, cart=LOGIN), **variables)
+    assert "session-cookie-differs:/cart" in warning
+
+
+@pytest.mark.parametrize("path", ["/", "srv", "/srv/..", "/home/shop", "/var/tmp", "/srv/a\nUser=root", "/srv/%i"])
+def test_a_directory_that_cannot_be_made_writable_is_refused(path: str) -> None:
+    with pytest.raises(ValidationError, match="tomcat_writable_dirs"):
+        render_cluster(writable_dirs=[path])
+
+
+def test_java_ends_without_heap_also_with_the_options_of_the_user() -> None:
+    instance = get_instance(render_cluster(java_options="-Xmx1g"))
+    assert "-XX:+ExitOnOutOfMemoryError -Xmx1g" in instance["environment"]["text"]
+
+
+def test_the_source_of_mod_jk_on_the_controller_needs_its_checksum() -> None:
+    with pytest.raises(ValidationError, match=r"mod_jk_source: .* has the checksum"):
+        render_cluster(mod_jk_source={"file": __file__, "checksum": "sha256:0"})
