@@ -13,6 +13,7 @@ minor_changes:
   - tomcat - verify names errors of session replication that are in the journal.
   - mod_jk - ``mod_jk_source`` can be a ``file`` on the controller.
 bugfixes:
+  - tomcat - a page with a login form of the container counted as a Tomcat that does not answer.
   - The session probe of a drill took its own cookie for a session. Now plan and report say when sessions were not tested, and whose users are logged out.
   - tomcat - verify no longer fails for a redirect to a TLS proxy, or for the 401 of a container login.
   - tomcat - verify no longer advises to mount a page of a site that it was told not to ask.

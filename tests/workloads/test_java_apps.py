@@ -44,6 +44,9 @@ LOGINS = {
 
 
 class JavaExample(Example):
+    def provision(self) -> str:
+        return self.check_playbook("steadfast.ha.site")
+
     def boot(self) -> None:
         super().boot()
         options = ["-Dartifact=io.hawt:hawtio-war:4.2.0:war", f"-DoutputDirectory={self.directory}"]
@@ -155,8 +158,10 @@ def test_hawtio_accepts_a_user_of_tomcat(example: Example) -> None:
 def test_a_basic_login_works_and_a_renamed_cookie_stays_with_its_tomcat(example: Example) -> None:
     browser = Browser(example)
     assert browser.get("/reports/", "-u", "ann:wrong").endswith("401")
-    [page] = {browser.get("/reports/", "-u", f"ann:{PASSWORD}") for _click in range(8)}
-    assert page.startswith("Hello ann")
+    pages = [browser.get("/reports/", "-u", f"ann:{PASSWORD}") for _click in range(9)]
+    assert pages[0].startswith("Hello ann")
+    # Tomcat changes the id when it stores the login in the session.
+    assert len(set(pages[1:])) == 1
 
 
 def test_only_the_listed_directory_is_writable_and_verify_names_the_variable(example: Example) -> None:

@@ -17,6 +17,8 @@ public void jspInit() {
 }
 %>
 <%
+// As Tomcat does before it shows a login form.
+request.getInputStream().read();
 if (request.getParameter("write") != null) {
     session.setAttribute(request.getParameter("write"), true);
 }

@@ -16,6 +16,8 @@ from module_utils.pipeline.drill import DrillQuery
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import Plan
 from module_utils.pipeline.types import Request
+from module_utils.systems.tomcat.change.catalina.sandbox import summarize_log
+from module_utils.systems.tomcat.config.file_set import File, FileSet
 from module_utils.systems.tomcat.system import TOMCAT
 from pipeline_run import consent, decide
 from tomcat_cluster import UNCHANGED, get_instance, list_warnings, render_cluster
@@ -112,3 +114,12 @@ def test_java_ends_without_heap_also_with_the_options_of_the_user() -> None:
 def test_the_source_of_mod_jk_on_the_controller_needs_its_checksum() -> None:
     with pytest.raises(ValidationError, match=r"mod_jk_source: .* has the checksum"):
         render_cluster(mod_jk_source={"file": __file__, "checksum": "sha256:0"})
+
+
+def test_the_password_of_a_realm_is_in_no_diff_and_no_error(tmp_path: Path) -> None:
+    realm = {"class": "JNDIRealm", "options": {"connectionPassword": 'open "sesame'}}
+    text = get_instance(render_cluster(realm=realm))["server_xml"]["text"]
+    [diff] = FileSet({f"{tmp_path}/server.xml": File(text)}, "").build_diffs()
+    assert "sesame" in text
+    assert "sesame" not in diff
+    assert "sesame" not in summarize_log("WARNING failed to set property [connectionPassword] to [sesame]", True)

@@ -30,6 +30,7 @@ END = 0xFF
 #: Common headers are sent as a code of two bytes, which starts with this one.
 HEADER_CODE = 0xA0
 HOST = b"\xa0\x0b"
+CONTENT_LENGTH = b"\xa0\x08"
 COOKIE = b"\xa0\x09"
 SET_COOKIE = b"\xa0\x07"
 #: The status with which a connector answers a wrong secret.
@@ -72,6 +73,8 @@ def build_request(url_path: str, host: str, secret: Optional[str], cookie: str =
     payload = bytes([FORWARD, GET]) + b"".join(map(encode_string, ("HTTP/1.1", path, "127.0.0.1", "localhost", host)))
     payload += struct.pack(">H", 80) + b"\0"
     headers = [HOST + encode_string(host)] + ([COOKIE + encode_string(cookie)] if cookie else [])
+    # As mod_jk does. Otherwise Tomcat asks for a body when a page reads it, as each login form does.
+    headers.append(CONTENT_LENGTH + encode_string("0"))
     payload += struct.pack(">H", len(headers)) + b"".join(headers)
     if query:
         payload += bytes([REQUEST_ATTRIBUTE_QUERY]) + encode_string(query)

@@ -17,8 +17,9 @@ from ....pipeline.errors import ValidationError
 from ..config.catalina.instances import format_unit
 from ..config.catalina.types import InstanceState
 from ..config.catalina.war import to_context_path
-from ..config.mod_jk.types import Page, WorkerState
+from ..config.mod_jk.types import BalancerState, Page, WorkerState
 from ..config.states import collect_instances, is_from_cut, list_gaps, list_vips
+from ..read.ajp import UNAUTHORIZED
 from ..rules.copies import describe_gap
 from ..types import State
 
@@ -95,11 +96,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         "host": next((name for name in page["names"] if name and "*" not in name), ""),
         "tls": page["is_tls"],
         "verify_tls": False,
-        "expect_status": ANY_ANSWER
-        if page["may_deny"]
-        else [401]
-        if page["path"] in balancer["protected_pages"]
-        else [],
+        "expect_status": _list_good_statuses(balancer, page),
         "session_cookie": cookies.get(page["path"], page["cookie"]),
         # mod_jk sends a user to the route in the cookie, also if no Tomcat knows that session.
         "cookie": f"{page['cookie']}=drill.{workers[0]['route']}",
@@ -138,6 +135,14 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         bystanders=[node for node in vips if not query.states[node]["instances"]],
         warning=_describe_sessions(applications, page, "" if query.has_own_probes else untested),
     )
+
+
+def _list_good_statuses(balancer: BalancerState, page: Page) -> list[int]:
+    if page["may_deny"]:
+        return ANY_ANSWER
+    if page["path"] in balancer["protected_pages"]:
+        return [UNAUTHORIZED]
+    return []
 
 
 def _list_applications(instances: Iterable[InstanceState]) -> dict[str, bool]:
