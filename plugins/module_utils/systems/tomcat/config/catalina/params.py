@@ -44,7 +44,6 @@ def parse_tomcat_params(variables: Variables) -> tuple[TomcatParams, list[str]]:
     for entry in (variables, *variables["instances"]):
         _check_environment(entry.get("environment") or {})
     _check_server(variables)
-    _check_realm(variables["realm"])
     _check_writable_dirs(variables["writable_dirs"], variables["unit_extra"])
     if variables["cluster_enabled"]:
         _check_cluster(variables)
@@ -157,16 +156,13 @@ def _check_server(variables: Variables) -> None:
             raise ValidationError(
                 f"tomcat_ajp_options: secretRequired must be true or false, not {required!r}"
             ) from None
+    realm_class = variables["realm"].get("class") or ""
+    if any(variables["realm"].values()) and "." not in realm_class:
+        schema.check_name("tomcat_realm: class", realm_class, schema.REALMS)
     for name in ("engine_valves", "valves"):
         for valve in variables[name]:
             if "." not in valve["class"]:
                 schema.check_name(f"tomcat_{name}", valve["class"], schema.VALVES)
-
-
-def _check_realm(realm: Mapping[str, object]) -> None:
-    name = str(realm.get("class") or "")
-    if any(realm.values()) and "." not in name:
-        schema.check_name("tomcat_realm: class", name, schema.REALMS)
 
 
 def _check_writable_dirs(paths: Sequence[str], unit_extra: str) -> None:
