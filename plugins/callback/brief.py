@@ -41,6 +41,9 @@ _CLUSTER_ACTIONS = tuple(
 _REFUSING_ACTIONS = (
     *_CLUSTER_ACTIONS,
     *(f"steadfast.ha.cluster_{step}" for step in ("params", "state", "validate")),
+    *(f"steadfast.ha.elasticsearch_{name}" for name in ("step", "info", "node", "snapshot")),
+    "steadfast.ha.redis_cluster_step",
+    "steadfast.ha.redis_restore",
     "validate_argument_spec",
     "ansible.builtin.fail",
     "ansible.builtin.assert",
@@ -132,7 +135,8 @@ class CallbackModule(DefaultCallback):
         """Keep a refusal for the end. Print other failures at once, as Ansible does."""
         task = get_result_part(result, "task")
         data = get_result_part(result, "result")
-        if not task.action.endswith(_REFUSING_ACTIONS) or task.loop or ignore_errors or "msg" not in data:
+        has_reason = "msg" in data and "module_stderr" not in data
+        if not task.action.endswith(_REFUSING_ACTIONS) or task.loop or ignore_errors or not has_reason:
             super().v2_runner_on_failed(result, ignore_errors)
             return
         self._handle_warnings(data)

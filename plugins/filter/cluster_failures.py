@@ -77,7 +77,12 @@ def list_failures(
             reason = "a module has crashed. Run again with -v to see which one"
         return str(hostvars[host]["__cluster_failure"]) or (f"on {host}: {reason}" if reason else "")
 
-    return list(dict.fromkeys(filter(None, map(find_reason, hosts))))
+    hosts_by_reason: dict[str, list[str]] = {}
+    for host in hosts:
+        if reason := find_reason(host):
+            text = reason.removeprefix(f"on {host}: ")
+            hosts_by_reason.setdefault(text, []).extend([host] if text != reason else [])
+    return [f"on {', '.join(names)}: {text}" if names else text for text, names in hosts_by_reason.items()]
 
 
 class FilterModule:

@@ -43,6 +43,7 @@ options:
   gate:
     description:
       - For V(stoppable), the C(name) of the node to stop and the C(size) of the complete cluster.
+        With C(needs_copy=false), it may have the last copy of a shard.
       - For V(no_worse), the C(known) shards that lacked a copy before.
     type: dict
     default: {}

@@ -35,6 +35,16 @@ options:
     type: list
     elements: str
     default: []
+  check_disks:
+    description: Whether to refuse shards that do not fit below the disk watermarks.
+    type: bool
+    default: true
+    version_added: 2.0.0
+  needs_copy:
+    description: Whether V(idle) fails if the only copy of a shard stays, or if shards still move after O(wait).
+    type: bool
+    default: true
+    version_added: 2.0.0
   wait:
     description: Seconds that shards may take to move.
     type: float
@@ -50,10 +60,26 @@ EXAMPLES = r"""
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.change import allocation
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.api import Client
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.arguments import (
     LOGIN,
     run_on_node,
 )
+
+
+def drain_nodes(module: AnsibleModule, client: Client) -> bool:
+    """Move shards away, if they have room."""
+    params = module.params
+    if params["check_disks"]:
+        allocation.check_drain(client, params["names"])
+    return allocation.drain_nodes(
+        client,
+        params["names"],
+        params["voters"],
+        params["wait"],
+        is_leaving=params["state"] == "drained",
+        needs_copy=params["needs_copy"],
+    )
 
 
 def main() -> None:
@@ -61,13 +87,9 @@ def main() -> None:
     states = {
         "limited": allocation.limit_allocation,
         "open": allocation.allow_allocation,
-        "drained": lambda client: allocation.drain_nodes(
-            client, module.params["names"], module.params["voters"], module.params["wait"]
-        ),
+        "drained": lambda client: drain_nodes(module, client),
         "gone": lambda client: allocation.clear_exclusions(client, module.params["names"], module.params["voters"]),
-        "idle": lambda client: allocation.drain_nodes(
-            client, module.params["names"], module.params["voters"], module.params["wait"], is_leaving=False
-        ),
+        "idle": lambda client: drain_nodes(module, client),
         "undrained": lambda client: allocation.clear_exclusions(
             client, module.params["names"], module.params["voters"], is_leaving=False
         ),
@@ -80,6 +102,8 @@ def main() -> None:
             "state": {"type": "str", "choices": list(states), "required": True},
             "names": {"type": "list", "elements": "str", "default": []},
             "voters": {"type": "list", "elements": "str", "default": []},
+            "check_disks": {"type": "bool", "default": True},
+            "needs_copy": {"type": "bool", "default": True},
             "wait": {"type": "float", "default": 600},
         }
     )

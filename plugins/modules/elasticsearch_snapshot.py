@@ -42,6 +42,11 @@ options:
     type: list
     elements: str
     default: ["*", "-.*"]
+  check_disks:
+    description: Whether to refuse shards that do not fit below the disk watermarks.
+    type: bool
+    default: true
+    version_added: 2.0.0
   wait:
     description: Seconds that it may take.
     type: float
@@ -82,6 +87,7 @@ import time
 from typing import Optional, TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.change.room import require_room
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.api import Client
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.arguments import (
     LOGIN,
@@ -98,6 +104,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch
     check_document_counts,
     count_documents,
     list_failures,
+    list_restored_copies,
     remove_restored_indices,
 )
 
@@ -129,12 +136,21 @@ def take_snapshot(module: AnsibleModule, client: Client) -> SnapshotResult:
     return {"changed": True, "snapshot": name, "seconds": round(time.monotonic() - started_at, 1)}
 
 
+def check_disks(module: AnsibleModule, client: Client, name: str, prefix: str) -> None:
+    """Raise ValidationError unless the primaries of a snapshot have room."""
+    params = module.params
+    if params["check_disks"]:
+        snapshot = f"{params['repository']}/{name}"
+        require_room(client, list_restored_copies(client, snapshot, params["indices"], prefix, params["wait"]))
+
+
 def restore_snapshot(module: AnsibleModule, client: Client) -> SnapshotResult:
     """Restore indices under their own names. Fails the module if a shard is not restored."""
     params = module.params
     started_at = time.monotonic()
     if not params["name"]:
         module.fail_json(msg="name: give the snapshot to restore")
+    check_disks(module, client, params["name"], "")
     if not module.check_mode:
         path = f"/_snapshot/{params['repository']}/{params['name']}/_restore"
         wait = {"wait_for_completion": "true"}
@@ -163,6 +179,7 @@ def check_restore(module: AnsibleModule, client: Client) -> SnapshotResult:
     if module.check_mode:
         return {"changed": False, "seconds": 0.0, "documents": {}, **result}
     remove_restored_indices(client)
+    check_disks(module, client, name, PREFIX)
     started_at = time.monotonic()
     path = f"/_snapshot/{repository}/{name}/_restore"
     wait = {"wait_for_completion": "true"}
@@ -200,6 +217,7 @@ def main() -> None:
             "state": {"type": "str", "choices": list(actions), "required": True},
             "name": {"type": "str", "default": ""},
             "indices": {"type": "list", "elements": "str", "default": ["*", "-.*"]},
+            "check_disks": {"type": "bool", "default": True},
             "wait": {"type": "float", "default": 3600},
         },
         supports_check_mode=True,

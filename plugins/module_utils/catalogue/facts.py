@@ -87,6 +87,8 @@ class Member(Generic[FilesT, RuntimeT]):
     shared: dict[str, Setting] = field(default_factory=dict)
     #: PEM files
     certificates: list[str] = field(default_factory=list)
+    #: how to renew them, if a playbook does that
+    renewal: str = ""
     #: the units, without their suffix, that have to run on the holder of its VIPs
     services: list[str] = field(default_factory=list)
     #: whether a takeover may bring files that are missing now, such as those on a shared disk

@@ -10,7 +10,7 @@
     service_name: "{{ hostvars[__elasticsearch_plan.details.via[inventory_hostname]].__elasticsearch_state.service_name }}"
     service_user: "{{ hostvars[__elasticsearch_plan.details.via[inventory_hostname]].__elasticsearch_params.params.service_user }}"
     expect: stoppable
-    gate: "{{ cluster_turn.gate }}"
+    gate: "{{ cluster_turn.gate | combine({'needs_copy': __elasticsearch_plan.details.needs_copy}) }}"
     wait: "{{ elasticsearch_settle_timeout }}"
     fail_on_problems: true
   delegate_to: "{{ __elasticsearch_plan.details.via[inventory_hostname] }}"

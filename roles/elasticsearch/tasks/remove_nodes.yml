@@ -11,6 +11,7 @@
     state: drained
     names: "{{ __elasticsearch_plan.details.leaving }}"
     voters: "{{ __elasticsearch_plan.details.leaving_voters }}"
+    check_disks: "{{ __elasticsearch_plan.details.check_disks }}"
     wait: "{{ elasticsearch_drain_timeout }}"
   when: inventory_hostname == __elasticsearch_plan.details.first
 

@@ -11,5 +11,7 @@
     state: "{{ __elasticsearch_plan.details.state }}"
     names: "{{ __elasticsearch_plan.details.names }}"
     voters: "{{ __elasticsearch_plan.details.voters }}"
+    check_disks: "{{ __elasticsearch_plan.details.check_disks }}"
+    needs_copy: "{{ __elasticsearch_plan.details.needs_copy }}"
     wait: "{{ elasticsearch_drain_timeout }}"
   when: inventory_hostname == __elasticsearch_plan.details.first

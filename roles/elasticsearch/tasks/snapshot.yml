@@ -12,6 +12,7 @@
     repository: "{{ __elasticsearch_plan.details.repository }}"
     name: "{{ __elasticsearch_plan.details.name }}"
     indices: "{{ __elasticsearch_plan.details.indices }}"
+    check_disks: "{{ __elasticsearch_plan.details.check_disks }}"
     wait: "{{ elasticsearch_snapshot_timeout }}"
   register: __elasticsearch_snapshot
   when: inventory_hostname == __elasticsearch_plan.details.first

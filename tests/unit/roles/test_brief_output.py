@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
 from play_sandbox import conftest
 
 PLAYBOOK = """
@@ -42,3 +43,19 @@ def test_changes_messages_warnings_and_errors_are_shown_and_a_stop_comes_last(tm
     assert result.stdout.endswith("the disk is full.\nFree it.\n")
     assert result.stdout.count("the disk is full") == 1
     assert not [word for word in ("hunter2", "Skipped", "ok: ", "has the reason") if word in result.stdout]
+
+
+@pytest.mark.slow
+def test_an_error_of_all_nodes_is_printed_once(tmp_path: Path) -> None:
+    (tmp_path / "step.yml").write_text("- steadfast.ha.elasticsearch_step: {step: test}")
+    (tmp_path / "play.yml").write_text(f"""
+- hosts: all
+  gather_facts: false
+  vars: {{cluster_file: {tmp_path}/step.yml, cluster_hosts: [a, b], cluster_note: ""}}
+  tasks:
+    - include_role: {{name: steadfast.ha.cluster, tasks_from: together}}
+""")
+    arguments = ["-i", "a,b", "-c", "local", "-e", "ansible_python_interpreter=/usr/bin/python3", "play.yml"]
+    result = conftest.ansible_playbook(*arguments, cwd=tmp_path, ANSIBLE_STDOUT_CALLBACK="steadfast.ha.brief")
+    assert "on a, b: missing required" in result.stdout
+    assert (result.stdout + result.stderr).count("missing required") == 1

@@ -97,10 +97,21 @@ def _check_certificates(facts: AnyFacts) -> Iterator[Outcome]:
             if expiry == "unknown":
                 yield NotChecked(f"openssl is missing, or cannot read {path}", member.host)
             elif expiry == "expired":
-                yield Finding(member.host, "it has expired", path, path, member.instance, command=command)
+                yield Finding(
+                    member.host, "it has expired", path, path, member.instance, command=command, remedy=member.renewal
+                )
             elif expiry == "soon":
                 text = f"it expires within {WARNING_DAYS} days"
-                yield Finding(member.host, text, path, path, member.instance, command=command, level="medium")
+                yield Finding(
+                    member.host,
+                    text,
+                    path,
+                    path,
+                    member.instance,
+                    command=command,
+                    level="medium",
+                    remedy=member.renewal,
+                )
 
 
 def _check_mtus(facts: AnyFacts) -> Iterator[Finding]:

@@ -4,7 +4,7 @@
 
 An attempt writes one document to each shard. It is good if all are acknowledged before the timeout of the probe. So
 an outage lasts as long as any shard takes no writes. A repeated write is harmless, because the number is the
-document's id.
+document's id. An attempt is protected if a replica has confirmed each of its documents.
 
 Requests block, so threads do the writing. A node has failed if it does not answer within half of the probe's
 timeout, or within ``REQUEST_TIMEOUT_SECONDS``. It gets writes again when it has a master, or when all nodes have
@@ -204,12 +204,14 @@ class DocumentProber(WriteProber):
             self._last_errors[seq] = reason
             server = self._choose_server()
             try:
+                copies = []
                 for number, routing in enumerate(self._routings, seq * len(self._routings)):
                     query = f"routing={routing}&timeout={round(self._timeout_s * 1000)}ms"
-                    send_request(
+                    response = send_request(
                         server, "PUT", f"/{self._index}/_doc/{number}?{query}", {"number": number}, self._timeout_s
                     )
-                return _Result(seq, Outcome.OK, {"by": server.address.host})
+                    copies.append(response.get("_shards", {}).get("successful", 0))
+                return _Result(seq, Outcome.OK, {"by": server.address.host, "protected": min(copies) > 1})
             except (OSError, ValueError) as error:
                 self._failed.add(server)
                 reason = f"{server.address.host}: {error}"[:200]

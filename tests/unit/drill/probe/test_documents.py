@@ -12,6 +12,9 @@ from unittest import mock
 import pytest
 from fake_http import FakeRunner, HttpRequest, serve_http
 
+from drill.analysis.measures import Budget, collect_write_measures
+from drill.analysis.verdict import Evidence, Result, judge_probe
+from drill.analysis.writes import compare_writes
 from drill.model import Outcome
 from drill.probe.documents import DocumentProber, read_documents
 from drill.probe.prober import ReadError, ReadRequest
@@ -28,6 +31,7 @@ class Index:
         self.refuses = False
         self.loses: set[int] = set()
         self.shards = 1
+        self.copies = 2
         self.blocked_shard = -1
         self.write_count = 0
         self.health = {"status": "green", "number_of_data_nodes": 3}
@@ -51,7 +55,7 @@ class Index:
             return 503, {"error": {"type": "cluster_block_exception", "reason": "no master"}}
         if request.body["number"] not in self.loses:
             self.documents[steps[2]] = request.body
-        return 201, {"result": "created"}
+        return 201, {"result": "created", "_shards": {"total": 2, "successful": self.copies}}
 
     def find_shard(self, request: HttpRequest) -> int:
         return int(request.query["routing"]) // 2 % self.shards
@@ -245,3 +249,20 @@ def test_an_index_whose_replicas_find_no_place_is_refused_and_removed(
             prober.open()
             prober.close()
     assert bool(index.made) != is_refused
+
+
+@pytest.mark.parametrize(
+    ("copies", "loses", "result"), [(2, set(), Result.PASS), (2, {0}, Result.FAIL), (1, set(), Result.UNTESTED)]
+)
+def test_the_verdict_needs_a_document_that_a_replica_has_confirmed_and_kept(
+    index: Index, writer: tuple[DocumentProber, FakeRunner], copies: int, loses: set[int], result: Result
+) -> None:
+    prober, runner = writer
+    index.copies = copies
+    index.loses = loses
+    prober.send(0)
+    runner.run_until(lambda: 0 in runner.ends)
+    samples = [mock.Mock(seq=seq, outcome=outcome, detail=detail) for seq, (outcome, detail) in runner.ends.items()]
+    writes = compare_writes(samples, read_documents(ReadRequest(prober.spec, "Run7")))
+    evidence = Evidence(collect_write_measures(writes), 1, 1, True, 1, 0)
+    assert judge_probe("docs", evidence, Budget({"lost_protected_writes": 0}))[-1].result is result

@@ -43,7 +43,9 @@ def test_each_version_gets_its_own_setting_names(version: str) -> None:
         assert (rendered_settings["node.master"], rendered_settings["transport.tcp.port"]) == (True, 9300)
     else:
         assert rendered_settings["node.roles"] == ["master", "data", "ingest"]
-    assert ('Environment="ES_JAVA_OPTS=-Xms4096m -Xmx4096m"' in cluster.render_file(".service")) == is_early
+    assert (
+        'Environment="ES_JAVA_OPTS=-Xms4096m -Xmx4096m -XX:+ExitOnOutOfMemoryError"' in cluster.render_file(".service")
+    ) == is_early
     assert [value for key, value in rendered_settings.items() if "xpack" in key] == [False] * (
         3 if version > "8" else 0
     )

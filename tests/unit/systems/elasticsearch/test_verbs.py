@@ -24,7 +24,7 @@ from module_utils.systems.elasticsearch.system import ELASTICSEARCH
 
 
 def plan(cluster: FakeCluster, verb: str, **request: Any) -> Plan:
-    return ELASTICSEARCH.verbs[verb].plan(dataclasses.replace(cluster.check(), request=Request(verb, **request)))
+    return ELASTICSEARCH.verbs[verb].plan(dataclasses.replace(cluster.check(), request=Request(verb=verb, **request)))
 
 
 def test_the_last_node_is_not_drained() -> None:

@@ -12,6 +12,8 @@ from ....pipeline.errors import ValidationError
 from ..config.settings import ALLOCATION, EXCLUDED, LIMIT
 from ..read.api import ApiError, Client
 from ..read.view import read_settings
+from ..rules.node import OR_STOP_LAST_COPY
+from .room import list_leaving_copies, require_room
 
 _VOTING_EXCLUSIONS = "/_cluster/voting_config_exclusions"
 _ELECTION_TIMEOUT_S = 60
@@ -59,12 +61,25 @@ def allow_allocation(client: Client) -> bool:
     return is_changed
 
 
+def check_drain(client: Client, names: Sequence[str]) -> None:
+    """Raise ValidationError if a drain would begin, and the other nodes lack the disk space for it."""
+    if not _read_excluded_nodes(client).issuperset(names):
+        require_room(client, list_leaving_copies(client, names), names)
+
+
 def drain_nodes(
-    client: Client, names: Sequence[str], voters: Sequence[str], wait_s: float, *, is_leaving: bool = True
+    client: Client,
+    names: Sequence[str],
+    voters: Sequence[str],
+    wait_s: float,
+    *,
+    is_leaving: bool = True,
+    needs_copy: bool = True,
 ) -> bool:
     """Move the shards off these nodes, then take the votes of ``voters``. Raises ValidationError after ``wait_s``.
 
     On a node that is not leaving, a shard may stay if no other node can take it, and another node has a copy.
+    Without ``needs_copy``, any shard may stay on such a node.
     """
     is_changed = _set_cluster_setting(client, EXCLUDED, ",".join(sorted(_read_excluded_nodes(client).union(names))))
     deadline = time.monotonic() + wait_s
@@ -72,13 +87,16 @@ def drain_nodes(
         rows = client.call("GET", "/_cat/shards", query={"format": "json", "h": "index,shard,prirep,state,node"})
         # a shard that moves has "name -> ..."
         remaining = [row for row in rows if (row["node"] or "").partition(" ")[0] in names]
-        if not remaining or (not is_leaving and _may_shards_stay(client, remaining, rows, names)):
+        if not remaining or (not is_leaving and _may_shards_stay(client, remaining, rows, names, needs_copy)):
             break
         if time.monotonic() >= deadline:
+            if not (is_leaving or needs_copy):
+                break
             raise ValidationError(
                 f"{len(remaining)} shards are still on {', '.join(names)} after {wait_s:g} s, for example "
                 f"of {remaining[0]['index']}. "
                 "They go on moving, so run this again. If they do not, see GET /_cluster/allocation/explain"
+                + ("" if is_leaving else f". {OR_STOP_LAST_COPY}")
             )
         time.sleep(0.5)
     if voters:
@@ -87,7 +105,7 @@ def drain_nodes(
     return is_changed
 
 
-def _may_shards_stay(client: Client, remaining: _Shards, rows: _Shards, names: Sequence[str]) -> bool:
+def _may_shards_stay(client: Client, remaining: _Shards, rows: _Shards, names: Sequence[str], needs_copy: bool) -> bool:
     """Return whether no remaining shard can move. Raises ValidationError if such a shard has no other copy."""
     if any(row["state"] in ("RELOCATING", "INITIALIZING") for row in rows):
         return False
@@ -100,10 +118,11 @@ def _may_shards_stay(client: Client, remaining: _Shards, rows: _Shards, names: S
             return False  # It has just moved.
         if explanation.get("can_move_to_other_node") != "no":
             return False
-        if (row["index"], row["shard"]) not in copies:
+        if needs_copy and (row["index"], row["shard"]) not in copies:
             raise ValidationError(
                 f"{row['node']} has the only copy of {row['index']}, and no other node may take it. See GET "
-                "/_cluster/allocation/explain. Then run this again, or steadfast.ha.elasticsearch_undrain"
+                "/_cluster/allocation/explain. Then run this again, or steadfast.ha.elasticsearch_undrain. "
+                f"{OR_STOP_LAST_COPY}"
             )
     return True
 

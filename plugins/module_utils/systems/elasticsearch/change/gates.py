@@ -9,8 +9,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from ....catalogue.finding import Finding
 from ....catalogue.rule import Gate
 from ....pipeline.errors import group_by_message
-from ..config.settings import TLS, get_http_port, get_transport_port
-from ..rules.node import WAITS_FOR_NODES, check_joined
+from ..config.settings import LACKS_DISK, LAST_COPY, TLS, get_http_port, get_transport_port
+from ..rules.node import WAITS_FOR_NODES, check_joined, describe_unassigned
+from ..rules.shards import BLOCKED
 from ..types import ElasticsearchCluster, NodeView, State
 from .check import is_port_open, locate_setting
 
@@ -19,13 +20,40 @@ SPLIT = Gate("split-during-change", "Changed and unchanged nodes would not work 
 NO_SAFE_STOP = Gate("no-safe-stop", "The cluster cannot spare a node, or that is not known", _AT_ONCE)
 CLOSES_PORT = Gate("firewall-closes-port", "The firewall would close a port that is still in use", _AT_ONCE)
 REMOVES_NODE = Gate("removes-node", "A node is in elasticsearch_leaving", "Its shards move away, and it stops")
-GATES = (SPLIT, NO_SAFE_STOP, CLOSES_PORT, REMOVES_NODE)
+STOPS_LAST_COPY = Gate(
+    LAST_COPY, "A node stops before its shards have another copy", "These shards are unavailable until it is back"
+)
+TARGET_LACKS_DISK = Gate(
+    LACKS_DISK,
+    "The shards of a drain, a removal or a restore do not fit",
+    "The disks fill up to their watermarks. The other shards stay where they are, or are not restored",
+    refusal="new",
+)
+GATES = (SPLIT, NO_SAFE_STOP, CLOSES_PORT, REMOVES_NODE, STOPS_LAST_COPY, TARGET_LACKS_DISK)
 
 _OR_AT_ONCE = "Or accept that all changed nodes restart at once, with an interruption"
 _ROTATION_ADVICE = (
     "If the password in the inventory is new, put the former one into elasticsearch_former_password, and run "
     "steadfast.ha.elasticsearch_rotate -e ha_secrets=password"
 )
+
+
+def select_checks(cluster: ElasticsearchCluster) -> dict[str, bool]:
+    """Return the keys of ``Plan.details`` for the gates that a node judges, right before their step."""
+    accepts = cluster.request.acceptance.accepts
+    return {
+        "needs_copy": not accepts(STOPS_LAST_COPY.refuse("", "", "")),
+        "check_disks": not accepts(TARGET_LACKS_DISK.refuse("", "", "")),
+    }
+
+
+def check_blocked_replicas(view: NodeView, names: Sequence[str]) -> Iterator[Finding]:
+    """Yield the replicas that allocation rules keep away, so that it is of no use to wait for them."""
+    for name in names:
+        shards = [shard for shard in view["unassigned"] if shard["kind"] == BLOCKED and shard["holders"] == [name]]
+        for text in describe_unassigned(shards):
+            remedy = "Correct that setting, or set number_of_replicas: 0"
+            yield STOPS_LAST_COPY.refuse("", f"{name} has to restart, and has the last copy of {text}", remedy)
 
 
 def check_split(cluster: ElasticsearchCluster) -> Iterator[Finding]:

@@ -50,7 +50,8 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
     inside = [host for host in running if names[host] in view["members"]]
     size = sum(host not in params["leaving"] or names[host] in view["members"] for host in members)
     settled: NodeView = {**view, "unassigned": [shard for shard in view["unassigned"] if shard["kind"] != MOVING]}
-    stop_errors = {host: check_stop(settled, names[host], size) for host in inside}
+    checks = gates.select_checks(cluster)
+    stop_errors = {host: check_stop(settled, names[host], size, checks["needs_copy"]) for host in inside}
     order = sorted(inside, key=lambda host: (bool(stop_errors[host]), host in eligible, names[host] == view["master"]))
     findings = [*gates.check_split(cluster), *gates.check_stops(cluster, view, changing)]
     # Nodes that start first may make the first stop safe. Then the gate of its turn decides.
@@ -58,6 +59,7 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
         findings = [gates.refuse_stop(order[0], reason, stop_warnings) for reason in stop_errors[order[0]]]
     is_at_once = bool(findings)
     rolling_hosts = [] if is_at_once else order
+    findings += gates.check_blocked_replicas(view, [names[host] for host in rolling_hosts])
     together = [host for host in changing if host not in rolling_hosts]
     starting = [host for host in together if host not in stopped]
     known_names = [*view["members"], *to_list(view["cluster_settings"].get(EXCLUDED))]
@@ -134,6 +136,7 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
             for host in rolling_hosts
         ],
         details={
+            **checks,
             "installing": installing,
             "changing": changing,
             "finishing": finishing,

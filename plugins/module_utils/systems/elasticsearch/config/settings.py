@@ -16,6 +16,9 @@ ALLOCATION = "cluster.routing.allocation.enable"
 LIMIT = "PRIMARIES"
 #: names of nodes, with commas, that shards have to leave
 EXCLUDED = "cluster.routing.allocation.exclude._name"
+#: the names of the gates that a node judges
+LACKS_DISK = "target-lacks-disk"
+LAST_COPY = "stops-last-copy"
 
 SECURITY = "xpack.security.enabled"
 TLS = "xpack.security.transport.ssl.enabled"

@@ -324,6 +324,8 @@ def _resolve_own_address(host: str) -> str:
 
 def find_cause(log: str) -> str:
     """Return the last errors in the output of Java, without stack traces; or its last lines."""
+    # The server prints an exception right after its message, without a blank.
+    log = re.sub(r"(?<=\w)(?=(java|org)\.[\w.$]+(Exception|Error)\b)", "\n", log)
     lines = [re.sub(r"^(\[[^]]*\] ?)+", "", line) for line in log.splitlines() if line.strip()]
     errors = [line for line in lines if _CAUSE.search(line) and not _NOISE.match(line)]
     texts = [re.sub(r"^(Caused by: |([\w$]+\.)+\w+Exception: (?=[^/]))+", "", line)[:400] for line in errors or lines]

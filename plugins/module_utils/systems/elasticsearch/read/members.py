@@ -15,7 +15,7 @@ from ..config.addresses import is_loopback_name, list_seeds, split_seed
 from ..config.files import describe_shared, locate
 from ..config.settings import SEED_HOSTS, get_roles, get_transport_port
 from ..rules.exposure import list_exposures
-from ..rules.node import describe_unassigned, list_excluded
+from ..rules.node import RENEW_CERTIFICATE, describe_unassigned, list_excluded
 from ..types import Config, ElasticsearchMember, Files, NodeState, NodeView, Params, State, Validation
 
 
@@ -70,6 +70,7 @@ def _describe_files(files: Files, refusal: Optional[Refusal] = None) -> Elastics
         exposures=list_exposures(settings, files["version"]),
         paths=files["paths"],
         certificates=files["certificates"],
+        renewal=RENEW_CERTIFICATE,
         shared=shared,
     )
 

@@ -10,7 +10,7 @@ from dataclasses import replace
 from ....catalogue.finding import Finding, NotChecked, Outcome, Value
 from ....catalogue.rule import Rule
 from ..types import ElasticsearchFacts, ElasticsearchMember, ElasticsearchRule, NodeState
-from .node import check_joined, check_votes, is_needed_for_quorum
+from .node import RENEW_CERTIFICATE, check_joined, check_votes, is_needed_for_quorum
 from .views import is_down_on_purpose, list_best_view, list_hosts, list_joined
 
 
@@ -149,7 +149,7 @@ RULES: Sequence[ElasticsearchRule] = (
         check=_check_certificates,
         title="Clients cannot trust the certificate of a node",
         consequence="Clients that check it are not served there",
-        remedy="Renew it, for the name or address that clients use",
+        remedy=f"It has to be valid now, for the name or address that clients use. {RENEW_CERTIFICATE}",
         source="RFC 5280",
     ),
     Rule(

@@ -8,11 +8,15 @@ from collections.abc import Collection, Iterable
 
 from ....pipeline.plan import shorten_reasons
 from ..config.schema import to_list
-from ..config.settings import ALLOCATION, EXCLUDED, LIMIT
+from ..config.settings import ALLOCATION, EXCLUDED, LAST_COPY, LIMIT
 from ..types import NodeView, UnassignedShard, View
 from .shards import BLOCKED, MOVING, NO_PLACE, STUCK
 
 WAITS_FOR_NODES = "the cluster serves no index, because it waits for more nodes"
+OR_STOP_LAST_COPY = f"If such shards may be unavailable while the node is down, add {LAST_COPY} to -e ha_accept"
+RENEW_CERTIFICATE = (
+    "If it comes from elasticsearch_ca_dir, run steadfast.ha.elasticsearch, which renews it. Otherwise replace its file"
+)
 
 
 def list_excluded(view: View) -> list[str]:
@@ -52,7 +56,7 @@ def check_no_worse(state: NodeView, known: Collection[str]) -> list[str]:
     )
 
 
-def check_stop(state: NodeView, name: str, size: int) -> list[str]:
+def check_stop(state: NodeView, name: str, size: int, needs_copy: bool = True) -> list[str]:
     """Return why the node ``name`` must not stop now, such as the last copy of a shard or a needed vote.
 
     A loss that the complete cluster of ``size`` nodes would also have does not count.
@@ -63,9 +67,11 @@ def check_stop(state: NodeView, name: str, size: int) -> list[str]:
     last_copies = [
         shard
         for shard in state["unassigned"]
-        if shard["holders"] == [name] and (lacks_members or shard["kind"] not in (NO_PLACE, BLOCKED))
+        if needs_copy and shard["holders"] == [name] and (lacks_members or shard["kind"] not in (NO_PLACE, BLOCKED))
     ]
     problems = [f"{name} has the last copy of {shard_problem}" for shard_problem in describe_unassigned(last_copies)]
+    if problems:
+        problems[-1] += f". {OR_STOP_LAST_COPY}"
     is_vote_missing = set(state["voting"]) - set(state["members"])
     if lacks_members and is_vote_missing and is_needed_for_quorum(state, name):
         problems.append(

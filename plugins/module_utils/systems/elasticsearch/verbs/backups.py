@@ -5,14 +5,14 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
-from fnmatch import fnmatchcase
 
 from ....pipeline.errors import ValidationError, suggest
 from ....pipeline.plan import Plan, Step, shorten_reasons
+from ..change.gates import select_checks
 from ..read.repositories import choose_snapshot
 from ..types import ElasticsearchCluster, Snapshot
 from .plans import find_master
+from .snapshots import get_stream_or_index, is_selected
 
 
 def plan_backup(cluster: ElasticsearchCluster) -> Plan:
@@ -24,7 +24,14 @@ def plan_backup(cluster: ElasticsearchCluster) -> Plan:
     return Plan(
         steps=[Step("cluster", f"take a snapshot into {repository}", f"of the indices {', '.join(indices)}")],
         tasks=["snapshot"],
-        details={"first": master, "state": "taken", "repository": repository, "name": name, "indices": indices},
+        details={
+            **select_checks(cluster),
+            "first": master,
+            "state": "taken",
+            "repository": repository,
+            "name": name,
+            "indices": indices,
+        },
         ends_with_health=False,
         outcome=f"To test this backup: steadfast.ha.elasticsearch_restore_drill -e ha_backup={repository}",
     )
@@ -38,7 +45,14 @@ def plan_restore_drill(cluster: ElasticsearchCluster) -> Plan:
     return Plan(
         steps=[Step("cluster", f"restore {repository}/{name} under other names, and remove it", "a test")],
         tasks=["snapshot"],
-        details={"first": master, "state": "proven", "repository": repository, "name": name, "indices": indices},
+        details={
+            **select_checks(cluster),
+            "first": master,
+            "state": "proven",
+            "repository": repository,
+            "name": name,
+            "indices": indices,
+        },
         ends_with_health=False,
         outcome=f"{repository}/{name} can be restored.",
     )
@@ -50,11 +64,10 @@ def plan_restore(cluster: ElasticsearchCluster) -> Plan:
     view = cluster.states[master]
     name = snapshot["snapshot"]
     saved = [index for index in snapshot["indices"] if not index.startswith(".ds-")] + snapshot.get("data_streams", [])
-    wanted = sorted(index for index in saved if _is_selected(index, cluster.shared_params["snapshot_indices"]))
+    wanted = sorted(index for index in saved if is_selected(index, cluster.shared_params["snapshot_indices"]))
     if not wanted:
         raise ValidationError(f"{repository}/{name} has no index that elasticsearch_snapshot_indices matches")
-    # The indices of a data stream are called .ds-STREAM-DATE-NUMBER.
-    existing = {re.sub(r"^\.ds-(.+?)(-[\d.]{10})?-\d{6}$", r"\1", index) for index in view["index_versions"]}
+    existing = set(map(get_stream_or_index, view["index_versions"]))
     closed = [index for index in wanted if index in view["closed_indices"]]
     indices = [index for index in wanted if index not in existing or index in closed]
     kept = [index for index in wanted if index not in indices]
@@ -67,19 +80,20 @@ def plan_restore(cluster: ElasticsearchCluster) -> Plan:
             for index in indices
         ],
         tasks=["snapshot"] if indices else [],
-        details={"first": master, "state": "restored", "repository": repository, "name": name, "indices": indices},
+        details={
+            **select_checks(cluster),
+            "first": master,
+            "state": "restored",
+            "repository": repository,
+            "name": name,
+            "indices": indices,
+        },
         warnings=[f"not restored, because it is in use: {shorten_reasons(kept)}. To replace an index, close it first"]
         if kept
         else [],
         consent=f"The snapshot replaces the present data of {shorten_reasons(closed)}" if closed else "",
         outcome=f"Restored: {shorten_reasons(indices) or 'nothing'}.",
     )
-
-
-def _is_selected(index: str, patterns: Sequence[str]) -> bool:
-    """Match as the server does: the last matching pattern decides, and a leading minus excludes."""
-    matches = [pattern for pattern in patterns if fnmatchcase(index, pattern.removeprefix("-"))]
-    return bool(matches) and not matches[-1].startswith("-")
 
 
 def _locate_backup(cluster: ElasticsearchCluster) -> tuple[str, str, str]:

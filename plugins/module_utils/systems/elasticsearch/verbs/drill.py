@@ -90,7 +90,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         processes=processes,
         log_reader="log4j",
         probes=[probe],
-        limits={"documents": {"lost_writes": 0}},
+        limits={"documents": {"lost_writes": 0, "lost_protected_writes": 0}},
         # Each node has shards, so none is idle.
         bounds={
             node: {

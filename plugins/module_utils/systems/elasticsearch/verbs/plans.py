@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from ....pipeline.errors import ValidationError, group_by_message, raise_errors
 from ....pipeline.plan import Plan, Step, Turn
-from ..change.gates import check_connections
+from ..change.gates import check_connections, select_checks
 from ..change.plan import describe_restart_effect
 from ..config.schema import to_list
 from ..config.settings import ALLOCATION, EXCLUDED, LIMIT
@@ -114,7 +114,9 @@ def plan_restart(cluster: ElasticsearchCluster) -> Plan:
     hosts.sort(key=lambda host: (names[host] in view["members"], names[host] in view["eligible"], host == master))
     size = len(set(cluster.members) - set(leaving))
     settled: State = {**view, "unassigned": [shard for shard in view["unassigned"] if shard["kind"] != MOVING]}
-    raise_errors(check_connections(states) + (check_stop(settled, names[hosts[0]], size) if hosts else []))
+    checks = select_checks(cluster)
+    stop_errors = check_stop(settled, names[hosts[0]], size, checks["needs_copy"]) if hosts else []
+    raise_errors(check_connections(states) + stop_errors)
     # Nodes that are down start first, so the cluster of now says nothing about the later turns. Their gates decide.
     is_complete = all(names[host] in view["members"] for host in hosts)
     effects = {host: describe_restart_effect(view, names[host]) if is_complete else _ELECTION for host in hosts}
@@ -129,7 +131,11 @@ def plan_restart(cluster: ElasticsearchCluster) -> Plan:
             Turn(host, {host: {"gate": {"name": names[host], "size": size}}}, ["drain", "restart", "wait_recovered"])
             for host in hosts
         ],
-        details={"first": master, "via": {host: next((via for via in joined if via != host), host) for host in hosts}},
+        details={
+            **checks,
+            "first": master,
+            "via": {host: next((via for via in joined if via != host), host) for host in hosts},
+        },
         warnings=[f"{host}: {states[host]['manual_stop']}" for host in chosen if states[host]["manual_stop"]],
         expected=_expect_stopped(cluster),
         consent=f"Clients lose service while {', '.join(harmful)} restarts" if harmful else "",
@@ -158,7 +164,13 @@ def _plan_node_state(
     return Plan(
         steps=steps,
         tasks=["set_node_state"],
-        details={"first": find_master(cluster), "state": state, "names": names, "voters": voters},
+        details={
+            **select_checks(cluster),
+            "first": find_master(cluster),
+            "state": state,
+            "names": names,
+            "voters": voters,
+        },
         expected=_expect_stopped(cluster),
         outcome=outcome,
     )

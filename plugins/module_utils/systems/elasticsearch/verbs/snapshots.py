@@ -4,9 +4,12 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
+from fnmatch import fnmatchcase
 from typing import Optional, TypedDict
 
+from ..change.room import ShardCopy
 from ..read.api import ApiError, Client
 from ..types import Snapshot
 
@@ -23,6 +26,31 @@ class RequestBody(TypedDict, total=False):
     rename_pattern: str
     rename_replacement: str
     index_settings: dict[str, int]
+
+
+def is_selected(index: str, patterns: Sequence[str]) -> bool:
+    """Match as the server does: the last matching pattern decides, and a leading minus excludes."""
+    matches = [pattern for pattern in patterns if fnmatchcase(index, pattern.removeprefix("-"))]
+    return bool(matches) and not matches[-1].startswith("-")
+
+
+def get_stream_or_index(index: str) -> str:
+    """Return the name that clients use. The indices of a data stream are called .ds-STREAM-DATE-NUMBER."""
+    return re.sub(r"^\.ds-(.+?)(-[\d.]{10})?-\d{6}$", r"\1", index)
+
+
+def list_restored_copies(
+    client: Client, snapshot: str, patterns: Sequence[str], prefix: str, wait_s: float
+) -> list[ShardCopy]:
+    """Return the primaries that a restore of REPOSITORY/NAME adds. An index that it replaces has its place."""
+    existing = {row["index"] for row in client.call("GET", "/_cat/shards", query={"format": "json", "h": "index"})}
+    status = client.call("GET", f"/_snapshot/{snapshot}/_status", extra_timeout_s=wait_s)["snapshots"][0]
+    return [
+        ShardCopy(shard["stats"]["total"]["size_in_bytes"], f"{index}[{number}]")
+        for index, entry in status["indices"].items()
+        if is_selected(get_stream_or_index(index), patterns) and prefix + index not in existing
+        for number, shard in entry["shards"].items()
+    ]
 
 
 def build_snapshot_request(indices: Sequence[str]) -> RequestBody:
