@@ -44,7 +44,11 @@ EXAMPLES: Mapping[str, tuple[str, str, Mapping[str, tuple[str, ...]]]] = {
 WORKLOADS: Mapping[str, tuple[str, str, Mapping[str, tuple[str, ...]]]] = {
     "haproxy": ("docs/examples/haproxy.md", "keepalived", {"keepalived": ("lb1", "lb2"), "web": _WEB}),
     "postgresql": ("docs/examples/postgresql.md", "pacemaker", {"pacemaker": ("db1", "db2")}),
-    "large_redis": ("docs/examples/large-redis.md", "redis_cluster", {"redis_cluster": ("db1", "db2", "db3")}),
+    "large_redis": (
+        "docs/examples/large-redis.md",
+        "redis_cluster",
+        {"redis_cluster": ("db1", "db2", "db3"), "spare": ("db4",)},
+    ),
     "java_apps": (
         "docs/examples/java-applications.md",
         "tomcat",

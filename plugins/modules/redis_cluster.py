@@ -54,6 +54,11 @@ options:
       - To complete an interrupted move needs no consent.
     type: bool
     default: false
+  check_memory:
+    description: Whether to refuse keys that do not fit into C(maxmemory), and to stop if their target evicts keys.
+    type: bool
+    default: true
+    version_added: 2.0.0
   allowed_repairs:
     description:
       - V(remove) - members that are not declared are drained, forgotten and reset.
@@ -240,7 +245,13 @@ def change_cluster(module: AnsibleModule, desired: DesiredTopology, goal: Goal) 
     pace = Pace(max(1, params["batch_keys"]), params["pause_ms"], params["max_slots"])
     progress = Progress(params["progress_file"] or "")
     executor = Executor(
-        desired.instances, build_credentials(params), params["timeout"], pace, progress, params["keep_dir"]
+        desired.instances,
+        build_credentials(params),
+        params["timeout"],
+        pace,
+        progress,
+        params["keep_dir"],
+        goal["check_memory"],
     )
     try:
         return reconcile(
@@ -279,6 +290,7 @@ def main() -> None:
             "targets": {"type": "list", "elements": "str", "default": []},
             "target_role": {"type": "str", "choices": ["replica", "master"], "default": "replica"},
             "allow_data_move": {"type": "bool", "default": False},
+            "check_memory": {"type": "bool", "default": True},
             "allowed_repairs": {"type": "list", "elements": "str", "choices": list(REPAIRS), "default": []},
             "planned_losses": {"type": "list", "elements": "str"},
             "leaving": {"type": "list", "elements": "str", "default": []},

@@ -40,6 +40,20 @@ options:
     description: Overwrite keys and libraries that exist?
     type: bool
     default: false
+  config_file:
+    description: The C(redis.conf) of an instance on this host. The server for the snapshot loads the same modules.
+    type: path
+    version_added: 2.0.0
+  check_memory:
+    description: Whether to refuse keys that do not fit into C(maxmemory), and to stop if their target evicts keys.
+    type: bool
+    default: true
+    version_added: 2.0.0
+  reserved:
+    description: To check several snapshots before the first is copied, give RV(reserved) of each to the next.
+    type: dict
+    default: {}
+    version_added: 2.0.0
 extends_documentation_fragment:
   - steadfast.ha.redis_cluster
 """
@@ -70,6 +84,11 @@ libraries:
   elements: str
   returned: always
   sample: [mylib]
+reserved:
+  description: Address of a master to the bytes that it gets, with those of O(reserved).
+  type: dict
+  returned: success
+  sample: {"192.0.2.11:7000": 1048576}
 present:
   description: Keys that were there already and left alone.
   type: int
@@ -103,6 +122,9 @@ def main() -> None:
             "binary": {"type": "path", "default": "/usr/bin/redis-server"},
             "user": {"type": "str", "default": "redis"},
             "replace": {"type": "bool", "default": False},
+            "config_file": {"type": "path"},
+            "check_memory": {"type": "bool", "default": True},
+            "reserved": {"type": "dict", "default": {}},
         },
         supports_check_mode=True,
     )
@@ -111,12 +133,13 @@ def main() -> None:
     try:
         with (
             contextlib.closing(TargetCluster(seeds, build_credentials(params), replaces=params["replace"])) as target,
-            serve_snapshot(params["binary"], params["user"], params["file"]) as source,
+            serve_snapshot(params["binary"], params["user"], params["file"], params["config_file"]) as source,
         ):
-            result = target.copy(source, is_check=module.check_mode)
+            reserved = target.check_room(source, params["reserved"]) if params["check_memory"] else {}
+            result = target.copy(source, is_check=module.check_mode, may_evict=not params["check_memory"])
     except (TransferError, CommandError, OSError) as error:
         module.fail_json(msg=str(error))
-    module.exit_json(changed=bool(result.copied or result.libraries), **vars(result))
+    module.exit_json(changed=bool(result.copied or result.libraries), reserved=reserved, **vars(result))
 
 
 if __name__ == "__main__":

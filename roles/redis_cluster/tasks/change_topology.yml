@@ -13,6 +13,7 @@
     allowed_repairs: "{{ __redis_cluster_config.goal.allowed_repairs }}"
     planned_losses: "{{ __redis_cluster_plan.details.planned_losses }}"
     allow_data_move: "{{ __redis_cluster_config.goal.allow_data_move }}"
+    check_memory: "{{ __redis_cluster_config.goal.check_memory }}"
     batch_keys: "{{ redis_cluster_move_batch }}"
     pause_ms: "{{ redis_cluster_move_pause }}"
     progress_file: "{{ redis_cluster_runtime_dir }}/progress.json"

@@ -21,12 +21,18 @@
         mode: "0600"
       diff: false
 
-    - name: Copy the keys of the snapshot into the cluster
+    - name: Read the snapshot, and {{ __redis_cluster_pass[0] ~ " its keys" }}
       steadfast.ha.redis_restore:
         file: "{{ __redis_cluster_upload.path }}"
         binary: "{{ redis_cluster_binary }}"
         user: "{{ redis_cluster_service_user }}"
         replace: "{{ redis_cluster_restore_replaces | default(false) }}"
+        config_file: "{{ __redis_cluster_plan.details.config_file }}"
+        check_memory: "{{ __redis_cluster_config.goal.check_memory }}"
+        reserved: >-
+          {{ __redis_cluster_restored.reserved
+          if __redis_cluster_is_checking | bool and __redis_cluster_snapshot != __redis_cluster_plan.details.files[0] else {} }}
+      check_mode: "{{ __redis_cluster_is_checking }}"
       register: __redis_cluster_restored
 
     - name: Show the number of copied keys
@@ -34,6 +40,7 @@
         msg: >-
           {{ __redis_cluster_snapshot | basename }}: {{ __redis_cluster_restored.copied }} of {{ __redis_cluster_restored['keys'] }} keys copied,
           {{ __redis_cluster_restored.present }} were there
+      when: not __redis_cluster_is_checking | bool
   always:
     - name: Remove the uploaded RDB file
       steadfast.ha.node_files:

@@ -22,10 +22,9 @@
       register: __redis_cluster_saved
 
     - name: Fetch the RDB snapshots to the controller
-      ansible.builtin.fetch:
+      steadfast.ha.fetch_large_file:
         src: "{{ __redis_cluster_saved.snapshots[item] }}"
         dest: "{{ __redis_cluster_plan.details.directory }}/.steadfast-incomplete/{{ inventory_hostname }}-{{ item }}.rdb"
-        flat: true
       loop: "{{ __redis_cluster_saved.snapshots | list }}"
   always:
     - name: Remove the temporary copies
@@ -33,14 +32,6 @@
         files:
           - {path: ["{{ item }}"], state: absent}
       loop: "{{ (__redis_cluster_saved.snapshots | default({})).values() | list }}"
-
-- name: Make the snapshots readable for their owner only
-  steadfast.ha.on_controller:
-    module: ansible.builtin.file
-    arguments:
-      path: "{{ __redis_cluster_plan.details.directory }}/.steadfast-incomplete/{{ inventory_hostname }}-{{ item }}.rdb"
-      mode: "0600"
-  loop: "{{ __redis_cluster_saved.snapshots | list }}"
 
 # A restore takes only the snapshots that this file names. A directory that is used again may have older ones.
 - name: Write the list of shards into the backup directory

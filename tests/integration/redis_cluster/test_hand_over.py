@@ -155,3 +155,17 @@ def test_full_disk(cluster: Cluster) -> None:
     for name in (cluster.replica, cluster.master):
         cluster.watchers[name].check(cluster.clients[name], cluster.now + 5)
     assert read_lines(cluster.clients[cluster.replica])[0].slots
+
+
+def test_failed_save(cluster: Cluster) -> None:
+    client = cluster.clients[cluster.replica]
+    snapshot = cluster.instances[cluster.replica].runtime_dir / "dump.rdb"
+    snapshot.unlink(missing_ok=True)
+    snapshot.mkdir()
+    client.pipeline([["CONFIG", "SET", "save", "3600 1"], ["BGSAVE", "SCHEDULE"]])
+    cluster.servers.wait_until(lambda: refuses_writes(client))
+    snapshot.rmdir()
+    cluster.watch(5)
+    cluster.servers.wait_until(lambda: not refuses_writes(client), 10)
+    cluster.stop(cluster.master)
+    assert cluster.replica in cluster.list_masters()

@@ -17,7 +17,9 @@ from module_utils.systems.redis_cluster.change.topology.planner import plan_fail
 from module_utils.systems.redis_cluster.change.topology.reconcile import read_settled_topology
 from module_utils.systems.redis_cluster.config.desired import build_desired_topology
 
+from drill.analysis.measures import Budget, collect_write_measures
 from drill.analysis.timeline import analyse_samples
+from drill.analysis.verdict import Evidence, Result, judge_probe
 from drill.analysis.writes import WriteSummary, compare_writes
 from drill.model import Outcome
 from drill.probe.run_directory import RunDirectory
@@ -73,6 +75,11 @@ def collect_results(run: RunDirectory) -> tuple[Recording, list[WriteSummary]]:
     return recording, [
         compare_writes(samples, recording.readbacks[at]["numbers"]) for at, samples in enumerate(recording.samples)
     ]
+
+
+def judge(summary: WriteSummary) -> Result:
+    evidence = Evidence(collect_write_measures(summary), 1, 1, True, 1, 0)
+    return judge_probe("keys", evidence, Budget({"lost_protected_writes": 0}))[-1].result
 
 
 def outcomes(recording: Recording, probe: int) -> set[Outcome]:
@@ -140,7 +147,7 @@ def test_a_dead_master_costs_an_outage_and_no_protected_write(six: Any, start: R
     recording, summaries = collect_results(run)
     shards = {slot: analyse_samples(samples, 100_000) for slot, samples in zip(owner, recording.samples[1:])}
     assert summaries[0].protected
-    assert summaries[0].lost_protected == []
+    assert judge(summaries[0]) is Result.PASS
     assert shards[8192].outages
     assert shards[8192].recovered
     for slot in owner:
@@ -164,6 +171,7 @@ def test_deleted_keys_are_reported_as_lost(six: Any, start: Run) -> None:
     _recording, summaries = collect_results(run)
     assert summaries[0].lost == [7, 11, 13]
     assert set(summaries[0].lost_protected) == {7, 11, 13}
+    assert judge(summaries[0]) is Result.FAIL
     assert summaries[1].lost == []
     assert [key for master in masters for key in servers.ask(master.address, "KEYS", "steadfast:r1:keys:*")] == []
 
@@ -175,3 +183,4 @@ def test_without_enough_replicas_nothing_is_called_protected(six: Any, start: Ru
     recording, summaries = collect_results(run)
     assert outcomes(recording, 0) == {Outcome.OK}
     assert summaries[0].protected == 0
+    assert judge(summaries[0]) is Result.UNTESTED

@@ -169,6 +169,7 @@ class Goal(TypedDict):
     target_role: str
     allowed_repairs: list[str]
     allow_data_move: bool
+    check_memory: bool
     #: ADDRESS:PORT of the members that may be removed
     leaving: list[str]
 
@@ -410,6 +411,14 @@ class InstanceValidation(TypedDict):
     data: Optional[InstanceData]
 
 
+class MemoryNeed(TypedDict):
+    """The bytes that an instance would use at a step. A replica has the name of its ``master``."""
+
+    name: str
+    size: int
+    master: str
+
+
 class Preview(TypedDict):
     """The steps that the module redis_cluster would take now."""
 
@@ -419,6 +428,9 @@ class Preview(TypedDict):
     #: the steps that move slots, and the running members that are removed although they are not named as leaving
     moves: list[str]
     removed: list[str]
+    #: what the steps need, and the ``maxmemory`` of each running instance
+    needs: list[MemoryNeed]
+    limits: dict[str, int]
     #: a sentence if one machine has more masters than its share, and than the cluster can lose; or ''
     majority: str
     errors: list[str]

@@ -157,3 +157,24 @@ def test_a_move_exempts_all_masters_of_its_node_from_the_failback_once() -> None
     for instance in cluster.states["n2"]["instances"].values():
         instance["is_moved"] = True
     assert not plan(cluster).tasks
+
+
+def test_a_drain_without_a_successor_can_be_accepted_and_says_what_is_lost() -> None:
+    request = Request(Acceptance(["no-successor"], is_extra=True), "drain", "n2")
+    cluster = make_cluster(request, appendonly=False, save_points=[])
+    cluster.validations["n1"]["preview"]["errors"] = ["no replica"]
+    assert "keys are lost" in plan(cluster).steps[0].clients
+
+
+@pytest.mark.parametrize(("maxmemory", "rules"), [("64mb", ["target-lacks-memory"]), ("128mb", [])])
+def test_keys_have_to_fit_into_the_limit_that_the_run_sets(maxmemory: str, rules: list[str]) -> None:
+    cluster = make_cluster(Request(), maxmemory=maxmemory)
+    needs = [{"name": "n2:7000", "size": 100 << 20, "master": ""}]
+    cluster.validations["n1"]["preview"].update(needs=needs, limits={"n2:7000": 80 << 20})
+    assert [finding.rule for finding in REDIS_CLUSTER.plan_change(cluster).findings] == rules
+
+
+@pytest.mark.parametrize("is_extra", [False, True])
+def test_evictions_are_accepted_only_for_one_run(is_extra: bool) -> None:
+    cluster = make_cluster(Request(Acceptance(["target-lacks-memory"], is_extra)))
+    assert cluster.values["n1"]["goal"]["check_memory"] != is_extra

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import contextlib
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
@@ -12,7 +13,9 @@ from ....catalogue.rule import Gate
 from ....pipeline.plan import shorten_reasons
 from ....pipeline.types import Action
 from ..config.hosts import advise_undrain, describe_stopped_by_hand, list_foreign
+from ..config.memory import MAKE_ROOM, parse_size
 from ..config.params import get_client_port
+from ..config.parser import parse_config
 from ..rules.views import list_cluster_findings
 from ..types import InstanceState, InstanceValidation, Params, Preview, RedisCluster
 from . import refusals
@@ -20,6 +23,7 @@ from .instance.data import describe_member
 from .instance.formats import can_read_format, get_server_format
 from .starts import DataHolder, StartPlan, plan_starts
 from .topology.losses import LOSING_REPAIRS
+from .topology.room import list_shortages
 
 
 @dataclass(frozen=True)
@@ -205,7 +209,23 @@ def _check_topology(cluster: RedisCluster, instances: Sequence[PlannedInstance],
     elif is_final:
         errors = preview["errors"]
     findings = [refusals.TOPOLOGY_REFUSED.refuse("", text, "") for text in errors]
+    for finding in _check_memory(cluster, preview):
+        findings.append(finding if is_final else replace(finding, refusal="never"))
     return findings + _check_data_move(cluster, preview, is_final=is_final)
+
+
+def _check_memory(cluster: RedisCluster, preview: Preview) -> list[Finding]:
+    """An instance gets the ``maxmemory`` of its new file before any key moves."""
+    limits = dict(preview["limits"])
+    for host, node in cluster.configs.items():
+        if node["manages_instances"] and preview["needs"]:
+            for instance in node["instances"]:
+                with contextlib.suppress(ValueError):  # config-invalid reports it
+                    size = parse_config(instance["config"]["text"]).get("maxmemory", "0")
+                    limits[f"{host}:{instance['port']}"] = parse_size(size)
+    return [
+        refusals.TARGET_LACKS_MEMORY.refuse("", text, MAKE_ROOM) for text in list_shortages(preview["needs"], limits)
+    ]
 
 
 def _check_data_move(cluster: RedisCluster, preview: Preview, *, is_final: bool) -> list[Finding]:

@@ -6,12 +6,18 @@ from __future__ import annotations
 
 from ....catalogue.rule import Gate
 from ....pipeline.endings import SERVICE_ENDS
+from ..config.memory import LACKS_MEMORY
 
 DATA_MOVE = Gate(
     "data-move",
     "Slots have to move",
     "Clients are redirected, and the masters have more load while their keys move",
     refusal="new",
+)
+TARGET_LACKS_MEMORY = Gate(
+    LACKS_MEMORY,
+    "The keys of a move, a restore or a new replica do not fit",
+    "Keys are evicted; or writes are refused, and the run stops half way",
 )
 MEMBER_REMOVAL = Gate(
     "member-removal",
@@ -106,11 +112,12 @@ CHANGE_PENDING = Gate(
     refusal="always",
 )
 NO_SUCCESSOR = Gate(
-    "no-successor", "No replica can take over for a verb", "Clients would not be served", refusal="always"
+    "no-successor", "No replica can take over for a verb", "The slots of a master are not served while it is down"
 )
 
 GATES = (
     DATA_MOVE,
+    TARGET_LACKS_MEMORY,
     MEMBER_REMOVAL,
     SERVICE_ENDS,
     REPAIR_LOSES_DATA,

@@ -123,8 +123,8 @@ def preview_topology(config: NodeConfig) -> Preview:
     elif goal["state"] in ("balanced", "spread", "failover"):
         try:
             plan = plan_goal(desired, topology, goal)
-            add_steps(preview, plan)
-            preview["warnings"] = list(plan.risks)
+            add_steps(preview, plan, topology, credentials)
+            preview["warnings"] += plan.risks
         except ValidationError as error:
             preview["errors"] = error.messages
     preview["cluster_problems"] = report["problems"]

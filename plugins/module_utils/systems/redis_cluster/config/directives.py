@@ -9,6 +9,7 @@ import re
 #: The role sends these commands to all instances under one name.
 SHARED_COMMANDS = ("INFO", "DBSIZE", "MIGRATE", "FUNCTION")
 SECRET_DIRECTIVE = re.compile(r"(master|primary)auth|requirepass|.*-pass|rename-command|loadmodule")
+LOAD_MODULE = "Each instance needs the module on its node, and its path under loadmodule in redis_cluster_config"
 NO_FAILOVER = "cluster-replica-no-failover"
 #: Directive -> the server's default. If members differ in these, a failover changes how the cluster behaves.
 SHARED_DEFAULTS = {

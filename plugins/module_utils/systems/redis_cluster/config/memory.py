@@ -5,7 +5,8 @@
 from __future__ import annotations
 
 import re
-from typing import TypedDict
+from collections.abc import Mapping
+from typing import NamedTuple, TypedDict
 
 _UNITS = {"": 1, "b": 1, "k": 1000, "kb": 1024, "m": 1000**2, "mb": 1024**2, "g": 1000**3, "gb": 1024**3}
 _SIZE = re.compile(r"([0-9]+)([a-z]*)")
@@ -14,6 +15,14 @@ _SYSTEMD_SIZE = re.compile(r"([0-9]+(?:\.[0-9]+)?)([KMGTB%]?)")
 _SYSTEMD_UNITS = {"": 1, "B": 1, "K": 1024, "M": 1024**2, "G": 1024**3, "T": 1024**4}
 #: An automatic maxmemory is a multiple of this, so that it stays the same if the node reports a few pages less.
 GRANULE = 16 * 1024**2
+#: the name of the gate, and what to do at it
+LACKS_MEMORY = "target-lacks-memory"
+MAKE_ROOM = "Raise redis_cluster_maxmemory, or delete keys"
+MAKE_ROOM_OR_ACCEPT = (
+    f"{MAKE_ROOM}. To go on anyway, add {LACKS_MEMORY} to -e ha_accept. In a task of your own, set check_memory: false"
+)
+#: the fields of INFO for memory that does not move with the keys
+_NOT_DATA = "used_memory_startup mem_clients_normal mem_clients_slaves mem_replication_backlog mem_aof_buffer".split()
 
 
 class MemoryState(TypedDict):
@@ -22,6 +31,31 @@ class MemoryState(TypedDict):
     bytes: int
     #: the file that has this limit
     source: str
+
+
+class Usage(NamedTuple):
+    """The memory of an instance, in bytes."""
+
+    #: what the server compares with its limit, and the part of that which the keys take
+    used: int
+    data: int
+    #: ``maxmemory``; 0 means none
+    limit: int
+
+
+def parse_usage(info: Mapping[str, str]) -> Usage:
+    """Return the usage in a reply to INFO."""
+    total = int(info.get("used_memory", 0))
+    return Usage(
+        total - int(info.get("mem_not_counted_for_evict", 0)),
+        max(0, total - sum(int(info.get(name, 0)) for name in _NOT_DATA)),
+        int(info.get("maxmemory", 0)),
+    )
+
+
+def describe_shortage(name: str, needed: int, limit: int) -> str:
+    """Return the sentence for an instance that has no room."""
+    return f"{name} would need about {needed / 2**20:.1f} MB, and its maxmemory is {limit / 2**20:.1f} MB"
 
 
 def parse_size(text: str) -> int:

@@ -11,6 +11,7 @@ from ....pipeline.errors import ValidationError, raise_errors
 from ..types import Connection, Goal, NodeArgument, Params, RedisCluster, TlsArgument, Values
 from .desired import REPAIRS, parse_desired_topology
 from .hosts import check_foreign, list_drained
+from .memory import LACKS_MEMORY
 from .params import get_client_port
 from .passwords import choose_passwords
 from .targets import select_failovers
@@ -179,12 +180,14 @@ def _build_goal(cluster: RedisCluster) -> Goal:
         for port in params["leaving_ports"]
     ]
     state, targets = select_failovers(cluster)
+    acceptance = cluster.request.acceptance
     return Goal(
         state=state or shared["state"] or "present",
         targets=targets,
         target_role="replica" if cluster.request.verb == "drain" else "master",
         allowed_repairs=[word for word in shared["allowed_repairs"] if word in REPAIRS],
-        allow_data_move=any(name.partition(":")[0] in _DATA_MOVE_GATES for name in cluster.request.acceptance.names),
+        allow_data_move=any(name.partition(":")[0] in _DATA_MOVE_GATES for name in acceptance.names),
+        check_memory=not (acceptance.is_extra and LACKS_MEMORY in acceptance.names),
         leaving=[*leaving, *shared["failed_nodes"]],
     )
 

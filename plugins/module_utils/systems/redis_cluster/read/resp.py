@@ -157,7 +157,7 @@ class Client:
         self._socket.close()
 
     def call(self, *words: Word) -> Any:
-        """Send a command and return its reply: str, int, None or a list of these. Raises CommandError, Unreachable."""
+        """Send a command and return its reply: str, bytes, int, None or a list. Raises CommandError, Unreachable."""
         reply = self.pipeline([words])[0]
         if isinstance(reply, CommandError):
             raise reply
@@ -221,7 +221,7 @@ class Client:
             self._fill_buffer()
         if not is_value:
             self._deadline = time.monotonic() + MAX_REPLY_SECONDS
-        return self._read_reply()
+        return self._read_reply(is_binary=is_value)
 
     def _read_line(self) -> str:
         while (end := self._buffer.find(b"\r\n", 0, MAX_LINE_BYTES)) < 0:
@@ -234,7 +234,7 @@ class Client:
         del self._buffer[: end + 2]
         return line.decode("utf-8", "surrogateescape")
 
-    def _read_reply(self) -> Any:
+    def _read_reply(self, *, is_binary: bool = False) -> Any:
         line = self._read_line()
         kind = line[:1]
         rest = line[1:]
@@ -245,12 +245,14 @@ class Client:
         if kind == ":":
             return int(rest)
         if kind == "$":
-            return self._read_bulk(int(rest))
+            data = self._read_bulk(int(rest))
+            # As text, the reply to DUMP would take four times the memory.
+            return data if is_binary or data is None else data.decode("utf-8", "surrogateescape")
         if kind == "*":
             return None if int(rest) < 0 else [self._read_reply() for _item in range(int(rest))]
         raise Unreachable("does not speak the Redis protocol. Check the port and the TLS settings", self.address)
 
-    def _read_bulk(self, length: int) -> Optional[str]:
+    def _read_bulk(self, length: int) -> Optional[bytes]:
         """Read a RESP bulk string of this many bytes. A negative length means null."""
         if length < 0:
             return None
@@ -258,7 +260,7 @@ class Client:
             self._fill_buffer()
         data = bytes(self._buffer[:length])
         del self._buffer[: length + 2]
-        return data.decode("utf-8", "surrogateescape")
+        return data
 
 
 def _encode_command(words: Sequence[Word]) -> bytes:

@@ -47,10 +47,24 @@ def plan_restore(cluster: RedisCluster) -> Plan:
     params = cluster.shared_params
     replaces = params["restore_replaces"]
     clients = "missing keys appear" + ("; keys get their former values" if replaces else "")
+    values = cluster.values[params["host"]]
+    coordinator = values["coordinator"]
+    instances = cluster.states[coordinator]["instances"]
+    port = max(instances, key=lambda port: instances[port]["running"])
+    steps = [Step("cluster", "copy keys", f"from {path}", clients) for path in params["backup_files"]]
+    passes = ["copy"]
+    if values["goal"]["check_memory"]:
+        steps.insert(0, Step("cluster", "read all snapshots", "no key is copied unless all fit into maxmemory"))
+        passes.insert(0, "check")
     return Plan(
-        steps=[Step("cluster", "copy keys", f"from {path}", clients) for path in params["backup_files"]],
+        steps=steps,
         tasks=["copy_snapshots"],
-        details={"coordinator": cluster.values[params["host"]]["coordinator"], "files": params["backup_files"]},
+        details={
+            "coordinator": coordinator,
+            "files": params["backup_files"],
+            "passes": passes,
+            "config_file": f"{cluster.params[coordinator]['config_dir']}/{port}.conf",
+        },
         expected=build_expected(cluster),
         consent="Each key of the backup loses the value that it has in the cluster now" if replaces else "",
         outcome=f"The {len(shards)} shards have the keys of {directory}."

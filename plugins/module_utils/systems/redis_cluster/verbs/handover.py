@@ -23,9 +23,12 @@ def plan_drain(cluster: RedisCluster) -> Plan:
     node = cluster.request.node
     instances = cluster.states[node]["instances"]
     ports = []
+    losses = {}
     for instance in cluster.configs[node]["instances"]:
         config = parse_config(instance["config"]["text"])
         state = instances[str(instance["port"])]
+        fate = "are lost when it stops" if config.is_volatile else "are not served while it is down"
+        losses[str(instance["port"])] = f"its {state['key_count']} keys {fate}"
         if config.get(NO_FAILOVER) == "no" or config.renamed_commands.get("CONFIG") == "":
             raise ValidationError(
                 f"{node}:{instance['port']}: a drain needs the command CONFIG, and a redis.conf without "
@@ -33,13 +36,18 @@ def plan_drain(cluster: RedisCluster) -> Plan:
             )
         if state["id"] and not config.get(NO_FAILOVER) and not (state["is_drained"] and state["starts_drained"]):
             ports.append(str(instance["port"]))
-    plan = _plan_failovers(cluster, is_needed=any(instance["slots"] for instance in instances.values()))
+    risks = [f"{node}:{port} stays a master: {losses[port]}" for port, state in instances.items() if state["slots"]]
+    plan = _plan_failovers(cluster, is_needed=bool(risks), risk="; ".join(risks))
+    kept = [port for port, state in instances.items() if state["slots"] and not plan.steps]
+    steps = [Step(f"{node}:{port}", "stay a master", "no replica takes over", losses[port]) for port in kept]
+    steps += [Step(f"{node}:{port}", "stay a replica", "drain") for port in ports if port not in kept]
+    result = "keeps its masters" if kept else "is drained: it has only replicas, and they do not take over"
     return replace(
         plan,
-        steps=[*plan.steps, *(Step(f"{node}:{port}", "stay a replica", "drain") for port in ports)],
+        steps=[*plan.steps, *steps],
         tasks=[*plan.tasks, "rolling"] if ports else plan.tasks,
         turns=[Turn(node, {node: {"actions": dict.fromkeys(ports, "drain")}}, ["set_drain"])],
-        outcome=f"{node} is drained: it has only replicas, and they do not take over. {advise_undrain(node)}",
+        outcome=f"{node} {result}. {advise_undrain(node)}",
     )
 
 
@@ -85,12 +93,19 @@ def plan_move(cluster: RedisCluster) -> Plan:
     )
 
 
-def _plan_failovers(cluster: RedisCluster, *, is_needed: bool) -> Plan:
+def _plan_failovers(cluster: RedisCluster, *, is_needed: bool, risk: str = "") -> Plan:
+    """``risk`` is what the operator may accept in place of the failovers."""
     coordinator = cluster.values[cluster.request.node]["coordinator"]
     preview = cluster.validations[coordinator]["preview"]
     if is_needed and not preview["steps"]:
         reasons = preview["errors"] or preview["cluster_problems"]
-        require_acceptance([NO_SUCCESSOR.refuse("", text, "") for text in reasons], cluster.request.acceptance)
+        findings = [
+            NO_SUCCESSOR.refuse("", text, f"Otherwise {risk}")
+            if risk
+            else replace(NO_SUCCESSOR.refuse("", text, ""), refusal="always")
+            for text in reasons
+        ]
+        require_acceptance(findings, cluster.request.acceptance)
     return Plan(
         steps=[Step("cluster", "fail over", description, "they reconnect") for description in preview["steps"]],
         tasks=["change_topology"] if preview["steps"] else [],

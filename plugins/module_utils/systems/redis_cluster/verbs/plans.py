@@ -34,7 +34,9 @@ def plan_restart(cluster: RedisCluster) -> Plan:
     require_cluster(cluster)
     if not has_failover(cluster.shared_params):
         finding = refusals.NO_SUCCESSOR.refuse(
-            "", "No replica can take over, so clients would not be served", "Raise redis_cluster_replicas"
+            "",
+            "No replica can take over, so clients would not be served during each restart",
+            "Raise redis_cluster_replicas",
         )
         require_acceptance([finding], cluster.request.acceptance)
     _refuse_other_changes(cluster, ())

@@ -24,6 +24,9 @@ QUIET_S = 60
 #: The server repeats a failed write each second. A fault that ends within this time moves nothing.
 _REFUSING_S = 2
 _RETRY_S = 3
+#: the first and the longest pause between two attempts to save
+_SAVE_PAUSE_S = 5
+_LONGEST_SAVE_PAUSE_S = 60
 #: After a longer time between two checks, it is not known what has happened.
 _GAP_S = 10
 
@@ -41,6 +44,8 @@ class Watcher:
         self._failback_at = math.inf
         self._disk_handover_at = math.inf
         self._has_warned = False
+        self._save_at = -math.inf
+        self._save_pause_s = _SAVE_PAUSE_S
         #: the manual failovers that replicas have asked this instance for, and when an operator was last behind one
         self._requests = math.inf
         self._requested_at = -math.inf
@@ -57,6 +62,11 @@ class Watcher:
         is_refusing = refuses_writes(client)
         has_room = shutil.disk_usage(self._data_dir).free >= FULL_DISK_BYTES
         self._follow_operator(lines, info, now, is_locked=is_locked)
+        if is_refusing and has_room:
+            self._repeat_save(client, now)
+        elif not is_refusing:
+            self._save_at = -math.inf
+            self._save_pause_s = _SAVE_PAUSE_S
         is_healthy = has_room and not is_refusing and _is_healthy(lines, info)
         if (
             has_gap
@@ -104,6 +114,18 @@ class Watcher:
         status = Status(settings["machine"], has_room, is_quiet, is_kept or not settings["failback_enabled"])
         if client.credentials.renamed.get("CLIENT") != "":
             client.call("CLIENT", "SETNAME", status.format())
+
+    def _repeat_save(self, client: Client, now: float) -> None:
+        """After a failed snapshot, the server refuses writes until its next save point. That may never come."""
+        info = parse_fields(client.call("INFO", "persistence"))
+        if info["rdb_bgsave_in_progress"] == "1":
+            self._save_at = now + self._save_pause_s
+        elif info["rdb_last_bgsave_status"] != "ok" and now >= self._save_at:
+            self._save_at = now + self._save_pause_s
+            self._save_pause_s = min(2 * self._save_pause_s, _LONGEST_SAVE_PAUSE_S)
+            # An error must not keep a master from handing over.
+            reply = client.pipeline([["BGSAVE", "SCHEDULE"]])[0]
+            LOG.warning("The last snapshot has failed, and is tried again: %s", reply)
 
     def _leave_full_disk(self, client: Client, now: float) -> None:
         """This ends an outage, so it does not wait for a run."""

@@ -25,6 +25,7 @@ from .....host.paths import make_directories, open_parent
 from .....host.process import HostError, Run, poll
 from .....host.systemd import mark_stop, read_journal, systemctl
 from .....uninstall.record import forbid_return
+from ...config.directives import LOAD_MODULE
 from ...config.entries import list_instance_entries
 from ...config.guard import RECORD
 from ...config.instance import ServerSettings
@@ -44,6 +45,12 @@ from .data import ROLLBACK_MARK, back_up_data_files, make_new_dir, prepare_files
 SAVE_SECONDS = 3600
 #: ends the name of a second link to a snapshot that exists only because a run has taken it
 _RUN_MARK = ".of-run"
+#: The test start has loaded the module, but outside of the unit.
+_MODULE_ADVICE = (
+    " If a module is the cause: the unit hides /home and /tmp, and forbids other writable directories and generated"
+    " code. Allow what the module needs in redis_cluster_unit_extra, such as ReadWritePaths=DIRECTORY or"
+    " MemoryDenyWriteExecute=false."
+)
 _BACKGROUND_JOBS = ("loading", "rdb_bgsave_in_progress", "aof_rewrite_in_progress", "aof_rewrite_scheduled")
 
 
@@ -70,6 +77,10 @@ class InstanceChange:
             log = read_journal(self._run, self._local.unit)
             if "redis-check-aof" in log or "valkey-check-aof" in log:
                 log += " Do not follow this advice yet: it deletes keys. Run the playbook redis_cluster_fix first."
+            if "matching module" in log:
+                log += f" {LOAD_MODULE}."
+            elif self._desired.config.find("loadmodule"):
+                log += _MODULE_ADVICE
             raise HostError(f"The instance did not start: {error} End of its log: {log}") from None
         _remove_loaded_snapshot(self._desired.config)
 

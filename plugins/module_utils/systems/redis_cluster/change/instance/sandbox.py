@@ -18,6 +18,7 @@ from pathlib import Path
 
 from .....host.accounts import find_account
 from .....pipeline.errors import find_nearest
+from ...config.directives import LOAD_MODULE
 from ...config.instance import InstanceFiles, ServerSettings
 from ...config.parser import Config, Directive, FileError
 from ...read.local import read_settings
@@ -123,6 +124,8 @@ def _parse_log(log: str, config: Config) -> FileError:
     if unresolved:
         error = config.make_error(unresolved[1].lower(), f"{unresolved[1]}: Bad directive{_SPELLING_ADVICE}")
         return replace(error, target=unresolved[1])
+    if match := re.search(r"# (Module .*(?:failed|does not export).*?)\.?$", log, re.MULTILINE):
+        return config.make_error("loadmodule", f"{match[1]}. {LOAD_MODULE}")
     if match := re.search(r"users\.acl:(\d+):? ?(.*?)(\. |$)", log, re.MULTILINE):
         return FileError(config.get("aclfile"), int(match[1]), re.sub(r"'[><#!][^ ]*'", "'***'", match[2]))
     return FileError(config.path, 0, " / ".join(lines[-4:]) or "it does not answer")

@@ -6,10 +6,12 @@ from __future__ import annotations
 
 import contextlib
 import os
+import re
 import subprocess
 import tempfile
 import time
 from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
 from typing import IO
 
 from .....host.accounts import Account, find_account
@@ -20,20 +22,26 @@ from .....host.ownership import give_tree
 from .....host.paths import UnsafePathError
 from .....host.process import PATH
 from .....host.trust import describe_unsafe_files
+from ...config.directives import LOAD_MODULE
 from ...config.parser import parse_config
+from ...read.config_reader import ConfigReader
 from ...read.resp import Client, CommandError, Credentials, Unreachable
 from ...read.transfer import TransferError
 
 #: a minute for each gigabyte or so
 LOADING_SECONDS = 600.0
+#: After the cause, the server prints a report about the file.
+_CAUSE = re.compile(r"(?i) # (?!warning)(.*(?:error|can't|failed|wrong|short read|bad |unexpected|out of memory).*)")
 
 
 class LoadError(TransferError):
     """The server has ended, or still loads. ``log`` has all its output."""
 
     def __init__(self, log: str) -> None:
-        last_lines = [row.strip() for row in log.splitlines() if row.strip()][-3:]
-        super().__init__("the data cannot be read: " + " / ".join(last_lines))
+        lines = _CAUSE.findall(log)[:2] or [row.strip() for row in log.splitlines() if row.strip()][-3:]
+        cause = " / ".join(lines).rstrip(". ")
+        advice = f". {LOAD_MODULE}" if "module" in cause.lower() else ""
+        super().__init__(f"the data cannot be read: {cause}{advice}")
         self.log = log
 
 
@@ -93,9 +101,17 @@ def read_log(log: IO[bytes]) -> str:
     return log.read(MAX_TEXT_BYTES).decode(errors="replace")
 
 
-def serve_snapshot(binary: str, user: str, file: str) -> contextlib.AbstractContextManager[Client]:
-    """Serve a snapshot on a Unix socket in a temporary directory. Raises TransferError."""
-    return serve_files(binary, user, lambda directory: copy_file(file, f"{directory}/dump.rdb"))
+def serve_snapshot(
+    binary: str, user: str, file: str, config_file: str | None = None
+) -> contextlib.AbstractContextManager[Client]:
+    """Serve a snapshot on a Unix socket, with the modules that ``config_file`` loads. Raises TransferError, OSError."""
+    lines = []
+    if config_file:
+        config = ConfigReader(find_account(user), is_from_root=True).parse_file(config_file)
+        for line in config.find_all("loadmodule"):
+            arguments = (*map(config.resolve, line.arguments[:1]), *line.arguments[1:])
+            lines.append(f"{replace(line, arguments=arguments).format()}\n")
+    return serve_files(binary, user, lambda directory: copy_file(file, f"{directory}/dump.rdb"), "".join(lines))
 
 
 @contextlib.contextmanager

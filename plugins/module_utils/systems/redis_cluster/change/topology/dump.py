@@ -66,9 +66,9 @@ def dump_keys(
     if needs_all and errors:
         raise UnreadableKeyError(errors[0].text)
     return [
-        DumpedKey(_encode(key), _encode(payload), now + ttl if ttl > 0 else 0)
+        DumpedKey(_encode(key), payload, now + ttl if ttl > 0 else 0)
         for key, ttl, payload in zip(keys, replies[::2], replies[1::2])
-        if isinstance(payload, str) and isinstance(ttl, int)
+        if isinstance(payload, bytes) and isinstance(ttl, int)
     ]
 
 

@@ -14,7 +14,16 @@ from .....pipeline.errors import ValidationError
 from ...config.desired import Instance
 from ...read.discovery import read_views
 from ...read.resp import Client, CommandError, Credentials, Word
-from ...read.transfer import TargetCluster, TransferError, call_all, connect, read_libraries
+from ...read.transfer import (
+    VALUE_SECONDS,
+    EvictionWatch,
+    TargetCluster,
+    TransferError,
+    call_all,
+    connect,
+    explain_refused_key,
+    read_libraries,
+)
 from ...rules import checks
 from ...rules.merge import build_topology
 from ...rules.model import Member, Topology, View
@@ -50,6 +59,8 @@ class Executor:
     progress: Progress = field(default_factory=Progress)
     keep_dir: str = ""
     """Directory on this host for copies of the keys that a step deletes. Without it, such a step fails."""
+    checks_memory: bool = True
+    """Whether keys move only to where they have room."""
     done: list[str] = field(default_factory=list)
     """Descriptions of the steps that were carried out."""
     views: list[View] = field(default_factory=list)
@@ -73,7 +84,7 @@ class Executor:
                 elif not self._run_step(step):
                     return False
             except (CommandError, OSError, TransferError, ExecutionError) as error:
-                raise ExecutionError(f"cannot {step_description}: {error}") from None
+                raise ExecutionError(f"cannot {step_description}: {explain_refused_key(error)}") from None
             self.done.append(step_description + copy)
         return True
 
@@ -258,7 +269,12 @@ class Executor:
             clients = [stack.enter_context(self._connect(node)) for node in (step.source, step.target, *linked)]
             source = MoveEndpoint(step.source, clients[0])
             target = MoveEndpoint(step.target, clients[1], clients[2:])
+            for client in clients:
+                client.set_timeout(VALUE_SECONDS)
+            watch = EvictionWatch(target.client)
             for slot in slots:
+                if self.checks_memory and not step.is_resumed:
+                    watch.check()
                 move_slot(slot, source, target, self.pace, self.progress, keep_dir=self.keep_dir)
                 self.progress.moved += 1
                 self.progress.report(where)
@@ -273,7 +289,9 @@ class Executor:
             contextlib.closing(TargetCluster([self._addresses[step.member]], self.credentials)) as cluster,
             self._connect(step.node) as source,
         ):
-            cluster.copy(source)
+            if self.checks_memory:
+                cluster.check_room(source, {})
+            cluster.copy(source, may_evict=not self.checks_memory)
 
     def _copy_functions(self, step: steps.CopyFunctions) -> None:
         with self._connect(step.source) as source:

@@ -12,6 +12,7 @@ from typing import Optional
 from .....pipeline.errors import ValidationError, raise_errors
 from ...config.desired import DesiredTopology, Instance
 from ...config.facts import Shard
+from ...config.memory import MAKE_ROOM_OR_ACCEPT
 from ...read.discovery import read_views
 from ...read.resp import Credentials
 from ...rules import checks
@@ -19,6 +20,7 @@ from ...rules.merge import build_topology
 from ...rules.model import Topology, View
 from ...types import Preview
 from ..effects import describe_step_effect
+from . import room
 from .builder import Plan
 from .compare import compare_keys
 from .execute import POLL_SECONDS, ExecutionError, Executor
@@ -122,17 +124,17 @@ def preview_changes(desired: DesiredTopology, credentials: Credentials, timeout:
             result["steps"] = [f"plan the repair of the cluster after the start of {', '.join(stopped)}"]
             return result
         plan = _plan_with_consent(desired, topology)
+        add_steps(result, plan, topology, credentials)
     except ValidationError as error:
         result["errors"] = error.messages
         return result
-    add_steps(result, plan)
     if "remove" not in desired.allowed_repairs:
         result["moves"] = [
             describe_step(step, plan.names) for step in plan.steps if isinstance(step, Move) and not step.is_resumed
         ]
         result["removed"] = [member.name for member in list_undeclared(desired, topology)]
     result["unfinished"] = list(plan.unfinished)
-    result["warnings"] = list(plan.warnings)
+    result["warnings"] += plan.warnings
     result["losses"] = list(plan.list_losses())
     return result
 
@@ -145,8 +147,12 @@ def _plan_with_consent(desired: DesiredTopology, topology: Topology) -> Plan:
         return plan_present(replace(desired, allow_data_move=True), topology)
 
 
-def add_steps(preview: Preview, plan: Plan) -> None:
-    """Put the steps of a plan into a preview."""
+def add_steps(preview: Preview, plan: Plan, topology: Topology, credentials: Credentials) -> None:
+    """Put the steps of a plan into a preview, with the memory that they need. Raises ValidationError."""
+    loads = room.measure_moves(plan, topology, credentials)
+    preview["needs"] = room.list_needs(plan, topology, loads)
+    preview["limits"] = room.collect_limits(topology)
+    preview["warnings"] += room.describe_slow_keys(plan, loads)
     preview["steps"] = plan.descriptions
     preview["effects"] = dict(zip(plan.descriptions, map(describe_step_effect, plan.steps)))
 
@@ -158,6 +164,8 @@ def create_empty_preview() -> Preview:
         effects={},
         moves=[],
         removed=[],
+        needs=[],
+        limits={},
         majority="",
         errors=[],
         unfinished=[],
@@ -217,6 +225,7 @@ def reconcile(
             problems = checks.find_problems(desired, topology, views)
         else:
             problems = check_health(topology) if outcome.done or plan.awaited_replicas else []
+        _require_room(plan, topology, executor)
         if is_check or not (plan.steps or problems):
             break
         if rounds > ROUNDS:
@@ -237,6 +246,16 @@ def reconcile(
     outcome.shards = checks.list_shards(topology)
     outcome.masters_by_machine = topology.count_masters_by_machine()
     return outcome
+
+
+def _require_room(plan: Plan, topology: Topology, executor: Executor) -> None:
+    """Raise ValidationError unless the keys of this round fit. Those of a later one must not keep a repair back."""
+    limits = room.collect_limits(topology)
+    if executor.checks_memory and any(limits.values()):
+        plan = replace(plan, steps=plan.steps[: plan.replan_after])
+        needs = room.list_needs(plan, topology, room.measure_moves(plan, topology, executor.credentials))
+        if shortages := room.list_shortages(needs, limits):
+            raise ValidationError(f"the keys do not fit: {'; '.join(shortages)}. {MAKE_ROOM_OR_ACCEPT}")
 
 
 def _has_steps(planner: Callable[[Topology], Plan], topology: Topology) -> bool:

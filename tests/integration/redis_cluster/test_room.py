@@ -1,0 +1,72 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""No keys move to masters that would evict others for them. Real servers."""
+
+from __future__ import annotations
+
+import contextlib
+import getpass
+import os
+from typing import Any
+from unittest import mock
+
+import pytest
+from module_utils.pipeline.errors import ValidationError
+from module_utils.systems.redis_cluster.change.instance.snapshot import serve_files
+from module_utils.systems.redis_cluster.change.topology import room
+from module_utils.systems.redis_cluster.change.topology.execute import ExecutionError
+from module_utils.systems.redis_cluster.read.transfer import TargetCluster, TransferError
+
+pytestmark = pytest.mark.slow
+
+
+def list_writes(prefix: str, count: int) -> list[list[Any]]:
+    return [["SET", f"{prefix}{number}", os.urandom(50_000), "EX", 999] for number in range(count)]
+
+
+def fill(servers: Any, letters: str) -> None:
+    """Each master gets about 7 of its 8.5 MB."""
+    desired = servers.declare(letters, replicas=0)
+    options = "--maxmemory 8500kb --maxmemory-policy volatile-lru".split()
+    servers.start(*(instance.address for instance in desired.instances), more=options)
+    servers.operate(desired)
+    for command in list_writes("live", 95 * len(letters)):
+        servers.route_when_up(desired.instances[0].address, *command)
+
+
+def ask_all(servers: Any, *words: str) -> list[Any]:
+    return [servers.ask(address, *words) for address in servers.processes]
+
+
+def test_a_restore_evicts_no_live_key(servers: Any) -> None:
+    fill(servers, "abc")
+    with (
+        contextlib.closing(TargetCluster(list(servers.processes), servers.credentials)) as target,
+        serve_files(str(servers.binary), getpass.getuser(), str) as source,
+    ):
+        source.pipeline(list_writes("live", 285) + list_writes("old", 45))
+        reserved = target.check_room(source, {})
+        with pytest.raises(TransferError, match="do not fit"):
+            target.check_room(source, reserved)
+        assert target.copy(source).copied == 45
+        assert sum(ask_all(servers, "DBSIZE")) == 330
+        source.pipeline(list_writes("old", 285))
+        with pytest.raises(TransferError, match="has evicted"):
+            target.copy(source)
+        assert target.copy(source, may_evict=True).copied
+
+
+def test_a_shard_leaves_only_if_the_others_have_room(servers: Any) -> None:
+    fill(servers, "abcd")
+    before = ask_all(servers, "DBSIZE")
+    fewer = servers.declare("abc", replicas=0)
+    with pytest.raises(ValidationError, match="target-lacks-memory"):
+        servers.operate(fewer)
+    assert ask_all(servers, "DBSIZE") == before
+    with mock.patch.object(room, "measure_moves", return_value={}), pytest.raises(ExecutionError, match="has evicted"):
+        servers.operate(fewer)
+    remaining = sum(ask_all(servers, "DBSIZE"))
+    assert remaining > sum(before) - 10
+    ask_all(servers, "CONFIG", "SET", "maxmemory", "10mb")
+    servers.operate(fewer)
+    assert sum(ask_all(servers, "DBSIZE")) == remaining

@@ -1,0 +1,180 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""docs/examples/large-redis.md on lab nodes, while redis-py writes."""
+
+from __future__ import annotations
+
+import json
+import os
+import subprocess
+import sys
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+from module_utils.host.process import poll
+from steadfast_examples import Example, read_example
+from steadfast_verbs import has_changed, open_example, run_verb
+
+pytestmark = pytest.mark.logged
+MEMBERS = ("db1", "db2", "db3")
+#: The lab has a smaller one for the first example.
+LIMIT = {"redis_cluster_maxmemory": yaml.safe_load(read_example("large_redis"))["redis_cluster_maxmemory"]}
+
+
+class SshExample(Example):
+    """The same machines, by SSH with sudo."""
+
+    @property
+    def uses_ssh(self) -> bool:
+        return True
+
+
+class FilledExample(Example):
+    def build(self) -> None:
+        BY_SSH.boot()
+        self.write_inventory()
+        self.provision()
+        ask_application("fill")
+
+
+BY_SSH = SshExample("large_redis", "workload", {**LIMIT, "ansible_become": True})
+EXAMPLE = FilledExample("large_redis", "workload", LIMIT)
+
+
+def shell(node: str, command: str) -> str:
+    return EXAMPLE.lab.execute(node, "sh", "-c", command)[1]
+
+
+def ask(node: str, command: str) -> str:
+    """Return the replies of both instances of a node."""
+    login = "REDISCLI_AUTH=$(cat /etc/steadfast-redis/password)"
+    return shell(node, f"for port in 7000 7001; do {login} redis-cli -p $port {command} 2>&1; done")
+
+
+def count_masters() -> list[int]:
+    return [ask(node, "info replication").count("role:master") for node in MEMBERS]
+
+
+def start_application(command: str) -> subprocess.Popen[str]:
+    hosts = json.loads((EXAMPLE.directory / "lab-inventory.yml").read_text())["all"]["hosts"]
+    network = ["nsenter", "--net", f"--target={EXAMPLE.lab.state.nodes['client'].pid}"]
+    program = [sys.executable, str(Path(__file__).with_name("redis_application.py")), command]
+    return subprocess.Popen(
+        ["timeout", "1800", *network, *program, *(hosts[node]["lab_addresses"]["service"] for node in MEMBERS)],
+        env={**os.environ, "REDISCLI_AUTH": shell("db1", "cat /etc/steadfast-redis/password")},
+        stdin=subprocess.PIPE,
+        stdout=subprocess.PIPE,
+        text=True,
+    )
+
+
+def ask_application(command: str) -> Any:
+    return json.loads(start_application(command).communicate(timeout=600)[0])
+
+
+@contextmanager
+def watch(*, is_planned: bool = True) -> Iterator[None]:
+    with start_application("write") as application:
+        yield
+        result = json.loads(application.communicate(timeout=120)[0])
+    print("redis-py:", result)
+    assert result["writes"] > 20
+    assert result["pause_s"] < (10 if is_planned else 30)
+    assert not (is_planned and result["lost"])
+
+
+def measure_verb(verb: str, *options: str) -> int:
+    """Run a verb by SSH with sudo. Return the MB of the largest process on the controller."""
+    BY_SSH.write_inventory()
+    with BY_SSH.start_playbook(f"steadfast.ha.redis_cluster_{verb}", "-e", "ha_backup=backup", *options) as process:
+        output = "".join(process.stdout or ())
+        _pid, status, usage = os.wait4(process.pid, 0)
+    EXAMPLE.write_inventory()
+    assert not status, output[-5000:]
+    print(verb, *options, usage.ru_maxrss >> 10, "MB")
+    return usage.ru_maxrss >> 10
+
+
+@pytest.fixture(scope="module")
+def digest() -> Iterator[Any]:
+    with open_example(EXAMPLE):
+        result = ask_application("digest")
+        assert (result["keys"], result["words"]) == (10_002, 31)
+        yield result
+
+
+@pytest.fixture(autouse=True)
+def _keeps_all_values(digest: Any) -> Iterator[None]:
+    EXAMPLE.write_inventory()
+    yield
+    assert ask_application("digest") == digest
+
+
+def test_a_second_run_changes_nothing_and_verify_passes() -> None:
+    with watch():
+        assert not has_changed(run_verb(EXAMPLE, ""))
+        run_verb(EXAMPLE, "verify")
+
+
+def test_a_backup_needs_no_memory_and_is_restored_only_if_all_of_it_fits() -> None:
+    """Ansible's fetch would need several times the size of a snapshot: ansible/ansible#31194."""
+    limit = measure_verb("backup", "--check") + 40
+    assert measure_verb("backup") < limit
+    assert sum(path.stat().st_size for path in EXAMPLE.directory.glob("backup/*.rdb")) > 500_000_000
+    ask_application("delete")
+    remaining = ask_application("digest")
+    # Only the snapshot with the large key does not fit.
+    for node in MEMBERS:
+        ask(node, "config set maxmemory 250mb")
+    assert "target-lacks-memory" in run_verb(EXAMPLE, "restore", fails=True, ha_backup="backup")
+    assert ask_application("digest") == remaining
+    for node in MEMBERS:
+        ask(node, f"config set maxmemory {LIMIT['redis_cluster_maxmemory']}")
+    assert measure_verb("restore") < limit
+    assert not any(shell(node, "ls -d /var/tmp/steadfast-redis-*") for node in MEMBERS)
+
+
+def test_a_shard_is_added_and_is_removed_only_if_the_others_have_room() -> None:
+    path = EXAMPLE.directory / "inventory.yml"
+    inventory = yaml.safe_load(path.read_text())
+    inventory["all"]["children"]["redis_cluster"]["hosts"]["db4"] = None
+    path.write_text(yaml.safe_dump(inventory))
+    leaving: dict[str, Any] = {"ha_accept": "data-move", "redis_cluster_leaving": ["db4:7000", "db4:7001"]}
+    small = [{"port": port, "maxmemory": "280mb"} for port in (7000, 7001)]
+    with watch():
+        assert "MB moves from" in run_verb(EXAMPLE, "", ha_accept="data-move")
+        output = run_verb(EXAMPLE, "", fails=True, redis_cluster_instances=small, **leaving)
+        assert "target-lacks-memory" in output
+        assert not has_changed(output)
+        # The large key then ends the link to the replica of its target: redis/redis#6999.
+        for node in MEMBERS:
+            ask(node, "config set client-output-buffer-limit 'replica 64mb 0 0'")
+        run_verb(EXAMPLE, "", **leaving)
+    assert any(shell(node, "journalctl -u 'steadfast-redis@*' | grep 'output buffer limits'") for node in MEMBERS)
+    EXAMPLE.write_inventory()
+    run_verb(EXAMPLE, "spread")
+
+
+def test_the_drill_passes_with_protected_writes() -> None:
+    with watch(is_planned=False):
+        output = EXAMPLE.check_playbook("steadfast.ha.drill", "-e", "drill_confirm=yes")
+    assert "not tested" not in output
+
+
+def test_maintain_reboots_each_node_and_loses_no_write() -> None:
+    with watch():
+        run_verb(EXAMPLE, "maintain", maintain_reboot=True)
+
+
+def test_the_failback_respects_a_drain() -> None:
+    run_verb(EXAMPLE, "drain", ha_node="db1")
+    assert poll(lambda: all(ask(node, "client list").count("quiet=1") == 2 for node in MEMBERS), bool, 180, 10)
+    time.sleep(20)
+    assert count_masters()[0] == 0
+    run_verb(EXAMPLE, "undrain", ha_node="db1")
+    assert count_masters() == [1, 1, 1]
