@@ -37,9 +37,12 @@ def finish_plan(machine: Machine, _assess: Assess) -> Phase:
     steps: list[PlannedStep] = []
     for drill in machine.queue:
         steps += plan_steps(settings, cluster, drill["steps"], probes, steps[-1].target if steps else "")
+        if steps[-1].rebuild:
+            break
     profile = cluster.profile
     progress = machine.progress
-    lines = [f"{settings.system or 'Cluster'}: {', '.join(settings.nodes)}. {profile.summary if profile else ''}"]
+    subject = " behind ".join(settings.systems) or "Cluster"
+    lines = [f"{subject}: {', '.join(settings.nodes)}. {profile.summary if profile else ''}"]
     targets = ", ".join(f"{probe['name']} ({format_target(probe)})" for probe in probes)
     lines.append(f"The client is {describe_client(machine)}. It asks: {targets}.")
     if progress:
@@ -49,6 +52,8 @@ def finish_plan(machine: Machine, _assess: Assess) -> Phase:
     rows = [[planned.title, planned.target, _describe_effect(planned)] for planned in steps]
     lines += ["", format_table(["FAULT", "NODE (NOW)", "CLIENTS NOTICE"], rows)]
     lines += ["", profile.warning] if profile and profile.warning else []
+    if steps and steps[-1].rebuild:
+        lines += ["", f"WARNING: The drill ends after '{steps[-1].title}'. {steps[-1].rebuild}"]
     if warnings := describe_other_systems(settings, cluster, steps):
         lines += ["", *warnings]
     if profile and profile.processes:
@@ -75,13 +80,15 @@ def request_verdict(machine: Machine, _host: str) -> Request:
     if machine.progress:
         about.update(seed=machine.progress["seed"], order=", ".join(machine.progress["order"]))
     reader = settings.log_reader or (profile.log_reader if profile else "key-value")
+    readers = profile.log_readers if profile else {}
+    subject = " behind ".join(settings.systems) or ", ".join(settings.nodes)
     return Request(
         report={
             "report_dir": machine.report_dir,
-            "title": settings.title or f"Failover drill: {settings.system or ', '.join(settings.nodes)}",
+            "title": settings.title or f"Failover drill: {subject}",
             "about": about,
             "run_id": _format_run_id(machine),
-            "run_title": measurement.planned.title,
+            "run_title": ": ".join(filter(None, [settings.label, measurement.planned.title])),
             "samples": measurement.samples,
             "fault": measurement.fault,
             "client_clock": machine.clocks[machine.client],
@@ -90,7 +97,7 @@ def request_verdict(machine: Machine, _host: str) -> Request:
                     "node": node,
                     "text": text,
                     "format": settings.log_format,
-                    "reader": reader,
+                    "reader": readers.get(node, reader),
                     "clock": machine.clocks.get(node, _UNKNOWN_CLOCK),
                 }
                 for node, text in measurement.logs.items()
@@ -126,7 +133,8 @@ def finish_verdict(machine: Machine, _assess: Assess) -> Phase:
     if len(verdicts) < len(machine.steps):
         return _begin_step(machine)
     machine.step_verdicts = []
-    if "inconclusive" in verdicts and "fail" not in verdicts and machine.attempt < machine.settings.tries:
+    can_go_on = not machine.current.planned.rebuild
+    if can_go_on and "inconclusive" in verdicts and "fail" not in verdicts and machine.attempt < machine.settings.tries:
         machine.attempt += 1
         machine.messages.append(
             f"The drill could not be judged. Try {machine.attempt} of {machine.settings.tries} follows."
@@ -138,7 +146,7 @@ def finish_verdict(machine: Machine, _assess: Assess) -> Phase:
         machine.progress["done"].append(name)
     machine.attempt = 1
     machine.queue = machine.queue[1:]
-    return _begin_step(machine) if machine.queue else Phase.END
+    return _begin_step(machine) if machine.queue and can_go_on else Phase.END
 
 
 def find_failure(machine: Machine) -> str:
@@ -146,7 +154,8 @@ def find_failure(machine: Machine) -> str:
     if machine.error:
         can_resume = machine.progress and machine.verdicts
         advice = " The same command goes on from here. For a new day, add -e drill_resume_enabled=false."
-        return machine.error + (advice if can_resume else _describe_steps_left(machine))
+        cluster = f"{machine.settings.label}: " if machine.settings.label else ""
+        return cluster + machine.error + (advice if can_resume else _describe_steps_left(machine))
     verdicts = list(machine.verdicts.values())
     counts = {"failed": verdicts.count("fail"), "could not be judged": verdicts.count("inconclusive")}
     if machine.settings.probes:
@@ -154,14 +163,14 @@ def find_failure(machine: Machine) -> str:
         counts["did not test a measure of their budget"] = verdicts.count("untested")
     failures = [f"{count} of {len(verdicts)} drills {outcome}" for outcome, count in counts.items() if count]
     if failures and machine.settings.enforce:
-        ending = "" if machine.faults else " All faults have ended."
+        ending = "" if machine.broken_nodes else " All faults have ended."
         return f"{', and '.join(failures)}. See {machine.report_dir}/report.html.{ending}"
     return ""
 
 
 def _describe_steps_left(machine: Machine) -> str:
     titles = [f"'{format_title(step)}'" for drill in machine.queue for step in drill["steps"]]
-    titles = titles[len(machine.step_verdicts) :]
+    titles = titles[len(machine.step_verdicts) :] + [settings.label for settings in machine.following]
     return f" Not measured: {', '.join(titles)}." if machine.verdicts and titles else ""
 
 
@@ -233,6 +242,7 @@ def _begin_step(machine: Machine) -> Phase:
     """Start the next step. All steps of a drill are planned before its first one, while there is no fault."""
     if not machine.step_verdicts:
         machine.probes = list_probes(machine)
+        machine.sessions = {}
         machine.cluster_before = machine.cluster
         steps = machine.queue[0]["steps"]
         machine.steps = plan_steps(machine.settings, machine.cluster, steps, machine.probes, machine.last_target)

@@ -82,6 +82,8 @@ class PlannedStep:
     missed_failover_ms: float = 0
     #: whether the node that has the VIP vanishes, so that a client of that VIP has to notice something
     loses_vip_holder: bool = False
+    #: see ``Profile.rebuilds``; or ''
+    rebuild: str = ""
 
     @property
     def fault(self) -> str:
@@ -106,7 +108,8 @@ def plan_steps(
         bound = bound and replace(bound, outage_ms=bound.outage_ms * settings.budget_factor)
         is_unwatched = effect is Effect.SERVICE and not _is_service_monitored(cluster.profile)
         budgets, is_derived = _merge_budgets(settings, cluster, step, probes, bound)
-        is_healed = following is None or step.get("heal", following["fault"] not in RETURNS)
+        rebuild = _find_rebuild(cluster.profile, target, effect)
+        is_healed = following is None or bool(rebuild) or step.get("heal", following["fault"] not in RETURNS)
         watch_s = _compute_watch_s(cluster.profile, effect, bound)
         seconds = (
             _SPARE_S + (0 if is_healed else _NEXT_STEP_S) + 2 * max(watch_s, bound.outage_ms / 1000 if bound else 0)
@@ -138,8 +141,11 @@ def plan_steps(
                 loses_vip_holder=step["fault"] in ("power_off", "isolate") and _has_vip(cluster.profile, target),
                 restarts_unit=options.get("unit", "") if is_unwatched and step["fault"] == "process_kill" else "",
                 cleanup_command=previous.cleanup_command if previous and step["fault"] in RETURNS else cleanup,
+                rebuild=rebuild,
             )
         )
+        if rebuild:
+            break
     return planned
 
 
@@ -158,10 +164,18 @@ def find_data_risk(planned: PlannedStep, cluster: Cluster) -> str:
 
 def describe_other_systems(settings: Settings, cluster: Cluster, steps: Sequence[PlannedStep]) -> list[str]:
     """Return a warning for each node that also runs other systems, if a step breaks more than one unit."""
-    if not settings.system or all(planned.fault in (*_UNIT_FAULTS, "heal") for planned in steps):
+    losses = [planned for planned in steps if planned.fault not in (*_UNIT_FAULTS, *RETURNS)]
+    if not settings.system:
         return []
-    # Not only the present targets: the holder changes during a series.
-    others = {node: sorted(set(facts.get("systems", ())) - {settings.system}) for node, facts in cluster.facts.items()}
+    targets = {planned.target for planned in losses}
+    if any(planned.step["target"] not in settings.nodes for planned in losses):
+        # The holder changes during a series.
+        targets.update([cluster.profile.holder, *cluster.profile.standbys] if cluster.profile else settings.nodes)
+    others = {
+        node: sorted(set(facts.get("systems", ())) - set(settings.systems))
+        for node, facts in cluster.facts.items()
+        if node in targets
+    }
     return [
         f"WARNING: {node} also runs {', '.join(names)}. Its loss interrupts their clients, too"
         f"{', and Pacemaker may fence it' if 'pacemaker' in names else ''}. "
@@ -185,6 +199,10 @@ def get_unit(settings: Settings, cluster: Cluster, node: str) -> str:
 
 def _choose_target(settings: Settings, cluster: Cluster, step: Step, last_target: str) -> str:
     target = step["target"]
+    if target == "balancer" and target not in settings.nodes:
+        if cluster.profile is None:
+            raise DrillError(f"'{format_title(step)}': the balancer is not known. {cluster.profile_error}.")
+        return cluster.profile.balancer
     if target not in ("holder", "other"):
         return last_target if target == "last" else target
     if len(cluster.holders) != 1:
@@ -262,7 +280,7 @@ def _build_start_options(profile: Profile, unit: str) -> FaultOptions:
 
 
 def _has_vip(profile: Optional[Profile], node: str) -> bool:
-    return profile is not None and bool(profile.vips) and profile.holder == node
+    return profile is not None and bool(profile.vips) and node == (profile.balancer or profile.holder)
 
 
 def _is_unit_among(unit: str, units: Sequence[str]) -> bool:
@@ -275,7 +293,9 @@ def _is_service_monitored(profile: Optional[Profile]) -> bool:
     Unknown counts as yes: to start a service that the cluster has moved would make it run twice. A profile describes
     one address. If there are more, the service may belong to another one.
     """
-    return profile is None or len(set(profile.vips)) > 1 or Effect.SERVICE in profile.bounds.get(profile.holder, {})
+    if profile is None or len(set(profile.vips)) > 1:
+        return True
+    return Effect.SERVICE in profile.bounds.get(profile.balancer or profile.holder, {})
 
 
 def _find_bound(profile: Optional[Profile], target: str, effect: Optional[Effect]) -> Optional[Bound]:
@@ -285,6 +305,10 @@ def _find_bound(profile: Optional[Profile], target: str, effect: Optional[Effect
         return NO_OUTAGE
     bounds = profile.bounds[target]
     return bounds.get(effect) or bounds.get(_SIMILAR_EFFECTS.get(effect, effect))
+
+
+def _find_rebuild(profile: Optional[Profile], target: str, effect: Optional[Effect]) -> str:
+    return profile.rebuilds.get(target, {}).get(effect, "") if profile and effect else ""
 
 
 def _add_return(loss: Bound, return_bound: Optional[Bound]) -> Bound:
