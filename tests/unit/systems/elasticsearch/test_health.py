@@ -144,7 +144,7 @@ DRAINED = {"filter": 'node matches cluster setting [cluster.routing.allocation.e
         ({"same_shard": "has a copy"}, {"awareness": "no"}, 2, False),
     ],
 )
-def test_a_rule_that_leaves_one_copy_fails_verify_and_blocks_no_change(
+def test_a_rule_that_leaves_one_copy_fails_verify_and_a_change_needs_consent(
     es2: dict[str, str], es3: dict[str, str], copies: int, is_failure: bool
 ) -> None:
     decisions = [
@@ -163,6 +163,7 @@ def test_a_rule_that_leaves_one_copy_fails_verify_and_blocks_no_change(
     assert ["logs[0]" in problem for problem in problems] == [True] * is_failure
     assert health.check_node(cluster.states["es1"], has_absent=True) == []
     assert health.check_stop(cluster.states["es1"], "es1", 3) == health.check_no_worse(cluster.states["es1"], []) == []
+    cluster.accept = "stops-last-copy" if is_failure else ""
     assert len(cluster.plan().turns) == 3
 
 

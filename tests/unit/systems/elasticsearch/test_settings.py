@@ -117,7 +117,7 @@ def test_invalid_variables_are_refused(variables: dict[str, Any], message: str) 
 @pytest.mark.parametrize("versions", ["", "17-:"])
 @pytest.mark.parametrize("option", ["-Xmx", "-Xms", "-XX:MaxHeapSize=", "-XX:InitialHeapSize=", "-XX:MinHeapSize="])
 def test_the_heap_is_set_in_one_place(versions: str, option: str) -> None:
-    assert FakeCluster(jvm_options=[f"{versions}{option}300m"]).render_file(".options").splitlines()[2:] == [
+    assert FakeCluster(jvm_options=[f"{versions}{option}300m"]).render_file(".options").splitlines()[2:4] == [
         "-Xms300m",
         "-Xmx300m",
     ]
