@@ -17,6 +17,7 @@ breaking_changes:
   - elasticsearch - a change that restarts a node needs ``-e ha_accept=stops-last-copy`` if allocation rules keep the replica of one of its shards away.
   - elasticsearch - each version gets ``-XX:+ExitOnOutOfMemoryError``. Copy it into a template of your own.
 bugfixes:
+  - redis_cluster - a move of slots waits up to ten minutes for a replica that a large key has forced into a full copy.
   - redis_cluster - a backup with keys of a module can be restored. A snapshot that cannot be read is reported with its cause.
   - redis_cluster - a backup no longer passes through the memory of the controller.
   - redis_cluster - a system call that the unit forbids fails, and no longer ends a server with a module.

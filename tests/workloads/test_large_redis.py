@@ -42,7 +42,9 @@ class FilledExample(Example):
         ask_application("fill")
 
 
-BY_SSH = SshExample("large_redis", "workload", {**LIMIT, "ansible_become": True})
+#: Without -C: to compress random values would take most of the time.
+SSH = {"ansible_become": True, "ansible_ssh_args": "-o ControlMaster=auto -o ControlPersist=60s"}
+BY_SSH = SshExample("large_redis", "workload", {**LIMIT, **SSH})
 EXAMPLE = FilledExample("large_redis", "workload", LIMIT)
 
 

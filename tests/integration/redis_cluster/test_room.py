@@ -13,7 +13,7 @@ from unittest import mock
 import pytest
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.redis_cluster.change.instance.snapshot import serve_files
-from module_utils.systems.redis_cluster.change.topology import room
+from module_utils.systems.redis_cluster.change.topology import migrate, room
 from module_utils.systems.redis_cluster.change.topology.execute import ExecutionError
 from module_utils.systems.redis_cluster.read.transfer import TargetCluster, TransferError
 
@@ -70,3 +70,24 @@ def test_a_shard_leaves_only_if_the_others_have_room(servers: Any) -> None:
     ask_all(servers, "CONFIG", "SET", "maxmemory", "10mb")
     servers.operate(fewer)
     assert sum(ask_all(servers, "DBSIZE")) == remaining
+
+
+def test_a_move_waits_for_a_replica_that_a_large_key_has_cut_off(six: Any) -> None:
+    servers, desired = six
+    servers.operate(desired)
+    topology = servers.topology(desired)
+    slot = servers.ask(desired.instances[0].address, "CLUSTER", "KEYSLOT", "large")
+    source, target, _other = sorted(topology.list_serving_masters(), key=lambda master: slot not in master.slots)
+    servers.route_when_up(source.address, "SET", "large", os.urandom(5_000_000))
+    limits = ("client-output-buffer-limit", "replica 2mb 0 0", "repl-diskless-sync-delay", 6)
+    servers.ask(target.address, "CONFIG", "SET", *limits)
+    with (
+        servers.client(source.address) as sender,
+        servers.client(target.address) as receiver,
+        servers.client(topology.list_replicas(target.id)[0].address) as replica,
+        mock.patch.object(migrate, "MIGRATE_SECONDS", 3),
+    ):
+        ends = (migrate.MoveEndpoint(source.id, sender), migrate.MoveEndpoint(target.id, receiver, [replica]))
+        migrate.move_slot(slot, *ends, migrate.Pace(), migrate.Progress(), keep_dir=str(servers.keep_dir))
+        assert "sync_full:2" in receiver.call("INFO", "stats")
+        assert replica.call("DBSIZE") == 1

@@ -24,6 +24,8 @@ from ...read.transfer import TransferError
 from .dump import Snapshot, dump_keys, write_snapshot
 
 MIGRATE_SECONDS = 20.0
+#: for a replica that has to copy its whole master again
+FULL_SYNC_SECONDS = 600.0
 WRITE_SECONDS = 0.5
 #: The file of a batch that is on its way begins with this, and with the replication id of the target.
 _BATCH_PREFIX = "moving-"
@@ -146,10 +148,19 @@ def _wait_for_replicas(target: MoveEndpoint) -> None:
         return int(_read_replication(client)["master_repl_offset"])
 
     offset = read_offset(target.client)
-    if not poll(lambda: min(map(read_offset, target.replicas)) >= offset, bool, MIGRATE_SECONDS, 0.002):
-        raise TransferError(
-            f"the replicas of the target master have not received the moved keys after {MIGRATE_SECONDS:g} s"
-        )
+    started_at = time.monotonic()
+    while not poll(lambda: min(map(read_offset, target.replicas)) >= offset, bool, MIGRATE_SECONDS, 0.002):
+        seconds = time.monotonic() - started_at
+        if seconds > FULL_SYNC_SECONDS or not _is_in_full_sync(target):
+            raise TransferError(
+                f"the replicas of the target master have not received the moved keys after {seconds:.0f} s"
+            )
+
+
+def _is_in_full_sync(target: MoveEndpoint) -> bool:
+    """A key that is larger than client-output-buffer-limit ends the links to the replicas: redis/redis#6999."""
+    text = "".join(client.call("INFO", "replication") for client in (target.client, *target.replicas))
+    return "state=wait_bgsave" in text or "master_sync_in_progress:1" in text
 
 
 def _migrate_keys(keys: Sequence[str], client: Client, target: MoveEndpoint) -> None:
