@@ -200,7 +200,7 @@ class Failover(TypedDict):
 
 
 class AgentReport(TypedDict):
-    """What is wrong with a health check or a cloud address on this node."""
+    """What is wrong with a health check, a cloud address or an alert on this node."""
 
     #: the resource
     name: str
@@ -217,6 +217,7 @@ class SlowFacts(TypedDict):
 
     checks: list[AgentReport]
     cloud_addresses: list[AgentReport]
+    alerts: list[AgentReport]
     failover: Failover
     #: an alert, a resource or a fence device that may run here -> the files that it needs, and that this node lacks
     missing_files: dict[str, list[str]]
@@ -229,6 +230,8 @@ class Prediction(TypedDict):
 
     #: why the verb has to be refused
     errors: list[str]
+    #: why no other instance can take over from a promoted one
+    replica_errors: list[str]
     #: what clients would notice
     effects: list[str]
     #: whether one of these is a stop and a start elsewhere
@@ -252,6 +255,8 @@ class State(Status, DaemonState):  # type: ignore[misc]  # both bases declare 'r
     corosync: CorosyncState
     #: by the keys of ``pacemaker_services``
     units: dict[str, UnitState]
+    #: whether the start guard keeps Pacemaker stopped. Then ``manual_stop`` has its reason, and no run starts it.
+    needs_rebuild: bool
     #: pcsd or qdevice -> a warning, if an operator has stopped it
     stopped_helpers: dict[str, str]
     interfaces: Interfaces
@@ -366,7 +371,8 @@ class Config(TypedDict):
     packages: Packages
     environment: RenderedFile
     agents: list[RenderedFile]
-    boot_delay: RenderedFile
+    #: the delay at boot; with the agent pgsqlms also those that call the start guard
+    drop_ins: list[RenderedFile]
     #: that of the params, with what corosync.conf decides about the fencing of a pair
     configuration: Configuration
     #: whether an adopted cluster runs with these settings already, so that they work
@@ -397,7 +403,7 @@ class Validation(CommonValidation):
     upgrades: list[str]
     environment_differs: bool
     agents_differ: bool
-    boot_delay_differs: bool
+    drop_ins_differ: bool
     #: units of declared resources that start at boot
     enabled_units: list[str]
     #: declared resources that are active on this node already

@@ -36,6 +36,8 @@ DEFAULT_LAYOUT = Layout(
         "pcsd": "pcsd.service",
     },
 )
+#: unless PCMK_logfile names another one
+DEFAULT_LOG_PATH = "/var/log/pacemaker/pacemaker.log"
 #: fixed by the OCF standard
 AGENT_DIR = "/usr/lib/ocf/resource.d"
 LINK_AGENT_PATH = f"{AGENT_DIR}/steadfast/link"
@@ -44,6 +46,9 @@ FENCE_AGENT_DIR = "/usr/sbin"
 CHECK_AGENT_PATH = f"{AGENT_DIR}/steadfast/check"
 CLOUD_AGENT_PATH = f"{AGENT_DIR}/steadfast/cloud-address"
 LINK_FENCE_AGENT_PATH = f"{FENCE_AGENT_DIR}/fence_steadfast_link"
+START_GUARD_PATH = f"{FENCE_AGENT_DIR}/steadfast-pacemaker-guard"
+#: see start-guard.j2
+START_PERMIT_PATH = "/run/steadfast-pacemaker-may-start"
 LAYOUT_OPTION = {
     "type": "dict",
     "apply_defaults": True,
@@ -63,6 +68,12 @@ def get_boot_delay_path(layout: Layout) -> str:
     """Return the path of the role's drop-in for Pacemaker's unit."""
     unit = layout["services"]["pacemaker"].removesuffix(".service")
     return f"/etc/systemd/system/{unit}.service.d/steadfast-boot-delay.conf"
+
+
+def list_guard_drop_ins(layout: Layout) -> list[str]:
+    """Return the paths of the drop-ins that call the start guard."""
+    units = [layout["services"][name].removesuffix(".service") for name in ("corosync", "pacemaker")]
+    return [f"/etc/systemd/system/{unit}.service.d/steadfast-start-guard.conf" for unit in units]
 
 
 def get_key_path(layout: Layout) -> str:
