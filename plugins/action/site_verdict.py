@@ -42,7 +42,8 @@ class ActionModule(ActionBase):
             [row["system"], ", ".join(row["nodes"]), row["result"].upper(), row["detail"].partition("\n")[0]]
             for row in rows
         ]
-        print_section("Result: verify", format_table(["SYSTEM", "NODES", "RESULT", "DETAIL"], cells))
+        advice = "Read the warnings above." if any(row["has_warnings"] for row in rows) else ""
+        print_section("Result: verify", format_table(["SYSTEM", "NODES", "RESULT", "DETAIL"], cells), advice)
         return {"clusters": rows, "error": f"{len(failed)} of {len(rows)} clusters failed." if failed else ""}
 
 

@@ -40,7 +40,7 @@ def stack() -> Iterator[WebStack]:
 
 
 def read_table(output: str) -> dict[str, str]:
-    return dict(re.findall(r"(?m)^(\w+)  .*  (HEALTHY|WARNINGS|FAILED) ", output.partition("Result: verify")[2]))
+    return dict(re.findall(r"(?m)^(\w+)  .*  (PASSED|FAILED) ", output.partition("Result: verify")[2]))
 
 
 def test_a_second_run_takes_the_back_ends_first_and_changes_nothing(stack: WebStack) -> None:

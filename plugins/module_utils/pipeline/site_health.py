@@ -26,8 +26,9 @@ class ClusterHealth(TypedDict):
 
     system: str
     nodes: list[str]
-    result: Literal["healthy", "warnings", "failed", "not checked"]
+    result: Literal["passed", "failed", "not checked"]
     detail: str
+    has_warnings: bool
 
 
 def judge_cluster(
@@ -35,14 +36,16 @@ def judge_cluster(
 ) -> ClusterHealth:
     """Return the row of a cluster. ``selected`` are the hosts that --limit leaves."""
     system = cluster.system
-    row = ClusterHealth(system=system, nodes=list(cluster.nodes), result="failed", detail="No member was reached.")
+    row = ClusterHealth(
+        system=system, nodes=list(cluster.nodes), result="failed", detail="No member was reached.", has_warnings=False
+    )
     reasons = [hosts[node].failed[system] for node in cluster.nodes if system in hosts[node].failed]
     passes = [hosts[node].passed[system] for node in cluster.nodes if system in hosts[node].passed]
     if reasons:
         return {**row, "detail": "\n".join(dict.fromkeys(filter(None, reasons))) or "The reason is above."}
     if passes:
         summary, outcome = passes[0]
-        return {**row, "result": "healthy" if outcome == ALL_PASSED else "warnings", "detail": summary}
+        return {**row, "result": "passed", "detail": summary, "has_warnings": outcome != ALL_PASSED}
     if set(cluster.nodes).isdisjoint(selected):
         return {**row, "result": "not checked", "detail": "--limit leaves it out."}
     return row

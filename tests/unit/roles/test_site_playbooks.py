@@ -15,7 +15,7 @@ def test_verify_goes_on_after_a_failure_and_ends_with_one_table(tmp_path: Path) 
     hosts = {**build_cluster("heartbeat", tmp_path, 1, is_down=True), **build_cluster("keepalived", tmp_path, 2)}
     run = run_plays(tmp_path, hosts, [{"import_playbook": "steadfast.ha.verify"}])
     rows = re.findall(r"(?m)^(\w+) +c\dn1, c\dn2 +(\w+)", run.output.partition("=== Result: verify")[2])
-    assert (run.code, rows) == (2, [("heartbeat", "FAILED"), ("keepalived", "WARNINGS")]), run.output
+    assert (run.code, rows) == (2, [("heartbeat", "FAILED"), ("keepalived", "PASSED")]), run.output
     assert "connection refused" in run.output.partition("=== Failed: heartbeat")[2]
 
 
