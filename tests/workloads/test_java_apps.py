@@ -31,6 +31,9 @@ WEB_XML = """<web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
     <web-resource-collection><url-pattern>/*</url-pattern></web-resource-collection>
     <auth-constraint><role-name>staff</role-name></auth-constraint>
   </security-constraint>
+  <security-constraint>
+    <web-resource-collection><url-pattern>/welcome.jsp</url-pattern></web-resource-collection>
+  </security-constraint>
   <security-role><role-name>staff</role-name></security-role>
   {}
 </web-app>"""
@@ -54,6 +57,7 @@ class JavaExample(Example):
         for name, login in LOGINS.items():
             with zipfile.ZipFile(self.directory / f"{name}.war", "w") as war:
                 war.writestr("WEB-INF/web.xml", WEB_XML.format(login))
+                war.writestr("welcome.jsp", "Welcome")
                 war.writestr("login.html", "Log in")
                 war.write(Path(__file__).with_name("java_apps") / "index.jsp", "index.jsp")
         page = (ROOT / "docs/examples/java-applications.md").read_text(encoding="utf-8")

@@ -18,6 +18,7 @@ from module_utils.pipeline.plan import Plan
 from module_utils.pipeline.types import Request
 from module_utils.systems.tomcat.change.catalina.sandbox import summarize_log
 from module_utils.systems.tomcat.config.file_set import File, FileSet
+from module_utils.systems.tomcat.read.ajp import Response
 from module_utils.systems.tomcat.system import TOMCAT
 from pipeline_run import consent, decide
 from tomcat_cluster import UNCHANGED, get_instance, list_warnings, render_cluster
@@ -85,6 +86,16 @@ def test_a_drill_says_that_sessions_are_not_tested(tmp_path: Path, web_xml: str,
     profile = describe_drill(nodes)
     assert reason in profile.untested["user"]["lost_sessions"]
     assert "not tested" in profile.warning
+
+
+def test_the_probe_ignores_the_ids_of_a_login_form(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    def fetch(_nodes: Nodes, _url: str, _host: str = "", cookie: str = "") -> Response:
+        return Response(200, (f"JSESSIONID=new{cookie.partition('=')[2]}",))
+
+    monkeypatch.setattr(Nodes, "_fetch", fetch)
+    profile = describe_drill(Nodes(tmp_path))
+    assert profile.untested
+    assert profile.probes[0]["session_cookie"] != "JSESSIONID"
 
 
 def test_401_without_a_container_login_fails(tmp_path: Path) -> None:

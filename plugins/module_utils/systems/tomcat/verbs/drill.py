@@ -28,6 +28,8 @@ _TAKEOVER_MS = 1000
 _APACHE_RESTART = Bound(1500, "systemd starts Apache again after a crash")
 #: A user waits for a slow answer. Each click that is due meanwhile counts as lost.
 _TIMEOUT_MS = 30000
+#: For a page that keeps no session. A login form changes the id at each request, and that is no loss.
+_NO_COOKIE = "none"
 
 
 def describe_drill(query: DrillQuery[State]) -> Profile:
@@ -87,6 +89,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     address = query.vip or (
         page["address"] if is_fixed else (vips[balancer_host] or [_find_own_address(query.states[balancer_host])])[0]
     )
+    session_cookie = cookies.get(page["path"], page["cookie"] if page["session"] else _NO_COOKIE)
     probe: ProbeOptions = {
         "name": "user",
         "kind": "session",
@@ -97,7 +100,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         "tls": page["is_tls"],
         "verify_tls": False,
         "expect_status": _list_good_statuses(balancer, page),
-        "session_cookie": cookies.get(page["path"], page["cookie"]),
+        "session_cookie": session_cookie,
         # mod_jk sends a user to the route in the cookie, also if no Tomcat knows that session.
         "cookie": f"{page['cookie']}=drill.{workers[0]['route']}",
         "timeout_ms": _TIMEOUT_MS,
@@ -111,8 +114,8 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     untested = ""
     if not is_promised:
         untested = f"{page['path']} does not replicate them, so the users of a lost Tomcat are logged out"
-    elif page["path"] not in cookies and not page["session"]:
-        untested = f"{page['path']} gives out no session. Add a page that does to pages in tomcat_applications"
+    elif session_cookie == _NO_COOKIE:
+        untested = f"{page['path']} keeps no session. Add a page that does to pages in tomcat_applications"
     return Profile(
         summary=f"The user of the drill begins at {workers[0]['instance']}, behind {balancer_host}.",
         holder=holder,
