@@ -24,6 +24,7 @@ SERVICE_RULES = (
     "not-one-master",
     "notify-script-failed",
     "real-server-down",
+    "replica-not-promotable",
     "resource-cannot-start",
     "resource-not-as-declared",
     "resource-unhealthy",

@@ -206,6 +206,8 @@ def _parse_resource_action(element: Element) -> Move:
     if not source and not target:
         node = element.get("node", "")
         source, target = ("", node) if action in ("start", "promote") else (node, "")
+    if action == "promote":
+        target = target or source
     message = f"{resource} would {action}"
     if source and target and source != target:
         message += f" from {source} to {target}"
