@@ -43,7 +43,9 @@ def test_each_version_gets_its_own_setting_names(version: str) -> None:
         assert (rendered_settings["node.master"], rendered_settings["transport.tcp.port"]) == (True, 9300)
     else:
         assert rendered_settings["node.roles"] == ["master", "data", "ingest"]
-    assert ('Environment="ES_JAVA_OPTS=-Xms4096m -Xmx4096m"' in cluster.render_file(".service")) == is_early
+    assert (
+        'Environment="ES_JAVA_OPTS=-Xms4096m -Xmx4096m -XX:+ExitOnOutOfMemoryError"' in cluster.render_file(".service")
+    ) == is_early
     assert [value for key, value in rendered_settings.items() if "xpack" in key] == [False] * (
         3 if version > "8" else 0
     )
@@ -115,7 +117,7 @@ def test_invalid_variables_are_refused(variables: dict[str, Any], message: str) 
 @pytest.mark.parametrize("versions", ["", "17-:"])
 @pytest.mark.parametrize("option", ["-Xmx", "-Xms", "-XX:MaxHeapSize=", "-XX:InitialHeapSize=", "-XX:MinHeapSize="])
 def test_the_heap_is_set_in_one_place(versions: str, option: str) -> None:
-    assert FakeCluster(jvm_options=[f"{versions}{option}300m"]).render_file(".options").splitlines()[2:] == [
+    assert FakeCluster(jvm_options=[f"{versions}{option}300m"]).render_file(".options").splitlines()[2:4] == [
         "-Xms300m",
         "-Xmx300m",
     ]
