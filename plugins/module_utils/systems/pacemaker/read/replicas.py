@@ -17,6 +17,7 @@ from ..config.layout import START_GUARD_PATH
 from .cli import Cli
 from .summary import read_promotion_scores
 
+_NO_ANSWER = "the primary does not answer psql, so it is not known whether that node has the latest changes"
 _POSITION = "SELECT pg_current_wal_flush_lsn()"
 _RECEIVERS = "SELECT application_name FROM pg_stat_replication WHERE state = 'streaming' AND flush_lsn >= '{}'"
 
@@ -44,6 +45,8 @@ def wait_for_replicas(cli: Cli, primary: str, names: Collection[str], timeout_s:
             reasons = {node: reason for node, reason in reasons.items() if target in ("", node)}
             if get_type(primitive.agent) == PAF:
                 positions[name] = positions.get(name) or _ask_postgresql(cli.run, primitive, _POSITION)
+                if not positions[name] and cli.run(["crm_node", "--name"])[1].strip() == primary:
+                    reasons = {node: reason or _NO_ANSWER for node, reason in reasons.items()}
             # A standby has no such position.
             if re.fullmatch(r"\w+/\w+", positions.get(name, "")):
                 receivers = _ask_postgresql(cli.run, primitive, _RECEIVERS.format(positions[name])).split()

@@ -27,7 +27,7 @@ _EFFECTS = {
     "maxclients LimitNOFILE": "connections are refused or closed at the new limit",
     "timeout": "idle connections are closed at the new limit",
     "rename-command": "a command stops working under its former name",
-    "ExecStart ExecStartPre ExecStop ExecStopPost User Group": "",
+    "ExecStart ExecStartPre ExecStop ExecStopPost User Group SystemCallErrorNumber": "",
     "RestartSec": "a crashed instance is back after another time",
     # protected-mode has no effect, because every user has a password.
     "protected-mode masterauth tls-cluster tls-replication loglevel logfile": "",

@@ -165,7 +165,8 @@ class LocalApache:
         return answer.body.decode() if answer.status == 200 else str(answer.status)
 
     def routes(self, path: str, **options: str) -> set[str]:
-        return {self.get(path, **options).split()[0] for _ in range(8)}
+        # The health check has asked the first worker more often, and mod_jk evens that out first.
+        return {self.get(path, **options).split()[0] for _ in range(24)}
 
 
 @pytest.fixture
