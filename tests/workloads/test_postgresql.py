@@ -12,6 +12,7 @@ import pytest
 import yaml
 from module_utils.host.process import poll
 from steadfast_examples import ROOT, Example
+from steadfast_verbs import open_example
 
 pytestmark = pytest.mark.logged
 PREPARE, REBUILD, RECOVER = re.findall(
@@ -19,7 +20,15 @@ PREPARE, REBUILD, RECOVER = re.findall(
 )
 #: Each node sees the load of the whole lab, and would run one action at a time.
 LAB = {"pacemaker_properties": {"load-threshold": "5000%"}, "pacemaker_operation_defaults": {"timeout": "60s"}}
-EXAMPLE = Example("postgresql", "workload", LAB)
+
+
+class Machines(Example):
+    def build(self) -> None:
+        """The first tests prepare the database, and build the cluster."""
+        self.boot()
+
+
+EXAMPLE = Machines("postgresql", "workload", LAB)
 PSQL = "timeout 10 /usr/lib/postgresql/15/bin/psql -XAtq -h $VIP -U postgres"
 WRITER = f"""while sleep 0.5; do
     id=$(date +%s%3N)
@@ -76,9 +85,8 @@ def write_rows(*, may_lose_last: bool = False) -> Iterator[None]:
 
 @pytest.fixture(scope="module", autouse=True)
 def machines() -> Iterator[None]:
-    EXAMPLE.boot()
-    yield
-    EXAMPLE.remove()
+    with open_example(EXAMPLE):
+        yield
 
 
 def test_the_database_is_prepared() -> None:

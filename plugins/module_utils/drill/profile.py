@@ -120,7 +120,7 @@ class Profile:
     restart_risk: str = ""
     #: node -> what only that node has, although its peers should have a copy
     sole_copies: Mapping[str, str] = field(default_factory=dict)
-    #: Node -> the faults after which it must not rejoin by itself -> what the operator has to do. The series ends there.
+    #: Node -> the faults after which it must not rejoin by itself -> what to do then. The series ends there.
     rebuilds: Mapping[str, Mapping[Effect, str]] = field(default_factory=dict)
     #: what else clients may notice, or ''
     warning: str = ""

@@ -168,11 +168,11 @@ def _check_server(variables: Variables) -> None:
 def _check_writable_dirs(paths: Sequence[str], unit_extra: str) -> None:
     for path in paths:
         if not re.fullmatch(r"(/[\w.@+ -]+)+/?", path) or not {".", ".."}.isdisjoint(path.split("/")):
-            raise ValidationError(f"tomcat_writable_dirs: invalid path {path!r}. Write one such as /srv/shop")
+            raise ValidationError(f"tomcat_writable_dirs: invalid path {path!r}. Write a full path")
         for setting, pattern in _HIDDEN_DIRS.items():
             if re.match(pattern, path) and setting not in unit_extra:
                 raise ValidationError(
-                    f"tomcat_writable_dirs: the unit hides {path} from Tomcat. Use a directory below /srv or /var/lib, "
+                    f"tomcat_writable_dirs: the unit hides {path} from Tomcat. Use another directory, "
                     f"or add {setting}=no to tomcat_unit_extra"
                 )
 
