@@ -113,6 +113,20 @@ def test_without_web_servers_the_vip_stays_and_verify_fails(example: Balancers) 
             example.run(node, "systemctl start nginx")
 
 
+def test_clients_find_the_master_after_each_healed_split(example: Balancers) -> None:
+    """If the backup hears first, the master knows of no split. That is a race, so it is played several times."""
+    request = f"curl --silent --fail --max-time 1 --retry 4 --retry-delay 1 --retry-all-errors http://{example.vip}/"
+    for _round in range(6):
+        example.lab.partition(["lb1"], ["lb2"])
+        try:
+            assert poll(lambda: len(example.list_holders()) == 2, bool, 60, 1)
+            example.run("client", request)
+        finally:
+            example.lab.heal()
+        assert poll(lambda: len(example.list_holders()) == 1, bool, 60, 0.5)
+        example.run("client", request)
+
+
 def test_the_vip_leaves_a_frozen_haproxy(example: Balancers) -> None:
     (holder,) = example.list_holders()
     example.run(holder, "systemctl kill --signal=STOP haproxy")

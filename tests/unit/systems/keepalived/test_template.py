@@ -284,7 +284,7 @@ def test_the_example_does_what_the_tutorial_does() -> None:
         assert find_block(text, "global_defs") == [
             "script_user keepalived_script", ("notification_email", ["admin@example.com"]),
             "notification_email_from keepalived@example.com", "smtp_server 127.0.0.1", "smtp_connect_timeout 30",
-            "router_id LVS_DEVEL", "enable_script_security",
+            "router_id LVS_DEVEL", "enable_script_security", "vrrp_higher_prio_send_advert",
         ]  # fmt: skip
 
 

@@ -80,7 +80,8 @@ def adopt_cluster(facts: KeepalivedFacts, exports: Mapping[str, Export]) -> Adop
     adoption.notes += [
         f"keepalived.conf is your template, because {obstacle}. So drain, move and rotate are not available"
         if obstacle
-        else "keepalived.conf loses its comments, and gets promote_secondaries and the switch for keepalived_drain. "
+        else "keepalived.conf loses its comments, and gets promote_secondaries, vrrp_higher_prio_send_advert "
+        "and the switch for keepalived_drain. "
         "The highest priority gets state MASTER, unless it has nopreempt or preempt_delay",
         "Your check and notify scripts stay on the nodes, and are not managed. For their sake, the sandbox is off",
         *([] if obstacle else ["Notify scripts in the variables run through steadfast-run, which notes their result"]),
