@@ -39,7 +39,12 @@ class ActionModule(ActionBase):
         for row in failed:
             print_section(f"Failed: {row['system']} ({', '.join(row['nodes'])})", row["detail"], color="red")
         cells = [
-            [row["system"], ", ".join(row["nodes"]), row["result"].upper(), row["detail"].partition("\n")[0]]
+            [
+                row["system"],
+                ", ".join(row["nodes"]),
+                row["result"].upper(),
+                "See above." if row in failed else row["detail"],
+            ]
             for row in rows
         ]
         advice = "Read the warnings above." if any(row["has_warnings"] for row in rows) else ""

@@ -10,11 +10,11 @@ from ....host.process import Run
 from ..config.catalina.types import Fault
 from .units import InstanceUnit
 
-#: Only the class of the exception is quoted, because the message has the id of a session.
+#: Only the exception and the class that it names are quoted, because the message has the id of a session.
 _REPLICATION_ERROR = re.compile(
     r"\borg\.apache\.catalina\.(?:ha\.session|tribes\.tipis)\..{0,500}\n\s{0,20}"
     r"(java\.(?:io\.(?:NotSerializable|StreamCorrupted|InvalidClass|InvalidObject|OptionalData|WriteAborted)"
-    r"|lang\.ClassNotFound)Exception)"
+    r"|lang\.ClassNotFound)Exception(?:: [a-z]\w{0,50}\.[\w.$]{1,200})?)"
 )
 _WRITE_ERROR = re.compile(r"(?<!\S)(/[\w./@+-]{1,200})(?::| \() ?Read-only file system|Exception: (/nonexistent)\b")
 

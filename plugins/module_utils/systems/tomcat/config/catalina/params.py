@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from ansible.module_utils.parsing.convert_bool import boolean
 
@@ -44,7 +44,7 @@ def parse_tomcat_params(variables: Variables) -> tuple[TomcatParams, list[str]]:
     for entry in (variables, *variables["instances"]):
         _check_environment(entry.get("environment") or {})
     _check_server(variables)
-    _check_writable_dirs(variables["writable_dirs"], variables["unit_extra"])
+    raise_errors(_check_writable_dirs(variables["writable_dirs"], variables["unit_extra"]))
     if variables["cluster_enabled"]:
         _check_cluster(variables)
     archive: Source = variables["archive"].copy()
@@ -165,13 +165,13 @@ def _check_server(variables: Variables) -> None:
                 schema.check_name(f"tomcat_{name}", valve["class"], schema.VALVES)
 
 
-def _check_writable_dirs(paths: Sequence[str], unit_extra: str) -> None:
+def _check_writable_dirs(paths: Sequence[str], unit_extra: str) -> Iterator[str]:
     for path in paths:
         if not re.fullmatch(r"(/[\w.@+ -]+)+/?", path) or not {".", ".."}.isdisjoint(path.split("/")):
-            raise ValidationError(f"tomcat_writable_dirs: invalid path {path!r}. Write a full path")
+            yield (f"tomcat_writable_dirs: invalid path {path!r}. Write a full path")
         for setting, pattern in _HIDDEN_DIRS.items():
             if re.match(pattern, path) and setting not in unit_extra:
-                raise ValidationError(
+                yield (
                     f"tomcat_writable_dirs: the unit hides {path} from Tomcat. Use another directory, "
                     f"or add {setting}=no to tomcat_unit_extra"
                 )
