@@ -35,6 +35,7 @@
       - {name: gate, neighbor_ip: "{{ lab_networks.service.router }}", min_rx: 50, min_tx: 50, idle_tx: 1000, multiplier: 3}
     keepalived_notify_fifo: {path: /run/steadfast-keepalived/fifo, script: /bin/true}
     keepalived_mail: {to: [root@example.com], from: keepalived@example.com, server: 127.0.0.1 25, timeout: 3, helo_name: lb.example}
+    keepalived_sysctl: {net.ipv4.ip_nonlocal_bind: 1, net.ipv4.ip_forward: 1, net.ipv6.conf.all.forwarding: 1}
     keepalived_virtual_server_groups:
       - {name: mail, members: [192.0.2.9 25, 192.0.2.9 465]}
     keepalived_virtual_servers:

@@ -39,7 +39,9 @@ def test_the_plan_names_what_ends_on_the_master(before: dict[str, Any], effect: 
     assert {step.node: step.clients for step in group.plan("service-ends").steps} == {"n1": effect, "n2": "nothing"}
 
 
-@pytest.mark.parametrize(("variables", "count"), [({}, 1), (CHECKED, 0), ({"extra": SERVER}, 0)])
+@pytest.mark.parametrize(
+    ("variables", "count"), [({}, 1), (CHECKED, 0), ({"extra": SERVER, "sysctl": {"net.ipv4.ip_forward": 1}}, 0)]
+)
 def test_an_instance_without_a_check_gets_a_warning(variables: dict[str, Any], count: int) -> None:
     group = Group(2, **variables)
     group.plan()
