@@ -20,7 +20,7 @@ _ELECTION_MS = 1000
 #: fence_ipmilan switches off and on, waits two seconds after each (``power_wait``), and asks for the state.
 _FENCING_MS = 6000
 #: A database writes a checkpoint, restarts or ends its recovery, and its agent is notified up to six times.
-_PROMOTION_MS = 10000
+_PROMOTION_MS = 6000
 #: These may end in the fencing of the node.
 _UNCLEAN = (Effect.SILENCE, Effect.CRASH, Effect.HANG, Effect.FULL_DISK)
 

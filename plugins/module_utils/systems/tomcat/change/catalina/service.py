@@ -72,7 +72,7 @@ def restart_instances(run: Run, config: TomcatConfig, restart: Restart, timeout_
             unpacked.remove_applications(instances[name]["base"], files.write())
         errors = _start_instances(run, service_name, pages, timeout_s) or _check_joined(run, service_name, restart)
         if not errors and (refusal := _check_transfer(run, service_name, restart)):
-            errors = ["it has started without all sessions. If a class has changed, keep its serialVersionUID"]
+            errors = ["it has started without all sessions. A class in them has changed, or is not serializable"]
     except OSError as error:
         errors = [str(error)]
     if not errors:
