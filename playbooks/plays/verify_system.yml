@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # Verifies the clusters of __site_system. No host fails here, so that the other systems on it are checked, too.
-- name: Health of {{ __site_system }}
+- name: Health of {{ __site_system | default('one system') }}
   # Without localhost, the run would end if no member can be reached.
   hosts: "{{ __site_patterns if __site_patterns == ['all:!all'] else __site_patterns + ['localhost'] }}"
   become: true
@@ -11,7 +11,7 @@
   vars:
     __cluster_is_own_playbook: true
     __site_layer: any
-    __site_patterns: "{{ query('steadfast.ha.cluster_hosts', __site_system) }}"
+    __site_patterns: "{{ query('steadfast.ha.cluster_hosts', __site_system | default('')) }}"
   tasks:
     - name: Verify the members
       when: inventory_hostname != 'localhost' or 'localhost' in query('ansible.builtin.inventory_hostnames', *__site_patterns)

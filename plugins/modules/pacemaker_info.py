@@ -169,6 +169,12 @@ manual_stop:
   type: str
   returned: always
   sample: ""
+lagging_replicas:
+  description: On a primary of PostgreSQL, why no standby has got its latest changes within O(wait) seconds.
+  type: list
+  elements: str
+  returned: always
+  sample: []
 needs_rebuild:
   description: Whether this node went down as a primary of PostgreSQL, and stays stopped. RV(manual_stop) then says so.
   type: bool

@@ -70,6 +70,7 @@ def make_bare_state() -> dict[str, Any]:
         "problems": [],
         "host_name": "machine",
         "manual_stop": "",
+        "lagging_replicas": [],
         "needs_rebuild": False,
     }
 

@@ -145,6 +145,23 @@ def test_the_primary_stays_while_the_standby_gets_nothing() -> None:
     assert find_roles()[0] == primary
 
 
+def test_verify_and_drill_see_a_standby_that_is_behind_and_keeps_its_score() -> None:
+    standby = find_roles()[1]
+    configure = f"{PSQL} -c 'ALTER SYSTEM {{}}' -c 'SELECT pg_reload_conf()'"
+    receiver = shell(standby, "cd /; runuser -u postgres -- psql -Atc 'SELECT pid FROM pg_stat_wal_receiver'")
+    shell("client", configure.format("SET wal_sender_timeout = 0"))
+    shell(standby, f"kill -STOP {receiver}")
+    try:
+        with write_rows():
+            assert "replica-behind" in play("pacemaker_verify", fails=True)
+            assert re.search("nothing was broken.*replica-behind", play("drill", "drill_confirm=yes", fails=True))
+    finally:
+        shell(standby, f"kill -CONT {receiver}")
+        shell("client", configure.format("RESET wal_sender_timeout"))
+    with write_rows():
+        play("pacemaker_verify")
+
+
 def test_the_drill_ends_with_the_loss_of_the_primary() -> None:
     """From here on, Pacemaker starts at boot, as it does by default."""
     assert "Set pacemaker_enabled: false" in play("pacemaker", "pacemaker_enabled=true")

@@ -10,7 +10,7 @@ from collections.abc import Collection, Mapping, Sequence
 from typing import NamedTuple, Optional
 
 _NEW_FILE = re.compile(r"--- (.*)\n\+\+\+ .*\n@@ -0,0 .*\n")
-_UNIT_OR_PROGRAM = re.compile(r"\.(service|path|timer|py|jsp)$|\.service\.d/|^/usr/local/lib/steadfast/")
+_UNIT_OR_PROGRAM = re.compile(r"\.(service|path|timer|py|jspf?)$|\.service\.d/|^/usr/local/lib/steadfast/")
 _OUR_MARK = re.compile(r"role steadfast\.ha\.|the steadfast\.ha authors")
 
 

@@ -229,6 +229,7 @@ EXAMPLES: dict[str, Example] = {
     "replica-not-promotable": example(
         **DATABASE, on_all=combine(PROMOTED, put("cib/promotion_scores", db={"node1": "1001", "node2": "-1000"}))
     ),
+    "replica-behind": example(on_second=lambda state: state.update(lagging_replicas=["n1 lacks changes"])),
     "database-needs-rebuild": example(on_second=stop_node(needs_rebuild=True, manual_stop="it stays stopped")),
     "database-rejoins-at-boot": example(**DATABASE, on_all=PROMOTED),
     "health-check-fails": example(on_second=put("slow", checks=[REPORT])),

@@ -103,7 +103,10 @@ def test_keepalived(variables: dict[str, Any]) -> None:
     }
     config = run.render().configs["n1"]
     labelled = [*list_labelled_paths("keepalived"), *read_needs(run, "n1")["selinux_contexts"]]
-    assert find_unlabelled(list_texts([config["conf"], config["drop_in"]]), labelled) == set()
+    assert find_unlabelled(list_texts([config["conf"], config["drop_in"]]), labelled) <= {
+        "/usr/bin/curl",
+        "/dev/null",
+    }, "of a health check, only the system's own files need no label"
     # The daemon starts as root, so no other setting implies it.
     assert re.findall(r"(?m)^(?:NoNewPrivileges|User)=.*", config["drop_in"]["content"])[-1] == "NoNewPrivileges=false"
 

@@ -68,7 +68,7 @@ def test_the_ports_without_a_login(system: str, variables: dict[str, Any], expec
     exposures = []
     for host, config in cluster.configs.items():
         # What the systems need of the step validate. Only heartbeat parses its files there.
-        validation = {"instances": {}, "in_memory": [], "cib": None, "not_replicated": []}
+        validation = {"instances": {}, "in_memory": [], "cib": None, "not_replicated": [], "needs": {}}
         if system == "heartbeat":
             validation["files"] = read_files(config, is_planned=True)
         for member in SYSTEMS[system].list_planned_members(cluster.params[host], config, validation):

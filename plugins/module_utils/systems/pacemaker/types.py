@@ -257,6 +257,8 @@ class State(Status, DaemonState):  # type: ignore[misc]  # both bases declare 'r
     units: dict[str, UnitState]
     #: whether the start guard keeps Pacemaker stopped. Then ``manual_stop`` has its reason, and no run starts it.
     needs_rebuild: bool
+    #: on a primary of PostgreSQL, after a wait: why no standby has its latest changes
+    lagging_replicas: list[str]
     #: pcsd or qdevice -> a warning, if an operator has stopped it
     stopped_helpers: dict[str, str]
     interfaces: Interfaces

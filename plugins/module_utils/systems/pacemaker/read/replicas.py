@@ -17,6 +17,7 @@ from ..config.layout import START_GUARD_PATH
 from .cli import Cli
 from .summary import read_promotion_scores
 
+_BEHIND = "it does not get the latest changes"
 _NO_ANSWER = "the primary does not answer psql, so it is not known whether that node has the latest changes"
 _POSITION = "SELECT pg_current_wal_flush_lsn()"
 _RECEIVERS = "SELECT application_name FROM pg_stat_replication WHERE state = 'streaming' AND flush_lsn >= '{}'"
@@ -51,14 +52,18 @@ def wait_for_replicas(cli: Cli, primary: str, names: Collection[str], timeout_s:
             if re.fullmatch(r"\w+/\w+", positions.get(name, "")):
                 receivers = _ask_postgresql(cli.run, primitive, _RECEIVERS.format(positions[name])).split()
                 for node in reasons.keys() - receivers:
-                    reasons[node] = (
-                        reasons[node] or f"it does not get the latest changes (see pg_stat_replication on {primary})"
-                    )
+                    reasons[node] = reasons[node] or f"{_BEHIND} (see pg_stat_replication on {primary})"
             if all(reasons.values()):
                 obstacles += [describe_replica(name, node, reason) for node, reason in reasons.items()]
         return obstacles
 
     return poll(list_obstacles, lambda obstacles: not obstacles, timeout_s, 2) if names else []
+
+
+def list_lagging(cli: Cli, primary: str, names: Collection[str], timeout_s: float) -> list[str]:
+    """Return those reasons of ``wait_for_replicas`` that no score shows. Raises HostError."""
+    reasons = wait_for_replicas(cli, primary, names, timeout_s)
+    return [reason for reason in reasons if _BEHIND in reason or _NO_ANSWER in reason]
 
 
 def _ask_postgresql(run: Run, primitive: Primitive, query: str) -> str:

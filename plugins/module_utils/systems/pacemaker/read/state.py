@@ -27,8 +27,9 @@ from ..config.corosync import qdevice
 from ..config.corosync.changes import COMPARED_SECTIONS
 from ..config.corosync.file import drop_inline_authkey, summarize_file
 from ..config.corosync.parser import parse_cmap
+from ..config.databases import list_promoted
 from ..config.layout import Layout, get_config_path, get_key_path
-from ..config.nodes import list_awaited_nodes
+from ..config.nodes import get_own_name, list_awaited_nodes
 from ..rules.databases import find_unpromotable
 from ..rules.gate import check_node
 from ..types import CorosyncState, Expectation, SlowFacts, State
@@ -39,7 +40,7 @@ from .fence_check import check_fence_devices
 from .files import read_files
 from .group_agents import read_checks, read_cloud_addresses
 from .local import list_offers, read_local_resources
-from .replicas import ask_start_guard
+from .replicas import ask_start_guard, list_lagging
 from .status import make_stopped_status
 from .summary import summarize_cib
 
@@ -69,6 +70,11 @@ def read_state(node: Node, cli: Cli, query: Query) -> State:
         state, cib = poll(
             lambda: _read_runtime(cli, query), lambda result: not any(find_unpromotable(result[0])), wait_s, 2
         )
+    can_compare = state["cib"]["has_paf"] and not state["maintenance_mode"] and not any(find_unpromotable(state))
+    if query.wait_s and can_compare and not state["problems"]:
+        name = get_own_name(state)
+        wait_s = min(query.wait_s, _SCORE_WAIT_S)
+        state["lagging_replicas"] = list_lagging(cli, name, list_promoted(state, name), wait_s)
     if "files" in query.parts:
         state["files"] = read_files(node, cli, state, cib)
         version = re.search(r"Pacemaker (\S+)", cli.try_output("pacemakerd", "--version"))
@@ -150,6 +156,7 @@ def _read_runtime(cli: Cli, query: Query) -> tuple[State, Optional[Element]]:
         "cib": summary,
         "corosync": corosync,
         "manual_stop": rebuild or manual_stop,
+        "lagging_replicas": [],
         "needs_rebuild": bool(rebuild),
         "stopped_helpers": {
             service: warning

@@ -36,6 +36,12 @@ def find_unpromotable(state: State) -> Iterator[Finding]:
                 )
 
 
+def _check_lag(facts: PacemakerFacts) -> Iterator[Finding]:
+    for host, state in facts.runtimes.items():
+        for reason in state["lagging_replicas"]:
+            yield Finding("", reason, critical_hosts=[host])
+
+
 def _check_rebuilds(facts: PacemakerFacts) -> Iterator[Finding]:
     for host, state in facts.runtimes.items():
         if state["needs_rebuild"]:
@@ -61,6 +67,18 @@ RULES: Sequence[PacemakerRule] = (
         consequence="It does not take over from the primary",
         remedy="See in the log of the service there why it does not replicate",
         source=MANUAL,
+        is_transient=True,
+    ),
+    Rule(
+        "replica-behind",
+        "high",
+        "failover",
+        needs=["runtime"],
+        check=_check_lag,
+        title="No standby of PostgreSQL gets the latest changes",
+        consequence="A failover loses them",
+        remedy="Repair the replication, or wait for it",
+        source="PostgreSQL, pg_stat_replication",
         is_transient=True,
     ),
     Rule(
