@@ -192,11 +192,6 @@ notes:
   elements: str
   returned: always
   sample: []
-start_warnings:
-  description: The programs that the next start needs, and that are damaged or missing.
-  type: list
-  elements: str
-  returned: always
 lost_redundancy:
   description: Redundancy that an operator has given up, such as a node in standby.
   type: list

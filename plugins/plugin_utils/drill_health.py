@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from dataclasses import replace
 from typing import Any
 
 from ..module_utils.catalogue import clients
@@ -62,7 +63,12 @@ def _assess_states(system: AnySystem, query: DrillQuery[Any], acceptance: Accept
     if not is_whole:
         return Assessment(node_problems=problems)
     # verify only warns of a daemon that was stopped by hand, but its node reports a problem. A drill needs them all.
-    results = apply_rules(system.rules, collect_facts(system, query.states))
+    facts = collect_facts(system, query.states)
+    results = apply_rules(system.rules, facts)
+    # It does not read the part files. Some settings are known without it, such as those of corosync.conf.
+    comparison = [replace(rule, needs=[]) for rule in system.rules if rule.name == "members-differ"]
+    members = [member for member in facts.members if member.files is None]
+    results.findings += apply_rules(comparison, replace(facts, members=members)).findings
     cluster_problems = format_findings(judge_health(results, acceptance).errors)
     if problems or cluster_problems:
         return Assessment((cluster_problems or problems) if problems else (), cluster_problems)

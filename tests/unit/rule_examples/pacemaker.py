@@ -231,6 +231,7 @@ EXAMPLES: dict[str, Example] = {
     ),
     "replica-behind": example(on_second=lambda state: state.update(lagging_replicas=["n1 lacks changes"])),
     "database-needs-rebuild": example(on_second=stop_node(needs_rebuild=True, manual_stop="it stays stopped")),
+    "promotion-ignores-data": example(**{**DATABASE, "resources": [{"name": "db", "agent": "ocf:heartbeat:mysql"}]}),
     "database-rejoins-at-boot": example(**DATABASE, on_all=PROMOTED),
     "health-check-fails": example(on_second=put("slow", checks=[REPORT])),
     "cloud-address-not-routed": example(on_second=put("slow", cloud_addresses=[REPORT])),

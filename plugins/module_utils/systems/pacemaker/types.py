@@ -266,8 +266,6 @@ class State(Status, DaemonState):  # type: ignore[misc]  # both bases declare 'r
     offers: list[Offer]
     host_name: str
     start_programs: list[StartPrograms]
-    #: the same as sentences
-    start_warnings: list[str]
     #: redundancy that an operator has given up
     lost_redundancy: list[str]
     #: peer -> why this node could not fence it

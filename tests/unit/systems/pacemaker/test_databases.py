@@ -21,6 +21,7 @@ from module_utils.systems.pacemaker.config.cib.agents import Action, Agent
 from module_utils.systems.pacemaker.config.cib.elements import to_text
 from module_utils.systems.pacemaker.config.cib.schema import parse_duration_ms
 from module_utils.systems.pacemaker.read.status import parse_status
+from module_utils.systems.pacemaker.read.summary import summarize_cib
 from module_utils.systems.pacemaker.verbs.predictions import predict_verb
 from pacemaker_simulator import Simulator
 
@@ -114,3 +115,21 @@ def test_the_start_guard(
     result = subprocess.run(command, capture_output=True, check=False, timeout=60)
     assert (result.returncode == 0, result.stderr) == (may_start, b"")
     assert (tmp_path / "steadfast-pacemaker-may-start").exists() == may_start
+
+
+@pytest.mark.parametrize("agent", ["mysql", "mariadb", "pgsql"])
+def test_a_start_of_all_nodes_needs_consent_if_the_agent_compares_no_data(
+    agent: str, new_cib: Element, builder: Any
+) -> None:
+    variables = {**VARIABLES, "resources": [{"name": "db", "agent": f"ocf:heartbeat:{agent}"}], "colocations": []}
+    summary = summarize_cib(builder.merge(variables, new_cib, secrets={}).cib)
+    states = {"cib/unguarded_databases": summary["unguarded_databases"]}
+    cluster = Simulator(2)
+    cluster.machines[0].loaded = {}
+    assert cluster.plan(states).steps
+    cluster.machines[1].loaded = {}
+    if agent == "mysql":
+        with pytest.raises(ValidationError, match="-e ha_accept=start-promotes-any-node:db"):
+            cluster.plan(states)
+        cluster.request = Request(Acceptance(["start-promotes-any-node"], is_extra=True))
+    assert cluster.plan(states).steps

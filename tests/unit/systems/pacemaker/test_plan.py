@@ -316,7 +316,8 @@ def test_a_corosync_conf_that_cannot_be_parsed_is_always_reported() -> None:
 def test_every_precondition_has_a_case() -> None:
     with open(preconditions.__file__, encoding="utf-8") as file:
         # The two for a member of another cluster have their cases in pipeline/test_endings.py.
-        assert file.read().count(" yield ") - 3 == len(PRECONDITIONS) + len(REPLACEMENTS)
+        # That for the agent mysql has its case in test_databases.py.
+        assert file.read().count(" yield ") - 4 == len(PRECONDITIONS) + len(REPLACEMENTS)
 
 
 #: the cause that the message has to name -> the state with that fault

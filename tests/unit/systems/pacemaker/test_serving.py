@@ -9,7 +9,10 @@ from typing import Any
 from xml.etree.ElementTree import Element
 
 import pytest
+from ansible_collections.steadfast.ha.plugins.plugin_utils.drill_health import _assess_states
+from ansible_collections.steadfast.ha.plugins.plugin_utils.systems import SYSTEMS
 from checkup_world import judge_states
+from module_utils.catalogue.acceptance import Acceptance
 from module_utils.drill.profile import Effect
 from module_utils.pipeline.drill import DrillQuery
 from module_utils.pipeline.types import StateQuery
@@ -237,3 +240,15 @@ def test_the_drill_of_a_database(agent: str, effects: set[Effect], check_host: A
     profile = describe_drill(DrillQuery({"db1": state}, {"db1": []}, "", None, lambda _host, _name: None))
     assert profile.rebuilds["db1"].keys() & {Effect.SILENCE, Effect.STOP} == effects
     assert list(profile.untested["ping"]) == ["lost_writes"]
+
+
+def test_a_drill_compares_corosync_conf() -> None:
+    cluster = Simulator(2)
+    states = cluster.check().states
+    for keys in (states["db2"]["corosync"]["loaded"], states["db2"]["corosync"]["file"]["keys"]):
+        keys["totem.token"] = "9999"
+    query = DrillQuery(states, {}, "", None, lambda _host, _name: None)
+    (problem,) = _assess_states(SYSTEMS["pacemaker"], query, Acceptance(), is_whole=True).cluster_problems
+    assert "totem.token differs" in problem
+    accepted = Acceptance(["members-differ:totem.token"])
+    assert not _assess_states(SYSTEMS["pacemaker"], query, accepted, is_whole=True).cluster_problems

@@ -18,6 +18,11 @@ WRONG_UNIT_NAME = Gate(
     "The role would start a second one, or could not stop it",
     "always",
 )
+START_PROMOTES_ANY_NODE = Gate(
+    "start-promotes-any-node",
+    "All nodes start, and the agent mysql compares no data",
+    "A node with old data may become the primary",
+)
 START_WITHOUT_MEMBER = Gate(
     "start-without-member",
     "The cluster would start without a stopped member",
@@ -78,6 +83,7 @@ NO_REPLICA_READY = Gate(
 
 GATES = (
     WRONG_UNIT_NAME,
+    START_PROMOTES_ANY_NODE,
     START_WITHOUT_MEMBER,
     ADDRESS_NOT_ON_NODE,
     NAME_OF_OTHER_NODE,

@@ -86,7 +86,7 @@ class ClusterChange:
 def check_preconditions(change: ClusterChange) -> Iterator[Finding]:
     """Yield every reason against the change."""
     node_checks = _check_services, _check_manual_stops, _check_machines, _check_replacements, _check_removed_nodes
-    for check in (*node_checks, _check_quorum, _check_links, _check_dlm):
+    for check in (*node_checks, _check_quorum, _check_links, _check_dlm, _check_databases):
         yield from check(change)
 
 
@@ -121,6 +121,20 @@ def _check_manual_stops(change: ClusterChange) -> Iterator[Finding]:
                 f"This run starts the whole cluster, which would fence {host} or wait for it",
                 f"Start that node first. {host}: {cluster.states[host]['manual_stop']}",
                 subject=host,
+            )
+
+
+def _check_databases(change: ClusterChange) -> Iterator[Finding]:
+    """Refuse to start a cluster that is down, if it may promote old data."""
+    states = change.cluster.states.values()
+    if change.is_cold_start and not any(state["running"] for state in states):
+        for name in sorted({name for state in states for name in state["cib"]["unguarded_databases"]}):
+            yield gates.START_PROMOTES_ANY_NODE.refuse(
+                "",
+                f"This run starts the whole cluster, which may promote {name} on a node with old data",
+                "Start corosync on all nodes, and Pacemaker only on the node with the newest data. "
+                "Run again when that node is the primary",
+                subject=name,
             )
 
 

@@ -4,6 +4,10 @@
 
 from __future__ import annotations
 
+from xml.etree.ElementTree import Element
+
+from .cib.elements import list_primitives
+from .cib.schema import parse_boolean
 from .nodes import list_available_nodes
 from .status import Scores, Status
 
@@ -33,6 +37,20 @@ def list_replicated(status: Status) -> list[str]:
         name
         for name, resource in status["resources"].items()
         if get_type(resource["agent"]) in _MAY_DIVERGE and {"Promoted", "Unpromoted"} & set(resource["roles"].values())
+    ]
+
+
+def list_unguarded(cib: Element) -> list[str]:
+    """Return the databases whose agent gives each node the same score at its start, however old its data is.
+
+    mariadb compares the GTIDs of all nodes. pgsql has a lock file for a former primary, and marks an old standby.
+    """
+    return [
+        primitive.name
+        for clone in cib.findall("configuration/resources/*")
+        for primitive in list_primitives([clone])
+        if primitive.agent == "ocf:heartbeat:mysql"
+        and (clone.tag == "master" or parse_boolean(primitive.meta.get("promotable")))
     ]
 
 

@@ -135,6 +135,8 @@ class CibSummary(TypedDict):
     promotion_scores: Scores
     #: whether a resource has the agent pgsqlms
     has_paf: bool
+    #: see ``databases.list_unguarded``
+    unguarded_databases: list[str]
     #: [resource, node, count] for each fail count
     fail_counts: list[list[str]]
     #: whether a run of the role has enabled maintenance mode, and not yet disabled it

@@ -12,7 +12,7 @@ from ....pipeline.templates import format_location
 from ....pipeline.vips import describe_holders
 from ..config.corosync.options import find_node_line, list_fixed_keys
 from ..config.corosync.parser import Config as ParsedConfig
-from ..config.corosync.parser import Keys, get_link_port, index_nodes, parse_config
+from ..config.corosync.parser import Keys, Section, get_link_port, index_nodes, parse_config
 from ..config.databases import list_promoted, list_replicated
 from ..config.layout import get_config_path
 from ..config.nodes import get_own_name, list_available_nodes, list_own_addresses, list_resources_on
@@ -27,7 +27,7 @@ _NOT_SHARED = ("nodelist.", "totem.nodeid")
 
 def list_members(state: State) -> list[PacemakerMember]:
     """Return the node of a state."""
-    member = _describe_node_files(state, state["files"]) if state["files"] else PacemakerMember()
+    member = _describe_node_files(state, state["files"]) if state["files"] else _describe_loaded_file(state)
     node = get_own_name(state)
     resources = list_resources_on(state, node)
     member.runtime = state
@@ -86,6 +86,14 @@ def _describe_node_files(state: State, node_files: NodeFiles) -> PacemakerMember
     if config.keys:
         member.shared.update(_list_settings(config, files.locate))
     return member
+
+
+def _describe_loaded_file(state: State) -> PacemakerMember:
+    """A drill reads only the runtime. That has the settings of corosync.conf, without their lines."""
+    file = state["corosync"]["file"]
+    keys = {key: value for key, value in file["keys"].items() if key not in file["secret_keys"]}
+    path = get_config_path(state["layout"])
+    return Member(shared=_list_settings(ParsedConfig(Section("", 0), keys), lambda _line: path) if keys else {})
 
 
 def _describe_files(files: Files, keys: Keys) -> PacemakerMember:

@@ -168,11 +168,6 @@ def _read_runtime(cli: Cli, query: Query) -> tuple[State, Optional[Element]]:
             for service, unit in units.items()
         },
         "start_programs": start_programs,
-        "start_warnings": [
-            f"{path} is damaged or missing, so {programs['unit']} cannot start again"
-            for programs in start_programs
-            for path in programs["damaged"]
-        ],
         "interfaces": network.parse_interfaces(links),
         "local": local,
         "offers": list_offers(cib, active_vips, read_listeners(cli.run)) if cib is not None and active_vips else [],

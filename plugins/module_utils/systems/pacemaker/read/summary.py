@@ -15,7 +15,7 @@ from ..config.cib.existing import is_in_run_maintenance, list_fencing_ids, read_
 from ..config.cib.fencing import WATCHDOG_TIMEOUTS, list_first_devices, read_delay_ms
 from ..config.cib.group_agents import CHECK_AGENT, CLOUD_AGENT
 from ..config.cib.schema import parse_boolean, parse_duration_ms
-from ..config.databases import PAF
+from ..config.databases import PAF, list_unguarded
 from ..config.status import CibSummary, Scores
 from .group_agents import list_agents
 
@@ -49,6 +49,7 @@ def summarize_cib(cib_or_none: Optional[Element]) -> CibSummary:
         ],
         promotion_scores=read_promotion_scores(cib),
         has_paf=bool(cib.findall(f"configuration/resources//primitive[@type='{PAF}']")),
+        unguarded_databases=list_unguarded(cib),
         fail_counts=_list_fail_counts(cib),
         in_run_maintenance=is_in_run_maintenance(cib),
     )

@@ -8,9 +8,10 @@ from collections.abc import Iterator, Sequence
 
 from ....catalogue.finding import Finding
 from ....catalogue.rule import Rule
-from ..config.databases import describe_replica, judge_replicas, list_replicated
+from ..config.cib.setup import Setup
+from ..config.databases import describe_replica, judge_replicas, list_replicated, list_unguarded
 from ..types import PacemakerFacts, PacemakerRule, State
-from .files import MANUAL
+from .files import MANUAL, InCib
 from .node import OnEachNode
 
 _PAF_MANUAL = "clusterlabs.github.io/PAF/administration.html"
@@ -56,6 +57,11 @@ def _check_boot(facts: PacemakerFacts) -> Iterator[Finding]:
                 yield Finding(host, text, subject=name)
 
 
+def _check_agents(setup: Setup) -> Iterator[Finding]:
+    for name in list_unguarded(setup.cib):
+        yield Finding("", f"the agent mysql may promote {name} on a node with old data", subject=name)
+
+
 RULES: Sequence[PacemakerRule] = (
     Rule(
         "replica-not-promotable",
@@ -91,6 +97,17 @@ RULES: Sequence[PacemakerRule] = (
         consequence="That node cannot take over",
         remedy="Rebuild it as docs/examples/postgresql.md shows",
         source=_PAF_MANUAL,
+    ),
+    Rule(
+        "promotion-ignores-data",
+        "high",
+        "data",
+        needs=["files"],
+        check=InCib([_check_agents]),
+        title="An agent promotes a database without comparing its copies",
+        consequence="After all nodes were down, an old replica may become the primary. Later changes are then lost",
+        remedy="Use the agent mariadb or galera. If you accept this instead, also set pacemaker_enabled: false",
+        source="ocf_heartbeat_mysql(7)",
     ),
     Rule(
         "database-rejoins-at-boot",

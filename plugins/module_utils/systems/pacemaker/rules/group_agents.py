@@ -57,7 +57,7 @@ RULES: Sequence[PacemakerRule] = (
         needs=["runtime", "slow"],
         check=_check_alerts,
         title="The script of an alert has failed",
-        consequence="Nobody is told of a failover",
+        consequence="A failover is not reported",
         remedy="Repair the script",
         source=MANUAL,
     ),

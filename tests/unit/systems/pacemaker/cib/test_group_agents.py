@@ -5,10 +5,11 @@
 from __future__ import annotations
 
 import os
+import shutil
 import subprocess
 from pathlib import Path
 from typing import Any
-from xml.etree.ElementTree import Element
+from xml.etree.ElementTree import Element, SubElement
 
 import pytest
 from module_utils.host.trust import find_unsafe_part
@@ -123,6 +124,31 @@ def test_the_agent(
     parameters: dict[str, str], rounds: str, holders: str, kills: str, *, order: str, tmp_path: Path
 ) -> None:
     assert Pair(tmp_path, **parameters).play(rounds, order) == (holders, kills)
+
+
+@pytest.mark.usefixtures("pacemaker_programs")
+@pytest.mark.parametrize(
+    ("banned", "failed", "holders"),
+    [("web", "", "a"), ("web-vip", "", "a"), ("", "web-server", "a"), ("other", "other", "ab")],
+)
+def test_the_group_stays_if_the_peer_cannot_run_it(
+    banned: str, failed: str, holders: str, *, new_cib: Element, builder: Any, settle: Any, tmp_path: Path
+) -> None:
+    variables = {
+        **BASE,
+        "web_servers": [WEB],
+        "resources": [{"name": "other", "agent": "ocf:pacemaker:Dummy"}],
+        "locations": [{"resource": banned, "node": "node2", "score": "-INFINITY"}] if banned else [],
+    }
+    cib = settle(builder.merge(variables, new_cib, secrets={}).cib, "--node-up=node1", "--node-up=node2")
+    attributes = SubElement(cib.find("status/node_state[@uname='node2']"), "transient_attributes", id="2")
+    pairs = SubElement(attributes, "instance_attributes", id="status-2")
+    SubElement(pairs, "nvpair", id="count", name=f"fail-count-{failed}#start_0", value="INFINITY")
+    (tmp_path / "cib.xml").write_text(to_text(cib).replace('"node1"', '"a"').replace('"node2"', '"b"'))
+    pair = Pair(tmp_path, unit="app", group="web", fall="1")
+    (tmp_path / "crm_mon").write_text(f'#!/bin/sh\nCIB_file=cib.xml exec {shutil.which("crm_mon")} "$@"')
+    pair.variables = {**os.environ, **pair.variables}
+    assert pair.play("- a a", "ab")[0] == holders
 
 
 @pytest.mark.skipif(os.getuid() != 0, reason="needs root")

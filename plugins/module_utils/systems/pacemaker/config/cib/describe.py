@@ -14,7 +14,7 @@ from typing import Literal, NamedTuple
 from xml.etree.ElementTree import Element, indent
 
 from .....host.secret_lines import is_plain_value
-from .elements import find_members, find_secret_owners, get_id, has_rule, read_agent_name, to_text
+from .elements import find_members, find_secret_owners, get_id, has_rule, list_section_sets, read_agent_name, to_text
 from .schema import RESOURCE_TAGS, SET_TAGS, is_secret, parse_duration_ms
 
 #: shown instead of a secret
@@ -48,12 +48,12 @@ def describe_objects(cib: Element) -> Objects:
     """Return all objects in the configuration of a CIB, with their settings."""
     objects: Objects = {}
     for section, label in PAIR_SECTIONS.items():
-        for attribute_set in cib.findall(f"configuration/{section}/*"):
+        for attribute_set in list_section_sets(cib, section):
             if has_rule(attribute_set):
                 objects[f"{label} set {get_id(attribute_set)}"] = {"": describe_element(attribute_set)}
                 continue
             for pair in attribute_set.findall("nvpair"):
-                objects[f"{label} {pair.get('name')}"] = {"": pair.get("value", "")}
+                objects.setdefault(f"{label} {pair.get('name')}", {"": pair.get("value", "")})
     for node in cib.findall("configuration/nodes/node"):
         for tag, label in (("instance_attributes", _NODE_ATTRIBUTE), ("utilization", "capacity of node")):
             for pair in node.findall(f"{tag}/nvpair"):

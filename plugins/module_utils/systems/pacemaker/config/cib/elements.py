@@ -113,6 +113,15 @@ def sort_sets(attribute_sets: Iterable[Element]) -> list[Element]:
     return sorted(attribute_sets, key=read_score, reverse=True)
 
 
+def list_section_sets(cib: Element, section: str) -> list[Element]:
+    """Return the sets of cluster properties or of defaults. Of two with the same name in them, the first counts."""
+    attribute_sets = cib.findall(f"configuration/{section}/*")
+    # With equal scores, Pacemaker 2 takes the last set, although its manual names the first.
+    if re.match(r"3\.1?\d\.", cib.get("crm_feature_set", "")):
+        attribute_sets.reverse()
+    return sorted(sort_sets(attribute_sets), key=lambda entry: get_id(entry) != "cib-bootstrap-options")
+
+
 def read_pairs(owner: Element, tag: str) -> dict[str, str]:
     """Return the pairs of all sets with this tag in an element. Sets with a rule are left out.
 

@@ -16,6 +16,7 @@ from .elements import (
     find_secret_names,
     get_id,
     list_bundled_ids,
+    list_section_sets,
     read_agent_name,
     read_pairs,
 )
@@ -86,7 +87,8 @@ def find_existing_objects(cib: Element) -> ExistingObjects:
 
 def read_properties(cib: Element) -> dict[str, str]:
     """Return the cluster properties of a CIB."""
-    return {pair.get("name", ""): pair.get("value", "") for pair in cib.findall("configuration/crm_config/*/nvpair")}
+    pairs = [pair for entry in list_section_sets(cib, "crm_config") for pair in entry.findall("nvpair")]
+    return {pair.get("name", ""): pair.get("value", "") for pair in reversed(pairs)}
 
 
 def is_in_run_maintenance(cib: Element) -> bool:

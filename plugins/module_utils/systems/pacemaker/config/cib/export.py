@@ -16,7 +16,7 @@ from .....host.secret_lines import mask_after_keywords
 from .....pipeline.errors import ValidationError
 from .compose import WITHOUT_FENCING, compose_cib
 from .describe import get_object_id
-from .elements import find_members, get_id, has_rule, is_move_constraint, read_agent_name, read_pairs, sort_sets
+from .elements import find_members, get_id, has_rule, is_move_constraint, list_section_sets, read_agent_name, read_pairs
 from .existing import find_existing_objects
 from .export_constraints import export_colocation, export_location, export_order, read_role
 from .merge import Scope, merge_cib
@@ -165,7 +165,7 @@ class Export:
     def _read_section(self, section: str) -> dict[str, str]:
         """Return the name-value pairs of a CIB section. A set with a rule is reported as not expressible."""
         values: dict[str, str] = {}
-        for attribute_set in sort_sets(self._cib.findall(f"configuration/{section}/*")):
+        for attribute_set in list_section_sets(self._cib, section):
             if has_rule(attribute_set):
                 self._report(get_id(attribute_set), f"set {get_id(attribute_set)} of {section}, which has a rule")
                 continue
