@@ -21,7 +21,8 @@ import json
 import ssl
 import threading
 import time
-from collections import Counter
+from collections import Counter, deque
+from dataclasses import dataclass, field
 from typing import Any, NamedTuple, Optional
 
 from ..model import Detail, Outcome
@@ -52,13 +53,22 @@ class _Result(NamedTuple):
     detail: Optional[Detail]
 
 
-class Server(NamedTuple):
+@dataclass(frozen=True)
+class Server:
     """One node of Elasticsearch, and how to log in there."""
 
     address: Address
     tls: Optional[ssl.SSLContext]
     #: the value of the header Authorization, or ''
     authorization: str
+    #: Open connections, as client libraries keep them. A handshake of TLS costs a node more than the write does.
+    idle: deque[http.client.HTTPConnection] = field(default_factory=deque, compare=False)
+
+    def disconnect(self) -> None:
+        """Close the idle connections."""
+        with contextlib.suppress(IndexError):
+            while True:
+                self.idle.pop().close()
 
 
 def list_servers(spec: ProbeSpec) -> list[Server]:
@@ -81,21 +91,33 @@ def send_request(
 
     Raises OSError without a response, and ValueError for an HTTP error status.
     """
-    connection = (
-        http.client.HTTPSConnection(*server.address, timeout=timeout, context=server.tls)
-        if server.tls
-        else http.client.HTTPConnection(*server.address, timeout=timeout)
-    )
+    # There may be no idle connection, or the node has closed it since. Each of our requests can be repeated.
+    with contextlib.suppress(IndexError, ConnectionError, ssl.SSLError):
+        connection = server.idle.pop()
+        connection.sock.settimeout(timeout)
+        return _exchange(server, connection, method, path, body)
+    if server.tls:
+        connection = http.client.HTTPSConnection(*server.address, timeout=timeout, context=server.tls)
+    else:
+        connection = http.client.HTTPConnection(*server.address, timeout=timeout)
+    return _exchange(server, connection, method, path, body)
+
+
+def _exchange(server: Server, connection: http.client.HTTPConnection, method: str, path: str, body: Any) -> Any:
     headers = {"Authorization": server.authorization} if server.authorization else {}
     try:
         text = None if body is None else json.dumps(body)
         connection.request(method, path, text, {**headers, "Content-Type": "application/json"} if text else headers)
         response = connection.getresponse()
         data = response.read().decode("utf-8", "replace")
-    except http.client.HTTPException as error:
-        raise OSError(f"{type(error).__name__}: {error}") from None
-    finally:
+    except OSError:
         connection.close()
+        raise
+    except http.client.HTTPException as error:
+        connection.close()
+        raise OSError(f"{type(error).__name__}: {error}") from None
+    if connection.sock:
+        server.idle.append(connection)
     if response.status >= 400:
         raise ValueError(f"{response.status} {data[:160]}")
     return json.loads(data or "null")
@@ -139,6 +161,8 @@ class DocumentProber(WriteProber):
         self._waiting.clear()
         self._closed.set()
         self._pool.close()
+        for server in self._servers:
+            server.disconnect()
 
     def _create_index(self) -> list[int]:
         """Create the index, and return a routing value for each shard. Raises OSError."""

@@ -67,6 +67,8 @@ class FanOutProber(Prober):
         """End the worker threads."""
         self._waiting.clear()
         self._pool.close()
+        for server in self._servers:
+            server.disconnect()
 
     def end_attempt(self, seq: int, outcome: Outcome, detail: Detail) -> None:
         """Report the outcome of an attempt, and ignore further responses to it."""

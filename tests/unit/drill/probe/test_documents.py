@@ -4,8 +4,10 @@
 
 from __future__ import annotations
 
+import socket
 import time
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 from unittest import mock
 
@@ -16,9 +18,9 @@ from drill.analysis.measures import Budget, collect_write_measures
 from drill.analysis.verdict import Evidence, Result, judge_probe
 from drill.analysis.writes import compare_writes
 from drill.model import Outcome
-from drill.probe.documents import DocumentProber, read_documents
+from drill.probe.documents import DocumentProber, Server, read_documents, send_request
 from drill.probe.prober import ReadError, ReadRequest
-from drill.probe.spec import ProbeSpec, SpecError, parse_probe
+from drill.probe.spec import Address, ProbeSpec, SpecError, parse_probe
 
 
 class Index:
@@ -266,3 +268,18 @@ def test_the_verdict_needs_a_document_that_a_replica_has_confirmed_and_kept(
     writes = compare_writes(samples, read_documents(ReadRequest(prober.spec, "Run7")))
     evidence = Evidence(collect_write_measures(writes), 1, 1, True, 1, 0)
     assert judge_probe("docs", evidence, Budget({"lost_protected_writes": 0}))[-1].result is result
+
+
+def test_a_connection_is_kept_and_is_replaced_when_the_node_has_closed_it() -> None:
+    with socket.create_server(("127.0.0.1", 0)) as listener, ThreadPoolExecutor() as pool:
+        listener.settimeout(10)
+        server = Server(Address(*listener.getsockname()), None, "")
+        answers = pool.submit(lambda: [send_request(server, "GET", "/", timeout=10) for _request in range(4)])
+        for number in range(2):
+            with listener.accept()[0] as connection:
+                connection.settimeout(10)
+                for _request in range(2):
+                    assert connection.recv(4096)
+                    connection.sendall(b"HTTP/1.1 200 OK\r\nContent-Length: 1\r\n\r\n%d" % number)
+        assert answers.result() == [0, 0, 1, 1]
+        server.disconnect()

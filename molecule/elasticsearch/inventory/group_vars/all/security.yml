@@ -17,7 +17,7 @@ scenario_roles:
 scenario_users:
   shop: {password: "{{ scenario_shop_password }}", roles: [order_writer], email: shop@example.test}
   kibana_system: {password: "{{ scenario_kibana_password }}"}
-# What the probes need for a cluster with TLS. client_login.yml writes the two files. Each request has a handshake, which takes
+# What the probes need for a cluster with TLS. client_login.yml writes the two files. Security takes
 # its time on nodes that share two cores. So the probes ask less often, and wait longer.
 scenario_probe_login:
   tls: true
