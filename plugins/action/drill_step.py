@@ -146,7 +146,7 @@ class ActionModule(ActionBase):
             Display().display(left_out)
         if failure := find_failure(machine):
             stop_with_reason(self, failure)
-        if not machine.settings.may_break and not self._is_check_mode():
+        if not (machine.settings.may_break or machine.settings.is_last_check or self._is_check_mode()):
             stop_with_reason(
                 self, "Nothing was broken, and nothing is proven. To run these drills, add -e drill_confirm=yes."
             )

@@ -170,7 +170,8 @@ def find_failure(machine: Machine) -> str:
 
 def _describe_steps_left(machine: Machine) -> str:
     titles = [f"'{format_title(step)}'" for drill in machine.queue for step in drill["steps"]]
-    titles = titles[len(machine.step_verdicts) :] + [settings.label for settings in machine.following]
+    titles = titles[len(machine.step_verdicts) :] if machine.settings.may_break else []
+    titles += [settings.label for settings in machine.following if settings.may_break]
     return f" Not measured: {', '.join(titles)}." if machine.verdicts and titles else ""
 
 

@@ -75,13 +75,18 @@ def begin_series(settings: Settings) -> Machine:
 def begin_clusters(clusters: Sequence[Settings]) -> Machine:
     """Return the machine of the first cluster. Raises DrillError if the drills of any cluster are invalid.
 
-    Of several clusters, each is checked and planned before the first one is broken: they may share machines.
+    Of several clusters, each is checked and planned before the first one is broken: they may share machines. One
+    that shares a machine with a later one is checked again at the end.
     """
     for settings in clusters:
         list_drills(settings)
     series = list(clusters)
     if len(clusters) > 1 and clusters[0].may_break:
         series = [*(replace(settings, may_break=False) for settings in clusters[1:]), *clusters]
+        for index, settings in enumerate(clusters):
+            later_nodes = {node for later in clusters[index + 1 :] for node in later.nodes}
+            if later_nodes.intersection(settings.nodes):
+                series.append(replace(settings, may_break=False, is_last_check=True))
     return replace(begin_series(series[0]), following=series[1:])
 
 

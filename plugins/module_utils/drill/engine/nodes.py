@@ -177,7 +177,7 @@ def finish_check(machine: Machine, assess: Assess) -> Phase:
         machine.round = Round(reading.number + 1, has_restored=reading.has_restored)
         return Phase.CHECK
     if problems := problems or assessment.cluster_problems:
-        when = f"after '{machine.current.planned.title}'" if machine.measurement else "now, so nothing was broken"
+        when = _describe_moment(machine)
         problems = _describe_earlier_faults(reading.facts) or problems
         machine.fail(f"The cluster is not healthy {when}: {'; '.join(problem.rstrip('.') for problem in problems)}")
     elif has_no_fault:
@@ -189,7 +189,7 @@ def finish_check(machine: Machine, assess: Assess) -> Phase:
         machine.cluster = Cluster(reading.facts, holders, assessment.profile, assessment.profile_error)
     if machine.measurement:
         return Phase.JUDGE
-    return Phase.END if machine.error else Phase.CLIENT
+    return Phase.END if machine.error or machine.settings.is_last_check else Phase.CLIENT
 
 
 def find_stopped_unit(machine: Machine) -> str:
@@ -198,6 +198,12 @@ def find_stopped_unit(machine: Machine) -> str:
     unit = get_unit(machine.settings, machine.cluster, planned.target)
     is_left = machine.settings.system and unit and planned.fault in _LEAVE_STOPPED and not planned.rebuild
     return (planned.restarts_unit or unit) if is_left else ""
+
+
+def _describe_moment(machine: Machine) -> str:
+    if machine.measurement:
+        return f"after '{machine.current.planned.title}'"
+    return "after the drills of other clusters" if machine.verdicts else "now, so nothing was broken"
 
 
 def _can_judge_states(machine: Machine) -> bool:

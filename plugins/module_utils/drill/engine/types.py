@@ -101,6 +101,8 @@ class Settings:
     label: str = ""
     #: false without ``drill_confirm``, and in check mode
     may_break: bool = False
+    #: only the health is checked, since the drills of another cluster have broken the same machines
+    is_last_check: bool = False
     #: ``ha_accept``
     acceptance: Acceptance = field(default_factory=Acceptance)
     client: str = ""

@@ -11,7 +11,7 @@ from drill_world import PROFILE, SILENCE, VIP, World
 from module_utils.drill.engine.controller import find_failure
 from module_utils.drill.engine.machine import begin_clusters, begin_next_cluster
 from module_utils.drill.engine.steps import describe_other_systems, plan_steps
-from module_utils.drill.engine.types import DrillError, Layer, Settings
+from module_utils.drill.engine.types import Assessment, DrillError, Layer, Settings
 from module_utils.drill.profile import Bound, Effect, Profile
 from module_utils.drill.stack import join_profiles
 
@@ -55,7 +55,7 @@ def test_each_cluster_is_checked_before_the_first_fault_and_an_early_failure_cou
     clusters = [Settings(name, NODES, may_break=True) for name in "ab"]
     machine = begin_clusters(clusters)
     order = [(settings.id, settings.may_break) for settings in (machine.settings, *machine.following)]
-    assert order == [("b", False), ("a", True), ("b", True)]
+    assert order == [("b", False), ("a", True), ("b", True), ("a", False)]
     machine.verdicts["a-1"] = "fail"
     assert "1 of 1 drills failed" in find_failure(begin_next_cluster(machine))
     with pytest.raises(DrillError, match="unknown target"):
@@ -70,3 +70,11 @@ def test_each_cluster_is_checked_before_the_first_fault_and_an_early_failure_cou
 def test_a_measure_that_was_not_tested_fails_only_the_probes_of_the_user() -> None:
     assert not find_failure(World(verdicts=["untested"]).play())
     assert "did not test" in find_failure(World(verdicts=["untested"]).play(probes=PROFILE.probes[:1]))
+
+
+def test_the_last_check_breaks_nothing_and_fails_for_a_cluster_that_has_not_recovered() -> None:
+    world = World()
+    assert not find_failure(world.play(may_break=False, is_last_check=True))
+    assert (world.list_faults(), world.screen) == ([], "")
+    world = World(assessments=[Assessment(node_problems=["n2 is stopped"])])
+    assert "n2 is stopped" in find_failure(world.play(may_break=False, is_last_check=True))
