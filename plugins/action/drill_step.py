@@ -38,7 +38,7 @@ from ..plugin_utils.drill_clock import measure_clock
 from ..plugin_utils.drill_health import assess_layers
 from ..plugin_utils.drill_settings import DrillVariables
 from ..plugin_utils.drill_store import load_machine, save_machine
-from ..plugin_utils.locks import release_locks
+from ..plugin_utils.locks import find_lost_lock, release_locks
 from ..plugin_utils.no_log import run_hidden
 from ..plugin_utils.output import print_section, stop_with_reason
 from ..plugin_utils.systems import SYSTEMS
@@ -92,6 +92,8 @@ class ActionModule(ActionBase):
             if host == CONTROLLER and host not in self._machine.settings.nodes:
                 self._task_vars = connect_to_controller(self, task_vars)
             self._watch_connection()
+            if phase is Phase.JUDGE and not self._machine.error and (loss := find_lost_lock()):
+                self._machine.fail(loss)
             handle_reply(self._machine, self._execute_request(build_request(self._machine), host), self._assess)
             for message in self._machine.messages:
                 if phase is Phase.PLAN:

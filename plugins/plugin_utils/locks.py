@@ -4,7 +4,8 @@
 
 No task can do that: one step may take hours, and no task runs after Ctrl-C. So for each lock, a child process of the
 run keeps the connection of the task that took it. It holds the lock while a file in the run's temporary directory asks
-for that, and while ansible-playbook lives. See docs/decisions.md.
+for that, and while ansible-playbook lives. If it has lost the lock, it writes the reason into that file.
+See docs/decisions.md.
 """
 
 from __future__ import annotations
@@ -23,7 +24,7 @@ from ansible import constants
 from ansible.errors import AnsibleError
 from ansible.utils.display import Display
 
-from ..module_utils.pipeline.lock import LEASE_S, RENEWAL_S, Lock
+from ..module_utils.pipeline.lock import LEASE_S, RENEWAL_S, Lock, describe_loss
 
 #: Runs a shell command on the node, and returns its output. Raises AnsibleError.
 Run = Callable[[str], str]
@@ -48,16 +49,26 @@ def keep_lock(lock: Lock, host: str, run: Run) -> None:
             return
         try:
             _detach()
-            _renew(lock, run, lambda: request.exists() and _is_alive(playbook_pid))
-            is_released = _try(run, lock.format_release())
+            if loss := _renew(lock, run, lambda: request.exists() and _is_alive(playbook_pid)):
+                print(f"This run has lost the lock of {lock.system} on {host}. {loss}", file=file, flush=True)
+            is_released = _release(lock, run)
             file.close()
             # A member that is down now must not come back with the lock.
             deadline = time.monotonic() + LEASE_S
-            while not is_released and time.monotonic() < deadline:
+            while not (is_released or loss) and time.monotonic() < deadline:
                 time.sleep(_RETRY_S)
-                is_released = (request.exists() and _is_alive(playbook_pid)) or _try(run, lock.format_release())
+                is_released = (request.exists() and _is_alive(playbook_pid)) or _release(lock, run)
         finally:
             os._exit(0)
+
+
+def find_lost_lock() -> str:
+    """Return why this run must not begin another step, or ''."""
+    for request in sorted(Path(constants.DEFAULT_LOCAL_TMP).glob("steadfast-lock@*")):
+        with contextlib.suppress(FileNotFoundError):
+            if loss := request.read_text().strip():
+                return f"{loss} When the other run has ended, run this again."
+    return ""
 
 
 def release_locks(hosts: Optional[Collection[str]] = None) -> None:
@@ -93,24 +104,36 @@ def _detach() -> None:
         os.dup2(null, descriptor)
 
 
-def _renew(lock: Lock, run: Run, is_wanted: Callable[[], bool]) -> None:
-    due = time.monotonic() + RENEWAL_S
+def _renew(lock: Lock, run: Run, is_wanted: Callable[[], bool]) -> str:
+    """Return '' when the lock is no longer wanted, or how it was lost."""
+    # The wall clock also counts while the controller sleeps.
+    renewed = time.time()
     while is_wanted():
-        if time.monotonic() >= due:
-            pause = RENEWAL_S if _try(run, lock.format_take()) else _RETRY_S
-            due = time.monotonic() + pause
-        time.sleep(_POLL_S)
+        if abs(time.time() - renewed) < RENEWAL_S:
+            time.sleep(_POLL_S)
+            continue
+        output = _try(run, lock.format_take())
+        if output is None:
+            time.sleep(_RETRY_S)
+        elif loss := describe_loss(output, time.time() - renewed):
+            return loss
+        else:
+            renewed = time.time()
+    return ""
 
 
-def _try(run: Run, command: str) -> bool:
+def _release(lock: Lock, run: Run) -> bool:
+    return _try(run, lock.format_release()) is not None
+
+
+def _try(run: Run, command: str) -> Optional[str]:
     signal.alarm(_COMMAND_TIMEOUT_S)
     try:
-        run(command)
+        return run(command)
     except (AnsibleError, OSError):
-        return False
+        return None
     finally:
         signal.alarm(0)
-    return True
 
 
 def _raise_timeout(*_arguments: object) -> NoReturn:

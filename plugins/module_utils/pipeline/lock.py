@@ -37,6 +37,8 @@ elif [ -n "$owner" ] && [ "${age#-}" -lt "$lease" ]; then
   echo "held by $(tail -n 1 "$file")"
 else
   printf '%s\\n' "$run" "$holder" >"$file"
+  sync "$file"
+  echo "taken anew"
 fi
 """
 _RELEASE = """if [ "${owner:-$run}" = "$run" ]; then
@@ -97,3 +99,12 @@ def parse_holder(output: str) -> str:
     """Return who else has the lock, or ''. A login script or sudo may have printed something before."""
     match = re.search(r"(?m)^held by (.*)", output)
     return match[1].strip() if match else ""
+
+
+def describe_loss(output: str, pause_s: float) -> str:
+    """Return how the lock was lost, or ''. ``output`` is that of a renewal, ``pause_s`` after the one before."""
+    if holder := parse_holder(output):
+        return f"It is held by {holder}."
+    if pause_s >= LEASE_S and "taken anew" in output:
+        return f"It was not renewed for {pause_s:.0f} s, and another run may have changed the cluster meanwhile."
+    return ""

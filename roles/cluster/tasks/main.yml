@@ -2,6 +2,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
+- name: Check the lock
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/check_lock.yml"
+
 - name: Run the task files of the plan, and end the play if one host fails
   any_errors_fatal: true
   block:

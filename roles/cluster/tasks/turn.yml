@@ -2,6 +2,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
+- name: Check the lock
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/check_lock.yml"
+
 - name: Apply the rolling change to the next node
   when: inventory_hostname in __cluster_turn.hosts
   # The next task stops the hosts of this cluster, and no others.

@@ -11,7 +11,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
-from module_utils.pipeline.lock import LEASE_S, Lock, parse_holder
+from module_utils.pipeline.lock import LEASE_S, Lock, describe_loss, parse_holder
 
 
 def run(command: str) -> str:
@@ -50,3 +50,11 @@ def test_of_many_runs_at_once_one_gets_an_ended_lock(tmp_path: Path) -> None:
     os.utime(locks[0].path, (0, 0))
     with ThreadPoolExecutor(len(locks)) as pool:
         assert list(pool.map(run, [lock.format_take() for lock in locks])).count("") == 1
+
+
+@pytest.mark.parametrize("pause_s", [LEASE_S / 2, 2 * LEASE_S])
+def test_a_renewal_notices_a_run_that_has_come_and_gone_during_a_long_pause(tmp_path: Path, pause_s: float) -> None:
+    lock = build_lock(tmp_path, "alice")
+    without_file, with_file = (subprocess.getoutput(lock.format_take()) for _renewal in range(2))
+    assert bool(describe_loss(without_file, pause_s)) == (pause_s > LEASE_S)
+    assert not describe_loss(with_file, pause_s)

@@ -48,3 +48,16 @@ def test_the_lock_ends_with_the_run(tmp_path: Path, ending: str) -> None:
     assert "play.json" in (tmp_path / "seen").read_text(), output
     assert "failed=0" not in output
     assert "failed=0" in run_tasks(tmp_path, wait_for("[ ! -e steadfast-lock-web ]"))
+
+
+def test_a_run_stops_when_another_one_has_taken_its_lock(tmp_path: Path) -> None:
+    take_away = {"raw": r"printf 'run 7\nalice on laptop\n' >steadfast-lock-web"}
+    wait = {"steadfast.ha.cluster_lock_check": {}, "register": "check", "until": "check.error != ''", "retries": 30}
+    change = {
+        "include_role": {"name": "steadfast.ha.cluster", "rolespec_validate": False},
+        "vars": {"cluster_system": "keepalived", "cluster_tasks": []},
+    }
+    output = run_tasks(tmp_path, TAKE, take_away, wait, change, {"raw": "touch changed"})
+    assert "alice on laptop" in output
+    assert not (tmp_path / "changed").exists()
+    assert "alice" in (tmp_path / "steadfast-lock-web").read_text()
