@@ -301,6 +301,9 @@ class ActionModule(StepAction):
             is_pending = any(validation["is_pending"] for validation in cluster.validations.values())
             result.update(install_tasks=[], tasks=[], performed=[])
             result["tasks" if is_configuring else "install_tasks"] = ["report_change"] if is_pending else []
+            would_change = has_work or is_pending or cluster.pending_prerequisites
+            if plan.ends_with_health and health.errors and self.is_own_playbook and not would_change:
+                result["tasks"] = ["health"]
             return result
         if self.system.name == "node" and has_work:
             result["clusters"] = prerequisites.list_touched_clusters(self, cluster)

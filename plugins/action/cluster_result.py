@@ -22,6 +22,10 @@ class TaskResult(TypedDict):
     result: VerbResult
     #: ``Stage.id`` -> title and text, of this cluster and those before it
     verdicts: dict[str, list[str]]
+    #: the same for ``result``
+    by_cluster: dict[str, VerbResult]
+    #: ``ha_result``
+    statistic: object
 
 
 class ActionModule(StepAction):
@@ -35,11 +39,29 @@ class ActionModule(StepAction):
         else:
             result = self._describe_run()
         verdicts = to_builtin(self.task_vars.get("__cluster_result", {}).get("verdicts", {}))
+        results = to_builtin(self.task_vars.get("__cluster_result", {}).get("by_cluster", {}))
+        statistic: object = result
         # The roles maintain and node go on with this cluster.
         if self.stage and "__maintain_stage" not in self.task_vars and not is_dry_run(self.task_vars):
             release_locks(self.stage["hosts"])
             verdicts[self.stage["id"]] = [f"{self.title} {result['verb']}".strip(), result["health"], result["outcome"]]
-        return {"changed": bool(self._task.check_mode and result["steps"]), "result": result, "verdicts": verdicts}
+            results[self.stage["id"]] = result
+            titles = {stage["id"]: stage["title"] for stage in to_builtin(self.task_vars["__cluster_scopes"]["stages"])}
+            if len(titles) > 1:
+                # A cluster that fails never gets here.
+                rows = [
+                    {"cluster": title, "failed": name not in results, **results.get(name, {})}
+                    for name, title in titles.items()
+                ]
+                statistic = {"system": self.system.name, "verb": result["verb"], "clusters": rows}
+        changed = bool(self._task.check_mode and result["steps"])
+        return {
+            "changed": changed,
+            "result": result,
+            "verdicts": verdicts,
+            "by_cluster": results,
+            "statistic": statistic,
+        }
 
     def _describe_run(self) -> VerbResult:
         plan = self.get_result("plan")

@@ -29,4 +29,8 @@ result:
   description: The keys are C(system), C(verb), C(check_mode), C(steps), C(warnings), C(health) and C(outcome).
   type: dict
   returned: always
+statistic:
+  description: The same; or, if the play has several clusters, a list of them in C(clusters).
+  type: dict
+  returned: always
 """

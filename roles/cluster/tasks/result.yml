@@ -10,7 +10,7 @@
 - name: Save the result for AWX and for the JSON output
   ansible.builtin.set_stats:
     data:
-      ha_result: "{{ __cluster_result.result }}"
+      ha_result: "{{ __cluster_result.statistic }}"
     aggregate: false
   run_once: true
   when: __maintain_node is not defined

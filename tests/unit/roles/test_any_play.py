@@ -255,3 +255,22 @@ def test_a_member_that_limit_keeps_out_of_its_group_has_not_left(tmp_path: Path)
     run = site.run("--limit=c1n1", vars=variables)
     assert (run.code, has_text(run, "c1n2 would be removed")) == (2, True), run.output
     assert not [line for line in run.journal if line.startswith("c1n2 ")]
+
+
+def test_check_mode_of_our_playbook_fails_for_an_outage_that_no_step_could_end(tmp_path: Path) -> None:
+    site = Site("keepalived", tmp_path)
+    site.add("blue", is_down=True)
+    site.add("green", is_down=True, changing="c2n2")
+    assert site.run("--check").code == 0
+    run = site.run("--check", vars={"__cluster_is_own_playbook": True}, hosts="blue,green")
+    assert (run.code, list_hosts(run, LATER_TASK)) == (2, ["c2n1", "c2n2"]), run.output
+
+
+def test_the_result_for_programs_has_the_cluster_that_failed(tmp_path: Path) -> None:
+    site = Site("keepalived", tmp_path)
+    site.add("blue", is_down=True)
+    site.add("green")
+    verify = {"include_role": {"name": site.role, "tasks_from": "verify"}}
+    rows = "__cluster_result.statistic.clusters | selectattr('failed') | map(attribute='cluster')"
+    run = site.run(roles=[], tasks=[verify, {"debug": {"msg": "Failed: {{ " + rows + " | join }}."}}])
+    assert has_text(run, "Failed: keepalived (blue)."), run.output
