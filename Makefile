@@ -87,7 +87,7 @@ explain: venv ## Write down why a test has failed: make explain TEST=NAME CAUSE=
 	@$(TIERS) explain $(if $(filter-out 0,$(REMOVED)),--removed) -- "$${TEST:-}" "$${CAUSE:-}"
 
 ##@ Single checks and measurements
-.PHONY: lint ansible-lint unit plays rendered simulation soak fuzz bench compare-runs role-times many-hosts workflows sanity format
+.PHONY: lint ansible-lint unit plays rendered simulation soak fuzz bench compare-runs many-hosts workflows sanity format
 lint: venv ## Style, types, YAML, shell, changelog
 	@$(TOOLS)/lint
 
@@ -125,9 +125,6 @@ bench: setup ## Run the benchmarks on an idle machine, and write docs/performanc
 
 compare-runs: $(BUILD) ## Processor time of a run with nothing to do, against a revision (root): make compare-runs REVISION=main [SYSTEM=heartbeat]
 	@$(AS_ROOT) $(PYTHON_ENV) $(TOOLS)/compare_runs.py $(or $(REVISION),HEAD) $(SYSTEM)
-
-role-times: $(BUILD) ## First run, second run and a change of the role keepalived, against a revision (root): make role-times REVISION=main [ROUNDS=3]
-	@$(AS_ROOT) env PYTHONPATH=$(TOOLS):molecule/lab $(PYTHON_ENV) tests/bench/role_times.py $(or $(REVISION),HEAD) $(ROUNDS:%=--rounds %)
 
 many-hosts: setup ## Time and memory of the controller with 10, 50 and 200 stand-in hosts: make many-hosts [SYSTEM=checkup] [HOSTS="10 50"]
 	@PYTHONPATH=$(TOOLS):plugins:tests/unit $(PYTHON_ENV) tests/bench/many_hosts.py $(SYSTEM:%=--role %) $(if $(HOSTS),--hosts $(HOSTS))

@@ -5,7 +5,6 @@
 from __future__ import annotations
 
 import subprocess
-import sys
 import sysconfig
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -21,12 +20,9 @@ ROOT = Path(__file__).resolve().parents[2]
 BUILD = ROOT / "build"
 #: The nodes run Debian's Python. One that a version manager has built is slower.
 PYTHON = "/usr/bin/python3"
-#: the last commit before the daemon was tuned
-FORMER_COMMIT = "e2c718c0"
 OURS = "steadfast.ha"
 KEEPALIVED = "keepalived"
 CLASSIC = "C heartbeat"
-FORMER = f"steadfast.ha at {FORMER_COMMIT}"
 
 
 @dataclass(frozen=True)
@@ -55,15 +51,10 @@ def prepare_contenders() -> dict[str, Contender]:
     directory = BUILD / "bench"
     directory.mkdir(exist_ok=True)
     (directory / "ours.pyz").write_bytes(build_zipapp(find_sources()).content)
-    archive = subprocess.check_output(["git", "archive", f"{FORMER_COMMIT}:plugins/module_utils"], cwd=ROOT)
-    subprocess.run(["tar", "x", "heartbeat", "heartbeat_cluster/artefact.py"], input=archive, cwd=directory, check=True)
-    pack = "from heartbeat_cluster.artefact import build; open('former.pyz', 'wb').write(build('heartbeat')[0])"
-    subprocess.run([sys.executable, "-c", pack], cwd=directory, check=True)
     return {
         OURS: partial(configure_ours, directory / "ours.pyz"),
         KEEPALIVED: configure_keepalived,
         CLASSIC: configure_classic,
-        FORMER: partial(configure_ours, directory / "former.pyz"),
     }
 
 

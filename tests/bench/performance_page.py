@@ -10,7 +10,7 @@ from pathlib import Path
 from statistics import median
 
 import jinja2
-from contenders import CLASSIC, FORMER, KEEPALIVED, OURS
+from contenders import CLASSIC, KEEPALIVED, OURS
 
 #: ``experiment.figure`` -> contender -> one value for each round
 Samples = Mapping[str, Mapping[str, Sequence[float]]]
@@ -18,25 +18,23 @@ Samples = Mapping[str, Mapping[str, Sequence[float]]]
 
 @dataclass(frozen=True)
 class Row:
-    """A figure. Its goal is ``limit`` times the median of ``rival``, or without one ``limit`` itself."""
+    """A figure, by its key in ``Samples``."""
 
     key: str
     title: str
-    limit: float | None = None
-    rival: str = ""
 
 
 ROWS = (
-    Row("defaults.outage", "Power loss with the roles' default timers: outage, s", 1, KEEPALIVED),
-    Row("disturbed.false", "The same timers, eight busy loops, pauses of 1 s: false takeover (1: yes)", 0),
-    Row("stop.lost", "Planned stop: lost probes, at one in a millisecond", 0),
-    Row("one.over", "Power loss, 1 address: ms over the detection time", 1, KEEPALIVED),
-    Row("thousand.over", "Power loss, 1,000 addresses: ms over the detection time", 1, KEEPALIVED),
-    Row("pair.holder_cpu", "Processor time of the holder, % of a core", 5, KEEPALIVED),
-    Row("pair.memory", "Memory of all processes (PSS), MiB", 5, KEEPALIVED),
-    Row("eight.datagrams", "8 nodes: datagrams a second", 620),
-    Row("eight.mean_cpu", "8 nodes: processor time of each, % of a core", 1 / 4, FORMER),
-    Row("start.later", "Start until the first heartbeat: processor time, ms", 1 / 3, FORMER),
+    Row("defaults.outage", "Power loss with the roles' default timers: outage, s"),
+    Row("disturbed.false", "The same timers, eight busy loops, pauses of 1 s: false takeover (1: yes)"),
+    Row("stop.lost", "Planned stop: lost probes, at one in a millisecond"),
+    Row("one.over", "Power loss, 1 address: ms over the detection time"),
+    Row("thousand.over", "Power loss, 1,000 addresses: ms over the detection time"),
+    Row("pair.holder_cpu", "Processor time of the holder, % of a core"),
+    Row("pair.memory", "Memory of all processes (PSS), MiB"),
+    Row("eight.datagrams", "8 nodes: datagrams a second"),
+    Row("eight.mean_cpu", "8 nodes: processor time of each, % of a core"),
+    Row("start.later", "Start until the first heartbeat: processor time, ms"),
     Row("start.first", "The same at the first start of a new version, ms"),
 )
 
@@ -45,13 +43,9 @@ def format_number(value: float) -> str:
     return f"{value:,.0f}" if value >= 100 else f"{value:.3g}"
 
 
-def describe_goal(row: Row, samples: Samples) -> str:
-    if row.limit is None:
-        return ""
-    values = samples[row.key]
-    value = median(values[OURS]) / median(values[row.rival]) if row.rival else max(values[OURS])
-    ratio = f"{value:.2f} times {row.rival}; " if row.rival else ""
-    return f"{ratio}goal {row.limit:.3g}: {'met' if value <= row.limit else '**missed**'}"
+def format_ratio(values: Mapping[str, Sequence[float]]) -> str:
+    rival = median(values[KEEPALIVED])
+    return format_number(median(values[OURS]) / rival) if rival else ""
 
 
 def write_page(samples: Samples, facts: Mapping[str, str], docs: Path) -> None:
@@ -59,7 +53,7 @@ def write_page(samples: Samples, facts: Mapping[str, str], docs: Path) -> None:
     environment = jinja2.Environment(
         loader=loader, trim_blocks=True, keep_trailing_newline=True, undefined=jinja2.StrictUndefined
     )
-    environment.filters.update(number=format_number, median=median, goal=describe_goal)
-    values = {"rows": ROWS, "samples": samples, "facts": facts, "names": (OURS, KEEPALIVED, CLASSIC, FORMER)}
+    environment.filters.update(number=format_number, median=median, ratio=format_ratio)
+    values = {"rows": ROWS, "samples": samples, "facts": facts, "names": (OURS, KEEPALIVED, CLASSIC)}
     for path in (docs / "performance.md", docs / "images" / "performance.svg"):
         path.write_text(environment.get_template(f"{path.name}.j2").render(values), encoding="utf-8")

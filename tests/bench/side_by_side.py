@@ -12,17 +12,17 @@ import subprocess
 import sys
 
 import measurements
-from contenders import CLASSIC, FORMER, KEEPALIVED, OURS, PYTHON, ROOT, Setup, prepare_contenders, read_role_timers
+from contenders import CLASSIC, KEEPALIVED, OURS, PYTHON, ROOT, Setup, prepare_contenders, read_role_timers
 from performance_page import write_page
 from trial import open_trial
 
-_ALL = (OURS, KEEPALIVED, CLASSIC, FORMER)
+_ALL = (OURS, KEEPALIVED, CLASSIC)
 #: With haresources, the C heartbeat has two nodes only. And it runs a shell script for each address.
-_SCALABLE = (OURS, KEEPALIVED, FORMER)
+_SCALABLE = (OURS, KEEPALIVED)
 #: experiment -> what it measures, and the setup of each contender
 EXPERIMENTS = {
     "defaults": (measurements.measure_outage, read_role_timers()),
-    "stop": (measurements.measure_stop, dict.fromkeys((OURS, KEEPALIVED, CLASSIC), Setup())),
+    "stop": (measurements.measure_stop, dict.fromkeys(_ALL, Setup())),
     "one": (measurements.measure_takeover, dict.fromkeys(_ALL, Setup())),
     "thousand": (measurements.measure_takeover, dict.fromkeys(_SCALABLE, Setup(address_count=1000))),
     "pair": (measurements.measure_rest, dict.fromkeys(_ALL, Setup())),
@@ -31,7 +31,7 @@ EXPERIMENTS = {
     "disturbed": (measurements.measure_disturbance, read_role_timers()),
 }
 #: These last long, and so are a mean of many heartbeats already.
-_ONCE = ("pair", "eight", "disturbed")
+_ONCE = ("eight", "disturbed")
 
 
 def read_facts(rounds: int) -> dict[str, str]:
@@ -40,7 +40,7 @@ def read_facts(rounds: int) -> dict[str, str]:
         description = subprocess.check_output(["apt-cache", "show", "--no-all-versions", package], text=True)
         facts[f"Debian's {package}"] = re.findall(r"^Version: (.*)", description, re.MULTILINE)[0]
     facts["the daemon runs on"] = subprocess.check_output([PYTHON, "--version"], text=True).strip()
-    facts["rounds"] = f"{rounds}; one for processor time at rest, memory, datagrams and false takeovers"
+    facts["rounds"] = f"{rounds}; one for 8 nodes, and for false takeovers"
     return facts
 
 
