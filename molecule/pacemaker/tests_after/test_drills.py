@@ -58,7 +58,7 @@ def test_a_lost_node_and_a_cut_off_one_were_fenced(fencings: list[int]) -> None:
 
 def test_the_outage_of_a_power_loss_follows_from_timers_and_fencing(drills: Drills, fencings: list[int]) -> None:
     """The bound is token + consensus + fencing + 1.5 s. A busy machine may take three times that."""
-    bound = timers.compute_failover_bound(TOTEM, node_count=3, fencing_ms=max(fencings))
+    bound = timers.compute_detection_time(TOTEM, node_count=3) + max(fencings) + 1500
     outage = get_measure(drills["Power loss of the serving node"], "page", "outage_us") / 1000
     assert outage <= 3 * bound
     # The other nodes must have waited for the token timeout.

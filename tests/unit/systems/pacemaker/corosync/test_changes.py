@@ -172,10 +172,7 @@ def test_times_follow_from_the_timers() -> None:
     assert timers.compute_hold_time({"token": 2000, "token_retransmits_before_loss_const": 8}, 2) == 184
     assert timers.compute_settling_time({"token": 1500, "token_coefficient": 500}, 3) == 470
     assert timers.compute_consensus_timeout({"token": 1000, "consensus": 4000}, 2) == 4000
-    assert (
-        timers.compute_failover_bound({"token": 1500, "token_coefficient": 500}, 3, fencing_ms=700)
-        == 2000 + 2400 + 700 + 1500
-    )
+    assert timers.compute_detection_time({"token": 1500, "token_coefficient": 500}, 3) == 2000 + 2400
 
 
 def list_unknown_options(text: str) -> list[tuple[int, str]]:

@@ -18,8 +18,6 @@ _TOKEN_COEFFICIENT = 650
 _TOKEN_RETRANSMITS = 4
 #: for messages to go round and daemons to write, after the wait for the token
 _SETTLING = 100
-#: from a decision of the cluster to an address that answers: scheduling, the agent's start, the client's next attempt
-_REACTION = 1500
 
 
 def select_totem(keys: Mapping[str, str]) -> Totem:
@@ -55,11 +53,6 @@ def compute_hold_time(totem: Totem, node_count: int) -> int:
 def compute_settling_time(totem: Totem, node_count: int) -> int:
     """Return how long the DC waits at most for its own updates about a lost node."""
     return compute_hold_time(totem, node_count) + _SETTLING
-
-
-def compute_failover_bound(totem: Totem, node_count: int, fencing_ms: int) -> int:
-    """Return the longest outage after a power loss, given how long fencing takes."""
-    return compute_detection_time(totem, node_count) + fencing_ms + _REACTION
 
 
 def _get_option(totem: Totem, name: str, default: int) -> int:
