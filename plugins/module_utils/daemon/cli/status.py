@@ -102,7 +102,7 @@ def format_report(report: dict[str, Any]) -> str:
     groups = [
         (
             group["key"],
-            group["holder"] or "nobody",
+            group["holder"] or "none",
             group["state"],
             _format_duration(group["since_ms"]),
             group["preferred"],

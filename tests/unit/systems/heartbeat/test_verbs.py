@@ -23,6 +23,16 @@ def test_a_drained_node_cannot_take_over(verb: str, node: str) -> None:
     assert "heartbeat_undrain -e ha_node=n2" in pair.get_refusal(verb=verb, node=node)
 
 
+def test_a_replica_cannot_take_over() -> None:
+    pair = Pair()
+    pair.states["n2"]["status"]["groups"][0]["checks"] = [{"primary_only": True, "state": "failing"}]
+    for verb, node in (("drain", "n1"), ("restart", "")):
+        assert "Switch your database over first" in pair.get_refusal(verb=verb, node=node)
+    assert pair.plan(verb="drain", node="n2").steps
+    pair.validations["n1"] = {"action": "restart"}
+    assert "A check with primary_only keeps the VIP on this node" in pair.get_refusal()
+
+
 def test_verify_and_the_main_playbook_know_of_a_drain() -> None:
     pair = Pair()
     pair.states["n2"]["status"]["drained"] = ["n2"]

@@ -21,26 +21,45 @@ _NO_SUCH_USER = 217
 #: For the name, systemd logs a warning with each call.
 _NOBODY = "65534"
 #: Runs its arguments, unless another account can replace the program. The daemon cannot look: its sandbox hides /home.
-#: Others cannot replace a file of root in a sticky directory. Older Debian gives /usr/local to the empty group staff.
+#: The functions are those of roles/pacemaker/templates/root-trust.j2, which explains them. A test compares both.
 _RUN_IF_TRUSTED = r"""
 list_parts() {
     [ -n "$1" ] || return 0
     list_parts "${1%/*}"
-    printf '%s\0' "$1"
+    printf '%s\n' "$1"
     [ -L "$1" ] || return 0
     target=$(readlink "$1")
-    case $target in /*) list_parts "$target" ;; *) list_parts "${1%/*}/$target" ;; esac
-}
-[ -x "$1" ] || { echo "$1 is missing, or not executable"; exit 127; }
-parts=$(list_parts "$1" | xargs -0 stat --format='%u %A %G %n' --) || exit 126
-printf '%s\n' "$parts" | while read -r owner mode group part; do
-    case "$owner $mode $group" in
-        "0 l"* | "0 d"????????[tT]* | "0 "?????-??-* | "0 "????????-?" root") continue ;;
-        "0 "????????-?" staff") case $(getent group staff) in *:) continue ;; esac ;;
+    case $target in
+        /*) list_parts "$target" ;;
+        *) list_parts "${1%/*}/$target" ;;
     esac
-    echo "another user than root can change $part"
-    exit 1
-done || exit 126
+}
+is_empty_group() {
+    case $(getent group "$1") in
+        root:*: | root:*:root | staff:*: | staff:*:root) ;;
+        *) return 1 ;;
+    esac
+    getent passwd | awk -F : -v gid="$1" '$4 == gid && $3 >= 20 { exit 1 }'
+}
+check_program() (
+    [ "${1#/}" != "$1" ] && [ -f "$1" ] || exit 1
+    set -f
+    IFS='
+'
+    listing=$(LC_ALL=C ls -ldnU -- $(list_parts "$1")) || exit 1
+    printf '%s\n' "$listing" | while IFS=' ' read -r mode _ uid gid _ _ _ _ part; do
+        part=${part%% -> *}
+        case $uid:$mode in
+            0:l* | 0:d????????[tT]* | 0:?????-??-*) continue ;;
+            *:l*) [ -k "${part%/*}/" ] || continue ;;
+            0:????????-? | 0:????????-?.) is_empty_group "$gid" && continue ;;
+        esac
+        printf '%s\n' "another user than root can change $part"
+        exit 1
+    done
+)
+[ -x "$1" ] || { echo "$1 is missing, or not executable"; exit 127; }
+check_program "$1" || exit 126
 exec "$@"
 """
 _numbers = itertools.count(1)

@@ -462,6 +462,9 @@ def _has_stopped(stop: Outcome, status: Status, *, owned: bool) -> bool:
 
 def _derive_owned_state(record: _Record, status: Status) -> ServiceState:
     """Return the new state of a service that should run here, from the result of a status call."""
+    if record.stop_failed and record.state in (ServiceState.KEPT, ServiceState.UNKNOWN):
+        # Never DEAD: parts of it may run, and the next stop would count as done.
+        return ServiceState.KEPT if status in (Status.RUNNING, Status.ASSUMED) else ServiceState.UNKNOWN
     if record.stop_failed:
         return record.state
     if status in (Status.STOPPED, Status.FAILED, Status.LEFTOVER):

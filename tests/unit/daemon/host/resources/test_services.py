@@ -148,3 +148,20 @@ def test_a_service_whose_unit_has_gone_never_counts_as_stopped(
             run_operation(services.start("vip", unit), running)
         else:
             assert "Put it back" in str(run_operation(services.stop("vip", unit, lambda: False), running))
+
+
+def test_a_service_is_still_watched_after_its_stop_has_failed(virtual: Any, runner: Any) -> None:
+    unit = Service("web")
+    states = []
+    active = Outcome(0, "ActiveState=active")
+    services = Services(
+        virtual, runner, report=lambda seen: states.append(seen.states["web"]), save=lambda _: None, log=lambda *_: None
+    )
+    services.configure([unit], AgentPaths(MACHINE), SETTINGS)
+    assert run_operation(services.stop("vip", unit, lambda: False), active)
+    run_operation(services.start("vip", unit), active)
+    services.start_monitoring()
+    for call, outcome in enumerate((active, Outcome(None, "", True), active)):
+        virtual.run_until(call * 2 * SECOND)
+        runner.end(outcome)
+    assert states[-3:] == [ServiceState.KEPT, ServiceState.UNKNOWN, ServiceState.KEPT]
