@@ -7,16 +7,17 @@ from __future__ import annotations
 import ast
 import os
 import re
-import sys
 from collections.abc import Iterator
 from typing import TypedDict
 
 from .files import read_bytes
 from .process import Run
+from .trust import describe_unsafe_files
 
 #: A command of ``systemctl show`` whose failure ends the start: its program, and its words.
 _COMMAND = re.compile(r"(?m)^Exec\w+=\{ path=(/.*?) ; argv\[\]=(.*) ; ignore_errors=no ;")
 _PYTHON_SCRIPT = re.compile(r"\S*/python[\d.]*(?: -[A-Z]+)* (/[^\s$]+\.py)(?: |$)")
+_COMPILE = "import sys; compile(open(sys.argv[1], 'rb').read(), 'script', 'exec')"
 #: With one of these, the unit sees other files than we do. Source: systemd.exec(5), "Paths".
 _OTHER_VIEWS = ("RootDirectory", "RootImage", "BindPaths", "BindReadOnlyPaths")
 
@@ -40,23 +41,24 @@ def read_start_programs(run: Run, unit: str) -> StartPrograms:
     for name in _OTHER_VIEWS:
         if re.search(rf"(?m)^{name}=.", output):
             return {"unit": unit, "damaged": [], "not_checked": f"{name} gives the unit other files"}
-    return {"unit": unit, "damaged": list(dict.fromkeys(_find_damaged_files(output))), "not_checked": ""}
+    return {"unit": unit, "damaged": list(dict.fromkeys(_find_damaged_files(run, output))), "not_checked": ""}
 
 
-def _find_damaged_files(output: str) -> Iterator[str]:
+def _find_damaged_files(run: Run, output: str) -> Iterator[str]:
     for program, words in _COMMAND.findall(output):
         if not (os.access(program, os.X_OK) and os.path.getsize(program)):
             yield program
         script = _PYTHON_SCRIPT.match(words)
-        if script and not _has_python_code(script[1], program):
+        if script and not _has_python_code(run, script[1], program):
             yield script[1]
 
 
-def _has_python_code(path: str, interpreter: str) -> bool:
+def _has_python_code(run: Run, path: str, interpreter: str) -> bool:
     try:
-        # Another version of Python has another grammar.
-        if os.path.realpath(interpreter) != os.path.realpath(sys.executable):
-            return os.path.getsize(path) > 0
         return bool(ast.parse(read_bytes(path)).body)
-    except (OSError, SyntaxError, ValueError):
+    except OSError:
         return False
+    except (SyntaxError, ValueError):
+        # Another version of Python has another grammar.
+        can_ask = os.access(interpreter, os.X_OK) and not describe_unsafe_files([interpreter])
+        return can_ask and run([interpreter, "-ESc", _COMPILE, path])[0] == 0

@@ -4,8 +4,9 @@
 
 from __future__ import annotations
 
+import subprocess
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from pathlib import Path
 
 import pytest
@@ -30,7 +31,13 @@ def show_command(name: str, words: str, ignore_errors: str = "no") -> str:
 
 def check(output: str, code: int = 0) -> list[str]:
     """Return the damaged files, and why none could be checked."""
-    programs = read_start_programs(lambda *_arguments, **_options: (code, output, ""), "shop.service")
+
+    def run(command: Sequence[str]) -> tuple[int, str, str]:
+        if command[0] == "systemctl":
+            return code, output, ""
+        return subprocess.run(command, capture_output=True, check=False, timeout=60).returncode, "", ""
+
+    programs = read_start_programs(run, "shop.service")
     return [*programs["damaged"], *filter(None, [programs["not_checked"]])]
 
 
@@ -76,9 +83,11 @@ def test_files_that_cannot_be_seen_are_not_checked(setting: str, code: int, reas
     assert reason in warning
 
 
-def test_a_script_for_another_python_only_has_to_be_there(tmp_path: Path) -> None:
-    (tmp_path / "python2").symlink_to("/bin/sh")
-    output = show_command("ExecStartPre", f"{tmp_path}/python2 {tmp_path}/old.py")
+@pytest.mark.parametrize("has_other_grammar", [True, False])
+def test_another_python_judges_its_own_script(tmp_path: Path, has_other_grammar: bool) -> None:
+    (tmp_path / "python3").write_text("#!/bin/sh\n" + ("" if has_other_grammar else f'exec {sys.executable} "$@"'))
+    (tmp_path / "python3").chmod(0o755)
+    output = show_command("ExecStartPre", f"{tmp_path}/python3 {tmp_path}/guard.py")
     assert len(check(output)) == 1
-    (tmp_path / "old.py").write_text("print 'checked'\n")
-    assert check(output) == []
+    (tmp_path / "guard.py").write_text("print('che")
+    assert (check(output) == []) == has_other_grammar
