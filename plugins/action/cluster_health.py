@@ -18,6 +18,7 @@ from ..module_utils.pipeline.baseline import HEALTHY, is_inherited
 from ..module_utils.pipeline.errors import ValidationError, format_list
 from ..module_utils.pipeline.policy import Verdict, list_warnings
 from ..module_utils.pipeline.types import AnyCluster
+from ..module_utils.pipeline.vips import qualify_summary
 from ..plugin_utils.clients import collect_clients
 from ..plugin_utils.output import INHERITED_OUTAGE
 from ..plugin_utils.results import collect_cluster
@@ -81,7 +82,7 @@ class ActionModule(StepAction):
         return str(self.task_vars.get("__maintain_stage", {}).get("node", ""))
 
     def _report_health(self, cluster: AnyCluster, verdict: Verdict) -> TaskResult:
-        summary = self.system.describe_cluster(cluster.states)
+        summary = qualify_summary(self.system.describe_cluster(cluster.states), verdict.accepted)
         findings = [finding.to_data() for finding in verdict.findings]
         drained = (MEMBER_DRAINED.name, self._get_drained_node())
         verdict.warnings = [finding for finding in verdict.warnings if (finding.rule, finding.host) != drained]

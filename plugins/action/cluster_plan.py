@@ -27,7 +27,7 @@ from ..module_utils.pipeline.policy import Verdict, list_warnings
 from ..module_utils.pipeline.refusal import RefusalError, format_refusal
 from ..module_utils.pipeline.templates import mask_secrets
 from ..module_utils.pipeline.types import AnyCluster
-from ..module_utils.pipeline.vips import check_node_addresses
+from ..module_utils.pipeline.vips import check_node_addresses, qualify_summary
 from ..plugin_utils import prerequisites
 from ..plugin_utils.clients import collect_clients
 from ..plugin_utils.footprints import add_recording
@@ -283,7 +283,7 @@ class ActionModule(StepAction):
         if health.errors:
             return format_list("Nothing to change, but the cluster is not healthy.", format_findings(health.errors))
         summary = self.system.describe_cluster({host: cluster.states[host] for host in cluster.configs})
-        return f"Nothing to do. {summary}".strip()
+        return f"Nothing to do. {qualify_summary(summary, health.accepted)}".strip()
 
     def _to_result(self, cluster: AnyCluster, plan: Plan, health: Verdict) -> Result:
         result = {**to_builtin(dataclasses.asdict(plan)), "logs": self.system.logs}

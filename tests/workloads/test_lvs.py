@@ -63,6 +63,14 @@ def test_verify_warns_of_one_real_server_that_is_down(guest: Guest) -> None:
     assert "is not served by 192.0.2.21:80" in guest.provision("keepalived_verify", GROUPS, **VARIABLES)
 
 
+def test_verify_fails_for_a_real_server_whose_answers_do_not_arrive(guest: Guest) -> None:
+    inside = "nsenter --net --target=$(systemctl show -P MainPID nat1)"
+    guest.run_on_client(f"{inside} ip route replace 192.0.2.0/24 via 198.51.100.254")
+    assert set(ask(guest, 8080)) == {"nat2"}
+    errors = guest.provision("keepalived_verify", GROUPS, fails=True, **VARIABLES).partition("is not healthy")[2]
+    assert set(re.findall(r"([\d.]+) gets clients of", errors)) == {"198.51.100.21"}
+
+
 def test_verify_fails_without_a_real_server_and_without_forwarding(guest: Guest) -> None:
     guest.run_on_client("systemctl stop 'direct*'")
     guest.run("echo 0 >/proc/sys/net/ipv4/ip_forward")

@@ -20,6 +20,7 @@ Held = Mapping[str, Sequence[str]]
 #: the reason in the plan for a node that leaves
 FORMER_MEMBER = "it is no longer a member; its secrets are removed, and its software stays"
 
+_READY = "ready to take over"
 _ONLY_ON_PRIMARY = "A check with primary_only keeps the VIP on this node, so choose a quiet time for this run"
 
 RESTART_WITHOUT_STANDBY = Gate(
@@ -120,7 +121,17 @@ def describe_holders(held: Held, drained: Sequence[str] = ()) -> str:
     parts = [f"{node} holds {', '.join(names)}" for node, names in held.items() if names]
     ready = [node for node, names in held.items() if not names and node not in drained]
     if ready:
-        parts.append(f"{', '.join(ready)} {'is' if len(ready) == 1 else 'are'} ready to take over")
+        parts.append(f"{', '.join(ready)} {'is' if len(ready) == 1 else 'are'} {_READY}")
     if drained:
         parts.append(f"{', '.join(drained)} {'is' if len(drained) == 1 else 'are'} drained")
     return "; ".join(parts) + "."
+
+
+def qualify_summary(summary: str, accepted: Iterable[Finding]) -> str:
+    """Return the summary of a cluster without a promise that an accepted finding contradicts."""
+    names = ", ".join(dict.fromkeys(finding.name for finding in accepted if finding.is_outage))
+    if not names:
+        return summary
+    return (
+        f"{summary.replace(_READY, 'running')} Clients may not be served, now or after a failover (accepted: {names})."
+    )

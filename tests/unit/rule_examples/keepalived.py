@@ -130,7 +130,13 @@ def build_real_server(directory: Path) -> Scene:
 
 def lose_real_servers(state: Any) -> None:
     (server,) = read_virtual_servers(parse(NAT))
-    state["virtual_services"] = [describe_service(server, {server["name"]: []})]
+    state["virtual_services"] = [describe_service(lambda _command: (1, "", ""), server, {server["name"]: []})]
+
+
+def misroute_real_server(state: Any) -> None:
+    lose_real_servers(state)
+    (service,) = state["virtual_services"]
+    service.update(serving=service["server"]["real_servers"], paths={"198.51.100.21": False})
 
 
 def build_edited(directory: Path) -> Scene:
@@ -201,10 +207,12 @@ EXAMPLES: dict[str, Example] = {
     "running-instances-disagree": in_instance(virtual_router_id=52),
     "check-fails-on-master": on_node(lambda state: state["instances"]["VI_1"].update(effective_priority=95), host="n1"),
     "health-check-fails": on_node(fail_script),
+    "check-fails-on-member": on_node(fail_script),
     "check-fails-everywhere": build_failing_everywhere,
     "notify-script-failed": on_node(lambda state: fail_script(state, "takeover"), host="n1"),
     "cloud-address-not-routed": on_node(fail_provider, host="n1"),
     "lvs-no-forwarding": in_file("vrrp_script", NAT + "vrrp_script"),
+    "real-server-misrouted": on_node(misroute_real_server, host="n1"),
     "real-server-down": on_node(lose_real_servers, host="n1"),
     "member-not-ready": in_instance(state="fault"),
     "vrrp-open": on_machine(exposures={"vrrp-open vrrp": "open"}),

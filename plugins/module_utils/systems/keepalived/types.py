@@ -64,6 +64,7 @@ class RoleParams(CommonParams):
     priority_step: int
     script_user: str
     script_dir: str
+    maintenance_file: str
     config_dir: str
     service_name: str
     binary: str
@@ -177,7 +178,8 @@ class ScriptFailure(TypedDict):
     """A check that fails, or a notify script whose last run has failed."""
 
     #: starting: a health check that has not passed yet. takeover: the notify script of the present master.
-    kind: Literal["check", "starting", "notify", "takeover"]
+    #: unknown: the same without a result, if nothing else brings the clients to that master
+    kind: Literal["check", "starting", "notify", "takeover", "unknown"]
     name: str
     #: without its arguments, which may be secret
     program: str
@@ -213,6 +215,11 @@ class VirtualService(TypedDict):
     server: VirtualServer
     is_loaded: bool
     serving: list[RealServer]
+    #: those that have no check, and cannot be asked
+    unknown: list[RealServer]
+    #: Address of each that serves -> whether a client would get its answers; None if that cannot be tried.
+    #: Only with the part slow, on the node that has the address.
+    paths: dict[str, Optional[bool]]
 
 
 class State(DaemonState):

@@ -12,7 +12,7 @@ import pytest
 from keepalived_group import WEB, Group, parse
 from module_utils.catalogue.rule import apply_rules
 from module_utils.pipeline.assessment import collect_facts
-from module_utils.pipeline.vips import check_takeover
+from module_utils.pipeline.vips import check_takeover, qualify_summary
 from module_utils.systems.keepalived.config import calls, checks, timing
 from module_utils.systems.keepalived.read.results import add_results, describe_unwatched
 from module_utils.systems.keepalived.rules import results, runtime
@@ -56,6 +56,7 @@ def test_checks_reach_the_reader_as_they_were_written_and_have_no_privileges() -
     assert checks.list_checked_ports(document, "web") == [80, 5432]
     call = calls.list_calls(document)[2]
     assert (call.command, call.user, call.options["peers"]) == (["/bin/x", '"$a" #', ""], "nobody", "192.0.2.11")
+    assert call.options["drain"] == checks.find_maintenance_file(document) != ""
     bounds = timing.compute_failover_bounds({"keepalived_instances": instances}, ["n1", "n2"])["web"]
     assert (
         bounds["check_fault"] - bounds["clean_stop"] == 1000 * checks.compute_delays(document, "web")["check"] == 7500
@@ -93,6 +94,32 @@ def test_a_weighted_check_that_fails_everywhere_warns_in_a_run_and_fails_verify(
     assert "chk (/usr/bin/killall, user keepalived_script)" in error.text
 
 
+@pytest.mark.parametrize("host", ["n1", "n2"])
+def test_a_weighted_check_that_fails_on_one_node_fails_verify(host: str) -> None:
+    scripts = [{"name": "chk", "command": "/usr/local/bin/check.sh", "weight": 20}]
+    group = Group(2, instances=[{**WEB, "track_scripts": ["chk"]}], scripts=scripts).start()
+    read(group, host, "chk")
+    assert [finding.is_outage for finding in judge(group).findings] == [False]
+    assert [finding.is_outage for finding in judge(group, "slow").findings] == [False, True]
+
+
+def test_no_node_is_called_ready_beside_an_accepted_outage() -> None:
+    group = start(health_checks=[{"tcp": "80"}])
+    read(group, "n2", "health_check_web_1")
+    summary = KEEPALIVED.describe_cluster(group.states)
+    assert "n2 is ready" in qualify_summary(summary, judge(group).findings)
+    assert "n2 is running. Clients may not be served" in qualify_summary(summary, judge(group, "slow").findings)
+
+
+@pytest.mark.parametrize("has_address", [True, False])
+def test_an_unknown_result_hides_the_service_if_only_that_script_moves_it(has_address: bool) -> None:
+    group = start(extra="notify_master /bin/take")
+    if not has_address:
+        group.states["n1"]["instances"]["web"]["addresses"] = []
+    read(group, "n1")
+    assert any(gap.hides_service for gap in judge(group, "slow").not_checked) != has_address
+
+
 def test_a_failed_notify_script_is_an_error_only_on_the_master() -> None:
     group = start(addresses=[], notify={"master": "/root/bin/take --token=secret"})
     assert calls.needs_homes(parse(group.running["n1"]))
@@ -103,7 +130,7 @@ def test_a_failed_notify_script_is_an_error_only_on_the_master() -> None:
     assert "(/root/bin/take, user keepalived_script, exit code 127)" in findings[0].text
 
 
-def test_a_notify_line_whose_result_nobody_keeps_is_not_checked() -> None:
+def test_a_notify_line_without_a_result_is_not_checked() -> None:
     group = start(notify={"master": "/bin/take"}, extra="notify_fault /bin/mail postmaster")
     (message,) = describe_unwatched(parse(group.running["n1"]))
     assert "/bin/mail (user postmaster)" in message

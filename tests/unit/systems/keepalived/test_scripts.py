@@ -25,7 +25,10 @@ peer ip link set eth0 up
 COMMON="user=nobody timeout=20 period=20 router_id=51 listen=1 start_period=0 primary_only=false"
 check() { ./run health id=a $COMMON source=192.0.2.11 peers=192.0.2.12 "$@"; echo $?; }
 fail_peer() { peer ./run health id=b $COMMON source=192.0.2.12 peers=192.0.2.11 -- /bin/false; }
+pass_peer() { peer ./run health id=b $COMMON source=192.0.2.12 peers=192.0.2.11 drain=drained -- /bin/true; }
 """
+THIRD = "peer ip address add 192.0.2.13/24 dev eth0;"
+DEAD = "peer ip address flush dev eth0;"
 ADVERTS = """
 peer "$PYTHON" -c 'import socket, time
 while True:
@@ -71,7 +74,25 @@ def test_the_route_of_a_crashed_master_does_not_count(tmp_path: Path) -> None:
         pytest.param("for p in false true false; do check start_period=99 -- /bin/$p; done", "0 0 1", id="start"),
         pytest.param(f"{ADVERTS} check start_period=99 -- /bin/false", "1", id="start_beside_a_master"),
         pytest.param("check -- /bin/false; fail_peer; check -- /bin/false", "1 0", id="all_fail_master"),
-        pytest.param("fail_peer; check peers=192.0.2.13 -- /bin/false", "1", id="notice_of_a_stranger"),
+        pytest.param(f"{THIRD} fail_peer; check peers=192.0.2.13 -- /bin/false", "1", id="notice_of_a_stranger"),
+        pytest.param(f"{DEAD} check -- /bin/false", "0", id="dead_peer"),
+        pytest.param(
+            f"check -- /bin/false; {DEAD} check -- /bin/false; sleep 4; check -- /bin/false", "1 1 0", id="peer_dies"
+        ),
+        pytest.param(
+            f"check peers=192.0.2.13 -- /bin/false; {THIRD} sleep 2; check peers=192.0.2.13 -- /bin/false",
+            "0 1",
+            id="peer_returns",
+        ),
+        pytest.param("check peers=192.0.2.12,192.0.2.13 -- /bin/false", "1", id="one_of_two_is_dead"),
+        pytest.param(
+            f"{DEAD} for p in true false; do check primary_only=true -- /bin/$p; done", "0 1", id="former_primary_alone"
+        ),
+        pytest.param(
+            "for p in touch rm; do $p drained; pass_peer; sleep 0.3; check -- /bin/false; done",
+            "0 1",
+            id="drained_peer",
+        ),
         pytest.param(f"{ADVERTS} fail_peer; check -- /bin/false", "1", id="all_fail_backup"),
         pytest.param(
             "fail_peer; for p in false true false; do check primary_only=true -- /bin/$p; done", "1 0 0", id="primary"

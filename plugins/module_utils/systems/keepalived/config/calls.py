@@ -100,6 +100,7 @@ def _build_check(instance: ScriptedInstance, variables: RoleParams, check: Healt
     arguments = (
         f"user={user} timeout={check['timeout']:g} start_period={start_period:g} "
         f"primary_only={str(check['primary_only']).lower()} period={period:g} "
+        f"drain={quote(variables['maintenance_file'] or '')} "
         f"router_id={instance['virtual_router_id']} listen={listen_s:g} -- {_encode(build_command(check))}"
     )
     return ScriptValues(

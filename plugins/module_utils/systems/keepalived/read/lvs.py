@@ -5,25 +5,25 @@
 from __future__ import annotations
 
 import ipaddress
-import socket
 from collections.abc import Mapping, Sequence
+from typing import Optional
 
 from ....host.files import read_text
+from ....host.process import Run
 from ..config.parser import Document, find_last, walk_statements
-from ..config.virtual_servers import VirtualServer, format_endpoint, read_virtual_servers
+from ..config.virtual_servers import RealServer, VirtualServer, format_endpoint, read_virtual_servers
 from ..types import State, VirtualService
+from .real_servers import Reply, ask_at_vip, connect, has_return_route, is_local
 
-_CONNECT_TIMEOUT_S = 2
 
-
-def add_virtual_services(state: State, document: Document) -> None:
+def add_virtual_services(run: Run, state: State, document: Document) -> None:
     """Complete the state of a running daemon."""
     servers = read_virtual_servers(document)
     if servers and find_last(walk_statements(document.statements), "net_namespace_ipvs"):
         state["not_checked"].append("the virtual servers are in another network namespace")
     elif servers:
         table = parse_table(read_text(f"/proc/{state['pid']}/net/ip_vs"))
-        state["virtual_services"] = [describe_service(server, table) for server in servers]
+        state["virtual_services"] = [describe_service(run, server, table) for server in servers]
 
 
 def parse_table(text: str) -> dict[str, list[tuple[str, int]]]:
@@ -41,31 +41,80 @@ def parse_table(text: str) -> dict[str, list[tuple[str, int]]]:
     return table
 
 
-def describe_service(server: VirtualServer, table: Mapping[str, Sequence[tuple[str, int]]]) -> VirtualService:
-    """A sorry server does not count. Nor does a real server without a check that accepts no connection."""
+def describe_service(run: Run, server: VirtualServer, table: Mapping[str, Sequence[tuple[str, int]]]) -> VirtualService:
+    """A sorry server does not count. The kernel keeps a real server without a check for ever, so that one is asked."""
     entries = table.get(server["name"], ())
-    serving = []
+    service = VirtualService(server=server, is_loaded=server["name"] in table, serving=[], unknown=[], paths={})
     for real in server["real_servers"]:
-        # Only NAT can change the port.
-        keeps_port = real["method"] != "NAT" or not real["port"]
-        if not any(address == real["address"] and (keeps_port or port == real["port"]) for address, port in entries):
+        if not any(
+            address == real["address"] and (_keeps_port(real) or port == real["port"]) for address, port in entries
+        ):
             continue
-        port = server["port"] if keeps_port else real["port"]
-        is_asked = not real["has_check"] and server["name"].startswith("TCP") and port
-        if not is_asked or _accepts_connection(real["address"], port):
-            serving.append(real)
-    return VirtualService(server=server, is_loaded=server["name"] in table, serving=serving)
+        is_serving = real["has_check"] or _ask_unchecked(run, server, real)
+        if is_serving is None:
+            service["unknown"].append(real)
+        elif is_serving:
+            service["serving"].append(real)
+    return service
+
+
+def add_paths(run: Run, state: State) -> None:
+    """Try the way of a client to each real server and back, if clients come to this node."""
+    for service in state["virtual_services"]:
+        server = service["server"]
+        is_master = state["held_here"] or not state["instances"]
+        held = [address for name in state["held_here"] for address in state["instances"][name]["addresses"]]
+        if server["address"] in held or (is_master and server["address"] not in state["vips"]):
+            service["paths"] = {real["address"]: try_path(run, server, real) for real in service["serving"]}
+
+
+def try_path(run: Run, server: VirtualServer, real: RealServer) -> Optional[bool]:
+    """Return whether a client would get the answers of a real server; None if that cannot be told."""
+    port = _get_port(server, real)
+    if is_local(run, real["address"]):
+        return True
+    if real["method"] == "NAT":
+        can_try = port and server["address"] and is_local(run, server["address"])
+        return has_return_route(run, server["address"], real["address"], port) if can_try else None
+    reply = _ask_directly(run, server, real)
+    if server["name"].startswith("TCP"):
+        return None if reply is None else reply is Reply.ACCEPTED
+    # Any answer shows that it has the VIP. Its firewall need not admit TCP.
+    return True if reply in (Reply.ACCEPTED, Reply.REFUSED) else None
+
+
+def _ask_unchecked(run: Run, server: VirtualServer, real: RealServer) -> Optional[bool]:
+    port = _get_port(server, real)
+    if not (port and server["name"].startswith("TCP")):
+        return None
+    reply = connect(real["address"], port)
+    if reply is Reply.ACCEPTED or real["method"] == "NAT":
+        return reply is Reply.ACCEPTED
+    # It may listen only at the VIP.
+    at_vip = _ask_directly(run, server, real)
+    return None if at_vip is None else at_vip is Reply.ACCEPTED
+
+
+def _ask_directly(run: Run, server: VirtualServer, real: RealServer) -> Optional[Reply]:
+    if real["method"] != "DR" or not server["port"]:
+        return None
+    reply = ask_at_vip(run, server["address"], real["address"], server["port"])
+    # If the balancers are real servers too, the other one may send the request back to this one.
+    if reply is Reply.NONE and any(is_local(run, entry["address"]) for entry in server["real_servers"]):
+        return None
+    return reply
+
+
+def _keeps_port(real: RealServer) -> bool:
+    """Only NAT can change the port."""
+    return real["method"] != "NAT" or not real["port"]
+
+
+def _get_port(server: VirtualServer, real: RealServer) -> int:
+    return server["port"] if _keeps_port(real) else real["port"]
 
 
 def _parse_endpoint(text: str) -> tuple[str, int]:
     host, _colon, port = text.rpartition(":")
     address = ipaddress.IPv6Address(host.strip("[]")) if ":" in host else ipaddress.IPv4Address(int(host, 16))
     return str(address), int(port, 16)
-
-
-def _accepts_connection(address: str, port: int) -> bool:
-    try:
-        socket.create_connection((address, port), _CONNECT_TIMEOUT_S).close()
-    except OSError:
-        return False
-    return True

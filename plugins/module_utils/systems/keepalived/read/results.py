@@ -24,7 +24,7 @@ class _Result(TypedDict, total=False):
     error: str
     #: not 0 during the start period of a health check
     counts_from: float
-    #: whether the failure is kept from keepalived: in the start period, or because all nodes fail
+    #: whether the failure is kept from keepalived: in the start period, or because no peer could serve
     is_excused: bool
 
 
@@ -49,6 +49,7 @@ def add_results(state: State, document: Document, failed: Mapping[str, str]) -> 
         )
         for name, call in _find_held_cloud_calls(state, document).items()
     }
+    state["script_failures"] += _list_unknown_takeovers(state, document)
 
 
 def ask_providers(run: Run, state: State, document: Document) -> None:
@@ -122,3 +123,17 @@ def _list_failed_notifies(state: State, document: Document) -> Iterator[ScriptFa
                 error=error,
                 result_path=call.result_path,
             )
+
+
+def _list_unknown_takeovers(state: State, document: Document) -> Iterator[ScriptFailure]:
+    for name in state["held_here"]:
+        sections = list_sections(document, name)
+        instances = [state["instances"][entry.value] for entry in sections if entry.value in state["instances"]]
+        has_cloud_address = any(call.kind == "cloud" for call in list_tracked_calls(document, name))
+        if has_cloud_address or any(instance["addresses"] for instance in instances):
+            continue
+        for call in list_calls(document):
+            if not call.kind and call.section in sections and call.line.keyword in ("notify", "notify_master"):
+                yield ScriptFailure(
+                    kind="unknown", name=name, program=call.command[0], user=call.user, error="", result_path=""
+                )

@@ -37,7 +37,7 @@ from ..types import Params, State
 from .config_test import check_present_file
 from .dump import request_dump, request_failed_scripts
 from .files import describe_files
-from .lvs import add_virtual_services
+from .lvs import add_paths, add_virtual_services
 from .results import add_results, ask_providers, describe_unwatched
 from .scripts import check_scripts
 
@@ -94,10 +94,11 @@ def read_state(
     if not all(reading.state["neighbours"].values()) or not (_is_healthy_or_stopped(reading) or remaining_s <= 0):
         reading = poll(lambda: read(_NEIGHBOUR_TIMEOUT_S), _is_healthy_or_stopped, remaining_s, 0.25)
     if reading.state["running"]:
-        add_virtual_services(reading.state, reading.document)
+        add_virtual_services(node.run, reading.state, reading.document)
     if "files" in parts:
         _add_files(node, reading)
     if "slow" in parts:
+        add_paths(node.run, reading.state)
         ask_providers(node.run, reading.state, reading.document)
         if reading.header.shared_hash:
             reading.state["not_checked"] += describe_unwatched(reading.document)

@@ -57,9 +57,6 @@ def _list_gaps(facts: KeepalivedFacts) -> Iterator[NotChecked]:
                     "for it, clients bypass the balancer. Set net.ipv4.conf.all.arp_ignore=1 and arp_announce=2 there"
                 )
                 yield NotChecked(f"{server['location']}: {reason}", member.host)
-            if "NAT" in methods:
-                reason = "with NAT, the real servers have to route their answers through the master"
-                yield NotChecked(f"{server['location']}: {reason}", member.host)
 
 
 def _check_path(facts: KeepalivedFacts) -> Iterator[Outcome]:
@@ -67,27 +64,55 @@ def _check_path(facts: KeepalivedFacts) -> Iterator[Outcome]:
     yield from _list_gaps(facts)
 
 
-def _check_real_servers(facts: KeepalivedFacts) -> Iterator[Finding]:
+def _check_real_servers(facts: KeepalivedFacts) -> Iterator[Outcome]:
     for host, state in list_states(facts).items():
         held = [address for name in state["held_here"] for address in state["instances"][name]["addresses"]]
         for service in state["virtual_services"]:
             server = service["server"]
             if state["is_in_maintenance"] or (server["suspends_checks"] and server["address"] not in held):
                 continue
+            if names := ", ".join(real["address"] for real in service["unknown"]):
+                reason = (
+                    f"{names} of the virtual server {server['name']} cannot be asked. Give each real server a check"
+                )
+                yield NotChecked(reason, host, hides_service=True)
             if text := _describe_problem(service):
                 # At the end of a run, the first checks may still be under way. Only verify reads the slow part.
                 may_be_starting = server["starts_empty"] and service["is_loaded"] and "slow" not in facts.parts
-                level: Level = "medium" if service["serving"] or may_be_starting else "high"
+                level: Level = "medium" if service["serving"] or service["unknown"] or may_be_starting else "high"
                 subject = _name_subject(server["name"])
                 yield Finding(host, f"the virtual server {server['name']} {text}", subject=subject, level=level)
+
+
+def _check_answers(facts: KeepalivedFacts) -> Iterator[Outcome]:
+    """Such a real server passes its check, and so keeps getting its share of the clients."""
+    for host, state in list_states(facts).items():
+        for service in state["virtual_services"]:
+            server = service["server"]
+            for real in service["serving"]:
+                if service["paths"].get(real["address"]) is False:
+                    cause = (
+                        "does not route its answers through this node"
+                        if real["method"] == "NAT"
+                        else "does not answer at the VIP"
+                    )
+                    text = f"{real['address']} gets clients of {server['name']}, but {cause}"
+                    yield Finding(host, text, subject=real["address"])
+            if names := ", ".join(address for address, is_open in service["paths"].items() if is_open is None):
+                reason = (
+                    f"this node cannot tell whether clients of {server['name']} get answers from {names}. Try it from "
+                    "a client. To do without this check, set ha_client_ports to []"
+                )
+                yield NotChecked(reason, host, hides_service=not any(service["paths"].values()))
 
 
 def _describe_problem(service: VirtualService) -> str:
     if not service["is_loaded"]:
         return "is not in the kernel, which may lack the module ip_vs"
-    down = [real for real in service["server"]["real_servers"] if real not in service["serving"]]
+    others = [*service["serving"], *service["unknown"]]
+    down = [real for real in service["server"]["real_servers"] if real not in others]
     names = ", ".join(format_endpoint(real["address"], real["port"]) for real in down)
-    if not service["serving"]:
+    if not others:
         return f"has no real server that serves. Down, or without a weight: {names or 'all'}"
     return names and f"is not served by {names}"
 
@@ -120,5 +145,17 @@ RULES: Sequence[KeepalivedRule] = (
         remedy="Start the service there, or correct its check. The journal of keepalived has the result of each check",
         source="ipvsadm(8)",
         is_transient=True,
+    ),
+    Rule(
+        "real-server-misrouted",
+        "high",
+        "service",
+        needs=["runtime", "slow"],
+        check=_check_answers,
+        title="A real server of LVS runs, and cannot answer clients",
+        consequence="Its share of the clients is not served",
+        remedy="With NAT, correct its default route. With direct routing, put the VIP on its lo, and listen "
+        "there. Check its firewall, too",
+        source="ipvsadm(8)",
     ),
 )

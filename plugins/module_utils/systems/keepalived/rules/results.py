@@ -34,6 +34,16 @@ def _check_scripts(facts: KeepalivedFacts) -> Iterator[Finding]:
                 yield Finding(host, f"the check {describe_failure(failure)} fails", subject=name)
 
 
+def _check_some_nodes(facts: KeepalivedFacts) -> Iterator[Finding]:
+    """A check that fails everywhere has its own rule, and so has one that puts its node into the state fault."""
+    everywhere = _list_failing_everywhere(facts)
+    states = list_states(facts)
+    for finding in _check_scripts(facts):
+        state = states[finding.host]
+        if finding.subject not in (*everywhere, *state["failed_scripts"]) and not state["is_in_maintenance"]:
+            yield finding
+
+
 def _check_all_nodes(facts: KeepalivedFacts) -> Iterator[Finding]:
     everywhere = _list_failing_everywhere(facts)
     for state in list_states(facts).values():
@@ -42,7 +52,7 @@ def _check_all_nodes(facts: KeepalivedFacts) -> Iterator[Finding]:
                 yield Finding("", f"the check {describe_failure(failure)} fails on all nodes", subject=failure["name"])
 
 
-def _check_notify_scripts(facts: KeepalivedFacts) -> Iterator[Finding]:
+def _check_notify_scripts(facts: KeepalivedFacts) -> Iterator[Outcome]:
     for host, state in list_states(facts).items():
         for failure in state["script_failures"]:
             if failure["kind"] in ("notify", "takeover"):
@@ -50,6 +60,13 @@ def _check_notify_scripts(facts: KeepalivedFacts) -> Iterator[Finding]:
                 remedy = f"{_TRY_IT}. This is reported until it succeeds, or until you remove {failure['result_path']}"
                 text = f"{describe_failure(failure)} has failed"
                 yield Finding(host, text, subject=failure["name"], level=level, remedy=remedy)
+            elif failure["kind"] == "unknown":
+                reason = (
+                    f"{failure['name']} has no address, and keepalived keeps no result of {failure['program']}. Use "
+                    "the key cloud_address or notify of the instance. To do without this check, set "
+                    "ha_client_ports to []"
+                )
+                yield NotChecked(reason, host, hides_service=True)
 
 
 def _check_cloud_addresses(facts: KeepalivedFacts) -> Iterator[Outcome]:
@@ -84,6 +101,18 @@ RULES: Sequence[KeepalivedRule] = (
         consequence="The service is down, or its failure would not move the VIP",
         remedy=_TRY_IT,
         source="github.com/acassen/keepalived/issues/1367",
+        is_transient=True,
+    ),
+    Rule(
+        "check-fails-on-member",
+        "high",
+        "failover",
+        needs=["runtime", "slow"],
+        check=_check_some_nodes,
+        title="A check fails on a node that has the VIP or would take it",
+        consequence="Clients are not served there",
+        remedy="Repair the service. If the check is meant to fail on some nodes, add this rule to ha_accept",
+        source="github.com/acassen/keepalived/issues/1420",
         is_transient=True,
     ),
     Rule(

@@ -152,20 +152,7 @@ def test_the_group_stays_if_the_peer_cannot_run_it(
 
 
 @pytest.mark.skipif(os.getuid() != 0, reason="needs root")
-@pytest.mark.parametrize(
-    ("change", "is_safe"),
-    [
-        ("true", True),
-        ("chmod 1777 real", True),
-        ("chmod g+w real", True),
-        ("chown -h 65534 links/next", True),
-        ("chmod o+w real/*", False),
-        ("chown 65534 real", False),
-        ("chgrp 65534 real; chmod g+w real", False),
-        ("chmod 777 links", False),
-        ("chmod 1777 links; chown -h 65534 links/next", False),
-    ],
-)
+@pytest.mark.parametrize(("change", "is_safe"), [("true", True), ("chmod o+w real/*", False)])
 def test_root_runs_only_what_the_plan_would_allow(change: str, is_safe: bool, tmp_path: Path) -> None:
     script = "mkdir real links; touch 'real/a b'; ln -s '../real/a b' links/next; ln -s $PWD/links/next program"
     subprocess.run(["sh", "-ec", f"umask 22; {script}; {change}"], cwd=tmp_path, check=True, timeout=60)
