@@ -28,7 +28,7 @@
           prints_once: /run/esdata is in RAM
 
         - {name: Damage elasticsearch.yml, at: node1, shell: "echo 'bad: [' >> /etc/elasticsearch/elasticsearch.yml"}
-        - {name: Verify with the damaged file, playbook: elasticsearch_verify, prints_once: "is damaged, so the node may not start again"}
+        - {name: Verify with the damaged file, playbook: elasticsearch_verify, prints_once: "medium: config-invalid"}
         - {name: Repair the file, at: node1, shell: "sed -i /^bad:/d /etc/elasticsearch/elasticsearch.yml"}
 
         - {name: Stop a node, at: node3, shell: systemctl stop elasticsearch}

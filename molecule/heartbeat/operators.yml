@@ -109,7 +109,7 @@
           playbook: heartbeat_verify
           with: *running
           fails: true
-          prints: "node1: this node cannot start steadfast-page, which is masked"
+          prints: "node1: steadfast-page is masked"
         - name: Unmask the service
           at: node1
           shell: systemctl unmask steadfast-page; mv /root/steadfast-page.service /etc/systemd/system; systemctl daemon-reload

@@ -42,13 +42,13 @@
             {{ on_all }} '[ $0 = node2 ] || { sed -i "s/bind 127.0.0.1:/bind :/" /etc/haproxy/haproxy.cfg; systemctl restart haproxy; }' $node; done
 
         - {name: Make the files look as if written by hand, shell: "{{ on_all }} 'sed -i.role /^#/d /etc/keepalived/keepalived.conf'; done"}
-        - {name: Verify such a group, playbook: keepalived_verify, prints: "this role did not write keepalived.conf, so the files were not compared"}
+        - {name: Verify such a group, playbook: keepalived_verify, prints: ready to take over}
         - name: Add an instance without an address, with another router id on each node
           shell: |
             {{ on_all }} 'printf "vrrp_instance routes {\ninterface eth0\nvirtual_router_id 20${0#node}\nadvert_int 1\n}\n" >> /etc/keepalived/keepalived.conf
               systemctl reload keepalived' $node; done
             {{ on_all }} 'timeout 60 sh -c "until journalctl -u keepalived | grep -q routes.*MASTER; do sleep 1; done"'; done
-        - {name: Verify with that instance, playbook: keepalived_verify, fails: true, prints: routes has different virtual router ids.*routes has 3 masters}
+        - {name: Verify with that instance, playbook: keepalived_verify, fails: true, prints: routes has 3 masters.*routes differs in virtual_router_id}
         - name: Put the files back
           shell: "{{ on_all }} 'mv /etc/keepalived/keepalived.conf.role /etc/keepalived/keepalived.conf; systemctl reload keepalived'; done"
 

@@ -131,7 +131,7 @@ def test_verify_finds_that_another_program_has_the_port_on_each_standby(example:
         for node in standbys:
             example.lab.execute(node, "systemctl", "stop", "other")
     assert code
-    assert "because other listens on port 80" in output
+    assert "would not start in a takeover: other listens on 80" in output
 
 
 @pytest.mark.only_for("redis_cluster")
