@@ -158,7 +158,7 @@ def test_verify_finds_an_aof_that_was_switched_off_and_its_advice_helps(example:
     example.lab.execute("db1", "sh", "-c", f"{client} config set appendonly no")
     code, output = example.run_playbook("steadfast.ha.redis_cluster_verify")
     assert code
-    assert "appendonly is off" in output
+    assert "appendonly is 'no'" in output
     example.check_playbook("steadfast.ha.redis_cluster")
     assert "yes" in example.lab.execute("db1", "sh", "-c", f"{client} config get appendonly")[1]
 
