@@ -7,8 +7,8 @@ minor_changes:
   - keepalived - an instance with ``cloud_address`` or a notify script needs no address.
   - tomcat - the first example gives the balancers a VIP.
 breaking_changes:
-  - keepalived - verify fails if a check with a weight fails, or if the notify script of the master has not ended with 0.
-    If that is intended, add ``check-fails-on-member``, ``check-fails-everywhere`` or ``notify-script-failed`` to ``ha_accept``.
+  - keepalived - verify fails if a check with a weight fails on all nodes, or if the notify script of the master has not ended with 0.
+    If that is intended, add ``check-fails-everywhere`` or ``notify-script-failed`` to ``ha_accept``.
   - keepalived - if root runs a notify script, or a script names a home directory, the sandbox lets scripts read the home directories.
     The first run then restarts one node at a time.
 bugfixes:

@@ -9,6 +9,7 @@ breaking_changes:
     tunnels or firewall marks; see ``docs/examples/lvs.md``. ``ha_client_ports`` with an empty list switches the latter off.
   - role keepalived - verify fails for an instance without addresses whose notify line is in ``extra`` or in your own template.
     Use the key ``cloud_address`` or ``notify``, or set ``ha_client_ports`` to an empty list.
+  - role keepalived - verify also fails if a check with a weight fails on only some nodes. If that is intended, add ``check-fails-on-member`` to ``ha_accept``.
   - daemon - the table of ``hbctl status`` shows ``none`` instead of ``nobody`` for a group without a holder. The JSON is the same.
 bugfixes:
   - role pacemaker - if several sets have the same cluster property, plan, verify and adopt now read the one that Pacemaker uses.
@@ -28,3 +29,4 @@ known_issues:
     Remove one of them.
   - daemon - who can record and hold back heartbeats can delay a takeover by some seconds. Give the heartbeats a network of their own.
   - role keepalived - if a run is interrupted just after it has repaired a unit that was edited by hand, keepalived is not restarted. Run ``keepalived_restart``.
+  - daemon - it does not start while a service of ``haresources`` is masked. Unmask that unit, and disable it instead.

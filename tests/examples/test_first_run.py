@@ -97,7 +97,7 @@ def test_verify_warns_of_a_missing_program_that_the_next_start_needs(example: Us
 def test_verify_names_a_damaged_program_and_a_run_repairs_it(example: UserExample) -> None:
     example.shell("web2", "truncate --size=100000 /usr/local/lib/steadfast/heartbeat.pyz")
     code, output = example.run_playbook("steadfast.ha.heartbeat_verify")
-    assert code == 0
+    assert code
     assert "/usr/local/lib/steadfast/heartbeat.pyz: it is damaged or missing" in " ".join(output.split())
     example.check_playbook("steadfast.ha.heartbeat")
     example.shell("web2", "/usr/local/sbin/hbctl status")

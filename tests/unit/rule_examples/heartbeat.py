@@ -147,6 +147,11 @@ EXAMPLES: dict[str, Example] = {
     "member-drained": in_status(drained=["n2"]),
     "config-invalid": in_file("deadtime", "deadtmie"),
     "members-differ": in_file("10", "{{ 9 if inventory_hostname == 'n1' else 10 }}"),
+    "start-program-damaged": on_node(
+        lambda state: state.update(
+            start_programs=[{"unit": "heartbeat.service", "damaged": ["/a.pyz"], "not_checked": ""}]
+        )
+    ),
     "service-config-invalid": on_node(lambda state: state["machine"].update(config_tests={"nginx": "unknown x"})),
     "service-port-taken": on_node(lambda state: state["machine"].update(sockets=[{**NGINX, "owners": ["apache2"]}])),
 }

@@ -154,6 +154,18 @@ CONFIG_INVALID: Rule[Any, Any] = Rule(
     refusal="always",
 )
 
+START_PROGRAM_DAMAGED: Rule[Any, Any] = Rule(
+    "start-program-damaged",
+    "medium",
+    "upkeep",
+    needs=["runtime"],
+    check=_check_start_programs,
+    title="A program that starts a member is damaged or missing",
+    consequence="The member runs, and cannot start again",
+    remedy="Install that file again",
+    source="systemd.service(5)",
+)
+
 #: for systems with ``System.list_missing``
 DECLARED_NOT_IN_USE: Rule[Any, Any] = Rule(
     "declared-not-in-use",
@@ -215,17 +227,7 @@ RULES: Sequence[Rule[Any, Any]] = (
         remedy="Let a unit start it at boot, or start it yourself after each boot",
         source="Pacemaker: Clusters from Scratch",
     ),
-    Rule(
-        "start-program-damaged",
-        "medium",
-        "upkeep",
-        needs=["runtime"],
-        check=_check_start_programs,
-        title="A program that starts a member is damaged or missing",
-        consequence="The member runs, and cannot start again",
-        remedy="Install that file again",
-        source="systemd.service(5)",
-    ),
+    START_PROGRAM_DAMAGED,
     Rule(
         "restart-pending",
         "medium",

@@ -28,6 +28,14 @@ def test_a_cluster_that_is_as_wanted_needs_nothing() -> None:
     assert (plan.install_tasks, plan.steps, plan.tasks) == ([], [], [])
 
 
+def test_a_damaged_program_fails_verify_and_does_not_stop_its_repair() -> None:
+    pair = Pair()
+    pair.states["n2"]["start_programs"] = [{"unit": "heartbeat.service", "damaged": ["/a.pyz"], "not_checked": ""}]
+    assert [finding.rule for finding in judge_states(HEARTBEAT, pair.states).errors] == ["start-program-damaged"]
+    pair.validations["n2"] = RESTART
+    assert {step.node for step in pair.plan().steps} == {"n2"}
+
+
 def test_a_vip_that_another_machine_has_too_is_not_healthy() -> None:
     status: Any = {**Pair().states["n1"]["status"], "duplicates": [{"at": "n2", "why": f"{VIP} is also on n2"}]}
     assert find_node_problems(status, Expected()) == [f"{VIP} is also on n2"]

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from ....catalogue.rules import machines, members, vips
 from ....catalogue.rules.clients import CLIENTS_NOT_SERVED
@@ -22,7 +23,14 @@ RULES: Sequence[HeartbeatRule] = (
     SERVICE_CONFIG,
     SERVICE_PORT,
     *build_rules(DANGERS),
-    *members.RULES,
+    *(rule for rule in members.RULES if rule is not members.START_PROGRAM_DAMAGED),
+    replace(
+        members.START_PROGRAM_DAMAGED,
+        level="high",
+        stake="failover",
+        consequence="The daemon cannot start again. hbctl is the same file, so that node cannot be drained",
+        remedy="Run steadfast.ha.heartbeat",
+    ),
     members.DECLARED_NOT_IN_USE,
     *machines.RULES,
 )
