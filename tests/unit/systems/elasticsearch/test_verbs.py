@@ -85,3 +85,15 @@ def test_nodes_of_two_neighbouring_stages_trust_each_other(tmp_path: Path) -> No
         assert is_trusted(old_certificate, cas)
         assert is_trusted(certificate, old_cas)
     assert not is_trusted(history[0][0], history[-1][1])
+
+
+@pytest.mark.parametrize("is_check_mode", [False, True])
+@pytest.mark.parametrize("verb", ["drain", "restore", "restore_drill", ""])
+def test_check_mode_says_that_it_has_not_checked_the_room(verb: str, is_check_mode: bool) -> None:
+    snapshots = {"disk": [{"snapshot": "s", "state": "SUCCESS", "data_streams": [], "indices": ["lost"]}]}
+    nodes = FakeCluster(leaving=[] if verb else ["es3"]).update_states(snapshots=snapshots, closed_indices=[])
+    cluster = dataclasses.replace(
+        nodes.build_cluster(), request=Request(verb=verb, node="es2"), is_check_mode=is_check_mode
+    )
+    result = ELASTICSEARCH.verbs[verb].plan(cluster) if verb else ELASTICSEARCH.plan_change(cluster)
+    assert any("whether the shards fit" in warning for warning in result.warnings) == is_check_mode

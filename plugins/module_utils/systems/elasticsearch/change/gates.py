@@ -47,6 +47,13 @@ def select_checks(cluster: ElasticsearchCluster) -> dict[str, bool]:
     }
 
 
+def warn_of_unchecked_room(cluster: ElasticsearchCluster) -> list[str]:
+    """Return the warning for a plan that moves or restores shards. Check mode ends before a node judges the disks."""
+    if not (cluster.is_check_mode and select_checks(cluster)["check_disks"]):
+        return []
+    return ["not checked: whether the shards fit on the disks. A run without --check tests that before it copies any"]
+
+
 def check_blocked_replicas(view: NodeView, names: Sequence[str]) -> Iterator[Finding]:
     """Yield the replicas that allocation rules keep away, so that it is of no use to wait for them."""
     for name in names:

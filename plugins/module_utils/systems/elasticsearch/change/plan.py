@@ -161,6 +161,7 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
         ],
         findings=findings,
         warnings=_list_warnings(cluster, staying)
+        + (gates.warn_of_unchecked_room(cluster) if leaving else [])
         + _list_untested_templates(cluster, [host for host in starting if host not in running]),
     )
 

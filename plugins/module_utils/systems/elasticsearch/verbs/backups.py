@@ -8,7 +8,7 @@ import re
 
 from ....pipeline.errors import ValidationError, suggest
 from ....pipeline.plan import Plan, Step, shorten_reasons
-from ..change.gates import select_checks
+from ..change.gates import select_checks, warn_of_unchecked_room
 from ..read.repositories import choose_snapshot
 from ..types import ElasticsearchCluster, Snapshot
 from .plans import find_master
@@ -54,6 +54,7 @@ def plan_restore_drill(cluster: ElasticsearchCluster) -> Plan:
             "indices": indices,
         },
         ends_with_health=False,
+        warnings=warn_of_unchecked_room(cluster),
         outcome=f"{repository}/{name} can be restored.",
     )
 
@@ -71,6 +72,11 @@ def plan_restore(cluster: ElasticsearchCluster) -> Plan:
     closed = [index for index in wanted if index in view["closed_indices"]]
     indices = [index for index in wanted if index not in existing or index in closed]
     kept = [index for index in wanted if index not in indices]
+    warnings = warn_of_unchecked_room(cluster) if indices else []
+    if kept:
+        warnings.append(
+            f"not restored, because it is in use: {shorten_reasons(kept)}. To replace an index, close it first"
+        )
     return Plan(
         report=f"Snapshot: {repository}/{name}",
         steps=[
@@ -88,9 +94,7 @@ def plan_restore(cluster: ElasticsearchCluster) -> Plan:
             "name": name,
             "indices": indices,
         },
-        warnings=[f"not restored, because it is in use: {shorten_reasons(kept)}. To replace an index, close it first"]
-        if kept
-        else [],
+        warnings=warnings,
         consent=f"The snapshot replaces the present data of {shorten_reasons(closed)}" if closed else "",
         outcome=f"Restored: {shorten_reasons(indices) or 'nothing'}.",
     )

@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from ....pipeline.errors import ValidationError, group_by_message, raise_errors
 from ....pipeline.plan import Plan, Step, Turn
-from ..change.gates import check_connections, select_checks
+from ..change.gates import check_connections, select_checks, warn_of_unchecked_room
 from ..change.plan import describe_restart_effect
 from ..config.schema import to_list
 from ..config.settings import ALLOCATION, EXCLUDED, LIMIT
@@ -65,9 +65,10 @@ def plan_drain(cluster: ElasticsearchCluster) -> Plan:
     outcome = f"{host} is drained. To end that: steadfast.ha.elasticsearch_undrain -e ha_node={host}"
     # Also without steps: after an interruption, shards may still be on their way.
     plan = _plan_node_state(cluster, "idle", [name], [name] if is_voter else [], steps, outcome=outcome)
+    warnings = warn_of_unchecked_room(cluster)
     if is_voter and len(set(others).intersection(view["eligible"])) < 3:
-        return replace(plan, warnings=[f"while {host} is drained, the loss of the elected master stops the cluster"])
-    return plan
+        warnings.append(f"while {host} is drained, the loss of the elected master stops the cluster")
+    return replace(plan, warnings=warnings)
 
 
 def plan_undrain(cluster: ElasticsearchCluster) -> Plan:
