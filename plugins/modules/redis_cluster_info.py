@@ -49,6 +49,10 @@ options:
     description: Directory with the Unix socket of each instance, at C(PORT/socket).
     type: path
     default: /run/steadfast-redis
+  data_dir:
+    description: Directory with the data of each instance, at C(PORT). Needed for RV(free_space).
+    type: path
+    version_added: 2.0.0
   absent:
     description: Hosts that are down on purpose. Without O(nodes), any name here excuses the members that have failed.
     type: list
@@ -135,6 +139,11 @@ findings:
   elements: dict
   returned: always
   sample: []
+free_space:
+  description: The memory and the disk space that are left for the instances. Null without O(data_dir).
+  type: dict
+  returned: always
+  version_added: 2.0.0
 memory:
   description: The bytes that the processes of this node may use, and the file that has this limit.
   type: dict
@@ -254,6 +263,7 @@ def main() -> None:
             "service_name": {"type": "str", "default": "steadfast-redis"},
             "unit_dir": {"type": "path", "default": "/etc/systemd/system"},
             "runtime_dir": {"type": "path", "default": "/run/steadfast-redis"},
+            "data_dir": {"type": "path"},
             "ports": {"type": "list", "elements": "int"},
             "places": {"type": "dict", "default": {}},
             "absent": {"type": "list", "elements": "str", "default": []},

@@ -54,6 +54,14 @@ options:
     type: dict
     default: {}
     version_added: 2.0.0
+  spaces:
+    description:
+      - Memory and disks that the keys have to fit into, beside C(maxmemory).
+      - Each has a C(name), its C(free_bytes), and the C(instances) that share it, as C(ADDRESS:PORT).
+    type: list
+    elements: dict
+    default: []
+    version_added: 2.0.0
 extends_documentation_fragment:
   - steadfast.ha.redis_cluster
 """
@@ -125,6 +133,7 @@ def main() -> None:
             "config_file": {"type": "path"},
             "check_memory": {"type": "bool", "default": True},
             "reserved": {"type": "dict", "default": {}},
+            "spaces": {"type": "list", "elements": "dict", "default": []},
         },
         supports_check_mode=True,
     )
@@ -135,7 +144,7 @@ def main() -> None:
             contextlib.closing(TargetCluster(seeds, build_credentials(params), replaces=params["replace"])) as target,
             serve_snapshot(params["binary"], params["user"], params["file"], params["config_file"]) as source,
         ):
-            reserved = target.check_room(source, params["reserved"]) if params["check_memory"] else {}
+            reserved = target.check_room(source, params["reserved"], params["spaces"]) if params["check_memory"] else {}
             result = target.copy(source, is_check=module.check_mode, may_evict=not params["check_memory"])
     except (TransferError, CommandError, OSError) as error:
         module.fail_json(msg=str(error))

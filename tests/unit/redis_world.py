@@ -45,6 +45,7 @@ def make_state(**changes: Any) -> dict[str, Any]:
         "not_checked": [],
         "instance_warnings": [],
         "memory": {"bytes": 2**31, "source": "test"},
+        "free_space": None,
         "os_family": "Debian",
         "has_selinux": False,
         **changes,

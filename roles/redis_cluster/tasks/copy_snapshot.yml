@@ -29,6 +29,7 @@
         replace: "{{ redis_cluster_restore_replaces | default(false) }}"
         config_file: "{{ __redis_cluster_plan.details.config_file }}"
         check_memory: "{{ __redis_cluster_config.goal.check_memory }}"
+        spaces: "{{ __redis_cluster_plan.details.spaces }}"
         reserved: >-
           {{ __redis_cluster_restored.reserved
           if __redis_cluster_is_checking | bool and __redis_cluster_snapshot != __redis_cluster_plan.details.files[0] else {} }}

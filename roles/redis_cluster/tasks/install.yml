@@ -17,6 +17,8 @@
       ansible.builtin.systemd_service:
         name: "{{ __redis_cluster_config.server.package_unit }}"
         enabled: false
+      # One that was enabled before a change of the version is not ours.
+      when: not __redis_cluster_validation.validation.is_package_unit_enabled
 
 - name: Build the server from its source
   ansible.builtin.include_tasks: "{{ __cluster_system_tasks }}/source.yml"

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import contextlib
+import os
 import random
 import subprocess
 import tempfile
@@ -15,12 +16,13 @@ from typing import Optional
 
 import pytest
 from module_utils.host.accounts import ROOT
+from module_utils.systems.redis_cluster.adopt.directives import _STOCK_LINES
 from module_utils.systems.redis_cluster.config.acl import hash_password, parse_acl
 from module_utils.systems.redis_cluster.config.parser import parse_config
 from module_utils.systems.redis_cluster.read.config_reader import ConfigReader
 from module_utils.systems.redis_cluster.read.resp import Client, CommandError, Credentials, Unreachable
 
-PROGRAM = "/usr/bin/redis-check-rdb"
+PROGRAM = os.environ.get("REDIS_SERVER", "/usr/bin/redis-check-rdb")
 #: Directives that take any text, so that CONFIG GET returns what the server has read.
 TEXT_DIRECTIVES = ("masterauth", "masteruser", "syslog-ident", "tls-key-file-pass", "cluster-announce-ip")
 PIECES = ["a", "B", "7", "#", " ", "\t", "\r", "\v", '"', "'", "\\", "\\x41", "\\x4", "\\n", '\\"', "\\'", "é", "\\xff"]
@@ -133,3 +135,17 @@ def test_generated_acl_rules_mean_the_same_to_parser_and_server(directory: Path)
             assert (fields["keys"] == "~*", fields["commands"] == "+@all") == (user.has_all_keys, user.has_all_commands)
         with pytest.raises(CommandError, match="WRONGPASS"):
             server.call("AUTH", next(user.name for user in acl.users if not user.is_on), "secret")
+
+
+def test_the_lines_that_adopt_leaves_out_are_defaults(directory: Path) -> None:
+    def read_settings(lines: list[str]) -> dict[str, str]:
+        with start_server(directory, "\n".join(lines)) as client:
+            assert client
+            words = client.call("CONFIG", "GET", "*", *(line.split()[0] for line in _STOCK_LINES))
+        return dict(zip(words[::2], words[1::2]))
+
+    defaults = read_settings([])
+    known = [line for line in _STOCK_LINES if line.split()[0] in defaults]
+    # Three have come with Redis 7.2.
+    assert len(known) >= len(_STOCK_LINES) - 3
+    assert read_settings(known) == defaults

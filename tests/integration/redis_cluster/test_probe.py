@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import contextlib
 import signal
+import socket
 import time
 from collections.abc import Callable, Iterator
 from dataclasses import replace
@@ -22,6 +23,7 @@ from drill.analysis.timeline import analyse_samples
 from drill.analysis.verdict import Evidence, Result, judge_probe
 from drill.analysis.writes import WriteSummary, compare_writes
 from drill.model import Outcome
+from drill.probe.redis_client import RedisClient
 from drill.probe.run_directory import RunDirectory
 from drill.probe.samples import Recording, read_recording_file
 from drill.probe.spec import parse_run
@@ -184,3 +186,15 @@ def test_without_enough_replicas_nothing_is_called_protected(six: Any, start: Ru
     assert outcomes(recording, 0) == {Outcome.OK}
     assert summaries[0].protected == 0
     assert judge(summaries[0]) is Result.UNTESTED
+
+
+def test_a_write_that_was_given_up_does_not_arrive_later() -> None:
+    with socket.create_server(("127.0.0.1", 0)) as server:
+        # The small window keeps the write in the kernel of the client, as a cut does.
+        server.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 1024)
+        probe = {"name": "keys", "kind": "redis", "mode": "standalone", "target": "127.0.0.1"}
+        run = parse_run({"run_id": "r1", "max_seconds": 60, "probes": [{**probe, "port": server.getsockname()[1]}]})
+        with pytest.raises(OSError, match="timed out"):
+            RedisClient(run.probes[0], 0.2).call_owner("key", ["SET", "key", "x" * 10_000])
+        with server.accept()[0] as connection, connection.makefile("rb") as stream, pytest.raises(ConnectionResetError):
+            stream.read()

@@ -15,6 +15,8 @@ from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.redis_cluster.change.instance.snapshot import serve_files
 from module_utils.systems.redis_cluster.change.topology import migrate, room
 from module_utils.systems.redis_cluster.change.topology.execute import ExecutionError
+from module_utils.systems.redis_cluster.change.topology.reconcile import preview_changes
+from module_utils.systems.redis_cluster.read.free_space import read_free_space
 from module_utils.systems.redis_cluster.read.transfer import TargetCluster, TransferError
 
 pytestmark = pytest.mark.slow
@@ -54,6 +56,29 @@ def test_a_restore_evicts_no_live_key(servers: Any) -> None:
         with pytest.raises(TransferError, match="has evicted"):
             target.copy(source)
         assert target.copy(source, may_evict=True).copied
+
+
+def test_keys_have_to_fit_on_the_disks_of_masters_and_replicas(six: Any) -> None:
+    servers, desired = six
+    servers.operate(desired)
+    for command in list_writes("first", 30):
+        servers.route_when_up(desired.instances[0].address, *command)
+    servers.wait_until(lambda: all(len(row) == 4 for rows in ask_all(servers, "CLUSTER", "SLOTS") for row in rows))
+    pids = {address: process.pid for address, process in servers.processes.items()}
+    free = read_free_space(f"{servers.directory}/new", pids, 1 << 30)
+    assert 0 < free["memory_bytes"] < 1 << 30
+    (disk,) = free["disks"]
+    with (
+        contextlib.closing(TargetCluster(list(servers.processes), servers.credentials)) as target,
+        serve_files(str(servers.binary), getpass.getuser(), str) as source,
+    ):
+        source.pipeline(list_writes("old", 200))
+        with pytest.raises(TransferError, match="15 MB free"):
+            target.check_room(source, {}, [{**disk, "free_bytes": 15 << 20}])
+        target.check_room(source, {}, [disk])
+        target.copy(source)
+    growth = preview_changes(servers.declare("aabbccdd"), servers.credentials, 30)["growth"]
+    assert 2 << 20 < max(growth["d0"], growth["d1"]) < 9 << 20
 
 
 def test_a_shard_leaves_only_if_the_others_have_room(servers: Any) -> None:

@@ -10,6 +10,7 @@ from __future__ import annotations
 import binascii
 import random
 import socket
+import struct
 import threading
 import time
 from collections.abc import Sequence
@@ -179,6 +180,8 @@ class RedisClient:
         try:
             sock = socket.create_connection(address, self._timeout_s)
             sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+            # Otherwise the kernel repeats a write after close(). It could arrive after the drill has counted the keys.
+            sock.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
             connection = _Connection(self._tls.wrap_socket(sock) if self._tls else sock)
             replies = connection.call([self._login]) if self._login else []
         except OSError as error:

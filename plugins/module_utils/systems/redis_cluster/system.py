@@ -40,6 +40,7 @@ def build_state_arguments(query: StateQuery[Params]) -> Arguments:
         **common,
         "ports": ports,
         "places": _list_places(query.params),
+        "data_dir": query.params["data_dir"],
         "write_test": True,
         # The controller keeps the state of each host. All instances in each would fill its memory.
         "brief": True,

@@ -14,7 +14,7 @@ from ...host.start_programs import StartPrograms
 from ...pipeline.templates import RenderedFile
 from ...pipeline.types import Action, Cluster, CommonParams, CommonState, CommonValidation
 from .config.facts import ClusterReport, Files, Gossip, KnownMember, Place
-from .config.memory import MemoryState
+from .config.memory import FreeSpace, MemoryState
 
 #: What a run does. The empty string is the main playbook or a verb; the others are fix, spread and rebalance.
 Operation = Literal["", "present", "spread", "balanced"]
@@ -265,6 +265,8 @@ class State(CommonState):
     #: a warning for each user that an operator has switched off or deleted
     instance_warnings: list[str]
     memory: MemoryState
+    #: None without the option ``data_dir``
+    free_space: Optional[FreeSpace]
     os_family: OsFamily
     has_selinux: bool
 
@@ -431,6 +433,8 @@ class Preview(TypedDict):
     #: what the steps need, and the ``maxmemory`` of each running instance
     needs: list[MemoryNeed]
     limits: dict[str, int]
+    #: instance -> the bytes that it would use more than now
+    growth: dict[str, int]
     #: a sentence if one machine has more masters than its share, and than the cluster can lose; or ''
     majority: str
     errors: list[str]
@@ -452,6 +456,7 @@ class Validation(CommonValidation):
     server: str
     #: the support files that differ
     support_files: list[str]
+    is_package_unit_enabled: bool
     disables_package_unit: bool
     writes_password: bool
     instances: dict[str, InstanceValidation]

@@ -178,3 +178,46 @@ def test_keys_have_to_fit_into_the_limit_that_the_run_sets(maxmemory: str, rules
 def test_evictions_are_accepted_only_for_one_run(is_extra: bool) -> None:
     cluster = make_cluster(Request(Acceptance(["target-lacks-memory"], is_extra)))
     assert cluster.values["n1"]["goal"]["check_memory"] != is_extra
+
+
+def set_free_space(cluster: Any, memory_mb: int, disk_mb: int) -> None:
+    cluster.states["n2"]["free_space"] = {
+        "memory_bytes": memory_mb << 20,
+        "resident_bytes": dict.fromkeys(PORTS, 50 << 20),
+        "disks": [{"name": "/srv", "free_bytes": disk_mb << 20, "instances": list(PORTS)}],
+    }
+
+
+@pytest.mark.parametrize(
+    ("memory_mb", "disk_mb", "variables", "short"),
+    [
+        (200, 200, {"maxmemory": "0"}, []),
+        (199, 200, {"maxmemory": "0"}, ["memory"]),
+        (200, 200, {"maxmemory": "0", "memory_max": "149M"}, ["unit", "unit"]),
+        (199, 199, {}, ["disk"]),
+        (199, 199, {"appendonly": False, "save_points": []}, []),
+    ],
+)
+def test_keys_have_to_fit_into_the_machine(memory_mb: int, disk_mb: int, variables: Any, short: list[str]) -> None:
+    cluster = make_cluster(Request(), **variables)
+    set_free_space(cluster, memory_mb, disk_mb)
+    cluster.validations["n1"]["preview"]["growth"] = {"n2:7000": 100 << 20, "n2:7001": 100 << 20}
+    findings = REDIS_CLUSTER.plan_change(cluster).findings
+    assert [finding.text.split()[1] for finding in findings if finding.refusal != "never"] == short
+
+
+def test_a_restore_knows_the_disks_and_check_mode_says_what_it_leaves_out(tmp_path: Path) -> None:
+    (tmp_path / "shards.json").write_text('{"shards": []}')
+    cluster = make_cluster(ask("restore", backup=str(tmp_path)))
+    set_free_space(cluster, 1, 1)
+    assert "not checked" in plan(dataclasses.replace(cluster, is_check_mode=True)).warnings[0]
+    assert not plan(cluster).warnings
+    assert plan(cluster).details["spaces"][0]["instances"] == ["192.0.2.2:7000", "192.0.2.2:7001"]
+
+
+def test_a_host_whose_instances_leave_is_not_new() -> None:
+    """The rules do not see a new host, and would report member-unknown."""
+    cluster = make_cluster(Request())
+    cluster.states["n3"].update(running=False, instances={}, other_instances=cluster.states["n3"]["instances"])
+    cluster.validations["n3"]["instances"] = {}
+    assert not REDIS_CLUSTER.plan_change(cluster).new_hosts

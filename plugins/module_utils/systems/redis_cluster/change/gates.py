@@ -13,9 +13,10 @@ from ....catalogue.rule import Gate
 from ....pipeline.plan import shorten_reasons
 from ....pipeline.types import Action
 from ..config.hosts import advise_undrain, describe_stopped_by_hand, list_foreign
-from ..config.memory import MAKE_ROOM, parse_size
+from ..config.memory import MAKE_ROOM, list_overfilled, parse_size
 from ..config.params import get_client_port
 from ..config.parser import parse_config
+from ..config.spaces import list_spaces
 from ..rules.views import list_cluster_findings
 from ..types import InstanceState, InstanceValidation, Params, Preview, RedisCluster
 from . import refusals
@@ -211,6 +212,12 @@ def _check_topology(cluster: RedisCluster, instances: Sequence[PlannedInstance],
     findings = [refusals.TOPOLOGY_REFUSED.refuse("", text, "") for text in errors]
     for finding in _check_memory(cluster, preview):
         findings.append(finding if is_final else replace(finding, refusal="never"))
+    if any(preview["growth"].values()):
+        # The module does not see this. So a move is refused here even after an outage; a mere repair is not.
+        for text in list_overfilled(list_spaces(cluster, "{}:{}".format), preview["growth"]):
+            finding = refusals.TARGET_LACKS_MEMORY.refuse("", text, "Make room there, or delete keys")
+            may_move = cluster.values[cluster.shared_params["host"]]["goal"]["allow_data_move"] and preview["moves"]
+            findings.append(finding if is_final or may_move else replace(finding, refusal="never"))
     return findings + _check_data_move(cluster, preview, is_final=is_final)
 
 

@@ -162,7 +162,8 @@ def _check_endings(cluster: RedisCluster) -> list[Finding]:
 
 
 def _is_new(state: State) -> bool:
-    return all(entry["stopped"] and not (entry["id"] or entry["files"]) for entry in state["instances"].values())
+    instances = state["instances"] or state["other_instances"]
+    return all(entry["stopped"] and not (entry["id"] or entry["files"]) for entry in instances.values())
 
 
 def _has_problems(cluster: RedisCluster) -> bool:

@@ -52,6 +52,7 @@ def validate_node(run: Run, config: NodeConfig) -> Validation:
         is_installed=True,
         server="",
         support_files=[],
+        is_package_unit_enabled=False,
         disables_package_unit=False,
         writes_password=False,
         instances={},
@@ -157,6 +158,7 @@ def _validate_node_files(run: Run, config: NodeConfig, validation: Validation) -
     is_enabled = is_unit_enabled(config["layout"], server["package_unit"])
     is_new = not list_ports(config["layout"])
     is_active = (is_enabled or is_new) and run(["systemctl", "is-active", server["package_unit"]])[0] == 0
+    validation["is_package_unit_enabled"] = is_enabled
     validation["disables_package_unit"] = is_enabled and not is_active and must_disable_package_unit(config, is_new)
     if is_new and is_active and not config["foreign_ports"]:
         validation["errors"].append(

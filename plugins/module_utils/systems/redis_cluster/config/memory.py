@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import NamedTuple, TypedDict
 
 _UNITS = {"": 1, "b": 1, "k": 1000, "kb": 1024, "m": 1000**2, "mb": 1024**2, "g": 1000**3, "gb": 1024**3}
@@ -17,7 +17,7 @@ _SYSTEMD_UNITS = {"": 1, "B": 1, "K": 1024, "M": 1024**2, "G": 1024**3, "T": 102
 GRANULE = 16 * 1024**2
 #: the name of the gate, and what to do at it
 LACKS_MEMORY = "target-lacks-memory"
-MAKE_ROOM = "Raise redis_cluster_maxmemory, or delete keys"
+MAKE_ROOM = "Raise redis_cluster_maxmemory, add memory or disk space, or delete keys"
 MAKE_ROOM_OR_ACCEPT = (
     f"{MAKE_ROOM}. To go on anyway, add {LACKS_MEMORY} to -e ha_accept. In a task of your own, set check_memory: false"
 )
@@ -31,6 +31,23 @@ class MemoryState(TypedDict):
     bytes: int
     #: the file that has this limit
     source: str
+
+
+class Space(TypedDict):
+    """Memory or a disk that instances share."""
+
+    #: such as "the memory of db1"
+    name: str
+    free_bytes: int
+    instances: list[str]
+
+
+class FreeSpace(TypedDict):
+    """What is left on a node. Instances are named by their ports."""
+
+    memory_bytes: int
+    resident_bytes: dict[str, int]
+    disks: list[Space]
 
 
 class Usage(NamedTuple):
@@ -56,6 +73,17 @@ def parse_usage(info: Mapping[str, str]) -> Usage:
 def describe_shortage(name: str, needed: int, limit: int) -> str:
     """Return the sentence for an instance that has no room."""
     return f"{name} would need about {needed / 2**20:.1f} MB, and its maxmemory is {limit / 2**20:.1f} MB"
+
+
+def list_overfilled(spaces: Sequence[Space], growth: Mapping[str, int]) -> list[str]:
+    """Return a sentence for each space that is too small. ``growth``: instance -> the bytes that it gets."""
+    sentences = []
+    for space in spaces:
+        needed = sum(growth.get(name, 0) for name in space["instances"])
+        free = max(0, space["free_bytes"])
+        if needed > free:
+            sentences.append(f"{space['name']} would get about {needed / 2**20:.1f} MB, and has {free >> 20} MB free")
+    return sentences
 
 
 def parse_size(text: str) -> int:

@@ -32,6 +32,7 @@ from ..types import Connection, InstanceState, Layout, State
 from .arguments import build_credentials
 from .discovery import read_views
 from .found import find_foreign
+from .free_space import read_free_space
 from .instance import read_instance
 from .local import LocalInstance, list_ports
 from .report import check_bus_ports, check_writes, describe_cluster, list_findings_of_reachable
@@ -48,6 +49,7 @@ class InfoArguments(Connection, total=False):
     service_name: str
     unit_dir: str
     runtime_dir: str
+    data_dir: Optional[str]
     ports: Optional[list[int]]
     absent: list[str]
     write_test: bool
@@ -83,6 +85,9 @@ def read_state(node: Node, arguments: InfoArguments) -> State:
         if member is None and instance["running"] and instance["id"]:
             member = local
     state = build_state(instances)
+    if data_dir := arguments.get("data_dir"):
+        pids = {port: instance["pid"] for port, instance in instances.items()}
+        state["free_space"] = read_free_space(data_dir, pids, state["memory"]["bytes"])
     state["checks_majority"] = arguments["check_majority"]
     state["not_checked"] = list(node.not_checked.values())
     gaps = [f"not checked: {message}" for message in state["not_checked"]]
@@ -137,6 +142,7 @@ def build_state(instances: dict[str, InstanceState]) -> State:
         not_checked=[],
         instance_warnings=warnings,
         memory=MemoryState(bytes=memory.bytes, source=memory.source),
+        free_space=None,
         os_family=detect_os_family(),
         has_selinux=has_selinux(),
     )

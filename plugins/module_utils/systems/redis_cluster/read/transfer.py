@@ -14,13 +14,13 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from ..config.directives import LOAD_MODULE
-from ..config.memory import MAKE_ROOM_OR_ACCEPT, Usage, describe_shortage, parse_usage
+from ..config.memory import MAKE_ROOM_OR_ACCEPT, Space, Usage, describe_shortage, list_overfilled, parse_usage
 from ..config.replies import parse_fields
 from ..config.slots import SLOTS, compute_slot
 from .resp import Client, CommandError, Credentials, Unreachable, Word
 
 BATCH = 200
-#: A server answers nobody while it packs or unpacks a large value.
+#: A server answers no client while it packs or unpacks a large value.
 VALUE_SECONDS = 60
 READS_WHEN_DOWN = "cluster-allow-reads-when-down"
 
@@ -141,10 +141,10 @@ class TargetCluster:
         for client in self._clients.values():
             client.close()
 
-    def check_room(self, source: Client, reserved: Mapping[str, int]) -> dict[str, int]:
+    def check_room(self, source: Client, reserved: Mapping[str, int], spaces: Sequence[Space] = ()) -> dict[str, int]:
         """Raise TransferError unless the keys of a server fit. Return ``reserved`` plus what they take.
 
-        ``reserved``: address of a master -> the bytes that it gets before these keys.
+        ``reserved``: address of a master -> the bytes that it gets before these keys. ``spaces`` has addresses, too.
         """
         total = 0
         growth: Counter[str] = Counter()
@@ -159,15 +159,17 @@ class TargetCluster:
                     # The server has a value twice while it receives it, beside the one that it replaces.
                     buffers[address] = max(buffers[address], 2 * sizes[key] - added)
         factor = _read_usage(source).data / max(1, total)
-        result = dict(reserved)
+        result = {address: int(size) for address, size in reserved.items()}
         shortages = []
         for address, size in growth.items():
-            result[address] = int(result.get(address, 0)) + round(size * factor)
+            result[address] = result.get(address, 0) + round(size * factor)
             needed = _read_usage(self._get_client(address)).used + result[address] + buffers[address]
             limits = self._read_limits(address)
             shortages += [
                 describe_shortage(name, needed, limit) for name, limit in limits.items() if 0 < limit < needed
             ]
+        of_replicas = {replica: size for master, size in result.items() for replica in self._replicas.get(master, ())}
+        shortages += list_overfilled(spaces, {**of_replicas, **result})
         if shortages:
             raise TransferError(
                 f"the keys do not fit, and were not copied: {'; '.join(shortages)}. {MAKE_ROOM_OR_ACCEPT}"

@@ -4,13 +4,16 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import TypedDict
 
 from ....pipeline.errors import ValidationError
 from ....pipeline.plan import Plan, Step
 from ..change.plan import build_expected
 from ..config.hosts import require_cluster
+from ..config.params import get_client_port
 from ..config.slots import SLOTS
+from ..config.spaces import list_spaces
 from ..types import RedisCluster
 
 
@@ -53,9 +56,12 @@ def plan_restore(cluster: RedisCluster) -> Plan:
     port = max(instances, key=lambda port: instances[port]["running"])
     steps = [Step("cluster", "copy keys", f"from {path}", clients) for path in params["backup_files"]]
     passes = ["copy"]
+    warnings = []
     if values["goal"]["check_memory"]:
-        steps.insert(0, Step("cluster", "read all snapshots", "no key is copied unless all fit into maxmemory"))
+        steps.insert(0, Step("cluster", "read all snapshots", "no key is copied unless all fit"))
         passes.insert(0, "check")
+        if cluster.is_check_mode:
+            warnings.append("not checked: whether the keys fit. A run without --check tests that before it copies any")
     return Plan(
         steps=steps,
         tasks=["copy_snapshots"],
@@ -63,13 +69,20 @@ def plan_restore(cluster: RedisCluster) -> Plan:
             "coordinator": coordinator,
             "files": params["backup_files"],
             "passes": passes,
+            "spaces": list_spaces(cluster, partial(_format_address, cluster)),
             "config_file": f"{cluster.params[coordinator]['config_dir']}/{port}.conf",
         },
         expected=build_expected(cluster),
+        warnings=warnings,
         consent="Each key of the backup loses the value that it has in the cluster now" if replaces else "",
         outcome=f"The {len(shards)} shards have the keys of {directory}."
         + ("" if replaces else " Keys that were there have kept their values."),
     )
+
+
+def _format_address(cluster: RedisCluster, host: str, port: str) -> str:
+    params = cluster.params[host]
+    return f"{params['address']}:{get_client_port(params, int(port))}"
 
 
 def _get_directory(cluster: RedisCluster) -> str:

@@ -151,6 +151,7 @@ def add_steps(preview: Preview, plan: Plan, topology: Topology, credentials: Cre
     """Put the steps of a plan into a preview, with the memory that they need. Raises ValidationError."""
     loads = room.measure_moves(plan, topology, credentials)
     preview["needs"] = room.list_needs(plan, topology, loads)
+    preview["growth"] = room.compute_growth(preview["needs"], topology)
     preview["limits"] = room.collect_limits(topology)
     preview["warnings"] += room.describe_slow_keys(plan, loads)
     preview["steps"] = plan.descriptions
@@ -166,6 +167,7 @@ def create_empty_preview() -> Preview:
         removed=[],
         needs=[],
         limits={},
+        growth={},
         majority="",
         errors=[],
         unfinished=[],

@@ -99,6 +99,13 @@ def collect_limits(topology: Topology) -> dict[str, int]:
     return {member.name: parse_usage(member.view.info).limit for member in topology.members.values()}
 
 
+def compute_growth(needs: list[MemoryNeed], topology: Topology) -> dict[str, int]:
+    """Return for each instance the bytes that it would use more than now, at most."""
+    used = {member.name: parse_usage(member.view.info).used for member in topology.members.values()}
+    ascending = sorted(needs, key=lambda need: need["size"])
+    return {need["name"]: max(0, need["size"] - used.get(need["name"], 0)) for need in ascending}
+
+
 def list_shortages(needs: list[MemoryNeed], limits: Mapping[str, int]) -> list[str]:
     """Return a sentence for each instance that lacks memory. A full cache may get a replica of its own size."""
     shortages = {}
@@ -113,8 +120,8 @@ def describe_slow_keys(plan: Plan, loads: Mapping[Move, Load]) -> list[str]:
     """Return a warning for each move with a key that clients will notice."""
     return [
         f"a key of {load.largest >> 20} MB moves from {plan.names[move.source]} to {plan.names[move.target]}. Both "
-        "answer nobody meanwhile, and fail over if that takes longer than redis_cluster_node_timeout. If the key has "
-        "millions of elements, raise that for this run"
+        "answer no client meanwhile, and fail over if that takes longer than redis_cluster_node_timeout. If the key "
+        "has millions of elements, raise that for this run"
         for move, load in loads.items()
         if load.largest >= _SLOW_KEY_BYTES
     ]
