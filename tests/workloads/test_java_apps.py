@@ -179,8 +179,9 @@ def test_only_the_listed_directory_is_writable_and_verify_names_the_variable(exa
 def test_a_tomcat_without_heap_is_restarted(example: Example) -> None:
     browser = log_in(example, "app1")
     before = read_starts(example)
-    # mod_jk would repeat a GET at the other Tomcat.
-    assert browser.get("/shop/", "-d", "leak").endswith("502")
+    assert browser.get("/shop/?leak").endswith("500")
+    # It ends after three seconds.
+    time.sleep(5)
     assert browser.get("/shop/").startswith("Hello ann")
     wait_for_tomcat(example, "app1")
     assert [old == new for old, new in zip(before, read_starts(example))] == [False, True]

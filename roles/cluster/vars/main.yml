@@ -19,8 +19,12 @@ __cluster_settle_timeout: "{{ lookup('ansible.builtin.vars', cluster_system ~ '_
 
 __cluster_turn: "{{ __cluster_plan.turns[__cluster_turn_number] }}"
 __cluster_other_turns: "{{ __cluster_plan.turns | map(attribute='name') | list }}"
+__cluster_before: "{{ __cluster_other_turns[:__cluster_turn_number] | reject('eq', __cluster_turn.name) | unique | list }}"
+__cluster_after: "{{ __cluster_other_turns[__cluster_turn_number:] | reject('eq', __cluster_turn.name) | unique | list }}"
+__cluster_begun: "{{ __cluster_before | select('in', __cluster_after) | list }}"
 __cluster_progress: >-
-  Done: {{ __cluster_other_turns[:__cluster_turn_number] | reject('eq', __cluster_turn.name) | unique | join(', ') | default('none', true) }}.
-  Not touched: {{ __cluster_other_turns[__cluster_turn_number:] | reject('eq', __cluster_turn.name) | unique | join(', ') | default('none', true) }}.
+  Done: {{ __cluster_before | reject('in', __cluster_begun) | join(', ') | default('none', true) }}.
+  {{ 'Begun: ' ~ __cluster_begun | join(', ') ~ '. ' if __cluster_begun else '' -}}
+  Not touched: {{ __cluster_after | reject('in', __cluster_begun) | join(', ') | default('none', true) }}.
   Fix the cause and run this again.
   {{ 'To restart one node only, add -e ha_node=NAME.' if __cluster_verb | default('') == 'restart' else 'It goes on where it has stopped.' }}

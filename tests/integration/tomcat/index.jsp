@@ -29,6 +29,19 @@ if (request.getParameter("unserializable") != null) {
 if (request.getParameter("bits") != null) {
     session.setAttribute("bits", new BitSet());
 }
+if (request.getParameter("leak") != null) {
+    List<byte[]> blocks = new ArrayList<>();
+    application.setAttribute("leak", blocks);
+    while (blocks.add(new byte[1 << 20])) {}
+}
+// Jasper answers an error with 500. From a plain servlet it gets through to Tomcat, as it does from this place.
+if (request.getParameter("huge") != null) {
+    throw new ServletException() {
+        public Throwable getRootCause() {
+            return new Error("" + new byte[1 << 30]);
+        }
+    };
+}
 if (request.getParameter("logout") != null) {
     session.invalidate();
     return;

@@ -29,7 +29,7 @@ TASKS = {
 
 
 def run_rolling_change(
-    directory: Path, failing: str = "", losing: str = "", is_rescued: bool = False, forks: int = 5
+    directory: Path, failing: str = "", losing: str = "", is_rescued: bool = False, forks: int = 5, *, again: str = ""
 ) -> tuple[int, str, list[str]]:
     """Return the exit code, the output, and the messages of the task files in their order."""
     for name, tasks in TASKS.items():
@@ -43,7 +43,10 @@ def run_rolling_change(
         (directory / "second.yml").write_text(json.dumps([{"block": TASKS["second"], "any_errors_fatal": False}]))
         tasks = [{"block": tasks, "rescue": [{"debug": {"msg": "after the rescue of {{ inventory_hostname }}"}}]}]
     (directory / "play.json").write_text(json.dumps([{"hosts": "!lost", "gather_facts": False, "tasks": tasks}]))
-    turns = [{"name": host, "hosts": {host: {"word": host.upper()}}, "tasks": list(TASKS)} for host in ORDER]
+    turns = [
+        {"name": host, "hosts": {host: {"word": host.upper()}}, "tasks": list(TASKS)}
+        for host in (*ORDER, *again.split())
+    ]
     variables = {
         "cluster_system": "invented", "cluster_tasks": ["rolling"], "__invented_plan": {"turns": turns},
         "__cluster_system_tasks": str(directory), "failing": failing, "losing": losing,
@@ -86,6 +89,11 @@ def test_a_failure_stops_all_hosts_also_if_the_caller_rescues_them(tmp_path: Pat
     _code, output, messages = run_rolling_change(tmp_path, failing="alpha", is_rescued=True)
     assert messages[:3] == list_messages("gamma", "alpha")[:-1], output
     assert sorted(messages[3:]) == [f"after the rescue of {host}" for host in sorted(ORDER)], output
+
+
+def test_a_node_with_turns_before_and_after_the_failure_is_neither_done_nor_untouched(tmp_path: Path) -> None:
+    output = run_rolling_change(tmp_path, failing="alpha", again="gamma")[1]
+    assert "Done: none. Begun: gamma. Not touched: beta." in output
 
 
 def test_a_lost_connection_stops_all_hosts(tmp_path: Path) -> None:

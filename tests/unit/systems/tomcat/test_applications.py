@@ -64,6 +64,20 @@ def test_a_tomcat_that_cannot_compare_is_judged_by_its_log(tmp_path: Path) -> No
         plan_restart(nodes, "app2", consent())
 
 
+def test_verify_fails_if_a_comparison_fails(tmp_path: Path) -> None:
+    def verify() -> list[str]:
+        return [finding.name for finding in judge_states(TOMCAT, nodes.read_states()).errors]
+
+    nodes = Nodes(tmp_path)
+    nodes.comparisons = {"app1": "silent 192.0.2.12 4000"}
+    assert verify() == ["sessions-not-copied:unknown"]
+    # a peer with the files of 1.0.0
+    nodes.comparisons = {"app1": "unable 192.0.2.12 4000"}
+    assert verify() == []
+    nodes.log = "SEVERE [org.apache.catalina.ha.session.DeltaManager] Unable\njava.io.NotSerializableException: a.B"
+    assert verify() == ["sessions-not-copied:unknown"]
+
+
 def test_after_a_cut_verify_warns_and_a_drill_spares_the_only_copy(tmp_path: Path) -> None:
     nodes = Nodes(tmp_path)
     nodes.comparisons = APP1_LACKS
@@ -119,7 +133,7 @@ def test_a_directory_that_cannot_be_made_writable_is_refused(path: str) -> None:
 
 def test_java_ends_without_heap_also_with_the_options_of_the_user() -> None:
     instance = get_instance(render_cluster(java_options="-Xmx1g"))
-    assert "-XX:+ExitOnOutOfMemoryError -Xmx1g" in instance["environment"]["text"]
+    assert "kill -9 %p &' -Xmx1g" in instance["environment"]["text"]
 
 
 def test_the_source_of_mod_jk_on_the_controller_needs_its_checksum() -> None:

@@ -105,7 +105,7 @@ RULES: Sequence[TomcatRule] = (
         needs=["files"],
         check=_check_realms,
         title="An application has a login, and Tomcat has no users",
-        consequence="Nobody can log in, unless Apache or a valve does that",
+        consequence="No user can log in, unless Apache or a valve does that",
         remedy="Set tomcat_realm. For conf/tomcat-users.xml, its class is UserDatabaseRealm",
         source="Tomcat, Realm Configuration How-To",
     ),

@@ -12,7 +12,7 @@ from dataclasses import replace
 
 from ....catalogue.finding import Finding, NotChecked, Outcome
 from ....catalogue.rule import Rule
-from ..config.catalina.types import Copies, Gap
+from ..config.catalina.types import Copies, Gap, InstanceState
 from ..config.states import is_from_cut
 from .cluster import CLUSTER_HOW_TO, TomcatFacts, TomcatMember, TomcatRule, collect_states
 
@@ -40,8 +40,12 @@ def refuse_gaps(instance: str, copies: Copies, ignored: Collection[str]) -> list
 
 def refuse_unknown(instance: str, reason: str) -> Finding:
     """Return the refusal for an instance that cannot show that the sessions have copies."""
+    return replace(_describe_unknown(instance, reason), refusal="consent")
+
+
+def _describe_unknown(instance: str, reason: str) -> Finding:
     text = f"it is not known whether {instance} and its peers have the same sessions: {reason}"
-    return SESSIONS_NOT_COPIED.complete(Finding("", text, subject="unknown", refusal="consent", remedy="Read its log"))
+    return SESSIONS_NOT_COPIED.complete(Finding("", text, subject="unknown", remedy="Read its log"))
 
 
 def _list_reports(facts: TomcatFacts) -> Iterator[tuple[TomcatMember, Copies]]:
@@ -63,12 +67,28 @@ def _list_findings(facts: TomcatFacts, kinds: Collection[str]) -> Iterator[Findi
 
 def _check_sessions(facts: TomcatFacts) -> Iterator[Outcome]:
     yield from _list_findings(facts, ["lacks"])
-    for member, copies in _list_reports(facts):
-        reasons = list(copies["errors"])
-        if copies["is_partial"]:
-            reasons.append("a Tomcat compares them only after steadfast.ha.tomcat has restarted it")
-        for reason in reasons:
-            yield NotChecked(f"whether it has the sessions of its peers: {reason}", member.label)
+    for member in facts.members:
+        instance = member.runtime.instance if member.runtime else None
+        if instance and instance["answers"] and instance["replication"]:
+            yield from _check_comparison(member, instance)
+
+
+def _check_comparison(member: TomcatMember, instance: InstanceState) -> Iterator[Outcome]:
+    """A comparison that fails may hide a loss. A Tomcat that has none is judged by its log, as at the gate."""
+    question = "whether it has the sessions of its peers"
+    copies = instance["copies"]
+    if copies is None:
+        if instance["membership"] is None:
+            yield NotChecked(f"{question}: it runs without /.steadfast of the role", member.label, is_usual=True)
+        return
+    reasons = list(copies["errors"])
+    if copies["is_partial"]:
+        reasons += [fault["text"] for fault in instance["faults"] if fault["rule"] == "replication-errors"]
+        yield NotChecked(
+            f"{question}: a Tomcat compares them only after steadfast.ha.tomcat has restarted it", member.label
+        )
+    for reason in reasons:
+        yield _describe_unknown(f"{member.host}/{member.instance}", reason)
 
 
 def _check_attributes(facts: TomcatFacts) -> Iterator[Finding]:

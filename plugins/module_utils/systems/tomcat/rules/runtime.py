@@ -195,7 +195,7 @@ RULES: Sequence[TomcatRule] = (
         "failover",
         needs=["runtime"],
         check=None,
-        title="A worker has an activation that nobody has asked for",
+        title="A worker has an activation that was not asked for",
         consequence="A run was interrupted, and has left a Tomcat drained",
         remedy="Run steadfast.ha.tomcat",
         source=_STATUS,

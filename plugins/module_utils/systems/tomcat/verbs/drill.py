@@ -7,7 +7,7 @@ The VIP of the balancers belongs to heartbeat or keepalived, and so do its drill
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 
 from ....drill.probe.spec import ProbeOptions
 from ....drill.profile import Bound, Effect, Profile
@@ -136,7 +136,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         bounds={**node_bounds, balancer_host: {**own_bounds, Effect.SERVICE: _APACHE_RESTART}},
         vips=[vip for addresses in vips.values() for vip in addresses],
         bystanders=[node for node in vips if not query.states[node]["instances"]],
-        warning=_describe_sessions(applications, page, "" if query.has_own_probes else untested),
+        warning=_describe_sessions(instances.values(), page, "" if query.has_own_probes else untested),
     )
 
 
@@ -163,11 +163,18 @@ def _find_application(paths: Iterable[str], page: Page) -> str:
     return max((path for path in paths if f"{page['path']}/".startswith(path)), key=len, default="")
 
 
-def _describe_sessions(applications: Mapping[str, bool], page: Page, untested: str) -> str:
+def _follows_sessions(instance: InstanceState) -> bool:
+    """Return whether it finds a session under a new route; see FailoverValve in membership.jsp."""
+    copies = instance["copies"]
+    return copies is not None and not copies["is_partial"] and "BackupManager" not in " ".join(instance["replication"])
+
+
+def _describe_sessions(instances: Collection[InstanceState], page: Page, untested: str) -> str:
+    applications = _list_applications(instances)
     sentences = [f"Sessions are not tested: {untested}."] if untested else []
     if local := sorted(path for path, is_copied in applications.items() if not is_copied):
         sentences.append(f"Users of {', '.join(local)} are logged out when their Tomcat stops.")
-    if not page["sticky"]:
+    if not page["sticky"] and not all(map(_follows_sessions, instances)):
         sentences.append("Without sticky_session, a Tomcat that dies during a request can lose that session.")
     return " ".join(sentences)
 
