@@ -60,6 +60,9 @@
     - role: steadfast.ha.node
       vars:
         node_members: "{{ ansible_play_hosts_all + __members }}"
+        # Other clusters may use this qnetd, too. It tells them apart by their names.
+        __node_cluster_names:
+          qnetd: "{{ __members | map('extract', hostvars) | map(attribute='__pacemaker_params.params.cluster_name', default='') | select | list }}"
         __node_openings_of_play:
           - name: qnetd
             protocol: tcp

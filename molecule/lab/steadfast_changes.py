@@ -49,10 +49,13 @@ LANDMARKS = {
 _SHARED_PATHS = (
     "/etc/steadfast",
     "/etc/sysctl.d/99-z-steadfast-node.conf",
+    "/etc/systemd/system/nftables.service.d/steadfast-firewall.conf",
     "/usr/local/lib/steadfast",
     "/var/lib/steadfast-uninstall",
 )
-_RULE_OF_NO_OPENING = re.compile(r'\b(drop|reject|(?<!policy )(?<!"lo" )accept)\b(?! comment "steadfast: )')
+_RULE_OF_NO_OPENING = re.compile(
+    r'\b(drop|reject|(?<!policy )(?<!"lo" )accept)\b(?!( with tcp reset)? comment "steadfast: )'
+)
 _BOOT_LINK = re.compile(r"/etc/(?:systemd/system/[^/]+\.(?:wants|requires)/|rc.\.d/[SK]\d\d)([^/]+)")
 #: name and value of the link for a unit's Alias=, which comes and goes with those
 _ALIAS = re.compile(r"/etc/systemd/system/[^/]+ l .*/lib/systemd/system/([^/]+)")

@@ -35,6 +35,7 @@ class ActionModule(StepAction):
             "clusters": {},
             "openings": list(self._resolve("__node_openings_of_play")),
             "owners": {},
+            "cluster_names": dict(self._resolve("__node_cluster_names")),
             "play_variables": self._list_play_variables(),
             "is_limited": bool(self.task_vars.get("ansible_limit")),
             "client_ports": self._resolve("ha_client_ports") if "ha_client_ports" in task_variables else None,
@@ -92,6 +93,8 @@ class ActionModule(StepAction):
         play["clusters"][system] = members
         if self.host in self._resolve(f"{system}_members"):
             openings = self._resolve(f"{system}_firewall_openings")
+            if service_name := self._resolve(f"{system}_service_name"):
+                play["cluster_names"].setdefault(system, []).append(str(service_name))
             play["owners"].update({opening["name"]: system for opening in openings})
             play["openings"] += [opening for opening in openings if opening not in play["openings"]]
 

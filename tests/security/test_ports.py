@@ -128,8 +128,13 @@ def test_a_new_cluster_has_its_bus_closed_until_the_uninstall(redis: Example) ->
     shell(redis, "db1", "sync")
     redis.lab.power_off("db1")
     redis.lab.power_on("db1")
+    for action in ("start", "reload", "restart", "stop"):
+        shell(redis, "db3", f"systemctl {action} nftables && python3 /usr/local/lib/steadfast/firewall check")
+    for address in ("127.0.0.1", str(redis.lab.state.plan.node("db3").cable("service").ipv4)):
+        as_user = ("runuser", "-u", "nobody", "--", "python3", "-c", CONNECT, address)
+        results = [redis.lab.execute("db2", *as_user, port)[1].strip() for port in ("7000", "17000")]
+        assert results == ["connected", "refused"]
     shell(redis, "db2", "systemctl stop nftables && systemctl start nftables")
-    shell(redis, "db2", "until systemctl is-active steadfast-firewall; do sleep 0.2; done")
     for node in redis.nodes:
         check_bus_is_closed(redis, node)
 

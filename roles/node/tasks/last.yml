@@ -8,7 +8,7 @@
 
 - name: Close the firewall for former members at the end of the play
   ansible.builtin.debug:
-    msg: Hosts that left the cluster can reach its ports until the end of this play.
+    msg: The firewall gets its last change at the end of this play. Until then, it admits what it has admitted before.
   changed_when: true
   notify: Close the firewall for former members
   when: "'last' in __node_config.changes"

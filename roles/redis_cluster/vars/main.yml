@@ -15,7 +15,13 @@ __redis_cluster_needs:
   addresses: "{{ ansible_facts | steadfast.ha.node_other_sources([redis_cluster_address]) }}"
   names: ["{{ redis_cluster_address }}"]
   firewall:
-    member_ports: {openings: [redis bus], files: "{{ redis_cluster_config_dir }}/*.acl"}
+    member_ports:
+      openings: [redis bus]
+      files: "{{ redis_cluster_config_dir }}/*.acl"
+      guarded: {redis bus: [redis bus, redis clients]}
+      # A play without the role node may change the flavour.
+      users: ["{{ redis_cluster_service_user }}", redis, valkey]
+      has_loopback: true
     client_ports: "{{ redis_cluster_firewall_openings | selectattr('name', 'eq', 'redis clients') | map(attribute='port') | flatten }}"
     client_sources: "{{ redis_cluster_client_sources }}"
   selinux_ports: "{{ {'redis_port_t': redis_cluster_firewall_openings | map(attribute='port') | flatten} if redis_cluster_manage_selinux | bool else {} }}"

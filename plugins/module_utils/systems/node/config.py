@@ -80,6 +80,9 @@ def _find_changes(host: NodeHost) -> dict[str, Change]:
         if now.files != last.files:
             files = {members.OPENINGS: last.files[members.OPENINGS]}
             changes["last"] = dataclasses.replace(last, files=files, reasons=["an address has left the cluster"])
+            if last.files[members.OPENINGS].count('"guard":') > now.files[members.OPENINGS].count('"guard":'):
+                action = "close the ports of the members to other local users, at the end"
+                changes["last"] = dataclasses.replace(changes["last"], action=action, reasons=["they have no login"])
     return changes
 
 

@@ -14,7 +14,27 @@ Opening = TypedDict(
 )
 
 
-class MemberPorts(TypedDict):
+class Guard(TypedDict):
+    """Keeps the other users of a node from a port without a login."""
+
+    #: who may use it, beside root. The daemon runs as the first.
+    users: list[str]
+    #: those of all members
+    ports: list[str]
+    #: where only these users may answer a member, which would send its password or its sessions there
+    server_ports: list[str]
+    #: whether the daemon also listens on other addresses than the one that the members know
+    has_loopback: bool
+
+
+class _Guarded(TypedDict, total=False):
+    #: the name of each opening that gets a ``Guard`` -> the openings with its ``server_ports``
+    guarded: dict[str, list[str]]
+    users: list[str]
+    has_loopback: bool
+
+
+class MemberPorts(_Guarded):
     """The ports that only the members of a system need."""
 
     #: the names of their openings
@@ -31,6 +51,8 @@ class FirewallParams(TypedDict):
     system_openings: list[Opening]
     #: the name of an opening -> its system
     opening_owners: dict[str, str]
+    #: system -> what tells the cluster of this play from others of that system on the host
+    cluster_names: dict[str, str]
     #: the names of the ``node_firewall_openings`` that the play sets, and not the inventory
     play_openings: list[str]
     firewall_addresses: list[str]
@@ -58,10 +80,12 @@ class FirewallWanted(TypedDict, total=False):
     systems: list[str]
     #: opening -> the systems that it belongs to
     owners: dict[str, list[str]]
+    cluster_names: dict[str, str]
     ignored: list[str]
     #: whether all ports are closed to other sources. If not, only those of the openings in ``closed`` are.
     is_exclusive: bool
     closed: list[str]
+    guards: dict[str, Guard]
     #: whether the host has no firewall in which the role opens ports
     is_closing_only: bool
 

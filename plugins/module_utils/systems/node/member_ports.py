@@ -8,10 +8,11 @@ Unless ``node_manage_firewall`` says otherwise, a new cluster has them closed, a
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 
 from ...catalogue.exposure import Exposure
 from ...host.packet_filter import Verdict, choose_worst, is_in_ranges, judge_stranger
+from .firewall_types import Guard
 from .host_firewall import MANAGERS
 from .prerequisites import members, openings
 from .types import Config, NodeCluster, Params, State
@@ -34,6 +35,32 @@ def choose_closed(cluster: NodeCluster, host: str) -> list[str]:
         for name in ports["openings"]
         if name in closable
     ]
+
+
+def build_guards(cluster: NodeCluster, host: str, closed: Collection[str]) -> dict[str, Guard]:
+    """Return the guards of the closed openings, by their names. Raises ValidationError."""
+    params = cluster.params[host]
+    peers = [cluster.params[name] for name in params["members"] if name in cluster.params]
+
+    def has_no_clients(ports: str) -> bool:
+        return not any(is_in_ranges(port, [ports]) for port in params["client_ports"])
+
+    return {
+        name: Guard(
+            users=ports["users"],
+            ports=list(filter(has_no_clients, _list_ports([params, *peers], [name]))),
+            server_ports=_list_ports([params], served),
+            has_loopback=ports["has_loopback"],
+        )
+        for ports in params["member_ports"].values()
+        for name, served in ports.get("guarded", {}).items()
+        if name in closed
+    }
+
+
+def _list_ports(hosts: Collection[Params], names: Collection[str]) -> list[str]:
+    declared = (opening for params in hosts for opening in params["system_openings"] if opening["name"] in names)
+    return sorted({port for opening in declared for port in openings.resolve_ports(opening)})
 
 
 def keeps_closed_ports(params: Params, state: State) -> bool:

@@ -17,7 +17,7 @@ from ...pipeline.types import HostInput, Variables, select_keys
 from .firewall_types import FirewallParams, MemberPorts, Opening
 from .prerequisites.hosts import is_address, list_needed_names
 from .prerequisites.managers import UNITS, list_devices
-from .prerequisites.members import FIREWALL_TOOL, FIREWALL_UNIT_PATH
+from .prerequisites.members import FIREWALL_DROP_IN, FIREWALL_TOOL, FIREWALL_UNIT_PATH
 from .prerequisites.services import MODES
 from .types import (
     DiskParams,
@@ -63,6 +63,8 @@ class PlayInput(TypedDict):
     openings: list[Opening]
     #: the name of an opening -> its system
     owners: dict[str, str]
+    #: see ``FirewallParams``
+    cluster_names: dict[str, list[str]]
     #: Those of sysctl and firewall_openings that the inventory does not set. If the play does, they belong to its
     #: systems, so that the play of another system leaves them alone.
     play_variables: list[str]
@@ -187,7 +189,11 @@ def _parse_firewall(host_input: HostInput) -> FirewallParams:
     if variables["manage_firewall"] is not False:
         for address in variables["firewall_addresses"]:
             _parse_address("node_firewall_addresses (by default node_addresses)", address, ipaddress.ip_interface)
-        sources = {FIREWALL_TOOL: "steadfast-firewall", FIREWALL_UNIT_PATH: "steadfast-firewall.service"}
+        sources = {
+            FIREWALL_TOOL: "steadfast-firewall",
+            FIREWALL_UNIT_PATH: "steadfast-firewall.service",
+            FIREWALL_DROP_IN: "steadfast-firewall.conf",
+        }
         files = {path: host_input.read_local_file(source).decode() for path, source in sources.items()}
     needs: dict[str, _FirewallNeeds] = {system: entry.get("firewall") or {} for system, entry in play["needs"].items()}
     multicast_systems = [system for system, entry in needs.items() if _to_bool(system, entry.get("multicast"))]
@@ -211,6 +217,7 @@ def _parse_firewall(host_input: HostInput) -> FirewallParams:
     is_of_play = bool(needs) and "firewall_openings" in play["play_variables"]
     return {
         "opening_owners": owners,
+        "cluster_names": {system: " ".join(sorted(set(names))) for system, names in play["cluster_names"].items()},
         "play_openings": [opening["name"] for opening in user_openings if is_of_play],
         "firewall_openings": [*system_openings, *user_openings],
         "system_openings": system_openings,

@@ -15,7 +15,7 @@ from .prerequisites.table import compute_change
 from .types import PlannedChange, State, Wanted
 
 #: They go when they are empty.
-DIRECTORIES = ("/etc/steadfast", "/usr/local/lib/steadfast")
+DIRECTORIES = ("/etc/steadfast", "/usr/local/lib/steadfast", "/etc/systemd/system/nftables.service.d")
 
 
 def plan_undo(state: State, system: str, footprint: Footprint, others: Mapping[str, Footprint]) -> list[PlannedChange]:

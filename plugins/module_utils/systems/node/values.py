@@ -214,6 +214,8 @@ def _compute_firewall(cluster: NodeCluster, host: str, closed: list[str]) -> Fir
         "ignored": params["ignored_systems"],
         "is_exclusive": bool(params["manage_firewall"]),
         "closed": closed,
+        "guards": member_ports.build_guards(cluster, host, closed),
+        "cluster_names": params["cluster_names"],
         "is_closing_only": not members.is_firewall_opened(params, cluster.states[host]),
     }
 

@@ -141,3 +141,37 @@ def test_members_are_admitted_from_their_other_addresses(target: str, sources: l
         "eth0": {"device": "eth0", "ipv4": first, "ipv4_secondaries": others, "ipv6": ipv6},
     }
     assert addresses.list_other_sources(facts, [target]) == sources
+
+
+def declare_redis(name: str = "one", port: int = 17000, hosts: str = "ab", user: str = "redis") -> dict[str, Any]:
+    ports = {"openings": ["bus"], "files": name, "guarded": {"bus": ["bus"]}, "users": [user], "has_loopback": True}
+    return {
+        "needs": {"redis_cluster": {"firewall": {"member_ports": ports}}},
+        "openings": [{"name": "bus", "protocol": "tcp", "port": port, "from": list(hosts)}],
+        "cluster_names": {"redis_cluster": [name]},
+    }
+
+
+@pytest.mark.parametrize("is_managed", [None, True])
+def test_two_clusters_of_one_system_keep_their_openings(is_managed: bool) -> None:
+    states = make_states("abc")
+    clusters = [declare_redis(), declare_redis("two", 18000, "ac")]
+    for cluster in clusters:
+        changes = run_role(states, **cluster, manage_firewall=is_managed)["a"]["changes"]
+        assert "dropped" not in changes["firewall"]["clients"]
+    present = [(entry["ports"], entry["sources"]) for entry in members.read_openings(states["a"])["openings"]]
+    assert present == [(["17000"], ADDRESSES[:2]), (["18000"], ADDRESSES[::2])]
+    assert not any(run_role(states, **cluster, manage_firewall=is_managed)["a"]["changes"] for cluster in clusters)
+
+
+def test_other_users_are_shut_out_but_never_the_one_that_still_runs_the_daemon() -> None:
+    def run_as(user: str) -> list[Any]:
+        changes = run_role(states, **declare_redis(user=user))["a"]["changes"].values()
+        files = [json.loads(change["files"][members.OPENINGS]) for change in changes]
+        return [content["openings"][0].get("guard", {}).get("users") for content in files]
+
+    states = make_states()
+    assert run_as("redis") == [["redis"]]
+    states["a"]["listening_ports"] = [17000]
+    assert run_as("cache") == [None, ["cache"]]
+    assert run_as("cache") == []

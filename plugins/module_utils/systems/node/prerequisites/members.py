@@ -6,14 +6,14 @@ from __future__ import annotations
 
 import dataclasses
 import json
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 
 from ....catalogue.finding import Finding
 from ....pipeline.errors import ValidationError
 from ....pipeline.plan import shorten_reasons
 from ..blocks import append_block, remove_block
 from ..change import DAEMON_RELOAD, MAY_FAIL, Change, check_running, get_before, list_packages
-from ..firewall_types import FirewallWanted
+from ..firewall_types import FirewallWanted, Guard
 from ..gates import REMOVES_NAMES, REMOVES_OPENINGS
 from ..host_firewall import MANAGERS
 from ..types import HostnameWanted, HostsWanted, Params, SshWanted, State
@@ -30,7 +30,8 @@ OPENINGS = "/etc/steadfast/openings.json"
 FIREWALL_COMMAND = ("/usr/bin/python3", FIREWALL_TOOL)
 FIREWALL_UNIT = "steadfast-firewall.service"
 FIREWALL_UNIT_PATH = f"/etc/systemd/system/{FIREWALL_UNIT}"
-FIREWALL_FILES = (FIREWALL_UNIT_PATH, OPENINGS, FIREWALL_TOOL)
+FIREWALL_DROP_IN = "/etc/systemd/system/nftables.service.d/steadfast-firewall.conf"
+FIREWALL_FILES = (FIREWALL_UNIT_PATH, FIREWALL_DROP_IN, OPENINGS, FIREWALL_TOOL)
 
 
 def plan_hostname(wanted: HostnameWanted, state: State) -> Change:
@@ -112,7 +113,10 @@ def plan_firewall(wanted: FirewallWanted, state: State, is_last: bool = False) -
     dropped = [opening["name"] for opening in earlier.get("openings", ()) if opening["name"] not in names]
     restricted = openings.find_newly_restricted(closed, {"openings": openings.list_closed(earlier)})
     effects = [f"only listed sources reach {shorten_reasons(restricted)}"] if restricted else []
-    if removed := openings.find_removed_sources(merged, earlier):
+    before, after = (
+        openings.leave_out_other_clusters(file, wanted.get("cluster_names", {})) for file in (earlier, content)
+    )
+    if removed := openings.find_removed_sources(after["openings"], before):
         effects.append(f"new connections from {shorten_reasons(removed)} are dropped")
     change = Change(
         "close the firewall for former members, at the end" if is_last else _describe_action(wanted, state),
@@ -135,8 +139,9 @@ def needs_unit(content: openings.OpeningsFile) -> bool:
 def apply_without_unit(change: Change, state: State) -> Change:
     """Return a change of the openings that runs the tool once, and removes its unit."""
     first = [[MAY_FAIL, "systemctl", "disable", "--now", FIREWALL_UNIT]] if FIREWALL_UNIT_PATH in state["files"] else []
-    files = {**change.files, FIREWALL_UNIT_PATH: ""}
-    return dataclasses.replace(change, first=first, files=files, commands=[[*FIREWALL_COMMAND, "apply"]])
+    files = {**change.files, FIREWALL_UNIT_PATH: "", FIREWALL_DROP_IN: ""}
+    reload = [DAEMON_RELOAD] if first else []
+    return dataclasses.replace(change, first=first, files=files, commands=[*reload, [*FIREWALL_COMMAND, "apply"]])
 
 
 def _describe_action(wanted: FirewallWanted, state: State) -> str:
@@ -151,15 +156,21 @@ def _describe_action(wanted: FirewallWanted, state: State) -> str:
 
 def _build_content(wanted: FirewallWanted, state: State, is_last: bool) -> openings.OpeningsFile:
     """Return the openings of this play and of the host's other systems. Raises ValidationError."""
-    earlier = read_openings(state)
+    present = read_openings(state)
+    cluster_names = wanted.get("cluster_names", {})
+    earlier = openings.leave_out_other_clusters(present, cluster_names)
     addresses = openings.find_host_addresses(wanted["sources"], wanted["openings"], earlier)
     current = _resolve_own_openings(wanted, addresses, {} if is_last else earlier)
     for opening in current:
         if opening["name"] in wanted["closed"]:
             opening["is_closed"] = True
+        if len(opening["systems"]) == 1 and opening["systems"][0] in cluster_names:
+            opening["cluster"] = cluster_names[opening["systems"][0]]
+    _add_guards(current, wanted.get("guards", {}), earlier, () if is_last else state["listening_ports"])
     removed_systems = [system for system in wanted["ignored"] if system not in list_running_systems(state)]
     others = openings.find_other_systems_openings(earlier, current, wanted["systems"], removed_systems)
-    merged = sorted([*others, *current], key=lambda opening: opening["name"])
+    others += [opening for opening in present.get("openings", ()) if opening not in earlier["openings"]]
+    merged = sorted([*others, *current], key=lambda opening: (opening["name"], opening.get("cluster", "")))
     content = openings.OpeningsFile(openings=merged, is_exclusive=wanted["is_exclusive"])
     if wanted["is_closing_only"]:
         # Other openings would have no effect, and the play of each other system would change the file.
@@ -170,6 +181,22 @@ def _build_content(wanted: FirewallWanted, state: State, is_last: bool) -> openi
         addresses = openings.find_host_addresses(addresses, declared, {})
     content["hosts"] = {**(earlier["hosts"] if others else {}), **addresses}
     return content
+
+
+def _add_guards(
+    current: Sequence[openings.ResolvedOpening],
+    guards: Mapping[str, Guard],
+    earlier: openings.OpeningsFile,
+    listening_ports: Sequence[int],
+) -> None:
+    """A daemon that runs may have another user until the play has restarted it. Its guard comes at the end."""
+    former_users = {entry["name"]: entry["guard"]["users"] for entry in earlier["openings"] if "guard" in entry}
+    guarded = [opening for opening in current if opening["name"] in guards and opening["ports"]]
+    is_running = any(openings.list_covering(guarded, port) for port in listening_ports)
+    for opening in guarded:
+        guard = guards[opening["name"]]
+        if guard["ports"] and (not is_running or former_users.get(opening["name"]) == guard["users"]):
+            opening["guard"] = guard
 
 
 def _check_connection(content: openings.OpeningsFile, state: State) -> None:
@@ -226,7 +253,9 @@ def _remove_firewall(state: State) -> Change:
     # Without rules that only close, the members still reach each other.
     risks = [] if read_openings(state).get("is_closing_only") else _check_removal(state)
     files = dict.fromkeys(FIREWALL_FILES, "")
-    return Change("remove the firewall openings", clients=clients, first=first, files=files, risks=risks)
+    return Change(
+        "remove the firewall openings", clients=clients, first=first, files=files, commands=[DAEMON_RELOAD], risks=risks
+    )
 
 
 def find_firewall_drift(state: State) -> list[str]:

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import TypedDict
 
 from ....pipeline.errors import ValidationError
-from ..firewall_types import Opening
+from ..firewall_types import Guard, Opening
 
 #: The tool puts names into comments of nftables, between double quotes.
 _NAME = re.compile(r"[A-Za-z0-9 ._-]{1,64}")
@@ -22,6 +22,9 @@ class _Marks(TypedDict, total=False):
     systems: list[str]
     #: whether its ports are closed to other sources even if the file is not exclusive
     is_closed: bool
+    guard: Guard
+    #: see ``FirewallParams.cluster_names``; version 1.0 did not record it
+    cluster: str
 
 
 class ResolvedOpening(_Marks):
@@ -97,7 +100,7 @@ def resolve_openings(openings: Sequence[Opening], addresses: Mapping[str, Sequen
         {
             "name": opening["name"],
             "protocol": opening.get("protocol") or "udp",
-            "ports": _resolve_ports(opening),
+            "ports": resolve_ports(opening),
             "sources": _resolve_sources(opening, addresses),
         }
         for opening in openings
@@ -142,6 +145,16 @@ def find_other_systems_openings(
     return kept
 
 
+def leave_out_other_clusters(content: OpeningsFile, cluster_names: Mapping[str, str]) -> OpeningsFile:
+    """Return a file without the openings of other clusters of these systems. They have the same names as ours."""
+
+    def is_of_other(opening: ResolvedOpening) -> bool:
+        names = [cluster_names[system] for system in opening.get("systems", ()) if system in cluster_names]
+        return "cluster" in opening and bool(names) and opening["cluster"] not in names
+
+    return {**content, "openings": [opening for opening in content.get("openings", ()) if not is_of_other(opening)]}
+
+
 def list_covering(openings: Sequence[ResolvedOpening], port: int) -> list[ResolvedOpening]:
     """Return the openings of a TCP port."""
     return [
@@ -183,7 +196,8 @@ def _list_restricted(openings: Iterable[ResolvedOpening]) -> set[str]:
     return {f"{opening['protocol']}/{port}" for opening in restricting for port in opening["ports"]}
 
 
-def _resolve_ports(opening: Opening) -> list[str]:
+def resolve_ports(opening: Opening) -> list[str]:
+    """Return the ports and ranges of an opening as text. Raises ValidationError."""
     if opening.get("protocol") in ("vrrp", "ah", "icmp", "igmp"):
         return []
     declared = opening.get("port")

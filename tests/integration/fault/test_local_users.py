@@ -1,0 +1,58 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The firewall of the role node in a real kernel: what the users of a member can do with its ports."""
+
+from __future__ import annotations
+
+import json
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+pytestmark = pytest.mark.needs_root
+TOOL = Path(__file__).resolve().parents[3] / "roles/node/files/steadfast-firewall"
+#: Prints what a user can do. It runs in a network namespace of its own.
+PROGRAM = """
+import json, os, runpy, socket, subprocess, sys
+tool = runpy.run_path(sys.argv[1])
+openings, address, uid = json.loads(sys.argv[2])
+subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
+subprocess.run(["nft", "-f-"], input=tool["format_own_table"](openings), text=True, check=True)
+assert not tool["find_differences"](tool["read_ruleset"](), openings)
+
+def open_socket(uid):
+    os.seteuid(uid)
+    result = socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET)
+    os.seteuid(0)
+    result.settimeout(0.1)
+    return result
+
+for name, port, server_uid, client_uid in (("client", 7000, 0, uid), ("bus", 17000, 0, uid), ("server", 7001, uid, 0)):
+    server = open_socket(server_uid)
+    server.bind((address, port))
+    # A full queue makes the kernel answer with SYN cookies.
+    server.listen(1)
+    if any(open_socket(client_uid).connect_ex((address, port)) == 0 for _attempt in range(4)):
+        print(name)
+"""
+
+
+@pytest.mark.parametrize(
+    ("user", "address", "uid", "expected"),
+    [
+        ("daemon", "127.0.0.1", 1, "client bus server"),
+        ("nobody", "::1", 65534, "client bus server"),
+        ("daemon", "127.0.0.1", 2, "client"),
+        ("nobody", "::1", 4711, "client"),
+        ("not-yet-there", "127.0.0.1", 4711, "client bus server"),
+        ("not-yet-there", "127.0.0.1", 65534, "client"),
+    ],
+)
+def test_only_the_daemon_uses_the_bus_and_answers_members(user: str, address: str, uid: int, expected: str) -> None:
+    guard = {"users": [user], "ports": ["17000"], "server_ports": ["7000-7001", "17000"], "has_loopback": False}
+    bus = {"name": "bus", "protocol": "tcp", "ports": ["17000"], "sources": ["127.0.0.1", "::1"], "guard": guard}
+    arguments = json.dumps([[bus, {**bus, "protocol": "udp"}], address, uid])
+    command = ["unshare", "--net", sys.executable, "-c", PROGRAM, str(TOOL), arguments]
+    assert subprocess.check_output(command, text=True, timeout=60).split() == expected.split()
