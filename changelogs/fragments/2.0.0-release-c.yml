@@ -31,3 +31,6 @@ known_issues:
     and name your balancers in ``node_firewall_openings``.
   - role node - ``nft flush ruleset`` removes the rules of the role until the next run or boot. Run ``systemctl restart steadfast-firewall`` after it.
   - role node - after a change of ``SYSTEM_service_name``, the former openings stay. Remove them from ``/etc/steadfast/openings.json``, and run the playbook.
+  - redis_cluster - a master that is back from a power failure before a failover lacks the writes of its last second, and its replica copies that.
+    Set ``redis_cluster_append_fsync`` to ``always`` if that matters.
+  - If a host has two clusters of one system, an uninstall removes both from it. Its plan lists their units. To keep one, remove the other by hand.
