@@ -63,7 +63,7 @@
             - {method: POST, path: "_cluster/voting_config_exclusions?node_names=node2"}
             - {method: PUT, path: _cluster/settings, body: {transient: {cluster.routing.allocation.exclude._name: node4}}}
             - {method: PUT, path: archive, body: {settings: {index.blocks.write: true}}}
-        - {name: Remove node3, playbook: elasticsearch, with: {elasticsearch_leaving: [node3]}}
+        - {name: Remove node3, playbook: elasticsearch, with: {elasticsearch_leaving: [node3], ha_accept: "removes-node:node3"}}
         - {name: Add node3 again, playbook: elasticsearch}
         - name: Check that the three settings were kept, then remove them
           requests:

@@ -103,7 +103,7 @@ def test_a_failed_change_is_rolled_back_and_a_stopped_cluster_starts(cluster: Cl
 
 
 def test_manual_changes_of_nodes_and_settings_are_kept(cluster: Cluster) -> None:
-    cluster.play("by_hand.yml", accept=["removes-node:node3"])
+    cluster.play("by_hand.yml")
 
 
 def test_a_lost_process_costs_one_election_and_the_cluster_is_never_red(cluster: Cluster) -> None:
