@@ -235,6 +235,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster
     NODES_OPTION,
 )
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.read.members import list_members
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.read.report import shorten_report
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.read.state import (
     is_settled,
     read_state,
@@ -285,11 +286,7 @@ def main() -> None:
     if state["problems"] and params["fail_on_problems"]:
         module.fail_json(msg="\n".join(state["problems"]), problems=state["problems"])
     if params["brief"] and state["cluster"]:
-        report = state["cluster"]
-        report["nodes"] = {name: node for name, node in report["nodes"].items() if not node["reachable"]}
-        report["shards"] = []
-        report["restart_order"] = []
-        report["masters_by_machine"] = {}
+        state["cluster"] = shorten_report(state["cluster"])
     module.exit_json(changed=False, **state)
 
 

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from typing import Any
+from unittest import mock
 
 import elasticsearch_world
 import redis_world
@@ -13,6 +14,8 @@ from checkup_world import build_machine
 from keepalived_group import Group
 from module_utils.catalogue.facts import NODE_PARTS
 from module_utils.systems.elasticsearch.config.files import describe_files
+from module_utils.systems.redis_cluster.read import state as redis_state
+from module_utils.systems.redis_cluster.read.report import shorten_report
 from redis_servers import Servers
 
 #: name -> address
@@ -46,13 +49,27 @@ def _start_redis(hosts: Hosts) -> Servers:
     return Servers("\n".join(lines), names=names)
 
 
+def _read_redis_states(servers: Servers) -> Any:
+    """All hosts see the same cluster, so only the first asks. Otherwise the time grows with the cube of the hosts."""
+    read_cluster = redis_state._read_cluster
+    seen: Any = {}
+
+    def read_once(state: Any, *arguments: Any) -> None:
+        if not seen:
+            read_cluster(seen, *arguments)
+        state.update(seen, cluster=shorten_report(seen["cluster"]))
+
+    with mock.patch.object(redis_state, "_read_cluster", read_once):
+        return servers.read().states
+
+
 def build_redis(hosts: Hosts, write_error: str = "") -> StandIns:
     """All instances have to restart."""
     change = {**redis_world.UNCHANGED, "action": "restart", "reasons": ["a change"]}
     servers = _start_redis(hosts)
     for server in servers.by_name.values():
         server.write_error = write_error
-    for host, state in servers.read().states.items():
+    for host, state in _read_redis_states(servers).items():
         instances = {port: {**change, "id": entry["id"]} for port, entry in state["instances"].items()}
         variables = {"address": hosts[host], "bind": [hosts[host]], "password": redis_world.PASSWORD}
         variables["instances"] = [{"port": int(port)} for port in instances]

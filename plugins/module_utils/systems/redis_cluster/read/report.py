@@ -77,6 +77,12 @@ def describe_cluster(
     return report
 
 
+def shorten_report(report: ClusterReport) -> ClusterReport:
+    """Return a report whose size does not grow with the cluster: it lists only the instances that do not answer."""
+    nodes = {name: node for name, node in report["nodes"].items() if not node["reachable"]}
+    return {**report, "nodes": nodes, "shards": [], "restart_order": [], "masters_by_machine": {}}
+
+
 def find_key_in_slots(slots: Collection[int], prefix: str) -> str:
     """Return a key that belongs to one of the slots. Raises ValueError if there are no slots."""
     for number in range(100 * SLOTS if slots else 0):
