@@ -61,7 +61,7 @@
       ansible.builtin.include_role:
         name: steadfast.ha.redis_cluster
         tasks_from: reconcile
-      vars: {redis_cluster_state: present, redis_cluster_absent_members: [node3], redis_cluster_allowed_repairs: [takeover]}
+      vars: {redis_cluster_state: present, redis_cluster_absent_members: [node3], redis_cluster_allowed_repairs: [takeover], __cluster_is_own_playbook: true}
 
 - name: Read the test keys
   ansible.builtin.import_playbook: keys.yml

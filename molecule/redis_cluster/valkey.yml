@@ -58,6 +58,7 @@
       ansible.builtin.include_role:
         name: steadfast.ha.redis_cluster
       vars:
+        __cluster_is_own_playbook: true
         redis_cluster_data_dir: "{{ scenario_snapshots.stdout_lines | last }}"
         redis_cluster_allowed_repairs: [start_stopped]
 
@@ -74,6 +75,10 @@
 - name: Start Redis with the usual directory
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster
   vars: {redis_cluster_allowed_repairs: [start_stopped]}
+
+# A master may have handed over at its stop. The failback would take a minute.
+- name: Spread the masters again
+  import_playbook: steadfast.ha.redis_cluster_spread
 
 - name: Read the keys from Redis
   ansible.builtin.import_playbook: keys.yml

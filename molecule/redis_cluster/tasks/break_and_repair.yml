@@ -11,5 +11,7 @@
   ansible.builtin.include_role:
     name: steadfast.ha.redis_cluster
   vars:
+    # An outage that is not repaired fails the run.
+    __cluster_is_own_playbook: true
     redis_cluster_address: "{{ scenario_other if fault.is_moved is defined else lab_addresses.service }}"
     redis_cluster_allowed_repairs: "{{ fault.allow | default([]) }}"
