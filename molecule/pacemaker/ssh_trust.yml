@@ -16,6 +16,8 @@
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
   vars:
     node_manage_ssh_trust: true
+    # The lab has no DNS.
+    node_manage_hosts: true
 
 - name: Check that logins work only from the members
   hosts: pacemaker
