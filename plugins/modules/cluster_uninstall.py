@@ -66,7 +66,6 @@ paths:
   returned: with the step V(secrets)
 """
 
-import dataclasses
 import os
 from collections.abc import Sequence
 from typing import TypedDict
@@ -134,6 +133,8 @@ def remove_system(uninstall: Uninstall) -> None:
 def run_step(run: Run, step: str, system: str, footprint: Footprint, deletes_data: bool) -> UninstallState | StepResult:
     """Return the result of the module. Raises HostError, ValidationError and OSError."""
     recorded = record.read_record()
+    if entry := recorded.systems.get(system) or recorded.leftovers.get(system):
+        record.upgrade_entry(recorded, entry, footprint)
     if step == "secrets":
         leaving = recorded.systems[system].footprint if system in recorded.systems else footprint
         paths = apply.remove_secrets(run, system, leaving)
@@ -142,14 +143,6 @@ def run_step(run: Run, step: str, system: str, footprint: Footprint, deletes_dat
         record.add_system(run, recorded, system, footprint)
     node_packages: dict[str, bool] = node_apply.read_record().get("packages", {}).get("wanted", {})
     uninstall = Uninstall(run, recorded, system, deletes_data, node_packages)
-    # The record of an earlier version lacks these.
-    known = uninstall.entry.footprint
-    uninstall.entry.footprint = dataclasses.replace(
-        known,
-        data_entries=known.data_entries or footprint.data_entries,
-        package_data=known.package_data or footprint.package_data,
-        shared_paths=known.shared_paths or footprint.shared_paths,
-    )
     if step == "read":
         return read_state(uninstall)
     is_here = system in recorded.systems or system in recorded.leftovers
