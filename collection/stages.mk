@@ -25,6 +25,7 @@ ROTATION := $(LONG_LISTS) $(LONG_LISTS:long-%=other-debian-%) \
 	$(addprefix newest-,$(SIDE_SCENARIOS) node) oldest-tutorials \
 	$(foreach kind,verbs estates machines matrix,$(SYSTEMS:%=$(kind)-%)) elasticsearch-7 elasticsearch-8 security selinux \
 	$(addprefix workload-,haproxy postgresql large_redis java_apps lvs web_stack) \
+	$(addprefix upgrade-,guide $(SYSTEMS)) \
 	$(addprefix cloud-,heartbeat keepalived pacemaker) $(addprefix slow-,unit simulation soak fuzz)
 ALL := $(GATE) $(ROTATION) $(CI_TEST) $(MAIN_SCENARIOS:%=core-%)
 
@@ -32,7 +33,7 @@ ALL := $(GATE) $(ROTATION) $(CI_TEST) $(MAIN_SCENARIOS:%=core-%)
 BUSY := $(CHECK) $(CONTROLLER) workflows simulation short-plays short-fuzz slow-unit slow-simulation slow-fuzz
 # Last, and alone, those whose probes see false outages on a busy machine.
 # Beside another cluster, a long list also takes nearly twice as long.
-ALONE := long-% other-debian-% \
+ALONE := long-% other-debian-% upgrade-% \
 	$(foreach kind,core oldest newest,$(kind)-heartbeat $(kind)-tomcat_mod_jk) elasticsearch-% security selinux \
 	$(foreach kind,core oldest newest example verbs estates machines matrix,$(kind)-redis_% $(kind)-elasticsearch)
 
@@ -101,6 +102,12 @@ cloud-%: lab ## An Elastic IP, with the command aws and a stand-in for AWS: make
 
 workload-%: lab ## A worked example with other people's software: make workload-postgresql
 	@$(call in_lab,workload-$*) $(LAB_PYTEST) tests/workloads/test_$*.py
+
+upgrade-%: lab ## Build a system's first example with 1.0.0, and upgrade it while a client watches. Needs a full clone
+	@$(call in_lab,upgrade-$*) $(LAB_PYTEST) tests/upgrade --system $*
+
+upgrade-guide: setup ## Search for changes since 1.0.0 that the porting guide does not name
+	@$(PYTEST) tests/upgrade/test_porting_guide.py
 
 matrix-sample: ## Two cells of the matrix
 	@$(MAKE) matrix-keepalived TESTS="-k 'service-kill/serving or cable-eth0/serving'"

@@ -278,9 +278,9 @@ class Example:
         (self.directory / "lab-inventory.yml").write_text(text, encoding="utf-8")
 
 
-def read_example(name: str) -> str:
+def read_example(name: str, checkout: Path = ROOT) -> str:
     """Return the first YAML block of the page of an example."""
-    page = (ROOT / _PAGES[name][0]).read_text(encoding="utf-8")
+    page = (checkout / _PAGES[name][0]).read_text(encoding="utf-8")
     return str(re.findall(r"(?s)```yaml\n(.*?)```", page)[0])
 
 
