@@ -27,7 +27,7 @@ vcs: auto
 sections:
   - [major_changes, Major changes]
   - [minor_changes, Minor changes]
-  - [breaking_changes, Breaking changes]
+  - [breaking_changes, Breaking changes and porting guide]
   - [deprecated_features, Deprecated features]
   - [removed_features, Removed features]
   - [security_fixes, Security Fixes]
