@@ -83,8 +83,8 @@ class Upgrade:
     data: set[int]
     ports: set[str]
     starts: dict[tuple[str, str], str]
-    #: exit code and output of the run with --check
-    preview: tuple[int, str]
+    #: exit code and output of verify, and of the run with --check
+    previews: list[tuple[int, str]]
     #: what the client saw, as in report.json
     verdicts: list[dict[str, Any]]
 
@@ -133,7 +133,7 @@ def find_open_ports(example: FormerExample) -> set[str]:
 def read_starts(example: FormerExample) -> dict[tuple[str, str], str]:
     """Return node and unit -> the id of its start, or ''."""
     return {
-        (node, unit): example.execute(node, "systemctl", "show", "--value", "--property=InvocationID", unit).strip()
+        (node, unit): example.execute(node, "systemctl", "show", "--value", "--property=InvocationID", unit)
         for node in example.nodes
         for unit in RESTARTS[example.system]
     }
@@ -176,16 +176,17 @@ def upgrade(request: pytest.FixtureRequest, former_release: Path) -> Iterator[Up
         ports = find_open_ports(example)
         starts = read_starts(example)
         example.install(ARTEFACT)
-        preview = example.run_playbook(f"steadfast.ha.{example.system}", "--check", "--diff")
-        yield Upgrade(example, data, ports, starts, preview, watch_upgrade(example))
+        playbook = f"steadfast.ha.{example.system}"
+        previews = [example.run_playbook(f"{playbook}_verify"), example.run_playbook(playbook, "--check", "--diff")]
+        yield Upgrade(example, data, ports, starts, previews, watch_upgrade(example))
     finally:
         if not os.environ.get("STEADFAST_KEEP"):
             example.remove()
 
 
-def test_check_mode_shows_the_plan(upgrade: Upgrade) -> None:
-    code, output = upgrade.preview
-    assert code == 0, output[-5000:]
+def test_verify_and_check_mode_pass_before_the_upgrade(upgrade: Upgrade) -> None:
+    for code, output in upgrade.previews:
+        assert code == 0, output[-5000:]
 
 
 def test_each_interruption_is_within_the_former_budget_for_a_planned_stop(upgrade: Upgrade) -> None:
@@ -229,5 +230,5 @@ def test_an_uninstall_keeps_the_files_of_the_operator(upgrade: Upgrade) -> None:
     example = upgrade.example
     run_verb(example, "uninstall", ha_confirm=True)
     for node, path, of_role in NEIGHBOURS[example.system]:
-        assert example.execute(node, "cat", path) == "mine\n"
+        assert example.execute(node, "cat", path) == "mine"
         example.execute(node, "test", "!", "-e", f"{os.path.dirname(path)}/{of_role}")
