@@ -145,9 +145,9 @@ breaking_changes:
     You can delete the former builds.
   - node - ``node_manage_hosts`` is not set by default. It was true. ``/etc/hosts`` is then written only where a system needs a name that does not
     resolve rightly. A block of 1.0.0 stays, and is kept up to date. If your own templates or scripts need the names on new nodes, set it to true.
-  - node - ``node_members`` are by default the members of the host's own clusters. In your own play, they were all its hosts. If other hosts need the
-    SSH trust, or you use this variable in ``node_firewall_openings``, set it in that play before the upgrade. A value in the inventory now also
-    counts in the playbooks of the systems.
+  - node - ``node_members`` are by default the members of the host's own clusters. In your own play, they were all its hosts. If one of these would
+    lose the SSH trust or a firewall opening, the plan refuses. Set ``node_members`` in that play to keep it, or add ``-e ha_accept=narrows-members``.
+    A value in the inventory now also counts in the playbooks of the systems.
   - node - the default of ``node_firewall_addresses`` drops a prefix length from ``node_addresses``. You need to do nothing.
   - node - the strategy ``free`` is refused, as in the other roles. Use ``linear``.
   - node - while ``node_manage_firewall`` is not set, a new cluster of Redis, Elasticsearch or Tomcat gets nftables, and the ports that only members

@@ -302,6 +302,8 @@ class SshWanted(TypedDict, total=False):
     clusters: dict[str, list[str]]
     #: members that have no key yet
     without_key: list[str]
+    #: missing in a record of 1.0.0, which may trust all hosts of a play
+    is_by_cluster: bool
 
 
 class TimeWanted(TypedDict, total=False):

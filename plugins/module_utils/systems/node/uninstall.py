@@ -43,6 +43,7 @@ def _drop_members(recorded: Wanted, system: str, leaving: Collection[str]) -> Wa
         wanted["hosts"] = {"rows": [row for row in recorded["hosts"]["rows"] if set(row.split()).isdisjoint(leaving)]}
     if ssh := recorded.get("ssh"):
         wanted["ssh"] = {
+            **ssh,
             "authorized_keys": [row for row in ssh["authorized_keys"] if row.split()[-1] not in leaving],
             "known_hosts": [row for row in ssh["known_hosts"] if row.split()[-1] not in leaving],
             "clusters": {name: hosts for name, hosts in ssh.get("clusters", {}).items() if name != system},
