@@ -28,7 +28,7 @@
           prints_once: /run/esdata is in RAM
 
         - {name: Damage elasticsearch.yml, at: node1, shell: "echo 'bad: [' >> /etc/elasticsearch/elasticsearch.yml"}
-        - {name: Verify with the damaged file, playbook: elasticsearch_verify, prints_once: "is damaged, so the node may not start again"}
+        - {name: Verify with the damaged file, playbook: elasticsearch_verify, prints_once: "medium: config-invalid"}
         - {name: Repair the file, at: node1, shell: "sed -i /^bad:/d /etc/elasticsearch/elasticsearch.yml"}
 
         - {name: Stop a node, at: node3, shell: systemctl stop elasticsearch}
@@ -63,7 +63,7 @@
             - {method: POST, path: "_cluster/voting_config_exclusions?node_names=node2"}
             - {method: PUT, path: _cluster/settings, body: {transient: {cluster.routing.allocation.exclude._name: node4}}}
             - {method: PUT, path: archive, body: {settings: {index.blocks.write: true}}}
-        - {name: Remove node3, playbook: elasticsearch, with: {elasticsearch_leaving: [node3]}}
+        - {name: Remove node3, playbook: elasticsearch, with: {elasticsearch_leaving: [node3], ha_accept: "removes-node:node3"}}
         - {name: Add node3 again, playbook: elasticsearch}
         - name: Check that the three settings were kept, then remove them
           requests:
