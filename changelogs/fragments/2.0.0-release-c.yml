@@ -33,4 +33,4 @@ known_issues:
   - role node - after a change of ``SYSTEM_service_name``, the former openings stay. Remove them from ``/etc/steadfast/openings.json``, and run the playbook.
   - redis_cluster - a master that is back from a power failure before a failover lacks the writes of its last second, and its replica copies that.
     Set ``redis_cluster_append_fsync`` to ``always`` if that matters.
-  - If a host has two clusters of one system, an uninstall removes both from it. Its plan lists their units. To keep one, remove the other by hand.
+  - If a host has two clusters of one system, an uninstall can remove only both, and refuses while the other is in use. To keep one, remove the other by hand.

@@ -8,14 +8,13 @@ from typing import Optional
 
 from ansible.plugins.action import ActionBase
 
-from ..module_utils.pipeline.types import Variables
 from ..plugin_utils.locks import find_lost_lock
 
 
 class ActionModule(ActionBase):
     _requires_connection = False
 
-    def run(self, tmp: Optional[str] = None, task_vars: Optional[Variables] = None) -> dict[str, str]:
+    def run(self, tmp: Optional[str] = None, task_vars: object = None) -> dict[str, str]:
         """Return ``error``: why the run has to stop, or ''."""
         super().run(tmp, task_vars)
         return {"error": find_lost_lock()}

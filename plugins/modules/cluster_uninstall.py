@@ -102,16 +102,17 @@ def list_node_changes(uninstall: Uninstall) -> list[PlannedChange]:
     )
 
 
-def read_state(uninstall: Uninstall) -> UninstallState:
+def read_state(uninstall: Uninstall, declared: Footprint) -> UninstallState:
     """Return what an uninstall would do."""
     removal = uninstall.find_removal()
+    errors = [*removal["errors"], *uninstall.check_other_clusters(declared)]
     problem = (
         f"this node was in a {uninstall.system} cluster before the first run of the role. Uninstall removes only what "
         "the roles have brought. Remove that cluster in the way it was installed"
     )
     return UninstallState(
         running=bool(removal["units"]),
-        problems=[problem] if uninstall.entry.is_foreign else removal["errors"],
+        problems=[problem] if uninstall.entry.is_foreign else errors,
         is_set_up=uninstall.system in uninstall.record.systems,
         removal=removal,
         node_steps=[change["action"] for change in list_node_changes(uninstall)],
@@ -144,7 +145,7 @@ def run_step(run: Run, step: str, system: str, footprint: Footprint, deletes_dat
     node_packages: dict[str, bool] = node_apply.read_record().get("packages", {}).get("wanted", {})
     uninstall = Uninstall(run, recorded, system, deletes_data, node_packages)
     if step == "read":
-        return read_state(uninstall)
+        return read_state(uninstall, footprint)
     is_here = system in recorded.systems or system in recorded.leftovers
     if is_here:
         {"prepare": apply.prepare_stop, "stop": apply.stop_system, "remove": remove_system}[step](uninstall)

@@ -78,6 +78,18 @@ class Uninstall:
         patterns = [pattern for pattern in patterns if pattern not in staying]
         return list(dict.fromkeys([*list_running(self.run, patterns), *list_enabled(self.run, patterns)]))
 
+    def check_other_clusters(self, declared: Footprint) -> list[str]:
+        """Return an error if the record has units in use with another service name. It has one entry for a system."""
+        footprint = self.entry.footprint
+        names = {unit.partition("@")[0] for unit in (*declared.units, *footprint.shared_units)}
+        patterns = [unit for unit in footprint.units if unit.partition("@")[0] not in names]
+        if not (declared.units and patterns and (units := " ".join(self.list_units(patterns)))):
+            return []
+        return [
+            f"this node has a second {self.system} cluster, and an uninstall would remove both. If you want that, "
+            f"first run there: systemctl disable --now {units}. To keep that one, remove this one by hand"
+        ]
+
     def list_resumed(self) -> list[str]:
         """Return the units that ran before. One that was stopped since stays so: it may have a successor."""
         if self.entry.is_stopping:

@@ -362,3 +362,13 @@ def test_a_directory_is_temporary_only_if_the_role_has_filled_it(machine: Machin
     machine.write({"downloads/a.zip": ""})
     need = DirectoryNeed(variable="web_work_dir", path=f"{machine.root}/downloads", kind="temporary")
     assert bool(record.check_needs("web", Footprint(needs=[need]))) is not is_recorded
+
+
+def test_a_second_cluster_of_the_system_stops_the_uninstall_and_a_former_instance_does_not(machine: Machine) -> None:
+    machine.record(units=["shop@1.service", "cache@2.service"])
+    declared = machine.record(units=["cache@3.service"])
+    machine.running |= {"cache@2.service", "cache@3.service"}
+    assert machine.open().check_other_clusters(declared) == []
+    machine.running.add("shop@1.service")
+    [error] = machine.open().check_other_clusters(declared)
+    assert "--now shop@1.service. " in error
