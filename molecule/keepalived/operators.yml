@@ -35,7 +35,10 @@
         - name: Let the balancers of the backups listen on loopback only
           shell: |
             {{ on_all }} '[ $0 = node2 ] || { sed -i "s/bind :8080/bind 127.0.0.1:8080/" /etc/haproxy/haproxy.cfg; systemctl restart haproxy; }' $node; done
-        - {name: Verify with these balancers, playbook: keepalived_verify, fails: true, prints: "node1 could not serve balancer: haproxy does not listen"}
+        - name: Verify with these balancers
+          playbook: keepalived_verify
+          fails: true
+          prints: "node1, node3: it could not serve balancer: haproxy does not listen"
         - {name: Try to drain the master, playbook: keepalived_drain, with: {ha_node: node2}, fails: true, prints: Nothing was changed}
         - name: Repair the balancers
           shell: |
@@ -71,7 +74,8 @@
             keepalived_scripts:
               - {name: chk_nginx, command: /usr/local/bin/private-check}
               - {name: chk_haproxy, service: haproxy.service}
-          prints: the user keepalived_script may not run /usr/local/bin/private-check
+          fails: true
+          prints: the user keepalived_script may not run /usr/local/bin/private-check.*script-cannot-run
         - name: Mistype an address
           playbook: keepalived
           with: {keepalived_instances: [{name: web, virtual_router_id: 51, addresses: [{ip: 192.0.2.300}]}]}

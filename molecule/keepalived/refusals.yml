@@ -49,12 +49,12 @@
           network: "{{ lab_networks.service.ipv4 }}"
           addresses: [{ip: "{{ lab_networks.service.vips[2] }}", prefix: "{{ lab_networks.service.prefix }}"}]
       loop:
+        - refusal: "{{ hostvars.client.lab_addresses.service }}, which is not in this group, advertises virtual_router_id 77"
+          instances: "{{ scenario_instances | list + [scenario_third | combine({'virtual_router_id': 77})] }}"
         - refusal: "(?s)node2: keepalived.conf:[0-9]+ .*keepalived does not accept this: .*no_such_keyword"
           host_extra: {node2: no_such_keyword yes}
         - refusal: same virtual_router_id 51 on one segment
           instances: "{{ scenario_instances | list + [scenario_third | combine({'virtual_router_id': 51})] }}"
-        - refusal: "{{ hostvars.client.lab_addresses.service }}, which is not in this group, advertises virtual_router_id 77"
-          instances: "{{ scenario_instances | list + [scenario_third | combine({'virtual_router_id': 77})] }}"
         - refusal: "(?s)do not hear each other.* web changes virtual_router_id"
           instances: "{{ [scenario_instances[0] | combine({'virtual_router_id': 53})] + scenario_instances[1:] | list }}"
         - refusal: "{{ hostvars.node1.lab_addresses.service }} is on eth0 of node1 already, and keepalived did not put it there"

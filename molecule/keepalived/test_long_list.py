@@ -37,7 +37,7 @@ def test_keepalived_accepts_the_lvs_configuration_except_for_a_wrong_keyword(clu
     errors = [line for line in cluster.read_record("lvs_error").splitlines() if line.startswith("- ")]
     assert errors
     for error in errors:
-        assert re.search(r"does not accept this. Unknown keyword 'no_such_keyword'.$", error)
+        assert re.search(r"does not accept this. Unknown keyword 'no_such_keyword'. Correct .*config-invalid].$", error)
 
 
 def test_a_change_that_needs_restarts_costs_one_planned_move(cluster: Cluster) -> None:
