@@ -101,7 +101,7 @@
           fails: true
           prints: "declared, but not in use: .*, the link on eth9"
         - {name: "Pause the monitoring, and disable the daemon at boot", at: node1, shell: hbctl pause; systemctl disable heartbeat}
-        - {name: Verify with the pause, playbook: heartbeat_verify, with: *running, prints: monitoring is paused.*node1. heartbeat does not start at boot}
+        - {name: Verify with the pause, playbook: heartbeat_verify, with: *running, prints: monitoring is paused.*node1. heartbeat.service is not enabled}
         - name: End the pause, and mask the service on its standby
           at: node1
           shell: hbctl resume; systemctl enable heartbeat; mv /etc/systemd/system/steadfast-page.service /root; systemctl mask steadfast-page

@@ -32,7 +32,7 @@ def test_the_playbooks_respect_or_report_what_an_operator_has_changed(cluster: C
 
 @pytest.mark.spoils_cluster
 def test_addresses_move_by_agreement_only_while_members_addresses_and_keys_change(cluster: Cluster) -> None:
-    part = cluster.play("members.yml")
+    part = cluster.play("members.yml", accept=["service-ends"])
     assert list(part.drills) == ["Members, addresses and keys changed"]
     logs = cluster.read_record("logs")
     assert sorted(logs["addresses"]) == sorted(logs["events"]) == ["node1", "node2", "node3"]
