@@ -113,7 +113,7 @@ class Files(TypedDict):
     addresses: list[str]
     #: each interface with broadcast or multicast -> group and port
     channels: dict[str, str]
-    #: with their prefix lengths
+    #: with prefix lengths only for Linux-HA: our daemon deletes one without losing the others of its subnet
     vips: list[str]
     #: the name of each service -> file and line
     services: dict[str, str]

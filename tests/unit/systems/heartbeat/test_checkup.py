@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 from checkup_world import build_facts, list_findings
 from heartbeat_pair import NODE, Pair
+from module_utils.catalogue.rules.vips import VIPS_LEAVE_TOGETHER
 from module_utils.daemon.config.load import load_directory
 from module_utils.systems.heartbeat.adopt.variables import adopt_cluster
 from module_utils.systems.heartbeat.read.files import Places, describe_files
@@ -26,14 +27,14 @@ FILES = {
 }
 
 
-def build_pair(directory: Path, old: str = "", new: str = "") -> Any:
+def build_pair(directory: Path, old: str = "", new: str = "", *, is_linux_ha: bool = True) -> Any:
     for name, text in FILES.items():
         (directory / name).touch(0o600)
         (directory / name).write_text(text.replace(old, new))
     members = []
     for host in "ab":
         source = str(directory)
-        files = describe_files(NODE, load_directory(source), source, Places(source), host, is_linux_ha=True)
+        files = describe_files(NODE, load_directory(source), source, Places(source), host, is_linux_ha=is_linux_ha)
         [member] = list_members({**Pair.make_idle("n1"), "files": files, "pid": 7})
         member.host = host
         members.append(member)
@@ -80,6 +81,14 @@ def test_open_keys_are_no_error_of_the_files(tmp_path: Path) -> None:
     files = describe_files(NODE, load_directory(str(tmp_path)), str(tmp_path), Places(str(tmp_path)), "a")
     assert files
     assert (files["errors"], files["authkeys_mode"]) == ([], 0o644)
+
+
+@pytest.mark.parametrize("is_linux_ha", [True, False])
+def test_only_linux_ha_removes_the_other_vips_of_a_subnet(tmp_path: Path, is_linux_ha: bool) -> None:
+    facts = build_pair(tmp_path, "nginx", "198.51.100.1/25/eth0 198.51.100.2/25/eth0", is_linux_ha=is_linux_ha)
+    for machine in facts.machines.values():
+        machine["sysctl"] = {"net.ipv4.conf.all.promote_secondaries": "0"}
+    assert bool(list_findings([VIPS_LEAVE_TOGETHER], facts)) == is_linux_ha
 
 
 def test_each_disk_is_a_risk_of_its_own(tmp_path: Path) -> None:

@@ -66,7 +66,7 @@ def adopt_cluster(facts: HeartbeatFacts, exports: Mapping[str, dict[str, str]]) 
         "heartbeat_enabled": "As it was: after a boot, you start heartbeat by hand",
         "heartbeat_key_method": "As it was. When no C daemon is left, sha256 is the better one",
     }
-    adoption.corrected = ["service-starts-at-boot"]
+    adoption.corrected = ["service-starts-at-boot", "vips-leave-together"]
     text = exports[first.host]["haresources"]
     groups = parse_haresources(text, tuple(first.labels)).groups
     if all(map(_is_declarable, groups)):

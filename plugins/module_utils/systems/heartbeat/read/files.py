@@ -107,7 +107,7 @@ def describe_files(
             for medium in settings.media
             if not isinstance(medium, Ucast)
         },
-        "vips": [address.bare_ip() + (f"/{address.prefix}" if address.prefix else "") for address in addresses],
+        "vips": [vip.bare_ip() + (f"/{vip.prefix}" if vip.prefix and is_linux_ha else "") for vip in addresses],
         "services": {
             service.name: places.locate(*loaded.positions["resource", group.key, service.text][:2])
             for group in loaded.groups
