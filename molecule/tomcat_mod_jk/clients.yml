@@ -46,7 +46,7 @@
     - name: Expect that verify fails
       ansible.builtin.include_tasks: ../lab/tasks/step.yml
       vars:
-        step: {name: Verify, playbook: tomcat_verify, fails: true, prints_once: "lb1: http://[^ ]*/demo/test.jsp: answers with 500"}
+        step: {name: Verify, playbook: tomcat_verify, fails: true, prints_once: "lb1(?:, lb2)?: http://[^ ]*/demo/test.jsp: answers with 500"}
 
     - name: Remove the error
       ansible.builtin.lineinfile:
@@ -69,16 +69,30 @@
         step:
           name: "{{ item }}"
           playbook: "{{ item }}"
-          prints_once: app2:main. it was stopped by hand.*app3:main. it was stopped by hand
+          prints_once: app2:main, app3:main. it was stopped by hand
       loop: [tomcat, tomcat_verify]
 
-    - name: Start both Tomcats, and fail if they were running
+# A Tomcat asks only one peer for the sessions. That must not be one that starts, too.
+- name: Start both Tomcats in turn
+  hosts: app2:app3
+  gather_facts: false
+  serial: 1
+  tasks:
+    - name: Start Tomcat, and fail if it was running
       ansible.builtin.systemd_service:
         name: steadfast-tomcat@main.service
         state: started
         masked: false
       register: scenario_start
       failed_when: scenario_start is failed or scenario_start.status.MainPID != '0'
+
+    - name: Wait until Tomcat serves
+      ansible.builtin.uri:
+        url: http://127.0.0.1:8080/demo/count
+      register: scenario_served
+      until: scenario_served is not failed
+      retries: 60
+      delay: 1
 
 - name: Wait until the cluster is healthy
   ansible.builtin.import_playbook: steadfast.ha.tomcat_verify

@@ -98,7 +98,8 @@ def test_only_the_interrupted_and_the_upgraded_tomcat_are_restarted(cluster: Clu
 
 
 def test_new_workers_start_before_the_serving_one_restarts(cluster: Cluster) -> None:
-    cluster.play("scale_out.yml")
+    # The one Tomcat that stays at first has to restart.
+    cluster.play("scale_out.yml", accept=["restart-without-spare:app1/main", "not-distributable:/local"])
     times = cluster.read_record("start_times")
     assert int(times["app1"]) > max(int(times["app2"]), int(times["app3"]))
 
