@@ -54,7 +54,7 @@ def test_the_drill_passes(example: UserExample) -> None:
         pytest.param("--limit=heartbeat", "Remove --limit", id="limit"),
         pytest.param("--extra-vars=dril_fault=reboot", "did you mean drill_fault", id="misspelt"),
         pytest.param("--extra-vars=drill_target=web2", "no effect without drill_fault", id="no_fault"),
-        pytest.param("--extra-vars=ha_client_ports=80", '"msg": "ha_client_ports', id="no_list"),
+        pytest.param("--extra-vars=ha_client_ports=80", "ha_client_ports: write a list", id="no_list"),
     ],
 )
 def test_a_slip_is_refused(example: UserExample, slip: str, message: str) -> None:
