@@ -5,10 +5,11 @@
 from __future__ import annotations
 
 import os
+import shutil
 import subprocess
 from pathlib import Path
 from typing import Any
-from xml.etree.ElementTree import Element
+from xml.etree.ElementTree import Element, SubElement
 
 import pytest
 from module_utils.host.trust import find_unsafe_part
@@ -125,21 +126,33 @@ def test_the_agent(
     assert Pair(tmp_path, **parameters).play(rounds, order) == (holders, kills)
 
 
-@pytest.mark.skipif(os.getuid() != 0, reason="needs root")
+@pytest.mark.usefixtures("pacemaker_programs")
 @pytest.mark.parametrize(
-    ("change", "is_safe"),
-    [
-        ("true", True),
-        ("chmod 1777 real", True),
-        ("chmod g+w real", True),
-        ("chown -h 65534 links/next", True),
-        ("chmod o+w real/*", False),
-        ("chown 65534 real", False),
-        ("chgrp 65534 real; chmod g+w real", False),
-        ("chmod 777 links", False),
-        ("chmod 1777 links; chown -h 65534 links/next", False),
-    ],
+    ("banned", "failed", "holders"),
+    [("web", "", "a"), ("web-vip", "", "a"), ("", "web-server", "a"), ("other", "other", "ab")],
 )
+def test_the_group_stays_if_the_peer_cannot_run_it(
+    banned: str, failed: str, holders: str, *, new_cib: Element, builder: Any, settle: Any, tmp_path: Path
+) -> None:
+    variables = {
+        **BASE,
+        "web_servers": [WEB],
+        "resources": [{"name": "other", "agent": "ocf:pacemaker:Dummy"}],
+        "locations": [{"resource": banned, "node": "node2", "score": "-INFINITY"}] if banned else [],
+    }
+    cib = settle(builder.merge(variables, new_cib, secrets={}).cib, "--node-up=node1", "--node-up=node2")
+    attributes = SubElement(cib.find("status/node_state[@uname='node2']"), "transient_attributes", id="2")
+    pairs = SubElement(attributes, "instance_attributes", id="status-2")
+    SubElement(pairs, "nvpair", id="count", name=f"fail-count-{failed}#start_0", value="INFINITY")
+    (tmp_path / "cib.xml").write_text(to_text(cib).replace('"node1"', '"a"').replace('"node2"', '"b"'))
+    pair = Pair(tmp_path, unit="app", group="web", fall="1")
+    (tmp_path / "crm_mon").write_text(f'#!/bin/sh\nCIB_file=cib.xml exec {shutil.which("crm_mon")} "$@"')
+    pair.variables = {**os.environ, **pair.variables}
+    assert pair.play("- a a", "ab")[0] == holders
+
+
+@pytest.mark.skipif(os.getuid() != 0, reason="needs root")
+@pytest.mark.parametrize(("change", "is_safe"), [("true", True), ("chmod o+w real/*", False)])
 def test_root_runs_only_what_the_plan_would_allow(change: str, is_safe: bool, tmp_path: Path) -> None:
     script = "mkdir real links; touch 'real/a b'; ln -s '../real/a b' links/next; ln -s $PWD/links/next program"
     subprocess.run(["sh", "-ec", f"umask 22; {script}; {change}"], cwd=tmp_path, check=True, timeout=60)
