@@ -9,9 +9,9 @@
   vars:
     # at each background run of Tomcat, every ten seconds
     tomcat_farm: {watchEnabled: "{{ inventory_hostname == 'app1' }}", processDeployFrequency: 1}
-    # Old and new Tomcats share no sessions, so none may get content meanwhile. A request for test.jsp would write into one.
+    # Old and new Tomcats share no sessions, so none may get content meanwhile. A request for / would write into one.
     tomcat_applications: &without_writes
-      - {name: demo, file: "{{ demo_dir }}/demo-1.war", pages: [/, /count]}
+      - {name: demo, file: "{{ demo_dir }}/demo-1.war", pages: [/test.jsp, /count]}
       - {name: local, file: "{{ demo_dir }}/local.war", pages: [/count]}
 
 - name: Verify the cluster
