@@ -72,27 +72,13 @@
           prints_once: app2:main, app3:main. it was stopped by hand
       loop: [tomcat, tomcat_verify]
 
-# A Tomcat asks only one peer for the sessions. That must not be one that starts, too.
-- name: Start both Tomcats in turn
-  hosts: app2:app3
-  gather_facts: false
-  serial: 1
-  tasks:
-    - name: Start Tomcat, and fail if it was running
+    - name: Start both Tomcats, and fail if they were running
       ansible.builtin.systemd_service:
         name: steadfast-tomcat@main.service
         state: started
         masked: false
       register: scenario_start
       failed_when: scenario_start is failed or scenario_start.status.MainPID != '0'
-
-    - name: Wait until Tomcat serves
-      ansible.builtin.uri:
-        url: http://127.0.0.1:8080/demo/count
-      register: scenario_served
-      until: scenario_served is not failed
-      retries: 60
-      delay: 1
 
 - name: Wait until the cluster is healthy
   ansible.builtin.import_playbook: steadfast.ha.tomcat_verify

@@ -9,10 +9,6 @@
   vars:
     # at each background run of Tomcat, every ten seconds
     tomcat_farm: {watchEnabled: "{{ inventory_hostname == 'app1' }}", processDeployFrequency: 1}
-    # Old and new Tomcats share no sessions, so none may get content meanwhile. A request for / would write into one.
-    tomcat_applications: &without_writes
-      - {name: demo, file: "{{ demo_dir }}/demo-1.war", pages: [/test.jsp, /count]}
-      - {name: local, file: "{{ demo_dir }}/local.war", pages: [/count]}
 
 - name: Verify the cluster
   ansible.builtin.import_playbook: steadfast.ha.tomcat_verify
@@ -66,9 +62,4 @@
       delay: 1
 
 - name: Restore the settings of the workers
-  ansible.builtin.import_playbook: steadfast.ha.tomcat
-  vars:
-    tomcat_applications: *without_writes
-
-- name: Restore the pages of the inventory
   ansible.builtin.import_playbook: steadfast.ha.tomcat
