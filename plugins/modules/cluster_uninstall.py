@@ -66,7 +66,6 @@ paths:
   returned: with the step V(secrets)
 """
 
-import dataclasses
 import os
 from collections.abc import Sequence
 from typing import TypedDict
@@ -103,16 +102,17 @@ def list_node_changes(uninstall: Uninstall) -> list[PlannedChange]:
     )
 
 
-def read_state(uninstall: Uninstall) -> UninstallState:
+def read_state(uninstall: Uninstall, declared: Footprint) -> UninstallState:
     """Return what an uninstall would do."""
     removal = uninstall.find_removal()
+    errors = [*removal["errors"], *uninstall.check_other_clusters(declared)]
     problem = (
         f"this node was in a {uninstall.system} cluster before the first run of the role. Uninstall removes only what "
         "the roles have brought. Remove that cluster in the way it was installed"
     )
     return UninstallState(
         running=bool(removal["units"]),
-        problems=[problem] if uninstall.entry.is_foreign else removal["errors"],
+        problems=[problem] if uninstall.entry.is_foreign else errors,
         is_set_up=uninstall.system in uninstall.record.systems,
         removal=removal,
         node_steps=[change["action"] for change in list_node_changes(uninstall)],
@@ -134,6 +134,8 @@ def remove_system(uninstall: Uninstall) -> None:
 def run_step(run: Run, step: str, system: str, footprint: Footprint, deletes_data: bool) -> UninstallState | StepResult:
     """Return the result of the module. Raises HostError, ValidationError and OSError."""
     recorded = record.read_record()
+    if entry := recorded.systems.get(system) or recorded.leftovers.get(system):
+        record.upgrade_entry(recorded, entry, footprint)
     if step == "secrets":
         leaving = recorded.systems[system].footprint if system in recorded.systems else footprint
         paths = apply.remove_secrets(run, system, leaving)
@@ -142,16 +144,8 @@ def run_step(run: Run, step: str, system: str, footprint: Footprint, deletes_dat
         record.add_system(run, recorded, system, footprint)
     node_packages: dict[str, bool] = node_apply.read_record().get("packages", {}).get("wanted", {})
     uninstall = Uninstall(run, recorded, system, deletes_data, node_packages)
-    # The record of an earlier version lacks these.
-    known = uninstall.entry.footprint
-    uninstall.entry.footprint = dataclasses.replace(
-        known,
-        data_entries=known.data_entries or footprint.data_entries,
-        package_data=known.package_data or footprint.package_data,
-        shared_paths=known.shared_paths or footprint.shared_paths,
-    )
     if step == "read":
-        return read_state(uninstall)
+        return read_state(uninstall, footprint)
     is_here = system in recorded.systems or system in recorded.leftovers
     if is_here:
         {"prepare": apply.prepare_stop, "stop": apply.stop_system, "remove": remove_system}[step](uninstall)
