@@ -23,8 +23,6 @@ known_issues:
   - roles keepalived, heartbeat and pacemaker - verify tests the configuration of nginx, Apache and HAProxy only where they are stopped.
     Test it yourself after a change, above all if a notify script restarts the service.
   - role pacemaker - with ``pgsqlms``, the cluster stays down after all nodes have crashed. Allow the start as ``docs/examples/postgresql.md`` shows.
-  - role pacemaker - a failed health check can stop a group that only a colocation, a capacity or an opt-in cluster keeps off the other nodes.
-    Ban the group from these nodes. ``crm_resource --refresh`` starts it again.
   - role pacemaker - if two sets of one resource have the same score and the same parameter, adopt takes the first value, and Pacemaker 2 may use the last.
     Remove one of them.
   - daemon - who can record and hold back heartbeats can delay a takeover by some seconds. Give the heartbeats a network of their own.

@@ -173,3 +173,14 @@ def test_the_same_holds_for_a_cloud_address(mode: int, tmp_path: Path) -> None:
     subprocess.run(command, cwd=tmp_path, env=variables, check=True, timeout=60)
     assert (tmp_path / "called").exists() == (mode == 0o755)
     assert ("another user" in (tmp_path / "result").read_text()) == (mode == 0o757)
+
+
+@pytest.mark.parametrize(("roles", "is_banned"), [("Stopped", False), ("Starting Stopped", True), ("Started", True)])
+def test_a_ban_ends_if_no_peer_has_started_the_group(roles: str, is_banned: bool, tmp_path: Path) -> None:
+    pair = Pair(tmp_path, unit="app", fall="1")
+    pair.play("- a a", "ab")
+    (tmp_path / "crm_mon").write_text(f"#!/bin/sh\nprintf '<resource role=\"%s\"/>\\n' {roles}")
+    pair.play("- " * 9, "a")
+    assert (tmp_path / "c-down@a").exists()
+    pair.play("- -", "a")
+    assert (tmp_path / "c-down@a").exists() == is_banned
