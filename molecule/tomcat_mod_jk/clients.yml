@@ -46,7 +46,7 @@
     - name: Expect that verify fails
       ansible.builtin.include_tasks: ../lab/tasks/step.yml
       vars:
-        step: {name: Verify, playbook: tomcat_verify, fails: true, prints_once: "lb1: http://[^ ]*/demo/test.jsp: answers with 500"}
+        step: {name: Verify, playbook: tomcat_verify, fails: true, prints_once: "lb1(?:, lb2)?: http://[^ ]*/demo/test.jsp: answers with 500"}
 
     - name: Remove the error
       ansible.builtin.lineinfile:
@@ -69,7 +69,7 @@
         step:
           name: "{{ item }}"
           playbook: "{{ item }}"
-          prints_once: app2:main. it was stopped by hand.*app3:main. it was stopped by hand
+          prints_once: app2:main, app3:main. it was stopped by hand
       loop: [tomcat, tomcat_verify]
 
     - name: Start both Tomcats, and fail if they were running
