@@ -69,6 +69,8 @@ breaking_changes:
   - Step 4 of the upgrade - expect these restarts, one node at a time. heartbeat hands over its groups, and restarts; the services of a group restart
     with each move. Each Redis instance, Elasticsearch node and Tomcat restarts. keepalived and Apache only reload. corosync, Pacemaker and their
     resources go on. If no other node can take over, the plan refuses a restart, and prints how to accept it.
+  - all playbooks - ``--check`` fails if the cluster is not healthy and the plan has no step, as the run itself would. Repair the cluster first.
+  - all playbooks - if a verb or verify works on several clusters, ``ha_result`` has a list in ``clusters``. For one cluster it is as before.
   - all playbooks - without ``target``, a playbook takes all clusters of its system that the inventory names in ``SYSTEM_group`` or
     ``SYSTEM_members``, and not only the group with the name of the system. To work on one, add ``-e target=GROUP``. A playbook that reaches no host
     fails.
@@ -125,6 +127,7 @@ breaking_changes:
   - heartbeat - ``hbctl simulate`` is removed. Use a drill to see what a fault does to your cluster.
   - heartbeat - after two nodes have held a group, the winner stops and starts each script whose ``status`` exits with 0 even before its start. Such a
     script may call a provider, which went on routing to the loser. To avoid that restart, let ``status`` print ``running`` or ``stopped``.
+  - heartbeat daemon - the table of ``hbctl status`` shows ``none`` instead of ``nobody`` for a group without a holder. The JSON is the same.
   - heartbeat_info - ``service_errors`` and ``is_disabled`` are no longer returned. Read ``unusable_units`` and ``boot_units``, and ask ``systemctl
     is-enabled``.
   - keepalived - a new virtual server with NAT is refused unless the node forwards packets. Add ``net.ipv4.ip_forward`` to ``keepalived_sysctl``.
@@ -135,8 +138,14 @@ breaking_changes:
     you do not want.
   - keepalived - the template sets ``vrrp_higher_prio_send_advert``. Without it, clients could stay at the wrong node after a healed split. Copy it
     into your own template. To leave it out, set it to false in ``keepalived_global_options``.
+  - keepalived - verify also fails if a check with a weight fails on only some nodes. If that is intended, add ``check-fails-on-member`` to
+    ``ha_accept``.
+  - keepalived - verify fails for an instance without addresses whose notify line is in ``extra`` or in your own template. Use the key
+    ``cloud_address`` or ``notify``, or set ``ha_client_ports`` to an empty list.
   - keepalived - verify fails if a check with a weight fails on all nodes, or if the notify script of the master has not ended with 0. If that is
     intended, add ``check-fails-everywhere`` or ``notify-script-failed`` to ``ha_accept``.
+  - keepalived - verify fails if a real server of LVS cannot answer clients (``real-server-misrouted``). It also fails if it cannot tell, as with
+    tunnels or firewall marks; see ``docs/examples/lvs.md``. ``ha_client_ports`` with an empty list switches the latter off.
   - keepalived - verify fails if a virtual server has no real server that serves. If that is intended, add ``real-server-down`` to ``ha_accept``.
   - mod_jk - a new application that renames its session cookie is refused, until ``session_cookie`` of its balancer has that name.
   - mod_jk - on the balancer, only root may change a worker through ``/jk-status``, from a port below 1024. Each local user can still read it. In your
@@ -150,6 +159,8 @@ breaking_changes:
     A value in the inventory now also counts in the playbooks of the systems.
   - node - the default of ``node_firewall_addresses`` drops a prefix length from ``node_addresses``. You need to do nothing.
   - node - the strategy ``free`` is refused, as in the other roles. Use ``linear``.
+  - node - where the bus of Redis and the cluster ports of Tomcat are closed, only root and the service user reach them from a member. Run a
+    monitoring check of these ports as root.
   - node - while ``node_manage_firewall`` is not set, a new cluster of Redis, Elasticsearch or Tomcat gets nftables, and the ports that only members
     need are closed to others. Set it to false to turn that off. A cluster of 1.0.0 keeps its open ports, and the plan warns of them.
   - node - with ``node_manage_firewall``, the openings leave a chain of nftables whose last rule only blocks listed sources. Before the upgrade, check
@@ -158,10 +169,14 @@ breaking_changes:
     keeps its owner and mode.
   - pacemaker - a planned step stops a promoted instance only when another one can be promoted. To go on without that, use ``-e
     ha_accept=no-replica-ready``.
+  - pacemaker - the agent ``mysql`` promotes any node, also one with old data. So a new promotable clone of it is refused
+    (``promotion-ignores-data``), and so is the start of such a cluster while all nodes are down (``start-promotes-any-node``). ``ha_accept`` allows
+    both.
   - pacemaker - with the agent ``pgsqlms``, Pacemaker does not start on a node that went down as the primary. Rebuild that node, or allow the start,
     as ``docs/examples/postgresql.md`` shows.
   - redis_cluster - ``redis_cluster_allow_data_move`` is removed. Add ``data-move`` to ``ha_accept``, and ``member-removal`` for a running member that
     is not declared.
+  - redis_cluster - ``target-lacks-memory`` also refuses keys that do not fit on the disk, or with ``maxmemory 0`` into the memory of the machine.
   - redis_cluster - a machine with more than its share of masters gives them back after a minute of health. To keep a move that you made with 1.0.0,
     set ``redis_cluster_failback_enabled`` to false, or repeat ``redis_cluster_move`` after the upgrade.
   - redis_cluster - a master hands over before it stops, so a stop can take 35 s longer. Each instance gets a second unit,
@@ -193,6 +208,9 @@ security_fixes:
   - heartbeat daemon - the log and the metrics file followed the links of other accounts.
   - keepalived - a local user could forge the state of keepalived with a file in ``/tmp``.
   - mod_jk - a local user of a balancer could redirect a worker, and so get the AJP secret and the requests of all users.
+  - node - a local user of a member could use the closed bus of Redis and the cluster ports of Tomcat. On the port of a stopped Redis, they got the
+    password from the other members.
+  - node - a stop or the first start of ``nftables.service`` removed the rules of the role.
   - node - with ``node_manage_firewall``, the openings were put before the rules of an nftables chain that only blocks listed sources, so blocked
     hosts reached the service.
   - pacemaker - a local user who had taken the port of a failed pcsd got the token of ``hacluster``.
@@ -207,6 +225,7 @@ security_fixes:
   - uninstall - purged a package that another application used, with its configuration and data.
 
 bugfixes:
+  - A failed rolling change named a node as both "Done" and "Not touched".
   - A playbook that reaches no host fails, also with an empty inventory or a ``--limit`` beside the cluster. So does a check-up that can read no host.
   - On nodes that are not set up yet, ``verify`` names the playbook that does so.
   - Verify, the verbs, ``maintain`` and drills gather all facts, so variables that use one work there, too.
@@ -217,10 +236,12 @@ bugfixes:
   - all roles - drills, backups, certificates and the conversion to Pacemaker need no sudo on the controller, also with ``ansible_become`` under
     ``all``.
   - drill - a ``reboot`` is measured until the node is back, with its failback. It needs no ``settled_command`` for that.
+  - drill - a write to Redis that the probe had given up could arrive after the drill.
   - drill - if both the start of a fault and its healing failed, nothing tried again. The auto-heal timer now stays armed.
   - drill - it breaks no Elasticsearch node until its own index has replicas. If they find no place, it says so and ends.
   - drill - it warns only of the loss of nodes that a step can break.
   - drill - no longer lets the lost primary of a database rejoin. It says beforehand that a rebuild is needed, and ends there.
+  - drill - the probes of Elasticsearch keep their connections. Their handshakes of TLS could overload small nodes.
   - drill - the session probe of a drill took its own cookie for a session. Now plan and report say when sessions were not tested, and whose users are
     logged out.
   - elasticsearch - the callback ``brief`` prints an error of all nodes once. An expired certificate is reported with the playbook that renews it.
@@ -230,6 +251,7 @@ bugfixes:
   - heartbeat - with ``heartbeat_ipfail_enabled``, the return of a ping node that was away for all nodes moves nothing.
   - heartbeat daemon - ``haresources`` takes ``IPaddr::10.0.0.9//8/eth0``.
   - heartbeat daemon - a node that stopped right after a hand-over found no successor while the node before it was silent.
+  - heartbeat daemon - a service that was kept after a failed stop counted as running, also if its status failed or its unit was gone.
   - heartbeat daemon - with three or more nodes, a planned move could begin before the last one had ended, and three nodes had the address for a
     moment.
   - keepalived - ``arp_check`` no longer prevents a failover on a network that answers each ARP request.
@@ -245,10 +267,13 @@ bugfixes:
   - node - after a play with two systems, the playbook of one removed the firewall openings of the other.
   - node - the first run of an adopted cluster was refused on a host with another system of these roles.
   - node - the plan says when openings go into your own firewall.
+  - node - two clusters of one system on a host, or at one qnetd, replaced the firewall openings of each other. Run the playbook of each once.
   - pacemaker - an operation that an agent recommends no longer causes the error "is used twice".
+  - pacemaker - if several sets have the same cluster property, plan, verify and adopt now read the one that Pacemaker uses.
   - pacemaker - the plan of a first run did not say that the user hacluster gets a password.
   - redis_cluster - a backup no longer passes through the memory of the controller.
   - redis_cluster - a backup with keys of a module can be restored. A snapshot that cannot be read is reported with its cause.
+  - redis_cluster - a change of the version disabled your own ``redis-server.service``.
   - redis_cluster - a failed snapshot is tried again, so that the instance does not refuse writes until its next save point.
   - redis_cluster - a mistyped password no longer offers a restart of all instances without a failover.
   - redis_cluster - a move of slots waits up to ten minutes for a replica that a large key has forced into a full copy.
@@ -256,5 +281,59 @@ bugfixes:
   - redis_cluster - a system call that the unit forbids fails, and no longer ends a server with a module.
   - redis_cluster - verify and backup work for a cluster of Redis 8 with TLS that the role did not make.
   - tomcat - a page with a login form of the container counted as a Tomcat that does not answer.
+  - tomcat - a session was lost if a Tomcat died while it took that session over, mostly with ``sticky_session=false``.
+  - tomcat - a start emptied a mount inside an application if its archive had a new date. If you have your own unit template, copy the new
+    ``ExecStartPre``.
   - tomcat - verify no longer advises to mount a page of a site that it was told not to ask.
   - tomcat - verify no longer fails for a redirect to a TLS proxy, or for the 401 of a container login.
+  - uninstall - it also removed a second cluster of the same system from a host. It now refuses.
+
+known_issues:
+  - If a host has two clusters of one system, an uninstall can remove only both, and refuses while the other is in use. To keep one, remove the other
+    by hand.
+  - all roles - a run costs the controller more time and memory than with 1.0.0. See ``docs/run-times.md``.
+  - all roles - as root on a node without sudo, set ``ansible_user`` to root.
+  - all roles - if a task fails in a step of all members, such as the installation, Ansible ends the play for all hosts. To run your handlers then,
+    set ``force_handlers``.
+  - all roles - in your own play, a service that was down before can still fail a restart of Tomcat, or a new VIP, node or health check. Repair the
+    service first.
+  - all roles - plan, verify and drill read ``ha_accept`` from the first host of a cluster. Set it for all its hosts, with Tomcat also for the
+    balancers. A misspelt subject gets no hint.
+  - all roles - to go on without a replica, or without the copies of sessions, you may have to accept several findings in turn. Each refusal prints
+    the next.
+  - drill - a stopped service has the budget of a frozen one. For a stricter one, set ``drill_budgets``. A cloud address needs a VIP beside it.
+  - elasticsearch - the role does not check for room before it copies its archive. After "No space left on device", make room and run again.
+  - heartbeat daemon - it does not start while a service of ``haresources`` is masked. Unmask that unit, and disable it instead.
+  - heartbeat daemon - while the timers of two nodes differ, it can report a link as dead. Finish the run that changes them.
+  - heartbeat daemon - who can record and hold back heartbeats can delay a takeover by some seconds. Give the heartbeats a network of their own.
+  - keepalived - a master whose health check fails gives up the VIP also if keepalived is stopped on all peers, or if a router or a cloud hides that
+    they are off. The VIP returns when the check passes. Drain a peer instead of stopping it. A check in ``keepalived_scripts`` without a weight
+    always gives it up.
+  - keepalived - if a run is interrupted just after it has repaired a unit that was edited by hand, keepalived is not restarted. Run
+    ``keepalived_restart``.
+  - keepalived - verify does not know the result of a notify line in ``extra`` or in your own template, and warns of that. Use the key ``notify``.
+  - keepalived and heartbeat - the VIP stays on a node whose firewall drops new connections and admits established ones. Verify fails then, so run it
+    after each change of a firewall.
+  - keepalived, heartbeat and pacemaker - verify tests the configuration of nginx, Apache and HAProxy only where they are stopped. Test it yourself
+    after a change, above all if a notify script restarts the service.
+  - node - ``nft flush ruleset`` removes the rules of the role until the next run or boot. Run ``systemctl restart steadfast-firewall`` after it.
+  - node - after a change of ``SYSTEM_service_name``, the former openings stay. Remove them from ``/etc/steadfast/openings.json``, and run the
+    playbook.
+  - pacemaker - if two sets of one resource have the same score and the same parameter, adopt takes the first value, and Pacemaker 2 may use the last.
+    Remove one of them.
+  - pacemaker - with ``pgsqlms``, the cluster stays down after all nodes have crashed. Allow the start as ``docs/examples/postgresql.md`` shows.
+  - redis_cluster - a master that is back from a power failure before a failover lacks the writes of its last second, and its replica copies that. Set
+    ``redis_cluster_append_fsync`` to ``always`` if that matters.
+  - redis_cluster - without TLS, a local user who listens on the port of a stopped instance gets the password of clients on hosts that are no members.
+    That includes the probe of a drill there. If you do not trust local users, turn on TLS.
+  - redis_cluster, elasticsearch - ``--check`` does not test whether a restore or the shards of a node have room, and warns of that. The real run
+    tests it first.
+  - site - keepalived is always built last. If applications need its VIP first, as for a database, run the playbooks of the systems in your own order.
+  - tomcat - a client that repeats a request which fills the heap can end each Tomcat in turn. So can mod_jk, if Tomcat cannot answer it;
+    ``recovery_options=3`` in ``mod_jk_worker_options`` prevents that.
+  - tomcat - after a cut, a Tomcat lacks the sessions of that time, so a second drill can be refused. Run ``tomcat_restart`` first.
+  - tomcat - copies of sessions are compared by their ids and the names of their attributes, and not by values.
+  - tomcat - if the inventory has no balancer, only its secret protects the AJP port. To close it, set ``node_manage_firewall`` to true, and name your
+    balancers in ``node_firewall_openings``.
+  - tomcat - the farm deployer and the manager application delete the files of a mount inside ``webapps/NAME``. Mount it elsewhere.
+  - tomcat - with ``tomcat_manager=backup``, or with session ids in URLs, a crash during a takeover can end a session. Keep ``sticky_session`` on.
