@@ -182,7 +182,7 @@ releases:
     - description: Render the templates of one host.
       name: cluster_render
       namespace: ''
-    - description: Report how a verb has ended.
+    - description: Record how the work on a cluster has ended, and release its lock.
       name: cluster_result
       namespace: ''
     - description: Fail on every host, and print the reason once.
@@ -263,9 +263,6 @@ releases:
       - description: Compute how long a failover of keepalived takes at most.
         name: keepalived_failover_bounds
         namespace: null
-      - description: Import the code of a system, and return its name.
-        name: load_system
-        namespace: null
       - description: Spell worker options as mod\_jk does.
         name: mod_jk_directives
         namespace: null
@@ -311,56 +308,474 @@ releases:
   2.0.0:
     changes:
       breaking_changes:
-      - A Redis or Elasticsearch that a user has started by hand gets the password
-        of the inventory only if ``redis_cluster_service_user`` or ``elasticsearch_service_user``
-        names that user.
-      - A new cluster of Redis, Elasticsearch or Tomcat gets nftables, and rules for
-        the ports that only members need. ``node_manage_firewall=false`` turns that
-        off. A cluster that exists keeps what it has.
-      - A role refuses a change if root would run or load a file that another user
-        can change, such as an included file of Apache or a script of heartbeat. Give
-        the path that it names to root.
-      - Sources are built in ``steadfast-build`` below ``mod_jk_build_dir``, and in
-        ``/usr/local/src/steadfast-FLAVOUR-VERSION``.
-      - The modules for Redis need ``service_users`` in your own tasks, unless the
-        account is ``redis`` or ``valkey``.
-      - node_files - takes only octal modes, and creates missing parents for root.
-        A directory with foreign entries keeps its owner and mode.
-      - role mod_jk - on the balancer, only root may change a worker through the status
-        worker. ``mod_jk_status.allow`` admits others.
-      - role redis_cluster - backup and restore need room for the snapshots of a node
-        in ``/var/tmp``.
-      - role tomcat - the unit changes, so the next run restarts the instances, one
-        at a time.
+      - Step 1 of the upgrade - with 1.0.0, finish each interrupted run, and see that
+        ``SYSTEM_verify`` passes. Back up Redis and Elasticsearch. There is no way
+        back, because 1.0.0 cannot read the records that 2.0.0 writes on the nodes.
+      - Step 2 of the upgrade - install 2.0.0 on all controllers, and follow the entries
+        below. The first example of each system needs no change. Add new features,
+        such as ``health_checks``, only after the upgrade.
+      - Step 3 of the upgrade - take one cluster at a time, back ends first, and keepalived
+        last. Run its main playbook with ``--check --diff``, read the plan, and run
+        it without these options. Do that before you use a verb or a drill.
+      - Step 4 of the upgrade - expect these restarts, one node at a time. heartbeat
+        hands over its groups, and restarts; the services of a group restart with
+        each move. Each Redis instance, Elasticsearch node and Tomcat restarts. keepalived
+        and Apache only reload. corosync, Pacemaker and their resources go on. If
+        no other node can take over, the plan refuses a restart, and prints how to
+        accept it.
+      - all playbooks - ``--check`` fails if the cluster is not healthy and the plan
+        has no step, as the run itself would. Repair the cluster first.
+      - all playbooks - if a verb or verify works on several clusters, ``ha_result``
+        has a list in ``clusters``. For one cluster it is as before.
+      - all playbooks - without ``target``, a playbook takes all clusters of its system
+        that the inventory names in ``SYSTEM_group`` or ``SYSTEM_members``, and not
+        only the group with the name of the system. To work on one, add ``-e target=GROUP``.
+        A playbook that reaches no host fails.
+      - all roles - ``heartbeat_allow_unsafe_change``, ``keepalived_allow_unsafe_change``,
+        ``node_allow_unsafe_change``, ``redis_cluster_allow_unsafe_change``, ``elasticsearch_allow_unsafe_change``,
+        ``tomcat_allow_unsafe_change`` and ``tomcat_allow_data_loss`` are removed.
+        If one is on, the run stops. Delete them. A refusal now prints the ``ha_accept``
+        for its one risk.
+      - all roles - a change is refused if root would run or load a file that another
+        user can change, such as an included file of Apache or a script of heartbeat.
+        Give the path that the refusal names to root.
+      - all roles - a directory with entries that the role has not written keeps its
+        owner and mode. If these do not fit, the plan refuses, and says what to set.
+      - all roles - a host in two clusters of one system is refused. Take it out of
+        one.
+      - all roles - a plan refuses a ``high`` finding that the change would add, such
+        as storage without fencing, or a port without a login. Correct it, or add
+        its name to ``ha_accept``. A finding that the cluster has already is a warning
+        in the plan.
+      - all roles - a run that would leave a serving VIP, service, resource, application
+        or mount on no node is refused. If you mean it, add ``-e ha_accept=service-ends:NAME``,
+        as the refusal prints it.
+      - all roles - a second run, verb or drill on the same cluster is refused. Do
+        not let scheduled jobs overlap.
+      - all roles - for the variables of the systems, ``mod_jk`` and ``node``, ask
+        ``ansible-doc`` for the entry point ``variables``. It was ``main``.
+      - 'all roles - in your own play, a role only warns of an outage that was there
+        before it began. To fail for it, run the role with ``tasks_from: verify``
+        afterwards.'
+      - all roles - the internal filter ``load_system`` is removed. If you have copied
+        a task that calls it, delete the call.
+      - all roles - verify, with which each run ends, fails on each ``high`` finding
+        about service or failover, also on those that only the check-up knew. Correct
+        it, or add its name to ``ha_accept``. Verify only warns of all others, such
+        as a ``keepalived.conf`` that was changed by hand, a reachable AJP port, a
+        past failure of Pacemaker, or a node of Elasticsearch that the inventory lacks.
+        To fail for these, use ``checkup_fail_on``.
+      - all roles - when a role stops on all hosts, the last host of the play has
+        the reason in ``ansible_failed_result.msg``. It was the first one. Adapt a
+        ``rescue`` that reads it.
+      - 'all roles - your own template sees ``{ip: 192.0.2.10/24}`` as the two keys
+        ``ip`` and ``prefix``. If it prints only ``ip``, add ``prefix``.'
+      - checkup - ``checkup_accepted`` is removed. Put the ``rule`` of each entry
+        into ``ha_accept``, and its ``reason`` into a comment. In place of ``cluster``
+        and ``host``, set it in the group of that cluster, and use ``rule:subject``
+        as the report prints it. Plan and verify then accept that risk, too.
+      - checkup - ``report.json`` has the schema version 2. In your scripts, read
+        ``level`` for ``severity``, ``places`` for ``evidence``, and ``is_accepted``
+        for ``accepted``.
+      - checkup - the levels are ``high``, ``medium`` and ``advice``. A limit that
+        you have declared is ``medium``, such as one link or one machine. ``no-backup``
+        and ``arp-not-repeated`` are ``advice``, and fail no run. Review your ``checkup_fail_on``.
+      - drill - ``drill_allow_data_loss`` is removed. Use ``-e ha_accept=drill-destroys-data``.
+      - drill - a measure that a probe could not prove has the new verdict ``untested``
+        in ``report.json``, and so have its run and the report. Add it to your scripts.
+        The drill stays green, unless the probe is one of your ``drill_probes``.
+      - drill - without ``ha_system`` and ``target``, an inventory with Tomcats behind
+        a VIP is no longer refused. These are drilled. For another cluster, set ``ha_system``.
+      - elasticsearch - ``elasticsearch_allow_data_move`` is removed. With ``elasticsearch_leaving``,
+        use ``-e ha_accept=removes-node:HOST``.
+      - elasticsearch - a change that restarts a node needs ``-e ha_accept=stops-last-copy``
+        if allocation rules keep the replica of one of its shards away.
+      - elasticsearch - a drain (also in ``maintain``), a removal and a restore are
+        refused if the shards do not fit below the disk watermarks. For the former
+        behaviour, add ``target-lacks-disk`` to ``ha_accept``. The modules have ``check_disks``.
+      - elasticsearch - a silent machine leaves the cluster after 10 s, by TCP keepalive.
+        For the former behaviour, set ``transport.tcp.keep_idle``, ``transport.tcp.keep_interval``
+        and ``transport.tcp.keep_count`` to -1 in ``elasticsearch_config``.
+      - elasticsearch - each version gets ``-XX:+ExitOnOutOfMemoryError``. Copy it
+        into a template of your own.
+      - elasticsearch, redis_cluster - a server that a user has started by hand gets
+        the password of the inventory only if ``elasticsearch_service_user`` or ``redis_cluster_service_user``
+        names that user. In your own tasks, give the modules ``service_user`` (Elasticsearch)
+        or ``service_users`` (Redis), unless the account is ``elasticsearch``, ``redis``
+        or ``valkey``.
+      - elasticsearch, tomcat - no switch restarts all nodes at once to save time.
+        That happens only if a change needs it, and you have accepted the reason.
+      - heartbeat - ``hbctl simulate`` is removed. Use a drill to see what a fault
+        does to your cluster.
+      - heartbeat - after two nodes have held a group, the winner stops and starts
+        each script whose ``status`` exits with 0 even before its start. Such a script
+        may call a provider, which went on routing to the loser. To avoid that restart,
+        let ``status`` print ``running`` or ``stopped``.
+      - heartbeat daemon - the table of ``hbctl status`` shows ``none`` instead of
+        ``nobody`` for a group without a holder. The JSON is the same.
+      - heartbeat_info - ``service_errors`` and ``is_disabled`` are no longer returned.
+        Read ``unusable_units`` and ``boot_units``, and ask ``systemctl is-enabled``.
+      - keepalived - a new virtual server with NAT is refused unless the node forwards
+        packets. Add ``net.ipv4.ip_forward`` to ``keepalived_sysctl``.
+      - keepalived - notify scripts start through the role's ``steadfast-run``, as
+        the same user as before. It needs ``/usr/bin/python3``. If root runs a notify
+        script, or a script names a home directory, the sandbox lets scripts read
+        the home directories. The upgrade then restarts one node at a time.
+      - keepalived - the notify scripts of an instance with IPv4 and IPv6 addresses
+        now also run if it is in ``keepalived_sync_groups``. Delete those that you
+        do not want.
+      - keepalived - the template sets ``vrrp_higher_prio_send_advert``. Without it,
+        clients could stay at the wrong node after a healed split. Copy it into your
+        own template. To leave it out, set it to false in ``keepalived_global_options``.
+      - keepalived - verify also fails if a check with a weight fails on only some
+        nodes. If that is intended, add ``check-fails-on-member`` to ``ha_accept``.
+      - keepalived - verify fails for an instance without addresses whose notify line
+        is in ``extra`` or in your own template. Use the key ``cloud_address`` or
+        ``notify``, or set ``ha_client_ports`` to an empty list.
+      - keepalived - verify fails if a check with a weight fails on all nodes, or
+        if the notify script of the master has not ended with 0. If that is intended,
+        add ``check-fails-everywhere`` or ``notify-script-failed`` to ``ha_accept``.
+      - keepalived - verify fails if a real server of LVS cannot answer clients (``real-server-misrouted``).
+        It also fails if it cannot tell, as with tunnels or firewall marks; see ``docs/examples/lvs.md``.
+        ``ha_client_ports`` with an empty list switches the latter off.
+      - keepalived - verify fails if a virtual server has no real server that serves.
+        If that is intended, add ``real-server-down`` to ``ha_accept``.
+      - mod_jk - a new application that renames its session cookie is refused, until
+        ``session_cookie`` of its balancer has that name.
+      - mod_jk - on the balancer, only root may change a worker through ``/jk-status``,
+        from a port below 1024. Each local user can still read it. In your scripts,
+        use ``curl --local-port 600-1023`` as root. The networks in ``mod_jk_status.allow``
+        keep their rights.
+      - mod_jk, redis_cluster - sources are built in ``steadfast-build`` below ``mod_jk_build_dir``,
+        and in ``/usr/local/src/steadfast-FLAVOUR-VERSION``. You can delete the former
+        builds.
+      - node - ``node_manage_hosts`` is not set by default. It was true. ``/etc/hosts``
+        is then written only where a system needs a name that does not resolve rightly.
+        A block of 1.0.0 stays, and is kept up to date. If your own templates or scripts
+        need the names on new nodes, set it to true.
+      - node - ``node_members`` are by default the members of the host's own clusters.
+        In your own play, they were all its hosts. If one of these would lose the
+        SSH trust or a firewall opening, the plan refuses. Set ``node_members`` in
+        that play to keep it, or add ``-e ha_accept=narrows-members``. A value in
+        the inventory now also counts in the playbooks of the systems.
+      - node - the default of ``node_firewall_addresses`` drops a prefix length from
+        ``node_addresses``. You need to do nothing.
+      - node - the strategy ``free`` is refused, as in the other roles. Use ``linear``.
+      - node - where the bus of Redis and the cluster ports of Tomcat are closed,
+        only root and the service user reach them from a member. Run a monitoring
+        check of these ports as root.
+      - node - while ``node_manage_firewall`` is not set, a new cluster of Redis,
+        Elasticsearch or Tomcat gets nftables, and the ports that only members need
+        are closed to others. Set it to false to turn that off. A cluster of 1.0.0
+        keeps its open ports, and the plan warns of them.
+      - node - with ``node_manage_firewall``, the openings leave a chain of nftables
+        whose last rule only blocks listed sources. Before the upgrade, check that
+        such a chain blocks no member and no client.
+      - node_files - write each ``mode`` in ``files`` as octal digits in quotes. Missing
+        parents are created for root. A directory with foreign entries keeps its owner
+        and mode.
+      - pacemaker - a planned step stops a promoted instance only when another one
+        can be promoted. To go on without that, use ``-e ha_accept=no-replica-ready``.
+      - pacemaker - the agent ``mysql`` promotes any node, also one with old data.
+        So a new promotable clone of it is refused (``promotion-ignores-data``), and
+        so is the start of such a cluster while all nodes are down (``start-promotes-any-node``).
+        ``ha_accept`` allows both.
+      - pacemaker - with the agent ``pgsqlms``, Pacemaker does not start on a node
+        that went down as the primary. Rebuild that node, or allow the start, as ``docs/examples/postgresql.md``
+        shows.
+      - redis_cluster - ``redis_cluster_allow_data_move`` is removed. Add ``data-move``
+        to ``ha_accept``, and ``member-removal`` for a running member that is not
+        declared.
+      - redis_cluster - ``target-lacks-memory`` also refuses keys that do not fit
+        on the disk, or with ``maxmemory 0`` into the memory of the machine.
+      - redis_cluster - a machine with more than its share of masters gives them back
+        after a minute of health. To keep a move that you made with 1.0.0, set ``redis_cluster_failback_enabled``
+        to false, or repeat ``redis_cluster_move`` after the upgrade.
+      - redis_cluster - a master hands over before it stops, so a stop can take 35
+        s longer. Each instance gets a second unit, ``steadfast-redis-watch@PORT``.
+        Copy ``Wants=``, ``ExecStop=`` and ``SystemCallErrorNumber=`` into a unit
+        template of your own.
+      - redis_cluster - a move of slots, a new replica and a restore are refused if
+        the keys do not fit into ``maxmemory``. They used to evict live keys. For
+        a cache, add ``target-lacks-memory`` to ``-e ha_accept``. The modules have
+        ``check_memory``.
+      - redis_cluster - backup and restore need room for the snapshots of a node in
+        ``/var/tmp``.
+      - tomcat - Java now ends when its heap is full, and systemd starts it again.
+        To keep it running, add ``-XX:-ExitOnOutOfMemoryError`` to ``tomcat_java_options``.
+      - tomcat - verify fails, and no Tomcat is drained or stopped, while sessions
+        have no copy. A version of an application that cannot read the present sessions
+        is rolled back. To go on and lose them, add ``-e ha_accept=sessions-not-copied:PATH``,
+        as the refusal prints it.
       bugfixes:
-      - Verify and backup work for a cluster of Redis 8 with TLS that the role did
-        not make.
+      - A failed rolling change named a node as both "Done" and "Not touched".
+      - A playbook that reaches no host fails, also with an empty inventory or a ``--limit``
+        beside the cluster. So does a check-up that can read no host.
+      - On nodes that are not set up yet, ``verify`` names the playbook that does
+        so.
+      - Verify, the verbs, ``maintain`` and drills gather all facts, so variables
+        that use one work there, too.
+      - adopt - of several ``instance_attributes`` of a Pacemaker resource, the one
+        with the highest score counts.
+      - all roles - a host that the inventory has in another cluster is no longer
+        stopped as a former member, and keeps its secrets.
+      - all roles - directories for reports, backups and the CA, and the archives
+        of Elasticsearch, are checked on the controller before a node is changed.
+      - all roles - drills, backups, certificates and the conversion to Pacemaker
+        need no sudo on the controller, also with ``ansible_become`` under ``all``.
+      - drill - a ``reboot`` is measured until the node is back, with its failback.
+        It needs no ``settled_command`` for that.
+      - drill - a write to Redis that the probe had given up could arrive after the
+        drill.
+      - drill - if both the start of a fault and its healing failed, nothing tried
+        again. The auto-heal timer now stays armed.
+      - drill - it breaks no Elasticsearch node until its own index has replicas.
+        If they find no place, it says so and ends.
+      - drill - it warns only of the loss of nodes that a step can break.
+      - drill - no longer lets the lost primary of a database rejoin. It says beforehand
+        that a rebuild is needed, and ends there.
+      - drill - the probes of Elasticsearch keep their connections. Their handshakes
+        of TLS could overload small nodes.
+      - drill - the session probe of a drill took its own cookie for a session. Now
+        plan and report say when sessions were not tested, and whose users are logged
+        out.
+      - elasticsearch - the callback ``brief`` prints an error of all nodes once.
+        An expired certificate is reported with the playbook that renews it.
+      - elasticsearch, tomcat - the plan did not name the user and the group that
+        the run creates.
+      - heartbeat - a power loss moves the VIP if the only link is a direct cable,
+        and the interface of the VIP has no other address.
+      - heartbeat - verify fails if ``heartbeat.pyz`` is damaged or missing while
+        the daemon runs.
+      - heartbeat - with ``heartbeat_ipfail_enabled``, the return of a ping node that
+        was away for all nodes moves nothing.
+      - heartbeat daemon - ``haresources`` takes ``IPaddr::10.0.0.9//8/eth0``.
       - heartbeat daemon - a node that stopped right after a hand-over found no successor
         while the node before it was silent.
+      - heartbeat daemon - a service that was kept after a failed stop counted as
+        running, also if its status failed or its unit was gone.
       - heartbeat daemon - with three or more nodes, a planned move could begin before
         the last one had ended, and three nodes had the address for a moment.
-      - role drill - a ``reboot`` is measured until the node is back, with its failback.
-        It needs no ``settled_command`` for that.
-      - role drill - if both the start of a fault and its healing failed, nothing
-        tried again. The auto-heal timer now stays armed.
-      - role drill - it breaks no Elasticsearch node until its own index has replicas.
-        If they find no place, it says so and ends.
-      - role heartbeat - verify fails if ``heartbeat.pyz`` is damaged or missing while
-        the daemon runs.
-      - role pacemaker - the plan of a first run did not say that the user hacluster
-        gets a password.
-      - roles elasticsearch, tomcat - the plan did not name the user and the group
-        that the run creates.
-      - roles keepalived, pacemaker, redis_cluster, elasticsearch and tomcat - verify
-        warns if a program that starts a running service is missing, empty or not
-        executable.
-      - roles keepalived, redis_cluster, elasticsearch, tomcat - the plan did not
-        name each package that the run asks for.
+      - keepalived - ``arp_check`` no longer prevents a failover on a network that
+        answers each ARP request.
+      - keepalived - a reload of all nodes that was cancelled too late left two masters.
+        Now the other nodes follow, and a slow controller gets more time.
+      - keepalived - run and verify name each check and notify script that fails,
+        with its user.
+      - keepalived - the diff is against the file that the daemon was started with,
+        and the plan names the move back of an instance that preempts.
+      - keepalived - the notify scripts of an entry with IPv4 and IPv6 addresses were
+        left out if it was in ``keepalived_sync_groups``.
+      - keepalived, pacemaker, redis_cluster, elasticsearch and tomcat - verify warns
+        if a program that starts a running service is missing, empty or not executable.
+      - keepalived, redis_cluster, elasticsearch, tomcat - the plan did not name each
+        package that the run asks for.
+      - node - ``node_firewall_openings`` and ``node_sysctl`` in the play of one system
+        were undone by the play of another.
+      - node - a link that is switched off is named as such.
+      - node - after a play with two systems, the playbook of one removed the firewall
+        openings of the other.
+      - node - the first run of an adopted cluster was refused on a host with another
+        system of these roles.
+      - node - the plan says when openings go into your own firewall.
+      - node - two clusters of one system on a host, or at one qnetd, replaced the
+        firewall openings of each other. Run the playbook of each once.
+      - pacemaker - an operation that an agent recommends no longer causes the error
+        "is used twice".
+      - pacemaker - if several sets have the same cluster property, plan, verify and
+        adopt now read the one that Pacemaker uses.
+      - pacemaker - the plan of a first run did not say that the user hacluster gets
+        a password.
+      - redis_cluster - a backup no longer passes through the memory of the controller.
+      - redis_cluster - a backup with keys of a module can be restored. A snapshot
+        that cannot be read is reported with its cause.
+      - redis_cluster - a change of the version disabled your own ``redis-server.service``.
+      - redis_cluster - a failed snapshot is tried again, so that the instance does
+        not refuse writes until its next save point.
+      - redis_cluster - a mistyped password no longer offers a restart of all instances
+        without a failover.
+      - redis_cluster - a move of slots waits up to ten minutes for a replica that
+        a large key has forced into a full copy.
+      - redis_cluster - a stopped ``redis-server.service`` of yours stays enabled,
+        unless it has the port of an instance.
+      - redis_cluster - a system call that the unit forbids fails, and no longer ends
+        a server with a module.
+      - redis_cluster - verify and backup work for a cluster of Redis 8 with TLS that
+        the role did not make.
+      - tomcat - a page with a login form of the container counted as a Tomcat that
+        does not answer.
+      - tomcat - a session was lost if a Tomcat died while it took that session over,
+        mostly with ``sticky_session=false``.
+      - tomcat - a start emptied a mount inside an application if its archive had
+        a new date. If you have your own unit template, copy the new ``ExecStartPre``.
+      - tomcat - verify no longer advises to mount a page of a site that it was told
+        not to ask.
+      - tomcat - verify no longer fails for a redirect to a TLS proxy, or for the
+        401 of a container login.
+      - uninstall - it also removed a second cluster of the same system from a host.
+        It now refuses.
+      known_issues:
+      - If a host has two clusters of one system, an uninstall can remove only both,
+        and refuses while the other is in use. To keep one, remove the other by hand.
+      - all roles - a run costs the controller more time and memory than with 1.0.0.
+        See ``docs/run-times.md``.
+      - all roles - as root on a node without sudo, set ``ansible_user`` to root.
+      - all roles - if a task fails in a step of all members, such as the installation,
+        Ansible ends the play for all hosts. To run your handlers then, set ``force_handlers``.
+      - all roles - in your own play, a service that was down before can still fail
+        a restart of Tomcat, or a new VIP, node or health check. Repair the service
+        first.
+      - all roles - plan, verify and drill read ``ha_accept`` from the first host
+        of a cluster. Set it for all its hosts, with Tomcat also for the balancers.
+        A misspelt subject gets no hint.
+      - all roles - to go on without a replica, or without the copies of sessions,
+        you may have to accept several findings in turn. Each refusal prints the next.
+      - drill - a stopped service has the budget of a frozen one. For a stricter one,
+        set ``drill_budgets``. A cloud address needs a VIP beside it.
+      - elasticsearch - the role does not check for room before it copies its archive.
+        After "No space left on device", make room and run again.
+      - heartbeat daemon - it does not start while a service of ``haresources`` is
+        masked. Unmask that unit, and disable it instead.
+      - heartbeat daemon - while the timers of two nodes differ, it can report a link
+        as dead. Finish the run that changes them.
+      - heartbeat daemon - who can record and hold back heartbeats can delay a takeover
+        by some seconds. Give the heartbeats a network of their own.
+      - keepalived - a master whose health check fails gives up the VIP also if keepalived
+        is stopped on all peers, or if a router or a cloud hides that they are off.
+        The VIP returns when the check passes. Drain a peer instead of stopping it.
+        A check in ``keepalived_scripts`` without a weight always gives it up.
+      - keepalived - if a run is interrupted just after it has repaired a unit that
+        was edited by hand, keepalived is not restarted. Run ``keepalived_restart``.
+      - keepalived - verify does not know the result of a notify line in ``extra``
+        or in your own template, and warns of that. Use the key ``notify``.
+      - keepalived and heartbeat - the VIP stays on a node whose firewall drops new
+        connections and admits established ones. Verify fails then, so run it after
+        each change of a firewall.
+      - keepalived, heartbeat and pacemaker - verify tests the configuration of nginx,
+        Apache and HAProxy only where they are stopped. Test it yourself after a change,
+        above all if a notify script restarts the service.
+      - node - ``nft flush ruleset`` removes the rules of the role until the next
+        run or boot. Run ``systemctl restart steadfast-firewall`` after it.
+      - node - after a change of ``SYSTEM_service_name``, the former openings stay.
+        Remove them from ``/etc/steadfast/openings.json``, and run the playbook.
+      - pacemaker - if two sets of one resource have the same score and the same parameter,
+        adopt takes the first value, and Pacemaker 2 may use the last. Remove one
+        of them.
+      - pacemaker - with ``pgsqlms``, the cluster stays down after all nodes have
+        crashed. Allow the start as ``docs/examples/postgresql.md`` shows.
+      - redis_cluster - a master that is back from a power failure before a failover
+        lacks the writes of its last second, and its replica copies that. Set ``redis_cluster_append_fsync``
+        to ``always`` if that matters.
+      - redis_cluster - without TLS, a local user who listens on the port of a stopped
+        instance gets the password of clients on hosts that are no members. That includes
+        the probe of a drill there. If you do not trust local users, turn on TLS.
+      - redis_cluster, elasticsearch - ``--check`` does not test whether a restore
+        or the shards of a node have room, and warns of that. The real run tests it
+        first.
+      - site - keepalived is always built last. If applications need its VIP first,
+        as for a database, run the playbooks of the systems in your own order.
+      - tomcat - a client that repeats a request which fills the heap can end each
+        Tomcat in turn. So can mod_jk, if Tomcat cannot answer it; ``recovery_options=3``
+        in ``mod_jk_worker_options`` prevents that.
+      - tomcat - after a cut, a Tomcat lacks the sessions of that time, so a second
+        drill can be refused. Run ``tomcat_restart`` first.
+      - tomcat - copies of sessions are compared by their ids and the names of their
+        attributes, and not by values.
+      - tomcat - if the inventory has no balancer, only its secret protects the AJP
+        port. To close it, set ``node_manage_firewall`` to true, and name your balancers
+        in ``node_firewall_openings``.
+      - tomcat - the farm deployer and the manager application delete the files of
+        a mount inside ``webapps/NAME``. Mount it elsewhere.
+      - tomcat - with ``tomcat_manager=backup``, or with session ids in URLs, a crash
+        during a takeover can end a session. Keep ``sticky_session`` on.
+      major_changes:
+      - A lock on the members refuses a second run, verb or drill on the same cluster.
+      - Plan, verify and check-up have one catalogue of rules. A rule has one name,
+        and runs wherever its facts are known. ``docs/reference/rules.md`` lists all.
+      - The roles work in any linear play, with several clusters, with conditions,
+        and beside hosts that are not members.
+      - The variable ``ha_accept`` accepts a risk by its name, ``rule`` or ``rule:subject``.
+        A refusal prints it ready to paste. Consent to lose data or to end a service
+        counts only from extra variables.
+      - With ``health_checks``, heartbeat, keepalived and Pacemaker notice a service
+        that hangs. With ``cloud_address``, they move an address by the API of a provider.
       minor_changes:
+      - A VIP can be written as ``192.0.2.10`` or ``192.0.2.10/24``, also for IPv6.
+        A node's own address may have a prefix length, too.
+      - A wrong variable is reported once, with its hosts, the entry, and the nearest
+        right word.
+      - Before a role refuses or stops, the handlers that earlier roles have notified
+        run.
+      - The README of each role lists what it touches on a machine. ``examples/site``
+        shows the roles in a repository of your own.
       - The first example of Elasticsearch has security on, and that of keepalived
         admits VRRP only from the members.
-      release_summary: Not released yet. Safe to run as root on a machine that others
-        use.
+      - The modules ``SYSTEM_info`` have the option ``parts``, which says how much
+        they read.
+      - The playbook ``site`` builds every system of the inventory, back ends first.
+        ``verify`` checks them all, and ends with one table.
+      - The variables of well-known public roles are recognised, and the message names
+        the playbook ``adopt``.
+      - The verdict or the refusal is in the last task, as plain text.
+      - With ``--diff``, a plan shows equal diffs once. It only names the role's own
+        new units and scripts; ``-v`` shows them.
+      - With ``--limit`` or ``serial``, a role passes if the hosts of the batch need
+        no change.
+      - adopt - the variables leave out defaults, and explain what switches a protection
+        off. The command has what only the first run needs.
+      - checkup - the report begins with which machine may fail now. Its picture marks
+        the member at fault. A difference shows each value, file and line.
+      - drill - Tomcats behind a VIP get one drill, in which a user keeps one session.
+        ``ha_system=all`` drills each cluster, with one report.
+      - drill - the Elasticsearch probe counts the writes that a replica has confirmed.
+        Without any, that row is "not tested".
+      - drill - the new fault ``service_restart`` restarts a unit.
+      - elasticsearch - ``stops-last-copy`` lets one run restart or drain a node whose
+        shards have no other copy.
+      - heartbeat - a group takes ``health_checks``. A service that hangs is killed
+        and restarted, and a VIP without services moves to a node where they pass.
+      - heartbeat - a group takes a ``cloud_address``, which your command moves by
+        the API of a provider.
+      - heartbeat - the command ``hbctl status`` shows how long a group waits for
+        its failback.
+      - heartbeat - verify names each hook that has failed, and the run warns of scripts
+        that the sandbox hides. Hooks and scripts get ``HOME=/root``.
+      - heartbeat - with ``heartbeat_network_answers_arp``, a power loss moves a service
+        also where the network answers ARP for machines that are off.
+      - keepalived - an instance can have ``health_checks``, ``firewall_check`` and
+        ``cloud_address``. None is added to an existing inventory.
+      - keepalived - an instance with ``cloud_address`` or a notify script needs no
+        address.
+      - maintain - starts Pacemaker after the reboot if ``pacemaker_enabled`` is false.
+      - mod_jk - ``mod_jk_source`` can be a ``file`` on the controller.
+      - node - a system under ``import_role`` or ``include_role`` gets its ports and
+        settings. A host that is no member gets none.
+      - pacemaker - groups and web servers take ``health_checks`` and ``cloud_address``.
+      - pacemaker - outputs name the promoted instance, and ``pacemaker_move`` moves
+        the promoted role of a clone.
+      - pacemaker - verify names an instance that cannot be promoted and an alert
+        that has failed, and finds the port of PostgreSQL.
+      - redis_cluster - ``no-successor`` can be accepted for one drain, restart or
+        patch night.
+      - redis_cluster - a master hands over to a replica before a stop, a restart
+        or a reboot, and when its disk is full.
+      - redis_cluster - the plan warns before it moves a key of 64 MB or more.
+      - redis_cluster_info - with the option ``brief``, the report lists only the
+        instances that do not answer.
+      - tomcat - ``tomcat_realm`` makes container logins work, and ``tomcat_writable_dirs``
+        lets applications write files. Warnings name both.
+      - tomcat - the first example gives the balancers a VIP.
+      - tomcat - verify names errors of session replication that are in the journal.
+      - verify and drill - they ask for the page of a health check. The drill also
+        asks for a URL in ``ha_client_ports``.
+      release_summary: Closes ways by which a local user could become root or get
+        a password, so upgrade soon. Plan, verify and check-up share their rules,
+        and ``ha_accept`` accepts one risk at a time. The roles work in your own plays.
+        Services that hang fail over, and Redis hands over before a stop. Before you
+        upgrade from 1.0.0, read the porting guide below.
+      removed_features:
+      - The variables that accepted many risks at once, the command ``hbctl simulate``,
+        and the filter ``load_system``. The porting guide says what to use.
       security_fixes:
       - A directory variable could name a shared directory, which then got another
         owner and mode, or was emptied.
@@ -376,45 +791,87 @@ releases:
         user can change it.
       - checkup, adopt, verify - a local user's fake server got the password of Redis
         or Elasticsearch. It could also hide a real server, or join its cluster.
+      - drill - a local user could prepare the directory of the probes in ``/var/tmp``.
+        Root now uses ``/var/lib/steadfast-drill``.
+      - elasticsearch - root ran the keystore and plugin tools of a home that the
+        service account could change, also with ``--check``.
       - heartbeat daemon - the log and the metrics file followed the links of other
         accounts.
-      - role drill - a local user could prepare the directory of the probes in ``/var/tmp``.
-        Root now uses ``/var/lib/steadfast-drill``.
-      - role elasticsearch - root ran the keystore and plugin tools of a home that
-        the service account could change, also with ``--check``.
-      - role keepalived - a local user could forge the state of keepalived with a
-        file in ``/tmp``.
-      - role mod_jk - a local user of a balancer could redirect a worker, and so get
-        the AJP secret and the requests of all users.
-      - role node - with ``node_manage_firewall``, the openings were put before the
-        rules of an nftables chain that only blocks listed sources, so blocked hosts
-        reached the service. The next run takes them out of such a chain. Check first
-        that it does not block the members.
-      - role pacemaker - a local user who had taken the port of a failed pcsd got
-        the token of ``hacluster``.
-      - role redis_cluster - the account of Redis could become the owner of any file.
-        In all roles, root now uses descriptors or the account's own rights in the
-        directories of service accounts.
-      - role redis_cluster - the account of Redis could make a backup fetch any file.
-      - role tomcat, uninstall - a deployment and the uninstall emptied a file system
-        that was mounted below. The plan now refuses, and names the mount point.
-      - roles redis_cluster, elasticsearch, tomcat - whoever reached the Redis bus
-        could take all slots and get the password. A new cluster now has the bus,
-        Elasticsearch's transport, Tomcat's receiver and AJP closed to other hosts.
-        Plan and check-up report each port that needs no login.
-      - uninstall - deleted your files in ``conf`` and ``lib`` of a Tomcat instance
-        without ``ha_delete_data``.
+      - keepalived - a local user could forge the state of keepalived with a file
+        in ``/tmp``.
+      - mod_jk - a local user of a balancer could redirect a worker, and so get the
+        AJP secret and the requests of all users.
+      - node - a local user of a member could use the closed bus of Redis and the
+        cluster ports of Tomcat. On the port of a stopped Redis, they got the password
+        from the other members.
+      - node - a stop or the first start of ``nftables.service`` removed the rules
+        of the role.
+      - node - with ``node_manage_firewall``, the openings were put before the rules
+        of an nftables chain that only blocks listed sources, so blocked hosts reached
+        the service.
+      - pacemaker - a local user who had taken the port of a failed pcsd got the token
+        of ``hacluster``.
+      - redis_cluster - the account of Redis could become the owner of any file. In
+        all roles, root now uses descriptors or the account's own rights in the directories
+        of service accounts.
+      - redis_cluster - the account of Redis could make a backup fetch any file.
+      - redis_cluster, elasticsearch, tomcat - whoever reached the Redis bus could
+        take all slots and get the password. A new cluster now has the bus, Elasticsearch's
+        transport, Tomcat's receiver and AJP closed to other hosts. Plan and check-up
+        report each port that needs no login.
+      - tomcat, uninstall - a deployment and the uninstall emptied a file system that
+        was mounted below. The plan now refuses, and names the mount point.
+      - uninstall - deleted your files beside those of the role without ``ha_delete_data``,
+        as in ``conf`` and ``lib`` of a Tomcat instance, or in ``/etc/elasticsearch``.
+        They now stay, also on nodes that 1.0.0 has set up.
       - uninstall - purged a package that another application used, with its configuration
         and data.
     fragments:
-    - 2.0.0-block-lists.yml
-    - 2.0.0-drills.yml
-    - 2.0.0-hand-overs.yml
-    - 2.0.0-plans.yml
-    - 2.0.0-security.yml
+    - 2.0.0.yml
+    modules:
+    - description: Gather the facts of a member that is not in the batch.
+      name: cluster_facts
+      namespace: ''
+    - description: Take the lock of a system on one member.
+      name: cluster_lock
+      namespace: ''
+    - description: Check that this run still has its locks.
+      name: cluster_lock_check
+      namespace: ''
+    - description: Read what the rules need to know of a machine.
+      name: cluster_machine
+      namespace: ''
+    - description: Find the cluster of a host.
+      name: cluster_membership
+      namespace: ''
+    - description: Sort the hosts of a play into their clusters.
+      name: cluster_scopes
+      namespace: ''
+    - description: Fail if a playbook would reach no host.
+      name: cluster_target
+      namespace: ''
+    - description: Print how a role or a playbook has ended.
+      name: cluster_verdict
+      namespace: ''
+    - description: Fetch a temporary file without holding it in memory.
+      name: fetch_large_file
+      namespace: ''
+    - description: Run a module on the controller, without sudo.
+      name: on_controller
+      namespace: ''
+    - description: Show the health of all clusters.
+      name: site_verdict
+      namespace: ''
     plugins:
       filter:
       - description: List further addresses that the packets of a node come from.
         name: node_other_sources
+        namespace: null
+      lookup:
+      - description: Find the group of a host in a playbook (internal).
+        name: cluster_group
+        namespace: null
+      - description: Find the hosts of a playbook (internal).
+        name: cluster_hosts
         namespace: null
     release_date: '2027-01-01'
