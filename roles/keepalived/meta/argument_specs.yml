@@ -138,7 +138,8 @@ argument_specs:
             type: list
             elements: dict
             default: []
-            description: Checks of the service, which run on each node. A node on which one fails gives up the addresses, unless all others fail, are drained or are off.
+            description: Checks of the service, which run on each node. A node on which one fails gives up the addresses,
+              unless all others fail, are drained or are off.
               Each has exactly one of C(url), C(tcp) and C(command).
             options:
               url:
