@@ -14,6 +14,7 @@ from checkup_world import build_machine
 from keepalived_group import Group
 from module_utils.catalogue.facts import NODE_PARTS
 from module_utils.systems.elasticsearch.config.files import describe_files
+from module_utils.systems.elasticsearch.rules.shards import select_placements
 from module_utils.systems.redis_cluster.read import state as redis_state
 from module_utils.systems.redis_cluster.read.report import shorten_report
 from redis_servers import Servers
@@ -85,10 +86,11 @@ def _build_elasticsearch_state(host: str, hosts: Hosts) -> dict[str, Any]:
     transports = {name: f"{address}:9300" for name, address in hosts.items()}
     settings = {"transport.port": "9300", "discovery.seed_hosts": sorted(transports.values())}
     names = list(hosts)
+    placements = [{"holders": pair, "has_replicas": True, "indices": ["shop"]} for pair in zip(names, names[1:])]
     return elasticsearch_world.make_state(
         host, names, master=names[0], transports=transports, settings=settings, parts=NODE_PARTS,
         files={**describe_files(settings, {"": "/es.yml"}, "7.17.28", {}), "address": hosts[host]},
-        placements=[{"holders": pair, "has_replicas": True, "indices": ["shop"]} for pair in zip(names, names[1:])],
+        placements=select_placements(placements, host, transports),
         interfaces={"eth0": [{"address": hosts[host], "label": ""}]},
         endpoints=[{"address": hosts[host], "port": 9200}], machine=_build_machine(host, hosts),
     )  # fmt: skip

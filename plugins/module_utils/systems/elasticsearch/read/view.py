@@ -99,7 +99,7 @@ def read_view(client: Client) -> View:
     eligible = client.call("GET", "/_nodes/master:true/os", query={"filter_path": "nodes.*.name", "timeout": "5s"})
     settings = read_settings(client)
     blocks = cluster_state.get("blocks", {})
-    return {
+    view = {
         **view,
         "cluster_uuid": metadata["cluster_uuid"],
         "master": names[cluster_state["master_node"]],
@@ -133,6 +133,7 @@ def read_view(client: Client) -> View:
             cluster_state, lambda shard: client.call("POST", "/_cluster/allocation/explain", shard), settings
         ),
     }
+    return {**view, "placements": shards.select_placements(view["placements"], view["name"], view["transports"])}
 
 
 def read_settings(client: Client) -> dict[str, str]:

@@ -69,7 +69,9 @@ def _check_placement(facts: ElasticsearchFacts) -> Iterator[Finding]:
         for member in facts.members:
             if member.runtime:
                 machines[member.runtime["name"]] = facts.get_failure_domain(member.host)
-        for placement in view["placements"]:
+        reports = [other["placements"] for other in list_joined(facts) if other["master"] == view["master"]]
+        placements = {tuple(placement["holders"]): placement for report in reports for placement in report}
+        for placement in placements.values():
             places = [machines.get(name, name) for name in placement["holders"]]
             if len(places) > len(set(places)) == 1:
                 text = f"all copies of a shard of {shorten_reasons(placement['indices'])} are on {places[0]}"

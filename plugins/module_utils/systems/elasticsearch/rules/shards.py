@@ -8,7 +8,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any, TypedDict
 
 from ..config.settings import ALLOCATION, LIMIT
-from ..types import ShardSummary, UnassignedShard
+from ..types import Placement, ShardSummary, UnassignedShard
 
 #: a copy is on its way; no node may have it; only upgraded nodes may; a fault keeps it away
 MOVING = "moving"
@@ -81,6 +81,19 @@ def _classify_layout(denials: Sequence[Mapping[str, str]]) -> tuple[str, str]:
         return NO_PLACE, "it has more replicas than there are other data nodes"
     drained = [texts[0] for texts in reasons if all(_DRAIN in text for text in texts)]
     return (NO_PLACE, drained[0]) if drained else (BLOCKED, reasons[0][0])
+
+
+def select_placements(placements: list[Placement], node: str, transports: Mapping[str, str]) -> list[Placement]:
+    """Return those that a node reports: its own, and those at one address, whose nodes may not be read.
+
+    With all of them in each state, the memory of the controller would grow with the square of the nodes.
+    """
+    selected = []
+    for placement in placements:
+        addresses = {transports.get(name, "").rpartition(":")[0] for name in placement["holders"]}
+        if node in placement["holders"] or len(addresses) == 1:
+            selected.append(placement)
+    return selected
 
 
 def summarize_shards(
