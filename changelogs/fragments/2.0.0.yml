@@ -63,7 +63,8 @@ breaking_changes:
   - Step 1 of the upgrade - with 1.0.0, finish each interrupted run, and see that ``SYSTEM_verify`` passes. Back up Redis and Elasticsearch. There is
     no way back, because 1.0.0 cannot read the records that 2.0.0 writes on the nodes.
   - Step 2 of the upgrade - install 2.0.0 on all controllers, and follow the entries below. The first example of each system needs no change. Add new
-    features, such as ``health_checks``, only after the upgrade.
+    features, such as ``health_checks``, only after the upgrade. A later run of 1.0.0 takes security fixes back, and then calls
+    ``record.json`` damaged. Do not remove that file. Run 2.0.0 again.
   - Step 3 of the upgrade - take one cluster at a time, back ends first, and keepalived last. Run its main playbook with ``--check --diff``, read the
     plan, and run it without these options. Do that before you use a verb or a drill.
   - Step 4 of the upgrade - expect these restarts, one node at a time. heartbeat hands over its groups, and restarts; the services of a group restart
@@ -134,6 +135,8 @@ breaking_changes:
   - keepalived - notify scripts start through the role's ``steadfast-run``, as the same user as before. It needs ``/usr/bin/python3``. If root runs a
     notify script, or a script names a home directory, the sandbox lets scripts read the home directories. The upgrade then restarts one node at a
     time.
+  - keepalived - in a copy of the template, take over the line that sets ``runner``, and call ``notify(instance, runner)`` and
+    ``notify(group, runner)``. Until then, verify does not know whether a notify script has failed.
   - keepalived - the notify scripts of an instance with IPv4 and IPv6 addresses now also run if it is in ``keepalived_sync_groups``. Delete those that
     you do not want.
   - keepalived - the template sets ``vrrp_higher_prio_send_advert``. Without it, clients could stay at the wrong node after a healed split. Copy it
@@ -225,6 +228,7 @@ security_fixes:
   - uninstall - purged a package that another application used, with its configuration and data.
 
 bugfixes:
+  - redis_cluster - with Redis 7.0, a declared user with several commands was reported as changed by hand.
   - A failed rolling change named a node as both "Done" and "Not touched".
   - A playbook that reaches no host fails, also with an empty inventory or a ``--limit`` beside the cluster. So does a check-up that can read no host.
   - On nodes that are not set up yet, ``verify`` names the playbook that does so.
@@ -337,3 +341,6 @@ known_issues:
     balancers in ``node_firewall_openings``.
   - tomcat - the farm deployer and the manager application delete the files of a mount inside ``webapps/NAME``. Mount it elsewhere.
   - tomcat - with ``tomcat_manager=backup``, or with session ids in URLs, a crash during a takeover can end a session. Keep ``sticky_session`` on.
+  - keepalived - a failed notify script of the master counts as an outage, also if it only logs. Let such a script end with 0.
+  - redis_cluster - a run only warns of ``masters-on-one-machine``, which the failback ends. ``redis_cluster_verify`` fails for it.
+  - all roles - in the upgrade, ``--diff`` also prints the role's own scripts. For the plan alone, use only ``--check``.

@@ -77,8 +77,8 @@ def placed(*holders: str) -> list[Any]:
 
 
 def build_shared_machine(directory: Path) -> Scene:
-    scene = build_sound(directory, placements=placed("es1", "es2"))
-    scene.cluster.machines["es2"]["physical_id"] = "es1"
+    scene = build_sound(directory, on="es2", placements=placed("es2", "es3"))
+    scene.cluster.machines["es2"]["physical_id"] = "es3"
     return scene
 
 

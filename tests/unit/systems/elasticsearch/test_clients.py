@@ -121,10 +121,3 @@ def test_a_node_reports_its_own_shards_and_those_at_one_address() -> None:
     transports = {"a": "10.0.0.1:9300", "b": "10.0.0.2:9300", "c": "10.0.0.3:9300", "d": "10.0.0.3:9301"}
     placements: Any = [{"holders": names} for names in ("ab", "bc", "cd", "b")]
     assert [entry["holders"] for entry in select_placements(placements, "a", transports)] == ["ab", "cd", "b"]
-
-
-def test_copies_on_one_machine_are_found_in_the_state_of_any_node() -> None:
-    cluster = FakeCluster()
-    cluster.update_states("es3", placements=[{"holders": ["x", "y"], "has_replicas": True, "indices": ["logs"]}])
-    verdict = cluster.update_states(transports={"x": "10.0.0.3:9300", "y": "10.0.0.3:9301"}).verify()
-    assert "all copies of a shard of logs" in " ".join(format_findings(verdict.findings))

@@ -70,7 +70,7 @@ def describe_unwatched(document: Document) -> list[str]:
     """Return a message for each notify script that keepalived starts itself. It does not look at the result."""
     return [
         f"{call.line.location}: whether {call.command[0]} (user {call.user}) succeeds. To know that, put it into the "
-        "key 'notify' of its instance or sync group"
+        "key 'notify' of its instance or sync group. A template of your own needs 'runner' from the role's"
         for call in list_calls(document, "keepalived_script")
         if call.line.keyword != "script" and not call.kind
     ]

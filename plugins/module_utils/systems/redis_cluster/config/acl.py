@@ -9,6 +9,7 @@ from left to right. ``#`` and 64 hexadecimal digits is the SHA-256 of a password
 from __future__ import annotations
 
 import hashlib
+import itertools
 import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
@@ -106,6 +107,14 @@ def index_users(lines: Iterable[str]) -> dict[str, list[str]]:
     return {words[1]: words[2:] for words in map(str.split, lines) if len(words) > 1}
 
 
+def sort_commands(rules: Iterable[str]) -> list[str]:
+    """Return rules of ACL LIST that can be compared. Redis 7.0 has the commands in another order in each process."""
+    ordered: list[str] = []
+    for are_commands, run in itertools.groupby(rules, lambda rule: bool(re.match(r"[+-][^@]", rule))):
+        ordered += sorted(run) if are_commands else run
+    return ordered
+
+
 def find_user_changes(
     loaded_text: str, wanted_text: str, current: Sequence[str], tested: Sequence[str]
 ) -> dict[str, list[str]]:
@@ -126,7 +135,7 @@ def find_user_changes(
         is_changed = (
             name in expected_users
             and loaded_users.get(name) == desired_users.get(name)
-            and running_users.get(name) != expected_users[name]
+            and sort_commands(running_users.get(name, ())) != sort_commands(expected_users[name])
         )
         if name not in running_users:
             if name in loaded_users:

@@ -14,7 +14,7 @@ from dataclasses import dataclass, field
 from typing import Optional
 
 from .....host.systemd import REVISION, is_edited, parse_revision
-from ...config.acl import find_user_changes, index_users, parse_acl
+from ...config.acl import find_user_changes, index_users, parse_acl, sort_commands
 from ...config.directives import SHARED_COMMANDS
 from ...config.instance import InstanceFiles, RunningInstance, ServerSettings
 from ...config.parser import Config
@@ -128,7 +128,8 @@ def _compare_users(
     loaded_text = running.started.acl_text
     expected = tested.users if tested and _is_same_version(tested, current) else ()
     difference.users_by_hand = find_user_changes(loaded_text, desired.acl_text, current.users, expected)
-    has_other_default = index_users(current.users)["default"] != index_users(expected or current.users)["default"]
+    default_rules = sort_commands(index_users(current.users)["default"])
+    has_other_default = default_rules != sort_commands(index_users(expected or current.users)["default"])
     difference.loads_users = loaded_text != desired.acl_text or has_other_default
 
 
