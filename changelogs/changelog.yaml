@@ -313,7 +313,9 @@ releases:
         back, because 1.0.0 cannot read the records that 2.0.0 writes on the nodes.
       - Step 2 of the upgrade - install 2.0.0 on all controllers, and follow the entries
         below. The first example of each system needs no change. Add new features,
-        such as ``health_checks``, only after the upgrade.
+        such as ``health_checks``, only after the upgrade. A later run of 1.0.0 takes
+        security fixes back, and then calls ``record.json`` damaged. Do not remove
+        that file. Run 2.0.0 again.
       - Step 3 of the upgrade - take one cluster at a time, back ends first, and keepalived
         last. Run its main playbook with ``--check --diff``, read the plan, and run
         it without these options. Do that before you use a verb or a drill.
@@ -417,6 +419,9 @@ releases:
         Read ``unusable_units`` and ``boot_units``, and ask ``systemctl is-enabled``.
       - keepalived - a new virtual server with NAT is refused unless the node forwards
         packets. Add ``net.ipv4.ip_forward`` to ``keepalived_sysctl``.
+      - keepalived - in a copy of the template, take over the line that sets ``runner``,
+        and call ``notify(instance, runner)`` and ``notify(group, runner)``. Until
+        then, verify does not know whether a notify script has failed.
       - keepalived - notify scripts start through the role's ``steadfast-run``, as
         the same user as before. It needs ``/usr/bin/python3``. If root runs a notify
         script, or a script names a home directory, the sandbox lets scripts read
@@ -602,6 +607,8 @@ releases:
         a server with a module.
       - redis_cluster - verify and backup work for a cluster of Redis 8 with TLS that
         the role did not make.
+      - redis_cluster - with Redis 7.0, a declared user with several commands was
+        reported as changed by hand.
       - tomcat - a page with a login form of the container counted as a Tomcat that
         does not answer.
       - tomcat - a session was lost if a Tomcat died while it took that session over,
@@ -622,6 +629,8 @@ releases:
       - all roles - as root on a node without sudo, set ``ansible_user`` to root.
       - all roles - if a task fails in a step of all members, such as the installation,
         Ansible ends the play for all hosts. To run your handlers then, set ``force_handlers``.
+      - all roles - in the upgrade, ``--diff`` also prints the role's own scripts.
+        For the plan alone, use only ``--check``.
       - all roles - in your own play, a service that was down before can still fail
         a restart of Tomcat, or a new VIP, node or health check. Repair the service
         first.
@@ -640,6 +649,8 @@ releases:
         as dead. Finish the run that changes them.
       - heartbeat daemon - who can record and hold back heartbeats can delay a takeover
         by some seconds. Give the heartbeats a network of their own.
+      - keepalived - a failed notify script of the master counts as an outage, also
+        if it only logs. Let such a script end with 0.
       - keepalived - a master whose health check fails gives up the VIP also if keepalived
         is stopped on all peers, or if a router or a cloud hides that they are off.
         The VIP returns when the check passes. Drain a peer instead of stopping it.
@@ -666,6 +677,8 @@ releases:
       - redis_cluster - a master that is back from a power failure before a failover
         lacks the writes of its last second, and its replica copies that. Set ``redis_cluster_append_fsync``
         to ``always`` if that matters.
+      - redis_cluster - a run only warns of ``masters-on-one-machine``, which the
+        failback ends. ``redis_cluster_verify`` fails for it.
       - redis_cluster - without TLS, a local user who listens on the port of a stopped
         instance gets the password of clients on hosts that are no members. That includes
         the probe of a drill there. If you do not trust local users, turn on TLS.

@@ -111,7 +111,8 @@ def sort_commands(rules: Iterable[str]) -> list[str]:
     """Return rules of ACL LIST that can be compared. Redis 7.0 has the commands in another order in each process."""
     ordered: list[str] = []
     for are_commands, run in itertools.groupby(rules, lambda rule: bool(re.match(r"[+-][^@]", rule))):
-        ordered += sorted(run) if are_commands else run
+        words = list(run)
+        ordered += sorted(words) if are_commands else words
     return ordered
 
 
