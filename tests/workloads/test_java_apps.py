@@ -180,8 +180,8 @@ def test_a_tomcat_without_heap_is_restarted(example: Example) -> None:
     browser = log_in(example, "app1")
     before = read_starts(example)
     assert browser.get("/shop/?leak").endswith("500")
-    # It ends after three seconds.
-    time.sleep(5)
+    is_same_start = f"systemctl show -p InvocationID {UNIT} | grep -qx {before[0].strip()}"
+    shell(example, "app1", f"timeout 60 sh -c 'while {is_same_start}; do sleep 1; done'")
     assert browser.get("/shop/").startswith("Hello ann")
     wait_for_tomcat(example, "app1")
     assert [old == new for old, new in zip(before, read_starts(example))] == [False, True]
