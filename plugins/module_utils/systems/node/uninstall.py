@@ -15,7 +15,7 @@ from .prerequisites.table import compute_change
 from .types import PlannedChange, State, Wanted
 
 #: They go when they are empty.
-DIRECTORIES = ("/etc/steadfast", "/usr/local/lib/steadfast")
+DIRECTORIES = ("/etc/steadfast", "/usr/local/lib/steadfast", "/etc/systemd/system/nftables.service.d")
 
 
 def plan_undo(state: State, system: str, footprint: Footprint, others: Mapping[str, Footprint]) -> list[PlannedChange]:
@@ -43,6 +43,7 @@ def _drop_members(recorded: Wanted, system: str, leaving: Collection[str]) -> Wa
         wanted["hosts"] = {"rows": [row for row in recorded["hosts"]["rows"] if set(row.split()).isdisjoint(leaving)]}
     if ssh := recorded.get("ssh"):
         wanted["ssh"] = {
+            **ssh,
             "authorized_keys": [row for row in ssh["authorized_keys"] if row.split()[-1] not in leaving],
             "known_hosts": [row for row in ssh["known_hosts"] if row.split()[-1] not in leaving],
             "clusters": {name: hosts for name, hosts in ssh.get("clusters", {}).items() if name != system},
