@@ -79,6 +79,6 @@ def test_a_page_begins_with_ten_variables_of_its_role(role: str) -> None:
 
 def test_no_page_speaks_of_a_commit_or_of_a_goal() -> None:
     # A checksum after a + belongs to the version of the daemon.
-    pattern = re.compile(r"(?<![\w+#/:.-])(?=\d*[a-f])(?=[a-f]*\d)[0-9a-f]{7,12}(?![\w-])|\bgoals?\b")
+    pattern = re.compile(r"(?<![\w+#/:.-])(?!ed25519)(?=\d*[a-f])(?=[a-f]*\d)[0-9a-f]{7,12}(?![\w-])|\bgoals?\b")
     pages = [*PAGES, ROOT / "CHANGELOG.md", ROOT / "SECURITY.md"]
     assert [(page.name, word) for page in pages for word in pattern.findall(page.read_text(encoding="utf-8"))] == []
