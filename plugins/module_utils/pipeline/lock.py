@@ -38,7 +38,7 @@ elif [ -n "$owner" ] && [ "${age#-}" -lt "$lease" ]; then
 else
   printf '%s\\n' "$run" "$holder" >"$file"
   sync "$file"
-  echo "taken anew"
+  echo "acquired"
 fi
 """
 _RELEASE = """if [ "${owner:-$run}" = "$run" ]; then
@@ -105,6 +105,6 @@ def describe_loss(output: str, pause_s: float) -> str:
     """Return how the lock was lost, or ''. ``output`` is that of a renewal, ``pause_s`` after the one before."""
     if holder := parse_holder(output):
         return f"It is held by {holder}."
-    if pause_s >= LEASE_S and "taken anew" in output:
+    if pause_s >= LEASE_S and "acquired" in output:
         return f"It was not renewed for {pause_s:.0f} s, and another run may have changed the cluster meanwhile."
     return ""

@@ -23,8 +23,8 @@ def check_lost_access(cluster: NodeCluster, host: str, wanted: Wanted) -> list[F
     losses = {**_find_lost_openings(state, wanted), "the SSH trust": _find_lost_trust(state, wanted)}
     findings = []
     for access, names in losses.items():
-        if outsiders := sorted(names.intersection(cluster.params).difference(cluster.params[host]["members"])):
-            text = f"{', '.join(outsiders)} would lose {access}. node_members are no longer all hosts of the play"
+        if others := sorted(names.intersection(cluster.params).difference(cluster.params[host]["members"])):
+            text = f"{', '.join(others)} would lose {access}. node_members are no longer all hosts of the play"
             findings.append(NARROWS_MEMBERS.refuse(host, text, "To keep that, set node_members to all these hosts"))
     return findings
 
