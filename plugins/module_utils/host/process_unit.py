@@ -17,7 +17,7 @@ from typing import TypedDict
 from . import systemd
 from .files import read_text, write_atomically
 from .process import HostError, Run, read_arguments, read_environment
-from .process_table import BY_HAND_PREFIX, read_process, read_unit_name
+from .process_table import BY_HAND_PREFIX, read_process, read_program, read_unit_name
 from .trust import describe_unsafe_files, format_refusal
 
 RUNTIME_DIR = "/run/systemd/system"
@@ -96,7 +96,9 @@ def attach_process(run: Run, process: ProcessUnit, directory: str = RUNTIME_DIR)
 def format_unit(process: ProcessUnit, environment_file: str) -> str:
     """Return a unit with the user, directory and limits of the process. Raises HostError, OSError."""
     pid = process["pid"]
-    program = os.readlink(f"/proc/{pid}/exe").removesuffix(" (deleted)")
+    program = read_program(pid)
+    if not program:
+        raise HostError(f"process {pid} has ended since it was read. Run again")
     command = process["command"] or [program, *read_arguments(pid)[1:]]
     directory = os.readlink(f"/proc/{pid}/cwd")
     users, groups = (set(_read_status(pid, name).split()) for name in ("Uid", "Gid"))

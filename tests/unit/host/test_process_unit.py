@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import os
+import subprocess
 
 import pytest
 from module_utils.host.process import HostError
@@ -23,3 +24,10 @@ def test_a_prefix_and_another_process_are_refused() -> None:
         format_unit(describe_process("a", os.getpid(), ["+/bin/sh"]), "/a.env")
     with pytest.raises(HostError, match="has changed since"):
         format_unit({**describe_process("a", 1), "pid": os.getpid()}, "/a.env")
+
+
+def test_a_process_that_has_ended_gets_an_advice() -> None:
+    with subprocess.Popen(["/bin/true"]) as child:
+        process = describe_process("a", child.pid)
+    with pytest.raises(HostError, match=r"has ended since it was read\. Run again"):
+        format_unit(process, "/a.env")

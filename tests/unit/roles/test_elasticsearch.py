@@ -22,6 +22,8 @@ assert spec is not None
 assert spec.loader is not None
 conftest = importlib.util.module_from_spec(spec)
 spec.loader.exec_module(conftest)
+#: The modules only read, but insist on root. They must not find a server of this machine, or that of another test.
+UNSHARE = "/usr/bin/unshare --pid --fork --mount-proc" + (" --map-root-user" if os.geteuid() else "")
 
 
 @pytest.mark.parametrize(
@@ -36,13 +38,15 @@ def test_a_first_run_is_planned_without_a_secret_in_its_output(
 ) -> None:
     play = {"hosts": "all", "connection": "local", "gather_facts": False, "roles": ["steadfast.ha.elasticsearch"]}
     (tmp_path / "play.json").write_text(json.dumps([play]))
+    python = tmp_path / "isolated-python"
+    python.write_text(f'#!/bin/sh\nexec {UNSHARE} "{sys.executable}" "$@"\n')
+    python.chmod(0o755)
     variables = {
         **dict.fromkeys(("vault_elastic", "vault_shop", "vault_kibana"), "correct horse"),
         "elasticsearch_source": {"url": "https://example.org/e.tar.gz", "checksum": "sha512:00ff"},
         # The play lacks the role node, which would close these ports.
         "ha_accept": ["transport-open", "no-login"],
-        # the modules only read, but insist on root
-        "ansible_python_interpreter": f"/usr/bin/unshare -r {sys.executable}" if os.geteuid() else sys.executable,
+        "ansible_python_interpreter": str(python),
     }
     for program in ("systemctl", "apt-get"):
         (tmp_path / program).symlink_to("/bin/true")
