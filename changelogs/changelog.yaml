@@ -701,6 +701,8 @@ releases:
         a mount inside ``webapps/NAME``. Mount it elsewhere.
       - tomcat - with ``tomcat_manager=backup``, or with session ids in URLs, a crash
         during a takeover can end a session. Keep ``sticky_session`` on.
+      - tomcat - with ``tomcat_send_options=8``, copies lack attributes of many new
+        sessions. Verify warns, and a restart needs your consent. Use 6.
       major_changes:
       - A lock on the members refuses a second run, verb or drill on the same cluster.
       - Plan, verify and check-up have one catalogue of rules. A rule has one name,

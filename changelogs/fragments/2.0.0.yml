@@ -336,6 +336,7 @@ known_issues:
   - tomcat - a client that repeats a request which fills the heap can end each Tomcat in turn. So can mod_jk, if Tomcat cannot answer it;
     ``recovery_options=3`` in ``mod_jk_worker_options`` prevents that.
   - tomcat - after a cut, a Tomcat lacks the sessions of that time, so a second drill can be refused. Run ``tomcat_restart`` first.
+  - tomcat - with ``tomcat_send_options=8``, copies lack attributes of many new sessions. Verify warns, and a restart needs your consent. Use 6.
   - tomcat - copies of sessions are compared by their ids and the names of their attributes, and not by values.
   - tomcat - if the inventory has no balancer, only its secret protects the AJP port. To close it, set ``node_manage_firewall`` to true, and name your
     balancers in ``node_firewall_openings``.

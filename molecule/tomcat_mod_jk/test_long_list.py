@@ -78,7 +78,8 @@ def test_a_change_of_the_secret_that_fails_half_way_costs_no_answer(cluster: Clu
 
 
 def test_other_kinds_of_replication_survive_a_killed_tomcat(cluster: Cluster) -> None:
-    part = cluster.play("replication.yml")
+    # Asynchronous copies lack attributes already before the drill.
+    part = cluster.play("replication.yml", accept=["drill-destroys-data", "not-distributable:/local"])
     (asynchronous,) = drills_of(cluster.proof / "asynchronous" / "report.json", "replication.yml").values()
     assert asynchronous["verdict"] == "measured"
     (with_backup_manager,) = part.drills.values()

@@ -64,6 +64,7 @@ class Nodes:
         self.holder = balancers[0]
         self.crashed: set[str] = set()
         self.stopped_by_hand: set[str] = set()
+        self.masked: set[str] = set()
         self.hanging: set[str] = set()
         self.absent: list[str] = []
         self.drained: list[str] = []
@@ -156,6 +157,8 @@ class Nodes:
             "UnitFileState": "enabled",
             "EnvironmentFiles": f"{self.root}/{host}/main/conf/environment",
         }
+        if host in self.masked:
+            properties.update(UnitFileState="masked", EnvironmentFiles="")
         return 0, "".join(f"{name}={value}\n" for name, value in properties.items()), ""
 
     def _ping(self, reader: str, address: str, _port: int, timeout: float = 0) -> None:

@@ -86,6 +86,39 @@ def test_after_a_cut_verify_warns_and_a_drill_spares_the_only_copy(tmp_path: Pat
     assert list(describe_drill(nodes).sole_copies) == ["app2"]
 
 
+@pytest.mark.parametrize(
+    ("options", "report", "fails"),
+    [
+        (8, "differs shop 3 192.0.2.12 4000", False),
+        (6, "differs shop 3 192.0.2.12 4000", True),
+        (8, "lacks shop 3 192.0.2.12 4000", True),
+        (8, "broken shop 3 a.Cart", True),
+    ],
+)
+def test_what_asynchronous_copies_lose_is_a_warning_but_a_stop_needs_consent(
+    tmp_path: Path, options: int, report: str, fails: bool
+) -> None:
+    nodes = Nodes(tmp_path, send_options=options)
+    nodes.comparisons = {"app1": report}
+    verdict = judge_states(TOMCAT, nodes.read_states())
+    assert bool(verdict.errors) == fails
+    assert "not-copied" in str([*verdict.errors, *verdict.warnings])
+    assert fails or list(describe_drill(nodes).sole_copies) == ["app2"]
+    with pytest.raises(ValidationError, match="not-copied" if fails else "tomcat_send_options"):
+        plan_restart(nodes, "app2", consent())
+
+
+def test_a_masked_tomcat_is_judged_like_a_stopped_one(tmp_path: Path) -> None:
+    nodes = Nodes(tmp_path)
+    nodes.stopped_by_hand = {"app2"}
+    stopped = judge_states(TOMCAT, nodes.read_states())
+    nodes.masked = {"app2"}
+    masked = judge_states(TOMCAT, nodes.read_states())
+    assert masked.errors == []
+    assert {finding.name for finding in masked.warnings} <= {finding.name for finding in stopped.warnings}
+    assert "server.xml" not in str(masked.not_checked)
+
+
 def test_a_drill_asks_a_replicated_application_and_names_the_others(tmp_path: Path) -> None:
     profile = describe_drill(Nodes(tmp_path, applications=declare(tmp_path, admin="", shop="<distributable/>")))
     assert (profile.probes[0]["path"], profile.untested) == ("/shop/", {})

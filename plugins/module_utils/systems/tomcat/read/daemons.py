@@ -83,6 +83,9 @@ def _resolve(name: str) -> list[str]:
 def describe_tomcat(node: Node, tomcat: FoundTomcat, name: str, label: str, *, is_thorough: bool) -> Daemon:
     """Return a Tomcat as a daemon. ``is_thorough``: whether the part files is asked for. Raises OSError."""
     daemon = build_daemon(name, label, tomcat.unit, tomcat.pid)
+    if not tomcat.base:
+        daemon["not_checked"].append("its files, because its unit is masked or names no directory")
+        return daemon
     daemon["paths"] = [tomcat.server_file]
     if tomcat.pid and tomcat.unit:
         daemon["start_programs"] = [read_start_programs(node.run, tomcat.unit)]

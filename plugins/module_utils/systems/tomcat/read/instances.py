@@ -84,6 +84,8 @@ def read_instance(tomcat: FoundTomcat, pages: Pages, unit: Optional[InstanceUnit
 
 def _read_files(tomcat: FoundTomcat, *, is_of_role: bool) -> InstanceState:
     """The applications of an instance of the role are those that the role has deployed."""
+    if not tomcat.base and not tomcat.pid:
+        return build_unknown_state([])
     deployed = []
     if is_of_role:
         deployed = [

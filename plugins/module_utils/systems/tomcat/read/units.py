@@ -26,7 +26,7 @@ class InstanceUnit:
     is_inactive: bool
     #: whether it is inactive without having failed
     is_stopped: bool
-    #: CATALINA_BASE
+    #: CATALINA_BASE; '' if it is masked and does not run, because systemd then shows no settings
     base: str
     invocation_id: str
     #: of its process. Only that user gets the AJP secret.

@@ -14,7 +14,8 @@ from ....catalogue.finding import Finding, NotChecked, Outcome
 from ....catalogue.rule import Rule
 from ..config.catalina.types import Copies, Gap, InstanceState
 from ..config.states import is_from_cut
-from .cluster import CLUSTER_HOW_TO, TomcatFacts, TomcatMember, TomcatRule, collect_states
+from .cluster import CLUSTER_HOW_TO, TomcatFacts, TomcatMember, TomcatRule, collect_states, list_tomcats
+from .replication import list_asynchronous_clusters
 
 _COMPARISON = "the sessions that each Tomcat reports"
 
@@ -56,13 +57,16 @@ def _list_reports(facts: TomcatFacts) -> Iterator[tuple[TomcatMember, Copies]]:
 
 def _list_findings(facts: TomcatFacts, kinds: Collection[str]) -> Iterator[Finding]:
     states = collect_states(facts)
+    asynchronous = {tomcat.id for tomcat in list_tomcats(facts.members) if any(list_asynchronous_clusters(tomcat))}
     for member, copies in _list_reports(facts):
         name = f"{member.host}/{member.instance}"
         for gap in copies["gaps"]:
             if gap["kind"] in kinds:
                 finding = describe_gap(name, gap)
-                # Tomcat never catches up after a cut. Like sessions-out-of-date, that is a warning.
-                yield replace(finding, stake="data") if is_from_cut(states, name, gap) else finding
+                # Tomcat drops a change that overtakes its new session, and it never catches up after a cut.
+                # Like asynchronous-replication and sessions-out-of-date, these are warnings.
+                is_overtaken = gap["kind"] == "differs" and gap["source"] in asynchronous
+                yield replace(finding, stake="data") if is_overtaken or is_from_cut(states, name, gap) else finding
 
 
 def _check_sessions(facts: TomcatFacts) -> Iterator[Outcome]:
@@ -115,7 +119,8 @@ ATTRIBUTES_NOT_COPIED: TomcatRule = Rule(
     check=_check_attributes,
     title="Attributes of sessions do not reach the peers",
     consequence="A failover loses them. A Tomcat that restarts may get none of the other sessions either",
-    remedy="Make each attribute serializable, or leave it out by sessionAttributeNameFilter in tomcat_manager_options",
+    remedy="Make each attribute serializable, or leave it out by sessionAttributeNameFilter in tomcat_manager_options. "
+    "Keep tomcat_send_options at 6",
     source=_COMPARISON,
     is_transient=True,
 )

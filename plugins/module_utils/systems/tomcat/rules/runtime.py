@@ -26,7 +26,13 @@ _STATUS = "Tomcat Connectors, Status Worker Reference"
 _MEMBERSHIP = "the members that each Tomcat reports"
 
 
+def _list_stopped_instances(facts: TomcatFacts) -> set[str]:
+    return {f"{member.host}/{member.instance}" for member in facts.members if member.manual_stop}
+
+
 def _check_dead_workers(facts: TomcatFacts) -> Iterator[Finding]:
+    # The files of a masked instance are not known, so it has no connection.
+    stopped_instances = _list_stopped_instances(facts)
     stopped = {
         (entry.balancer.member.host, entry.name) for entry in list_connections(facts) if entry.tomcat.member.manual_stop
     }
@@ -38,11 +44,12 @@ def _check_dead_workers(facts: TomcatFacts) -> Iterator[Finding]:
                 locations = member.files["balancer"]["workers"][name]["locations"]
                 text = f"cannot reach worker {name} at {worker['error']}"
                 finding = report(member, text, locations.get("host", locations[""]), name)
-                yield replace(finding, is_intended=(member.host, name) in stopped, critical_hosts=())
+                is_intended = (member.host, name) in stopped or worker["instance"] in stopped_instances
+                yield replace(finding, is_intended=is_intended, critical_hosts=())
 
 
 def _check_missing_peers(facts: TomcatFacts) -> Iterator[Finding]:
-    stopped = {f"{member.host}/{member.instance}" for member in facts.members if member.manual_stop}
+    stopped = _list_stopped_instances(facts)
     for member in facts.members:
         if not member.runtime:
             continue

@@ -180,13 +180,13 @@ def _describe_sessions(instances: Collection[InstanceState], page: Page, unteste
 
 
 def _describe_sole_copies(states: Mapping[str, State]) -> dict[str, str]:
-    """Return the hosts with sessions that a peer has missed during a cut. Other gaps fail the health check."""
+    """Return the hosts with what a peer has missed by a cut or by asynchronous copies. Other gaps fail verify."""
     return {
         gap["source"].rpartition("/")[0]: (
             f"{describe_gap(name, gap).text}. Restart it first: steadfast.ha.tomcat_restart"
         )
         for name, gap in list_gaps(states)
-        if is_from_cut(states, name, gap)
+        if is_from_cut(states, name, gap) or gap["kind"] == "differs"
     }
 
 
