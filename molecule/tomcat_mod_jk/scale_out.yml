@@ -10,6 +10,13 @@
     target: app1
     tomcat_members: [app1]
 
+# Until then, the last Tomcat keeps its former member list.
+- name: Restart the worker that stays
+  ansible.builtin.import_playbook: steadfast.ha.tomcat_restart
+  vars:
+    target: app1
+    tomcat_members: [app1]
+
 - name: Reset the other workers
   hosts: app2:app3
   gather_facts: false
