@@ -12,10 +12,20 @@
 
 # Until then, the last Tomcat keeps its former member list.
 - name: Restart the worker that stays
-  ansible.builtin.import_playbook: steadfast.ha.tomcat_restart
-  vars:
-    target: app1
-    tomcat_members: [app1]
+  hosts: app1
+  gather_facts: false
+  tasks:
+    - name: Agree to the interruption
+      ansible.builtin.include_tasks: ../lab/tasks/step.yml
+      vars:
+        step:
+          name: Restart the only Tomcat
+          playbook: tomcat_restart
+          with:
+            target: app1
+            tomcat_members: [app1]
+            ha_confirm: true
+            ha_accept: ["restart-without-spare:app1/main", "not-distributable:/local"]
 
 - name: Reset the other workers
   hosts: app2:app3
