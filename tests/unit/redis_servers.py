@@ -180,7 +180,6 @@ class Servers:
             entry["keys"] = ["the cluster"]
             for exposure in entry["files"]["exposures"]:
                 machine["exposures"][f"{exposure['rule']} {exposure['port']}"] = "closed"
-        machine["addresses"] = {f"192.0.2.{name[1:]}": [f"192.0.2.{name[1:]}"] for name in self.cluster.members}
         return {**result, "parts": list(NODE_PARTS), "machine": machine}
 
     def read(self, **changes: Any) -> Any:

@@ -33,10 +33,8 @@ def list_hosts(count: int) -> Hosts:
     return {f"n{number}": f"192.0.2.{number}" for number in range(1, count + 1)}
 
 
-def _build_machine(host: str, hosts: Hosts) -> Any:
-    machine = build_machine(host, int(host[1:]) - 10)
-    machine["addresses"] = {address: [address] for address in hosts.values()}
-    return machine
+def _build_machine(host: str) -> Any:
+    return build_machine(host, int(host[1:]) - 10)
 
 
 def _start_redis(hosts: Hosts) -> Servers:
@@ -92,7 +90,7 @@ def _build_elasticsearch_state(host: str, hosts: Hosts) -> dict[str, Any]:
         files={**describe_files(settings, {"": "/es.yml"}, "7.17.28", {}), "address": hosts[host]},
         placements=select_placements(placements, host, transports),
         interfaces={"eth0": [{"address": hosts[host], "label": ""}]},
-        endpoints=[{"address": hosts[host], "port": 9200}], machine=_build_machine(host, hosts),
+        endpoints=[{"address": hosts[host], "port": 9200}], machine=_build_machine(host),
     )  # fmt: skip
 
 
@@ -103,7 +101,7 @@ def build_elasticsearch(hosts: Hosts) -> StandIns:
         results = {
             "elasticsearch_info": _build_elasticsearch_state(host, hosts),
             "elasticsearch_step": {"validation": {**VALIDATION, **validations[host]}},
-            "cluster_machine": {"machine": _build_machine(host, hosts)},
+            "cluster_machine": {"machine": _build_machine(host)},
         }
         yield {"version": "7.17.28", "address": address}, results
 
@@ -128,7 +126,7 @@ def build_estate(hosts: Hosts) -> StandIns:
     ):
         for host, state in states.items():
             survey = {
-                "machine": _build_machine(host, {name: hosts[name] for name in states}),
+                "machine": _build_machine(host),
                 "states": {system: [{key: value for key, value in state.items() if key != "machine"}]},
                 "exports": {},
                 "errors": {},

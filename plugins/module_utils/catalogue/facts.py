@@ -151,7 +151,7 @@ class Machine(TypedDict):
     hypervisor: str
     interfaces: Interfaces
     mtus: dict[str, int]
-    #: each of ``Member.peers`` -> its addresses, as this host resolves it
+    #: each of ``Member.peers`` -> its addresses, as this host resolves it. Addresses are left out, except loopback.
     addresses: dict[str, list[str]]
     #: Kernel settings: vm.overcommit_memory, net.ipv4.ip_nonlocal_bind, and some of each interface.
     sysctl: dict[str, str]

@@ -25,6 +25,7 @@ from ..host.process import Run
 from ..host.service_config import TEST_COMMANDS, run_config_tests
 from .exposure import QNETD, Exposure
 from .facts import ClosedPort, Machine, Member, Part
+from .peers import is_loopback
 from .reader import StateParts
 
 _SYSCTL = (
@@ -128,7 +129,9 @@ def _resolve_peers(members: Sequence[MemberQuery]) -> dict[str, list[str]]:
     lists = sorted((member["peers"] for member in members), key=len)
     peers = dict.fromkeys(peer for names in lists for peer in names)
     with ThreadPoolExecutor(16) as pool:
-        return dict(zip(peers, pool.map(lambda peer: resolve_name(peer) if time.monotonic() < deadline else [], peers)))
+        answers = pool.map(lambda peer: resolve_name(peer) if time.monotonic() < deadline else [], peers)
+    # Each host would list the addresses of all others, and the controller would have to keep these lists.
+    return {peer: addresses for peer, addresses in zip(peers, answers) if addresses != [peer] or is_loopback(peer)}
 
 
 def _read_certificates(run: Run, members: Sequence[MemberQuery]) -> dict[str, Expiry]:
