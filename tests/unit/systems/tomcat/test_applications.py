@@ -103,7 +103,7 @@ def test_what_asynchronous_copies_lose_is_a_warning_but_a_stop_needs_consent(
     verdict = judge_states(TOMCAT, nodes.read_states())
     assert bool(verdict.errors) == fails
     assert "not-copied" in str([*verdict.errors, *verdict.warnings])
-    assert fails or list(describe_drill(nodes).sole_copies) == ["app2"]
+    assert fails or "tomcat_send_options" in describe_drill(nodes).sole_copies["app2"]
     with pytest.raises(ValidationError, match="not-copied" if fails else "tomcat_send_options"):
         plan_restart(nodes, "app2", consent())
 

@@ -181,13 +181,15 @@ def _describe_sessions(instances: Collection[InstanceState], page: Page, unteste
 
 def _describe_sole_copies(states: Mapping[str, State]) -> dict[str, str]:
     """Return the hosts with what a peer has missed by a cut or by asynchronous copies. Other gaps fail verify."""
-    return {
-        gap["source"].rpartition("/")[0]: (
-            f"{describe_gap(name, gap).text}. Restart it first: steadfast.ha.tomcat_restart"
-        )
-        for name, gap in list_gaps(states)
-        if is_from_cut(states, name, gap) or gap["kind"] == "differs"
-    }
+    reasons = {}
+    for name, gap in list_gaps(states):
+        host = gap["source"].rpartition("/")[0]
+        finding = describe_gap(name, gap)
+        if is_from_cut(states, name, gap):
+            reasons[host] = f"{finding.text}. Restart it first: steadfast.ha.tomcat_restart"
+        elif gap["kind"] == "differs":
+            reasons[host] = f"{finding.text}. {finding.remedy}"
+    return reasons
 
 
 def _find_instance(states: Mapping[str, State], worker: WorkerState) -> str:
