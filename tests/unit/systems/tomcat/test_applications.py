@@ -115,8 +115,16 @@ def test_a_masked_tomcat_is_judged_like_a_stopped_one(tmp_path: Path) -> None:
     nodes.masked = {"app2"}
     masked = judge_states(TOMCAT, nodes.read_states())
     assert masked.errors == []
-    assert {finding.name for finding in masked.warnings} <= {finding.name for finding in stopped.warnings}
+    assert {finding.name for finding in masked.warnings} == {finding.name for finding in stopped.warnings}
     assert "server.xml" not in str(masked.not_checked)
+
+
+@pytest.mark.parametrize("asked", [("app1", "app2", "lb1", "lb2"), ("app1", "app2")])
+def test_verify_fails_if_all_tomcats_are_masked(tmp_path: Path, asked: tuple[str, ...]) -> None:
+    nodes = Nodes(tmp_path)
+    nodes.stopped_by_hand = nodes.masked = {"app1", "app2"}
+    errors = judge_states(TOMCAT, {host: nodes.read_state(host) for host in asked}).errors
+    assert "no-tomcat-serves:/shop" in [finding.name for finding in errors]
 
 
 def test_a_drill_asks_a_replicated_application_and_names_the_others(tmp_path: Path) -> None:

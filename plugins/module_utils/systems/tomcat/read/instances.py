@@ -60,8 +60,13 @@ def read_instance(tomcat: FoundTomcat, pages: Pages, unit: Optional[InstanceUnit
 
     ``unit`` is that of an instance of the role. Raises OSError.
     """
-    with acting_as(tomcat.account):
-        state = _read_files(tomcat, is_of_role=unit is not None)
+    if tomcat.base or tomcat.pid:
+        with acting_as(tomcat.account):
+            state = _read_files(tomcat, is_of_role=unit is not None)
+    else:
+        # Its unit is masked, so only the record of the last run says what it should serve.
+        state = build_unknown_state([])
+        state["paths"] = sorted(pages)
     state["running"] = tomcat.pid > 0
     state["answers"] = state["running"] and not state["unverified"]
     if state["answers"]:
@@ -84,8 +89,6 @@ def read_instance(tomcat: FoundTomcat, pages: Pages, unit: Optional[InstanceUnit
 
 def _read_files(tomcat: FoundTomcat, *, is_of_role: bool) -> InstanceState:
     """The applications of an instance of the role are those that the role has deployed."""
-    if not tomcat.base and not tomcat.pid:
-        return build_unknown_state([])
     deployed = []
     if is_of_role:
         deployed = [

@@ -63,10 +63,10 @@ def _list_findings(facts: TomcatFacts, kinds: Collection[str]) -> Iterator[Findi
         for gap in copies["gaps"]:
             if gap["kind"] in kinds:
                 finding = describe_gap(name, gap)
-                # Tomcat drops a change that overtakes its new session, and it never catches up after a cut.
+                # Asynchronous copies miss changes also without a crash, and Tomcat never catches up after a cut.
                 # Like asynchronous-replication and sessions-out-of-date, these are warnings.
-                is_overtaken = gap["kind"] == "differs" and gap["source"] in asynchronous
-                yield replace(finding, stake="data") if is_overtaken or is_from_cut(states, name, gap) else finding
+                is_expected = gap["kind"] == "differs" and gap["source"] in asynchronous
+                yield replace(finding, stake="data") if is_expected or is_from_cut(states, name, gap) else finding
 
 
 def _check_sessions(facts: TomcatFacts) -> Iterator[Outcome]:

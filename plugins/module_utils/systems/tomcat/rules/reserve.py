@@ -116,11 +116,13 @@ def _list_views(facts: TomcatFacts) -> list[tuple[list[Tomcat], set[str], set[st
 
 def _check_spare_tomcats(facts: TomcatFacts) -> Iterator[Finding]:
     has_absent = bool(_list_absent_tomcat_hosts(facts))
+    # The files of a masked Tomcat are not known, so it is in no view.
+    has_masked = any(member.program == "tomcat" and member.manual_stop and not member.files for member in facts.members)
     for tomcats, usable, switched_off in _list_views(facts):
         for path, group in _group_by_application(tomcats).items():
             able = sorted({tomcat.member.host for tomcat in group if tomcat.id in usable and _serves(tomcat, path)})
             others = [tomcat for tomcat in group if tomcat.member.host not in able]
-            if len(able) == 1 and (others or has_absent):
+            if len(able) == 1 and (others or has_absent or has_masked):
                 is_intended = all(
                     other.member.manual_stop or other.member.is_drained or other.id in switched_off for other in others
                 )
