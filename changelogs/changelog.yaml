@@ -508,6 +508,9 @@ releases:
         ``/var/tmp``.
       - tomcat - Java now ends when its heap is full, and systemd starts it again.
         To keep it running, add ``-XX:-ExitOnOutOfMemoryError`` to ``tomcat_java_options``.
+      - tomcat - another manager, membership, address or encryption of replication
+        can end all sessions, and so can ``tomcat_farm``. Such a change now needs
+        ``-e ha_accept=replication-changes``.
       - tomcat - verify fails, and no Tomcat is drained or stopped, while sessions
         have no copy. A version of an application that cannot read the present sessions
         is rolled back. To go on and lose them, add ``-e ha_accept=sessions-not-copied:PATH``,

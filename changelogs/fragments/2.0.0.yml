@@ -189,6 +189,8 @@ breaking_changes:
   - redis_cluster - backup and restore need room for the snapshots of a node in ``/var/tmp``.
   - tomcat - Java now ends when its heap is full, and systemd starts it again. To keep it running, add ``-XX:-ExitOnOutOfMemoryError`` to
     ``tomcat_java_options``.
+  - tomcat - another manager, membership, address or encryption of replication can end all sessions, and so can ``tomcat_farm``. Such a change now needs
+    ``-e ha_accept=replication-changes``.
   - tomcat - verify fails, and no Tomcat is drained or stopped, while sessions have no copy. A version of an application that cannot read the present
     sessions is rolled back. To go on and lose them, add ``-e ha_accept=sessions-not-copied:PATH``, as the refusal prints it.
 

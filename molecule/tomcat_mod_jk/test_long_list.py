@@ -79,7 +79,9 @@ def test_a_change_of_the_secret_that_fails_half_way_costs_no_answer(cluster: Clu
 
 def test_other_kinds_of_replication_survive_a_killed_tomcat(cluster: Cluster) -> None:
     # Asynchronous copies lack attributes already before the drill.
-    part = cluster.play("replication.yml", accept=["drill-destroys-data", "not-distributable:/local"])
+    part = cluster.play(
+        "replication.yml", accept=["replication-changes", "drill-destroys-data", "not-distributable:/local"]
+    )
     (asynchronous,) = drills_of(cluster.proof / "asynchronous" / "report.json", "replication.yml").values()
     assert asynchronous["verdict"] == "measured"
     (with_backup_manager,) = part.drills.values()
@@ -87,7 +89,7 @@ def test_other_kinds_of_replication_survive_a_killed_tomcat(cluster: Cluster) ->
 
 
 def test_the_farm_deployer_reaches_all_workers(cluster: Cluster) -> None:
-    cluster.play("farm.yml")
+    cluster.play("farm.yml", accept=["replication-changes", "not-distributable:/local"])
 
 
 def test_only_the_interrupted_and_the_upgraded_tomcat_are_restarted(cluster: Cluster) -> None:

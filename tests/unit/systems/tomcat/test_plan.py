@@ -48,7 +48,7 @@ inventories = st.builds(
 def test_users_are_served_rightly_after_every_action(old: Any, new: Any, done: int, goes_back: bool) -> None:
     model = ClusterModel(old)
     for variables, count in ((new, done), (old if goes_back else new, None)):
-        for action in model.list_actions(model.plan(variables, accept=["service-ends"]))[:count]:
+        for action in model.list_actions(model.plan(variables, accept=["service-ends", "replication-changes"]))[:count]:
             model.apply_action(*action)
             model.check()
         # Apache may be reloaded between two runs, which ends a drain.

@@ -59,6 +59,11 @@ SESSION_FILTER_ADDED = Gate(
     "A new filter keeps attributes of sessions from the peers",
     "The present sessions lose each attribute that does not match",
 )
+REPLICATION_CHANGES = Gate(
+    "replication-changes",
+    "Tomcats get other settings for replication",
+    "Old and new instances may not share their sessions, and then users are logged out",
+)
 GATES = (
     REMOVAL_WITHOUT_SPARE,
     RESTART_WITHOUT_SPARE,
@@ -69,6 +74,7 @@ GATES = (
     SESSION_WRITES_LOST,
     MEMBERS_UNKNOWN,
     SESSION_FILTER_ADDED,
+    REPLICATION_CHANGES,
     *endings.GATES,
 )
 
@@ -210,6 +216,16 @@ def check_new_filters(rollout: Rollout, ids: Sequence[str]) -> Iterator[Finding]
                 text = f"with {setting}, the present sessions lose each attribute that does not match"
                 remedy = "Set it when no session has such an attribute"
                 yield SESSION_FILTER_ADDED.refuse("", text, remedy, subject=setting.partition("=")[0])
+
+
+def check_new_replication(rollout: Rollout) -> Iterator[Finding]:
+    """Yield a finding if instances that share their sessions now and afterwards may not do so during the change."""
+    present = {name: state["replication"] for name in rollout.targets if (state := rollout.find_serving_state(name))}
+    sharing = [name for name, settings in present.items() if settings and list(present.values()).count(settings) > 1]
+    changing = [name for name in sharing if rollout.targets[name]["replication"] and rollout.has_new_replication(name)]
+    if changing:
+        text = f"the settings for replication change on {', '.join(changing)}, so the present sessions may end"
+        yield REPLICATION_CHANGES.refuse("", text, "Keep the <Cluster> of server.xml until a maintenance window")
 
 
 def check_intermediate_files(host: str, config: BalancerConfig, step: int, rollout: Rollout) -> Iterator[Finding]:

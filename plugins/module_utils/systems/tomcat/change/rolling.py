@@ -149,6 +149,7 @@ class RollingChange:
         self.obstacles += gates.check_routes_are_free(rollout)
         if self.obstacles:
             return
+        self.findings += gates.check_new_replication(rollout)
         if leaving:
             self._plan_membership_wait(", ".join(leaving), list(leaving))
         self._plan_drain_before_removal(list(leaving))

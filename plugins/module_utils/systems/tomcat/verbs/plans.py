@@ -13,6 +13,7 @@ from ....pipeline.errors import ValidationError
 from ....pipeline.plan import Plan, Step, Turn
 from ....pipeline.refusal import require_acceptance
 from ..change.effects import NOTHING, join_effects
+from ..change.gates import REPLICATION_CHANGES
 from ..change.plan import plan_change
 from ..config.states import list_vips
 from ..config.values import list_rotated
@@ -78,7 +79,9 @@ def plan_rotate(cluster: TomcatCluster) -> Plan:
     plan = _plan_with_consent(cluster)
     if "replication" in changes:
         cause = "Tomcat accepts only one encryptionKey, so a restarted instance cannot copy the sessions of the others"
-        plan = replace(plan, consent=f"{cause}. The present sessions end")
+        # One consent is enough.
+        others = [finding for finding in plan.findings if finding.rule != REPLICATION_CHANGES.name]
+        plan = replace(plan, findings=others, consent=f"{cause}. The present sessions end")
     if not plan.steps:
         warning = f"{', '.join(names)}: the inventory has no new value. Put one there, and run again"
         return replace(plan, warnings=[*plan.warnings, warning], outcome="No secret was changed.")
