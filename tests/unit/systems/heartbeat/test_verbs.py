@@ -23,6 +23,15 @@ def test_a_drained_node_cannot_take_over(verb: str, node: str) -> None:
     assert "heartbeat_undrain -e ha_node=n2" in pair.get_refusal(verb=verb, node=node)
 
 
+@pytest.mark.parametrize("load_state", ["masked", "not-found"])
+@pytest.mark.parametrize(("verb", "node"), [("drain", "n1"), ("restart", ""), ("move", "n2")])
+def test_a_node_whose_unit_cannot_start_cannot_take_over(verb: str, node: str, load_state: str) -> None:
+    pair = Pair()
+    pair.states["n2"]["unusable_units"] = {"shop": load_state}
+    assert "n2" in pair.get_refusal(verb=verb, node=node)
+    assert pair.plan(verb="drain", node="n2").steps
+
+
 def test_a_replica_cannot_take_over() -> None:
     pair = Pair()
     pair.states["n2"]["status"]["groups"][0]["checks"] = [{"primary_only": True, "state": "failing"}]

@@ -300,7 +300,7 @@ RULES: Sequence[HeartbeatRule] = (
         check=_check_startable,
         title="A node could not start a service",
         consequence="The takeover fails, and no node serves",
-        remedy="Install the service there, or correct its name",
+        remedy="Install or unmask the service there, or correct its name",
         source="haresources(5)",
     ),
     Rule(

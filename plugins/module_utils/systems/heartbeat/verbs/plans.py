@@ -138,7 +138,7 @@ def _read_nodes(cluster: HeartbeatCluster) -> Nodes:
 
 
 def _can_serve(state: State) -> bool:
-    if state.get("state") != "active" or state.get("service_errors"):
+    if state.get("state") != "active" or state.get("service_errors") or state.get("unusable_units"):
         return False
     status = state["status"]
     return bool(list_active_peers(status)) and all(group["state"] != "failed" for group in status["groups"])
