@@ -64,6 +64,15 @@ def test_a_new_cluster_closes_them_and_no_other_port(firewall: str) -> None:
     assert run_role(states)["a"]["changes"] == {}
 
 
+@pytest.mark.parametrize("changes", [[], [{"port": 8081}], [{"from": ["0.0.0.0/0"]}]])
+def test_the_plan_names_a_port_that_is_no_longer_closed(changes: list[dict[str, Any]]) -> None:
+    states = make_states()
+    shop = {"name": "shop", "protocol": "tcp", "port": 8080, "from": ["a"]}
+    run_role(states, manage_firewall=True, firewall_openings=[shop])
+    configs = run_role(states, manage_firewall=True, firewall_openings=[{**shop, **change} for change in changes])
+    assert "no longer closes tcp/8080 to others" in configs["a"]["changes"]["firewall"]["clients"]
+
+
 @pytest.mark.parametrize("sign", [{"member_files": [FILES]}, {"listening_ports": [17000]}])
 def test_an_open_cluster_stays_open_also_on_a_new_node(sign: dict[str, Any]) -> None:
     configs = run_role({**make_states(**sign), **make_states("c")})

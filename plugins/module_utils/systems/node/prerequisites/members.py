@@ -113,6 +113,8 @@ def plan_firewall(wanted: FirewallWanted, state: State, is_last: bool = False) -
     dropped = [opening["name"] for opening in earlier.get("openings", ()) if opening["name"] not in names]
     restricted = openings.find_newly_restricted(closed, {"openings": openings.list_closed(earlier)})
     effects = [f"only listed sources reach {shorten_reasons(restricted)}"] if restricted else []
+    if released := openings.find_newly_restricted(openings.list_closed(earlier), {"openings": closed}):
+        effects.append(f"the role no longer closes {shorten_reasons(released)} to others")
     before, after = (
         openings.leave_out_other_clusters(file, wanted.get("cluster_names", {})) for file in (earlier, content)
     )
