@@ -10,6 +10,7 @@ from typing import ClassVar, TypedDict
 
 from ansible.utils.display import Display
 
+from ..module_utils.pipeline.options import Option
 from ..module_utils.systems.keepalived.change.synchronized import (
     Clock,
     Timers,
@@ -20,7 +21,6 @@ from ..module_utils.systems.keepalived.change.synchronized import (
 )
 from ..plugin_utils.results import read_results
 from ..plugin_utils.step import StepAction
-from ..plugin_utils.variables import Option
 
 
 class Schedule(TypedDict, total=False):

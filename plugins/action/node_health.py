@@ -12,12 +12,13 @@ from ansible.errors import AnsibleError
 from ansible.utils.display import Display
 
 from ..module_utils.pipeline.errors import format_list
+from ..module_utils.pipeline.options import Option
 from ..module_utils.systems.node import health
 from ..module_utils.systems.node.types import State
 from ..plugin_utils.output import print_section
 from ..plugin_utils.results import list_hosts, read_results
 from ..plugin_utils.step import StepAction
-from ..plugin_utils.variables import Option, to_builtin
+from ..plugin_utils.variables import to_builtin
 
 
 class ActionModule(StepAction):

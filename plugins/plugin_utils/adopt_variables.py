@@ -7,15 +7,17 @@ from __future__ import annotations
 import re
 import textwrap
 from collections.abc import Mapping, Sequence
+from types import MappingProxyType
 
 import yaml
 
 from ..module_utils.catalogue.acceptance import VARIABLE
 from ..module_utils.pipeline.adoption import Expression, Value
-from .variables import Option
+from ..module_utils.pipeline.options import Option
 
 _WIDTH = 160
 _COMMENT_WIDTH = 118
+_NO_TEXTS: Mapping[str, str] = MappingProxyType({})
 
 
 class _Dumper(yaml.SafeDumper):
@@ -45,7 +47,7 @@ _Dumper.add_representer(list, _represent_list)
 
 
 def format_yaml(
-    variables: Mapping[str, Value], comments: Mapping[str, str] = {}, accepted: Mapping[str, str] = {}
+    variables: Mapping[str, Value], comments: Mapping[str, str] = _NO_TEXTS, accepted: Mapping[str, str] = _NO_TEXTS
 ) -> str:
     """Return a file of variables. Ansible evaluates only the strings of the type ``Expression``.
 

@@ -12,7 +12,8 @@ from typing import TypedDict, Union
 from ansible.module_utils.common.yaml import yaml_load
 
 from ..module_utils.pipeline.errors import ValidationError
-from .variables import ROLES, Option
+from ..module_utils.pipeline.options import Option
+from .variables import ROLES
 
 _FAMILIES = ("Debian", "RedHat")
 #: a variable in one of these files

@@ -8,9 +8,10 @@ from collections.abc import Mapping
 from functools import cache
 
 from ..module_utils.pipeline.errors import ValidationError, raise_errors, suggest
+from ..module_utils.pipeline.options import Option
 from ..module_utils.pipeline.types import Variables
 from ..module_utils.systems.pacemaker.config.cib.types import CONFIGURATION_KEYS
-from .variables import Option, load_options, resolve_variables
+from .variables import load_options, resolve_variables
 
 
 @cache

@@ -15,13 +15,14 @@ from ansible.plugins.action import ActionBase
 from ansible.template import Templar
 
 from ..module_utils.pipeline.errors import explain_missing_sudo
+from ..module_utils.pipeline.options import Option
 from ..module_utils.pipeline.system import AnySystem
 from ..module_utils.pipeline.types import Arguments, Request, Variables
 from .ansible_internals import add_facts, get_raw_variables, list_extra_names
 from .no_log import Result, run_hidden
 from .request import read_request
 from .systems import SYSTEMS
-from .variables import Option, to_builtin
+from .variables import to_builtin
 
 TAGS = ("install", "config", "verify")
 #: The steps that a verb can leave out, in their order.

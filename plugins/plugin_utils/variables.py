@@ -15,8 +15,7 @@ from ansible.template import Templar
 from ..module_utils.pipeline.addresses import strip_prefixes
 from ..module_utils.pipeline.errors import ValidationError, check_unique_names, find_nearest, raise_errors
 from ..module_utils.pipeline.inventory import ROLES as ROLES_OF_SYSTEM
-from ..module_utils.pipeline.options import Option as Option  # noqa: PLC0414  # The actions take it from here.
-from ..module_utils.pipeline.options import convert_value
+from ..module_utils.pipeline.options import Option, convert_value
 from ..module_utils.pipeline.other_roles import check_other_shape
 from ..module_utils.pipeline.types import Variables
 

@@ -80,7 +80,7 @@ def copy_known_file(source: str, target: str, sha256: str) -> None:
 def clone_file(source: str, target: str) -> None:
     """Copy a file with its owner, mode, times and labels, or a link as a link. Skips anything else. Raises OSError."""
     make_directories(os.path.dirname(target))
-    with open_parent(source) as (parent, name), _open_entry(parent, name, os.O_PATH | os.O_NOFOLLOW) as entry:
+    with open_parent(source) as place, _open_entry(*place, os.O_PATH | os.O_NOFOLLOW) as entry:
         status = os.fstat(entry)
         if stat.S_ISLNK(status.st_mode):
             remove_file(target)

@@ -64,7 +64,8 @@ def _describe_values(routers: dict[str, Router], keyword: str) -> list[Value]:
 def _check_agreement(facts: KeepalivedFacts) -> Iterator[Finding]:
     hosts = [member.host for member in facts.members if member.files and not member.files["unreadable"]]
     for name, routers in _index_instances(facts).items():
-        first_host, first = next(iter(routers.items()))
+        first_host, *_others = routers
+        first = routers[first_host]
         if missing := [host for host in hosts if host not in routers]:
             text = f"{name} is missing on {', '.join(missing)}"
             yield Finding(first_host, text, get_location(first), name, remedy="All members need it")

@@ -47,7 +47,7 @@ def _check_announcements(facts: RedisFacts) -> Iterator[Outcome]:
     users: dict[tuple[str, str], list[tuple[str, str]]] = {}
     for member, files in list_files(facts):
         for entry in files["announcements"]:
-            for port in {entry["port"], entry["announced"]}:
+            for port in dict.fromkeys((entry["port"], entry["announced"])):
                 users.setdefault((member.host, port), []).append((member.instance, entry["directive"]))
     for member, files in list_files(facts):
         for entry in files["announcements"]:

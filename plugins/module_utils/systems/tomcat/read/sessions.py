@@ -154,7 +154,7 @@ def find_session_cookie(url: str, host: str, expected: str, routes: Sequence[str
             session_id = get_session_id(response, name, "")
             session = parse_session_id(session_id)
             if session.name and session.route in routes:
-                cookies = "; ".join(f"{cookie}={session_id}" for cookie in {expected, name})
+                cookies = "; ".join(f"{cookie}={session_id}" for cookie in dict.fromkeys((expected, name)))
                 next_id = get_session_id(fetch(url, host, cookies), name, session_id)
                 return name if parse_session_id(next_id).name == session.name else ""
     return ""

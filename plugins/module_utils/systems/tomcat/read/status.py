@@ -86,8 +86,8 @@ class _RootConnection(http.client.HTTPConnection):
 
 
 class _RootHandler(urllib.request.HTTPHandler):
-    def http_open(self, request: urllib.request.Request) -> http.client.HTTPResponse:
-        return self.do_open(_RootConnection, request)
+    def http_open(self, req: urllib.request.Request) -> http.client.HTTPResponse:
+        return self.do_open(_RootConnection, req)
 
 
 def send_command(url: str, command: str, **arguments: object) -> str:

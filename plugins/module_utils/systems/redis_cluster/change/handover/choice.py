@@ -76,13 +76,16 @@ def choose_failback(lines: Sequence[NodeLine], statuses: Mapping[str, Status]) -
     for crowded, count in counts.most_common():
         if count < average + 1:
             break
-        # A search by breadth: the list grows in the loop.
+        # A search by breadth.
+        reached = {crowded}
         sources = [crowded]
-        for source in sources:
+        while sources:
+            source = sources.pop(0)
             for replica in movable:
                 target = machines[replica.id]
-                if machines[replica.master] == source and target not in sources:
+                if machines[replica.master] == source and target not in reached:
                     if counts[target] + 1 < count:
                         return replica
+                    reached.add(target)
                     sources.append(target)
     return None
