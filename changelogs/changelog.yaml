@@ -309,8 +309,9 @@ releases:
     changes:
       breaking_changes:
       - Step 1 of the upgrade - with 1.0.0, finish each interrupted run, and see that
-        ``SYSTEM_verify`` passes. Back up Redis and Elasticsearch. There is no way
-        back, because 1.0.0 cannot read the records that 2.0.0 writes on the nodes.
+        ``SYSTEM_verify`` passes. Run ``redis_cluster_backup`` and ``elasticsearch_backup``.
+        There is no way back, because 1.0.0 cannot read the records that 2.0.0 writes
+        on the nodes.
       - Step 2 of the upgrade - install 2.0.0 on all controllers, and follow the entries
         below. The first example of each system needs no change. Add new features,
         such as ``health_checks``, only after the upgrade. A later run of 1.0.0 takes
@@ -321,10 +322,10 @@ releases:
         it without these options. Do that before you use a verb or a drill.
       - Step 4 of the upgrade - expect these restarts, one node at a time. heartbeat
         hands over its groups, and restarts; the services of a group restart with
-        each move. Each Redis instance, Elasticsearch node and Tomcat restarts. keepalived
-        and Apache only reload. corosync, Pacemaker and their resources go on. If
-        no other node can take over, the plan refuses a restart, and prints how to
-        accept it.
+        each move. Each Redis instance, Elasticsearch node and Tomcat restarts. Apache
+        only reloads. So does keepalived, except in the case of scripts that is named
+        below. corosync, Pacemaker and their resources go on. If no other node can
+        take over, the plan refuses a restart, and prints how to accept it.
       - all playbooks - ``--check`` fails if the cluster is not healthy and the plan
         has no step, as the run itself would. Repair the cluster first.
       - all playbooks - if a verb or verify works on several clusters, ``ha_result``
@@ -340,7 +341,8 @@ releases:
         for its one risk.
       - all roles - a change is refused if root would run or load a file that another
         user can change, such as an included file of Apache or a script of heartbeat.
-        Give the path that the refusal names to root.
+        The refusal names the path. Make root its owner, and let no other user write
+        to it.
       - all roles - a directory with entries that the role has not written keeps its
         owner and mode. If these do not fit, the plan refuses, and says what to set.
       - all roles - a host in two clusters of one system is refused. Take it out of
@@ -553,6 +555,8 @@ releases:
         the run creates.
       - heartbeat - a power loss moves the VIP if the only link is a direct cable,
         and the interface of the VIP has no other address.
+      - heartbeat - drain and move are refused at once if the other node has a masked
+        or missing unit.
       - heartbeat - verify fails if ``heartbeat.pyz`` is damaged or missing while
         the daemon runs.
       - heartbeat - with ``heartbeat_ipfail_enabled``, the return of a ping node that
@@ -585,6 +589,7 @@ releases:
         openings of the other.
       - node - the first run of an adopted cluster was refused on a host with another
         system of these roles.
+      - node - the plan names a port that the firewall will no longer close.
       - node - the plan says when openings go into your own firewall.
       - node - two clusters of one system on a host, or at one qnetd, replaced the
         firewall openings of each other. Run the playbook of each once.
@@ -661,7 +666,8 @@ releases:
       - keepalived - if a run is interrupted just after it has repaired a unit that
         was edited by hand, keepalived is not restarted. Run ``keepalived_restart``.
       - keepalived - verify does not know the result of a notify line in ``extra``
-        or in your own template, and warns of that. Use the key ``notify``.
+        or in your own template, and warns of that. Use the key ``notify``, and take
+        its lines from the template of 2.0.0.
       - keepalived and heartbeat - the VIP stays on a node whose firewall drops new
         connections and admits established ones. Verify fails then, so run it after
         each change of a firewall.

@@ -60,16 +60,17 @@ minor_changes:
   - verify and drill - they ask for the page of a health check. The drill also asks for a URL in ``ha_client_ports``.
 
 breaking_changes:
-  - Step 1 of the upgrade - with 1.0.0, finish each interrupted run, and see that ``SYSTEM_verify`` passes. Back up Redis and Elasticsearch. There is
-    no way back, because 1.0.0 cannot read the records that 2.0.0 writes on the nodes.
+  - Step 1 of the upgrade - with 1.0.0, finish each interrupted run, and see that ``SYSTEM_verify`` passes. Run ``redis_cluster_backup`` and
+    ``elasticsearch_backup``. There is no way back, because 1.0.0 cannot read the records that 2.0.0 writes on the nodes.
   - Step 2 of the upgrade - install 2.0.0 on all controllers, and follow the entries below. The first example of each system needs no change. Add new
     features, such as ``health_checks``, only after the upgrade. A later run of 1.0.0 takes security fixes back, and then calls
     ``record.json`` damaged. Do not remove that file. Run 2.0.0 again.
   - Step 3 of the upgrade - take one cluster at a time, back ends first, and keepalived last. Run its main playbook with ``--check --diff``, read the
     plan, and run it without these options. Do that before you use a verb or a drill.
   - Step 4 of the upgrade - expect these restarts, one node at a time. heartbeat hands over its groups, and restarts; the services of a group restart
-    with each move. Each Redis instance, Elasticsearch node and Tomcat restarts. keepalived and Apache only reload. corosync, Pacemaker and their
-    resources go on. If no other node can take over, the plan refuses a restart, and prints how to accept it.
+    with each move. Each Redis instance, Elasticsearch node and Tomcat restarts. Apache only reloads. So does keepalived, except in the case
+    of scripts that is named below. corosync, Pacemaker and their resources go on.
+    If no other node can take over, the plan refuses a restart, and prints how to accept it.
   - all playbooks - ``--check`` fails if the cluster is not healthy and the plan has no step, as the run itself would. Repair the cluster first.
   - all playbooks - if a verb or verify works on several clusters, ``ha_result`` has a list in ``clusters``. For one cluster it is as before.
   - all playbooks - without ``target``, a playbook takes all clusters of its system that the inventory names in ``SYSTEM_group`` or
@@ -79,7 +80,7 @@ breaking_changes:
     ``redis_cluster_allow_unsafe_change``, ``elasticsearch_allow_unsafe_change``, ``tomcat_allow_unsafe_change`` and ``tomcat_allow_data_loss`` are
     removed. If one is on, the run stops. Delete them. A refusal now prints the ``ha_accept`` for its one risk.
   - all roles - a change is refused if root would run or load a file that another user can change, such as an included file of Apache or a script of
-    heartbeat. Give the path that the refusal names to root.
+    heartbeat. The refusal names the path. Make root its owner, and let no other user write to it.
   - all roles - a directory with entries that the role has not written keeps its owner and mode. If these do not fit, the plan refuses, and says what
     to set.
   - all roles - a host in two clusters of one system is refused. Take it out of one.
@@ -292,6 +293,8 @@ bugfixes:
     ``ExecStartPre``.
   - tomcat - verify no longer advises to mount a page of a site that it was told not to ask.
   - tomcat - verify no longer fails for a redirect to a TLS proxy, or for the 401 of a container login.
+  - heartbeat - drain and move are refused at once if the other node has a masked or missing unit.
+  - node - the plan names a port that the firewall will no longer close.
   - uninstall - it also removed a second cluster of the same system from a host. It now refuses.
 
 known_issues:
@@ -317,7 +320,8 @@ known_issues:
     always gives it up.
   - keepalived - if a run is interrupted just after it has repaired a unit that was edited by hand, keepalived is not restarted. Run
     ``keepalived_restart``.
-  - keepalived - verify does not know the result of a notify line in ``extra`` or in your own template, and warns of that. Use the key ``notify``.
+  - keepalived - verify does not know the result of a notify line in ``extra`` or in your own template, and warns of that. Use the key ``notify``,
+    and take its lines from the template of 2.0.0.
   - keepalived and heartbeat - the VIP stays on a node whose firewall drops new connections and admits established ones. Verify fails then, so run it
     after each change of a firewall.
   - keepalived, heartbeat and pacemaker - verify tests the configuration of nginx, Apache and HAProxy only where they are stopped. Test it yourself
