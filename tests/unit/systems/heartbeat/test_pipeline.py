@@ -69,6 +69,22 @@ def test_the_holder_is_not_restarted_when_its_group_has_failed_on_the_other_node
     assert [step[0] for step in pair.list_steps()] == ["n2", "n1"]
 
 
+@pytest.mark.parametrize(("load_state", "hosts"), [("not-found", ["n1"]), ("masked", ["n1"]), ("masked", ["n1", "n2"])])
+def test_the_holder_is_not_restarted_when_the_other_node_cannot_start_a_unit(load_state: str, hosts: list[str]) -> None:
+    pair = Pair()
+    pair.states["n2"]["unusable_units"] = {"shop": load_state}
+    pair.validations.update(dict.fromkeys(hosts, RESTART))
+    assert "no other node is ready to take over" in pair.get_refusal()
+
+
+@pytest.mark.parametrize("name", ["shop", "systemd:shop"])
+def test_a_masked_unit_does_not_stop_the_change_that_removes_it(name: str) -> None:
+    pair = Pair()
+    pair.states["n2"]["unusable_units"] = {"shop": "masked"}
+    pair.validations = {"n1": {**RESTART, "ending_services": [name]}, "n2": RESTART}
+    assert [step[0] for step in pair.list_steps(acceptance=consent("service-ends"))] == ["n2", "n1"]
+
+
 def test_new_nodes_start_together() -> None:
     pair = Pair()
     pair.states = {name: pair.make_idle(name) for name in pair.members}

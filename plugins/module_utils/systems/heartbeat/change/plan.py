@@ -142,19 +142,22 @@ def _check_splits(cluster: HeartbeatCluster) -> list[Finding]:
 
 def _check_takeover(cluster: HeartbeatCluster) -> list[Finding]:
     validations = cluster.validations
-    # A node on which a group has failed cannot take it, unless this run changes that node first.
-    ready = [
-        host
-        for host, state in cluster.states.items()
-        if state.get("state") == "active"
-        and host not in list_drained(cluster.states)
-        and (
-            validations[host]["action"] != "none"
-            or all(group["state"] != "failed" for group in state["status"]["groups"])
-        )
-    ]
+    ready = [host for host in cluster.states if _can_take_over(cluster, host)]
     restarts = {host: entry["reasons"] for host, entry in validations.items() if entry["action"] == "restart"}
     return vips.check_takeover(restarts, _get_held(cluster), ready, list_replicas(cluster.states))
+
+
+def _can_take_over(cluster: HeartbeatCluster, host: str) -> bool:
+    """Return whether a node could start the groups, after its own turn in this run."""
+    state = cluster.states[host]
+    if state.get("state") != "active" or host in list_drained(cluster.states):
+        return False
+    unusable = state.get("unusable_units", {})
+    if cluster.validations[host]["action"] == "none":
+        return not unusable and all(group["state"] != "failed" for group in state["status"]["groups"])
+    # The change may be what repairs a group, or installs a unit. But no run removes a mask.
+    ending = [name.removeprefix("systemd:") for name in _list_ending(cluster)]
+    return all(name in ending for name, load_state in unusable.items() if load_state == "masked")
 
 
 def _list_ending(cluster: HeartbeatCluster) -> list[str]:
