@@ -73,6 +73,22 @@ def test_the_plan_names_a_port_that_is_no_longer_closed(changes: list[dict[str, 
     assert "no longer closes tcp/8080 to others" in configs["a"]["changes"]["firewall"]["clients"]
 
 
+@pytest.mark.parametrize(
+    ("ports", "effect"),
+    [
+        ("8080-8085", "only listed sources reach tcp/8083-8085"),
+        ([8080, 8082], "the role no longer closes tcp/8081 to others"),
+        ([8080, "8081-8082"], "nothing"),
+    ],
+)
+def test_the_plan_names_only_the_ports_by_which_a_range_changes(ports: object, effect: str) -> None:
+    states = make_states()
+    shop = {"name": "shop", "protocol": "tcp", "port": "8080-8082", "from": ["a"]}
+    run_role(states, manage_firewall=True, firewall_openings=[shop])
+    configs = run_role(states, manage_firewall=True, firewall_openings=[{**shop, "port": ports}])
+    assert configs["a"]["changes"]["firewall"]["clients"] == effect
+
+
 @pytest.mark.parametrize("sign", [{"member_files": [FILES]}, {"listening_ports": [17000]}])
 def test_an_open_cluster_stays_open_also_on_a_new_node(sign: dict[str, Any]) -> None:
     configs = run_role({**make_states(**sign), **make_states("c")})

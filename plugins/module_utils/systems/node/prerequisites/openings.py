@@ -175,7 +175,7 @@ def find_blocking(openings: Sequence[ResolvedOpening], source: str, port: int) -
 
 def find_newly_restricted(openings: Sequence[ResolvedOpening], earlier: OpeningsFile) -> list[str]:
     """Return the ports, such as ``tcp/80``, that get their first opening, and so are closed to all other sources."""
-    return sorted(_list_restricted(openings) - _list_restricted(earlier.get("openings", ())))
+    return _format_ports(_list_restricted(openings) - _list_restricted(earlier.get("openings", ())))
 
 
 def find_removed_sources(openings: Sequence[ResolvedOpening], earlier: OpeningsFile) -> list[str]:
@@ -191,9 +191,22 @@ def find_removed_sources(openings: Sequence[ResolvedOpening], earlier: OpeningsF
     return _sort_sources(removed)
 
 
-def _list_restricted(openings: Iterable[ResolvedOpening]) -> set[str]:
+def _list_restricted(openings: Iterable[ResolvedOpening]) -> set[tuple[str, int]]:
     restricting = (opening for opening in openings if "0.0.0.0/0" not in opening["sources"])
-    return {f"{opening['protocol']}/{port}" for opening in restricting for port in opening["ports"]}
+    return {port for opening in restricting for port in _expand_ports(opening)}
+
+
+def _format_ports(ports: set[tuple[str, int]]) -> list[str]:
+    """Return ports as text, with neighbours joined: ``tcp/80``, ``tcp/7000-7002``."""
+    texts = []
+    for protocol, first in sorted(ports):
+        if (protocol, first - 1) in ports:
+            continue
+        last = first
+        while (protocol, last + 1) in ports:
+            last += 1
+        texts.append(f"{protocol}/{first}" if first == last else f"{protocol}/{first}-{last}")
+    return texts
 
 
 def resolve_ports(opening: Opening) -> list[str]:
