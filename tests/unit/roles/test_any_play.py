@@ -128,7 +128,9 @@ def serial_without_a_change(site: Site) -> None:
     members = site.add("blue")
     run = site.run(serial=1)
     assert (run.code, run.output.count("cluster was not checked")) == (0, len(members)), run.output
-    assert "WARNING" not in run.output
+    # ansible-core 2.16.20 prints this for its own task that checks the arguments of a role.
+    ansibles_own = "WARNING]: Using a mapping for `action` is deprecated. Use a string"
+    assert "WARNING" not in run.output.replace(ansibles_own, "")
     assert list_hosts(run, LATER_TASK) == [*members, "other"]
 
 
