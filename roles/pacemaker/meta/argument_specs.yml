@@ -1177,7 +1177,7 @@ argument_specs:
     description:
       - Asks every member and fails unless the cluster is quorate, all nodes are online, no action has failed, everything runs where it may and
         nothing twice, clones run on every node that they may run on and promotable ones have a promoted instance, fencing is on unless it was
-        disabled by O(pacemaker_without_fencing), every fence device runs and every member is one that a device fences, and no link is down. Changes nothing.
+        disabled by C(pacemaker_without_fencing), every fence device runs and every member is one that a device fences, and no link is down. Changes nothing.
   qnetd:
     short_description: Run qnetd, the server of the quorum device
     description:
