@@ -27,6 +27,11 @@ class Estate(Example):
 
     purpose: str = "estate"
 
+    @property
+    def systems(self) -> list[str]:
+        """The one system that the scripts build."""
+        return [self.system]
+
     def build(self) -> None:
         """Boot the machines, and build the healthy cluster. Raises RuntimeError."""
         self.boot()
@@ -89,11 +94,11 @@ class Estate(Example):
 def run_checkup(example: Example, levels: Collection[str] = ("high", "medium", "advice")) -> dict[str, str]:
     """Return each rule that fires -> its evidence, one ``MEMBER LOCATION TEXT`` a line.
 
-    Raises AssertionError if a secret shows, or unless there is exactly one cluster.
+    Raises AssertionError if a secret shows, or unless there is exactly one cluster of each system.
     """
     check_no_secret(example.check_playbook("steadfast.ha.checkup", "-vvv"), example.directory / "checkup")
     report = json.loads((example.directory / "checkup" / "report.json").read_text(encoding="utf-8"))
-    if [cluster["system"] for cluster in report["clusters"]] != [example.system]:
+    if sorted(cluster["system"] for cluster in report["clusters"]) != sorted(example.systems):
         raise AssertionError(f"The clusters are {report['clusters']}; not checked: {report['not_checked']}")
     lines: dict[str, list[str]] = {}
     for entry in report["findings"]:
