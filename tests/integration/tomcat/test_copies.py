@@ -50,7 +50,9 @@ def test_a_version_that_cannot_read_the_sessions_is_rolled_back(site: Any) -> No
 @pytest.mark.slow
 def test_the_backup_manager_passes_the_gate_unless_a_session_cannot_be_copied(site: Any) -> None:
     before = site.variables
-    site.apply(site.plan(manager="backup"))
+    with pytest.raises(ValidationError, match="ha_accept=replication-changes"):
+        site.plan(manager="backup")
+    site.apply(site.plan(manager="backup", accept=["replication-changes"]))
     site.wait_until_healthy()
     with open_session(site, "app1", "write=0") as cookie:
         site.apply(site.plan(environment={"BACKUP": "yes"}))
@@ -59,4 +61,4 @@ def test_the_backup_manager_passes_the_gate_unless_a_session_cannot_be_copied(si
     with open_session(site, "app1", "unserializable"), pytest.raises(ValidationError, match="not serializable"):
         site.plan(environment={})
     site.variables = before
-    site.apply(site.plan())
+    site.apply(site.plan(accept=["replication-changes"]))
