@@ -555,8 +555,8 @@ releases:
         the run creates.
       - heartbeat - a power loss moves the VIP if the only link is a direct cable,
         and the interface of the VIP has no other address.
-      - heartbeat - drain and move are refused at once if the other node has a masked
-        or missing unit.
+      - heartbeat - drain, move and a restart of the holder are refused at once if
+        the other node has a masked or missing unit.
       - heartbeat - verify fails if ``heartbeat.pyz`` is damaged or missing while
         the daemon runs.
       - heartbeat - with ``heartbeat_ipfail_enabled``, the return of a ping node that

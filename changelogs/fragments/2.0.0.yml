@@ -293,7 +293,7 @@ bugfixes:
     ``ExecStartPre``.
   - tomcat - verify no longer advises to mount a page of a site that it was told not to ask.
   - tomcat - verify no longer fails for a redirect to a TLS proxy, or for the 401 of a container login.
-  - heartbeat - drain and move are refused at once if the other node has a masked or missing unit.
+  - heartbeat - drain, move and a restart of the holder are refused at once if the other node has a masked or missing unit.
   - node - the plan names a port that the firewall will no longer close.
   - uninstall - it also removed a second cluster of the same system from a host. It now refuses.
 
