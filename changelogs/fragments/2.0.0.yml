@@ -301,6 +301,7 @@ known_issues:
   - If a host has two clusters of one system, an uninstall can remove only both, and refuses while the other is in use. To keep one, remove the other
     by hand.
   - all roles - a run costs the controller more time and memory than with 1.0.0. See ``docs/run-times.md``.
+  - all roles - a run that loses its lock finishes its present step before it stops.
   - all roles - as root on a node without sudo, set ``ansible_user`` to root.
   - all roles - if a task fails in a step of all members, such as the installation, Ansible ends the play for all hosts. To run your handlers then,
     set ``force_handlers``.
@@ -343,6 +344,8 @@ known_issues:
     ``recovery_options=3`` in ``mod_jk_worker_options`` prevents that.
   - tomcat - after a cut, a Tomcat lacks the sessions of that time, so a second drill can be refused. Run ``tomcat_restart`` first.
   - tomcat - with ``tomcat_send_options=8``, copies lack attributes of many new sessions. Verify warns, and a restart needs your consent. Use 6.
+  - tomcat - if you turn replication off, or replace ``shop`` by ``shop##2``, the present sessions end. The plan says so, and asks for no consent.
+    List both versions until the sessions of the old one have ended.
   - tomcat - copies of sessions are compared by their ids and the names of their attributes, and not by values.
   - tomcat - if the inventory has no balancer, only its secret protects the AJP port. To close it, set ``node_manage_firewall`` to true, and name your
     balancers in ``node_firewall_openings``.
