@@ -634,6 +634,8 @@ releases:
         and refuses while the other is in use. To keep one, remove the other by hand.
       - all roles - a run costs the controller more time and memory than with 1.0.0.
         See ``docs/run-times.md``.
+      - all roles - a run that loses its lock finishes its present step before it
+        stops.
       - all roles - as root on a node without sudo, set ``ansible_user`` to root.
       - all roles - if a task fails in a step of all members, such as the installation,
         Ansible ends the play for all hosts. To run your handlers then, set ``force_handlers``.
@@ -706,6 +708,9 @@ releases:
       - tomcat - if the inventory has no balancer, only its secret protects the AJP
         port. To close it, set ``node_manage_firewall`` to true, and name your balancers
         in ``node_firewall_openings``.
+      - tomcat - if you turn replication off, or replace ``shop`` by ``shop##2``,
+        the present sessions end. The plan says so, and asks for no consent. List
+        both versions until the sessions of the old one have ended.
       - tomcat - the farm deployer and the manager application delete the files of
         a mount inside ``webapps/NAME``. Mount it elsewhere.
       - tomcat - with ``tomcat_manager=backup``, or with session ids in URLs, a crash
@@ -898,4 +903,4 @@ releases:
       - description: Find the hosts of a playbook (internal).
         name: cluster_hosts
         namespace: null
-    release_date: '2027-01-01'
+    release_date: '2027-01-03'
