@@ -510,9 +510,12 @@ releases:
         ``/var/tmp``.
       - tomcat - Java now ends when its heap is full, and systemd starts it again.
         To keep it running, add ``-XX:-ExitOnOutOfMemoryError`` to ``tomcat_java_options``.
+      - tomcat - a version of an application, such as ``shop##1``, is not removed
+        while it has sessions. List it beside the new version until they have ended,
+        or add ``-e ha_accept=version-has-sessions``.
       - tomcat - another manager, membership, address or encryption of replication
         can end all sessions, and so can ``tomcat_farm``. Such a change now needs
-        ``-e ha_accept=replication-changes``.
+        ``-e ha_accept=replication-changes``. So does turning replication off.
       - tomcat - verify fails, and no Tomcat is drained or stopped, while sessions
         have no copy. A version of an application that cannot read the present sessions
         is rolled back. To go on and lose them, add ``-e ha_accept=sessions-not-copied:PATH``,
@@ -708,9 +711,6 @@ releases:
       - tomcat - if the inventory has no balancer, only its secret protects the AJP
         port. To close it, set ``node_manage_firewall`` to true, and name your balancers
         in ``node_firewall_openings``.
-      - tomcat - if you turn replication off, or replace ``shop`` by ``shop##2``,
-        the present sessions end. The plan says so, and asks for no consent. List
-        both versions until the sessions of the old one have ended.
       - tomcat - the farm deployer and the manager application delete the files of
         a mount inside ``webapps/NAME``. Mount it elsewhere.
       - tomcat - with ``tomcat_manager=backup``, or with session ids in URLs, a crash

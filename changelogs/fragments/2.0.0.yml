@@ -191,7 +191,9 @@ breaking_changes:
   - tomcat - Java now ends when its heap is full, and systemd starts it again. To keep it running, add ``-XX:-ExitOnOutOfMemoryError`` to
     ``tomcat_java_options``.
   - tomcat - another manager, membership, address or encryption of replication can end all sessions, and so can ``tomcat_farm``. Such a change now needs
-    ``-e ha_accept=replication-changes``.
+    ``-e ha_accept=replication-changes``. So does turning replication off.
+  - tomcat - a version of an application, such as ``shop##1``, is not removed while it has sessions. List it beside the new version until they have
+    ended, or add ``-e ha_accept=version-has-sessions``.
   - tomcat - verify fails, and no Tomcat is drained or stopped, while sessions have no copy. A version of an application that cannot read the present
     sessions is rolled back. To go on and lose them, add ``-e ha_accept=sessions-not-copied:PATH``, as the refusal prints it.
 
@@ -344,8 +346,6 @@ known_issues:
     ``recovery_options=3`` in ``mod_jk_worker_options`` prevents that.
   - tomcat - after a cut, a Tomcat lacks the sessions of that time, so a second drill can be refused. Run ``tomcat_restart`` first.
   - tomcat - with ``tomcat_send_options=8``, copies lack attributes of many new sessions. Verify warns, and a restart needs your consent. Use 6.
-  - tomcat - if you turn replication off, or replace ``shop`` by ``shop##2``, the present sessions end. The plan says so, and asks for no consent.
-    List both versions until the sessions of the old one have ended.
   - tomcat - copies of sessions are compared by their ids and the names of their attributes, and not by values.
   - tomcat - if the inventory has no balancer, only its secret protects the AJP port. To close it, set ``node_manage_firewall`` to true, and name your
     balancers in ``node_firewall_openings``.

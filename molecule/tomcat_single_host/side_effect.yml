@@ -34,7 +34,7 @@
     mod_jk_workers_template: my-workers.properties
     tomcat_ajp_secret: secret-of-the-tutorial
     tomcat_cluster_enabled: false
-    ha_accept: [not-sticky, no-probing]
+    scenario_accepted: [replication-changes, not-sticky, no-probing]
 
 - name: Reload a page
   hosts: mod_jk

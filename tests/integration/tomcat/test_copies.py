@@ -36,6 +36,19 @@ def test_an_object_that_cannot_be_copied_after_the_plan_stops_the_next_turn(site
 
 
 @pytest.mark.slow
+def test_a_version_is_removed_only_after_its_sessions_have_ended(site: Any) -> None:
+    first, second = ({"name": name, "file": f"{site.place}/shop.war"} for name in ("shop", "shop##2"))
+    site.apply(site.plan(applications=[first, second]))
+    site.wait_until_healthy()
+    with (
+        open_session(site, "app1", "write=0"),
+        pytest.raises(ValidationError, match="shop##2 would be removed, but it has sessions"),
+    ):
+        site.plan(applications=[first])
+    site.apply(site.plan(applications=[first]))
+
+
+@pytest.mark.slow
 def test_a_version_that_cannot_read_the_sessions_is_rolled_back(site: Any) -> None:
     with open_session(site, "app1", "bits") as cookie:
         plan = site.plan(environment={"JAVA_OPTS": "-Djdk.serialFilter=!java.util.BitSet"})

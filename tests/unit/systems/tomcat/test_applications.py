@@ -17,6 +17,7 @@ from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import Plan
 from module_utils.pipeline.types import Request
 from module_utils.systems.tomcat.change.catalina.sandbox import summarize_log
+from module_utils.systems.tomcat.change.plan import plan_change
 from module_utils.systems.tomcat.config.file_set import File, FileSet
 from module_utils.systems.tomcat.read.ajp import Response
 from module_utils.systems.tomcat.system import TOMCAT
@@ -53,6 +54,27 @@ def test_the_tomcat_with_the_only_copy_stops_only_with_consent(tmp_path: Path) -
         plan_restart(nodes, "app2", Acceptance(["sessions-not-copied:/shop"]))
     assert "are lost" in plan_restart(nodes, "app2", consent("sessions-not-copied:/shop")).steps[0].clients
     assert "Mount one" not in str(judge_states(TOMCAT, nodes.read_states()).not_checked)
+
+
+@pytest.mark.parametrize(
+    ("descriptor", "reports", "refusal"),
+    [
+        ("<distributable/>", ("has shop 0", "has shop 3"), "it has sessions"),
+        ("<distributable/>", ("has shop 0", ""), "it may have sessions"),
+        ("<distributable/>", ("has shop 0", "has shop 0\nhas cart 3"), ""),
+        # Each restart ends these sessions.
+        ("", ("", ""), ""),
+    ],
+)
+def test_a_version_with_sessions_is_replaced_only_with_consent(
+    tmp_path: Path, descriptor: str, reports: tuple[str, str], refusal: str
+) -> None:
+    old = Nodes(tmp_path, applications=declare(tmp_path, shop=descriptor))
+    old.comparisons = dict(zip(("app1", "app2"), reports))
+    new = Nodes(tmp_path, applications=declare(tmp_path, **{"shop##2": descriptor}))
+    findings = plan_change(dataclasses.replace(new.build_cluster(), states=old.read_states())).findings
+    assert [finding.name for finding in findings] == (["version-has-sessions:shop"] if refusal else [])
+    assert all(refusal in finding.text and finding.refusal == "consent" for finding in findings)
 
 
 def test_a_tomcat_that_cannot_compare_is_judged_by_its_log(tmp_path: Path) -> None:

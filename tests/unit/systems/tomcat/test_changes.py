@@ -152,16 +152,17 @@ def describe_change(changes: dict[str, Any], accept: Sequence[str] = (), **more:
         is_own = name in ("tomcat_address", "tomcat_cluster_address")
         (variables["hosts"]["app1"] if is_own else variables)[name.removeprefix("tomcat_")] = value
     try:
-        plan = model.plan(variables, accept=[*accept, "service-ends", "replication-changes"])
+        plan = model.plan(variables, accept=[*accept, "service-ends", "replication-changes", "version-has-sessions"])
     except ValidationError as error:
         return f"refused: {' '.join(error.messages)}"
     effects = "; ".join(sorted({step.clients for step in plan.steps} - {"nothing"}))
     # Whatever the variable: consent is needed if, and only if, the shop ends.
     is_ending = bool(re.search(r"no answer for \S*/shop", effects))
     assert any(finding.rule == "service-ends" for finding in plan.findings) == is_ending
-    # Who switches replication off has asked for sessions that end.
-    is_surprise = "sessions may end" in effects and changes.get("tomcat_cluster_enabled", True)
-    assert any(finding.rule == "replication-changes" for finding in plan.findings) == is_surprise
+    # The same for sessions that have copies now.
+    loses_sessions = bool(re.search(r"sessions (?!without a copy)[^;]*end", effects))
+    consents = {finding.rule for finding in plan.findings} & {"replication-changes", "version-has-sessions"}
+    assert bool(consents) == loses_sessions
     if not effects:
         for action in model.list_actions(plan):
             model.apply_action(*action)

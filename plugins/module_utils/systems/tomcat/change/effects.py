@@ -8,7 +8,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from fnmatch import fnmatchcase
 
 from ..config.catalina.instances import is_found_unit
-from ..config.catalina.war import to_context_path
 from ..config.mod_jk.mounts import find_worker
 from ..config.mod_jk.parser import ParsedBalancer, parse_rendered
 from ..config.mod_jk.types import Page
@@ -47,13 +46,7 @@ def list_restart_effects(
             if is_forced and not workers[host].keys().isdisjoint(worker.members):
                 yield "its users get 503 until it is back (sticky_session_force)"
     for name in batch.start:
-        state = rollout.find_serving_state(name)
-        target = rollout.targets[name]
-        if state:
-            for application in state["applications"]:
-                # Sessions belong to the name with its version, not to the path.
-                if application not in target["applications"] and to_context_path(application) in target["paths"]:
-                    yield f"sessions of {application} end"
+        yield from (f"sessions of {application} end" for application in rollout.list_replaced_versions(name))
         listeners = [listener for listener, _line in instances[name].server.listeners]
         if any(listener.kind == "http" and not is_loopback(listener.address) for listener in listeners):
             yield "connections to its HTTP port end"

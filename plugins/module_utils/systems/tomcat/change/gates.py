@@ -64,6 +64,11 @@ REPLICATION_CHANGES = Gate(
     "Tomcats get other settings for replication",
     "Old and new instances may not share their sessions, and then users are logged out",
 )
+VERSION_HAS_SESSIONS = Gate(
+    "version-has-sessions",
+    "A version of an application is removed while it has sessions",
+    "Its users are logged out, because the other version does not get their sessions",
+)
 GATES = (
     REMOVAL_WITHOUT_SPARE,
     RESTART_WITHOUT_SPARE,
@@ -75,6 +80,7 @@ GATES = (
     MEMBERS_UNKNOWN,
     SESSION_FILTER_ADDED,
     REPLICATION_CHANGES,
+    VERSION_HAS_SESSIONS,
     *endings.GATES,
 )
 
@@ -219,13 +225,31 @@ def check_new_filters(rollout: Rollout, ids: Sequence[str]) -> Iterator[Finding]
 
 
 def check_new_replication(rollout: Rollout) -> Iterator[Finding]:
-    """Yield a finding if instances that share their sessions now and afterwards may not do so during the change."""
-    present = {name: state["replication"] for name in rollout.targets if (state := rollout.find_serving_state(name))}
-    sharing = [name for name, settings in present.items() if settings and list(present.values()).count(settings) > 1]
-    changing = [name for name in sharing if rollout.targets[name]["replication"] and rollout.has_new_replication(name)]
+    """Yield a finding if instances that share their sessions now may not do so during the change, or after it."""
+    changing = [name for name in _find_sharing_instances(rollout) if rollout.has_new_replication(name)]
     if changing:
         text = f"the settings for replication change on {', '.join(changing)}, so the present sessions may end"
         yield REPLICATION_CHANGES.refuse("", text, "Keep the <Cluster> of server.xml until a maintenance window")
+
+
+def check_replaced_versions(rollout: Rollout) -> Iterator[Finding]:
+    """Yield the versions that would end with sessions which outlive other restarts."""
+    for name, state in _find_sharing_instances(rollout).items():
+        counts = state["copies"]["session_counts"] if state["copies"] else {}
+        for application in rollout.list_replaced_versions(name):
+            if application in state["not_replicated"] or counts.get(application) == 0:
+                continue
+            verb = "has" if application in counts else "may have"
+            text = f"{application} would be removed, but it {verb} sessions. No other version gets them"
+            remedy = f"Keep {application} beside the new version in tomcat_applications, until its sessions have ended"
+            yield VERSION_HAS_SESSIONS.refuse("", text, remedy, subject=application)
+
+
+def _find_sharing_instances(rollout: Rollout) -> dict[str, InstanceState]:
+    """Return the present states of the instances that share their sessions with another one."""
+    states = {name: state for name in rollout.targets if (state := rollout.find_serving_state(name))}
+    settings = [state["replication"] for state in states.values() if state["replication"]]
+    return {name: state for name, state in states.items() if settings.count(state["replication"]) > 1}
 
 
 def check_intermediate_files(host: str, config: BalancerConfig, step: int, rollout: Rollout) -> Iterator[Finding]:

@@ -171,6 +171,7 @@ class RollingChange:
         self.findings += gates.check_active_workers(self._cluster, self.rollout)
         self.findings += gates.check_firewall(self._cluster, self.rollout)
         self.findings += gates.check_endings(self._cluster, self.rollout)
+        self.findings += gates.check_replaced_versions(self.rollout)
         self._plan_stopped_instances()
         hosts = {name.rpartition("/")[0] for name in leaving}
         others = self._cluster.find_other_clusters(sorted(hosts.difference(self._cluster.members)))

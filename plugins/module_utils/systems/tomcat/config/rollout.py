@@ -11,6 +11,7 @@ from typing import Optional
 from ..types import State
 from .catalina.instances import is_found_unit
 from .catalina.types import InstanceState
+from .catalina.war import to_context_path
 from .mod_jk.types import WorkerState, WorkerUse
 from .states import collect_instances
 
@@ -96,6 +97,19 @@ class Rollout:
             target["replication"],
             target["receiver"],
         )
+
+    def list_replaced_versions(self, name: str) -> list[str]:
+        """Return the applications that an instance loses while another version serves their path.
+
+        Sessions belong to the name with its version, not to the path.
+        """
+        state = self.find_serving_state(name)
+        target = self.targets[name]
+        return [
+            application
+            for application in (state["applications"] if state else [])
+            if application not in target["applications"] and to_context_path(application) in target["paths"]
+        ]
 
     def list_clustered_instances(self) -> list[str]:
         """Return the instances that run now, and that have the settings with which all will share sessions."""

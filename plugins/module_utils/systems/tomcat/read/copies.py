@@ -29,7 +29,7 @@ def read_copies(unit: InstanceUnit, peers: Sequence[Peer]) -> Copies:
     """Let an instance of the role compare its sessions with those of its members."""
     key = read_request_key(unit.base, unit.pid)
     if not key:
-        return Copies(gaps=[], errors=[], is_partial=True)
+        return Copies(session_counts={}, gaps=[], errors=[], is_partial=True)
     tomcat = describe_unit(unit)
     try:
         with acting_as(tomcat.account):
@@ -46,11 +46,11 @@ def read_copies(unit: InstanceUnit, peers: Sequence[Peer]) -> Copies:
             uid=unit.uid,
         )
     except (ajp.AjpError, ParseError) as error:
-        return Copies(gaps=[], errors=[f"{PAGE} does not answer: {error}"], is_partial=False)
+        return Copies(session_counts={}, gaps=[], errors=[f"{PAGE} does not answer: {error}"], is_partial=False)
     text = response.body[:_MAX_BYTES].decode(errors="replace")
     if "end" not in text.splitlines():
         reason = f"{PAGE} answers with {response.status}. No valve may keep 127.0.0.1 from that page"
-        return Copies(gaps=[], errors=[reason], is_partial=False)
+        return Copies(session_counts={}, gaps=[], errors=[reason], is_partial=False)
     return _parse_copies(text, peers)
 
 
@@ -59,6 +59,7 @@ def _parse_copies(text: str, peers: Sequence[Peer]) -> Copies:
     for kind, name, count, address, port in re.findall(rf"(?m)^(lacks|differs) {_SESSIONS} {_MEMBER}$", text):
         rows.append((kind, name, count, identify_member(address, int(port), peers)))
     return Copies(
+        session_counts={name: int(count) for name, count in re.findall(rf"(?m)^has {_SESSIONS}$", text)},
         gaps=[
             Gap(kind=kind, path=to_context_path(name) or "/", count=int(count), source=source)
             for kind, name, count, source in rows

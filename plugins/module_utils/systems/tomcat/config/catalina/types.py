@@ -272,6 +272,8 @@ class Gap(TypedDict):
 class Copies(TypedDict):
     """What an instance has found when it compared its sessions with those of its members."""
 
+    #: name of an application -> how many of its sessions here have a login or an attribute
+    session_counts: dict[str, int]
     gaps: list[Gap]
     #: why the comparison has failed, for all members or for one
     errors: list[str]
