@@ -468,9 +468,10 @@ releases:
       - node - the default of ``node_firewall_addresses`` drops a prefix length from
         ``node_addresses``. You need to do nothing.
       - node - the strategy ``free`` is refused, as in the other roles. Use ``linear``.
-      - node - where the bus of Redis and the cluster ports of Tomcat are closed,
+      - node - where the cluster ports of Redis, Elasticsearch and Tomcat are closed,
         only root and the service user reach them from a member. Run a monitoring
-        check of these ports as root.
+        check of these ports as root. Only these users can answer on the client ports
+        and on AJP at the address of a member.
       - node - while ``node_manage_firewall`` is not set, a new cluster of Redis,
         Elasticsearch or Tomcat gets nftables, and the ports that only members need
         are closed to others. Set it to false to turn that off. A cluster of 1.0.0
@@ -693,12 +694,13 @@ releases:
         to ``always`` if that matters.
       - redis_cluster - a run only warns of ``masters-on-one-machine``, which the
         failback ends. ``redis_cluster_verify`` fails for it.
-      - redis_cluster - without TLS, a local user who listens on the port of a stopped
-        instance gets the password of clients on hosts that are no members. That includes
-        the probe of a drill there. If you do not trust local users, turn on TLS.
       - redis_cluster, elasticsearch - ``--check`` does not test whether a restore
         or the shards of a node have room, and warns of that. The real run tests it
         first.
+      - redis_cluster, elasticsearch, tomcat - a local user can take the port of a
+        stopped daemon, and read what clients send without TLS, on loopback or where
+        the role has closed no cluster port. If you do not trust local users, turn
+        on TLS, or set ``node_manage_firewall`` to true for a cluster.
       - site - keepalived is always built last. If applications need its VIP first,
         as for a database, run the playbooks of the systems in your own order.
       - tomcat - a client that repeats a request which fills the heap can end each
@@ -831,8 +833,9 @@ releases:
       - mod_jk - a local user of a balancer could redirect a worker, and so get the
         AJP secret and the requests of all users.
       - node - a local user of a member could use the closed bus of Redis and the
-        cluster ports of Tomcat. On the port of a stopped Redis, they got the password
-        from the other members.
+        cluster ports of Tomcat. On the port of a stopped Redis, Elasticsearch or
+        Tomcat, they got the passwords of the clients, the AJP secret, and the requests
+        of users.
       - node - a stop or the first start of ``nftables.service`` removed the rules
         of the role.
       - node - with ``node_manage_firewall``, the openings were put before the rules

@@ -163,8 +163,8 @@ breaking_changes:
     A value in the inventory now also counts in the playbooks of the systems.
   - node - the default of ``node_firewall_addresses`` drops a prefix length from ``node_addresses``. You need to do nothing.
   - node - the strategy ``free`` is refused, as in the other roles. Use ``linear``.
-  - node - where the bus of Redis and the cluster ports of Tomcat are closed, only root and the service user reach them from a member. Run a
-    monitoring check of these ports as root.
+  - node - where the cluster ports of Redis, Elasticsearch and Tomcat are closed, only root and the service user reach them from a member. Run a
+    monitoring check of these ports as root. Only these users can answer on the client ports and on AJP at the address of a member.
   - node - while ``node_manage_firewall`` is not set, a new cluster of Redis, Elasticsearch or Tomcat gets nftables, and the ports that only members
     need are closed to others. Set it to false to turn that off. A cluster of 1.0.0 keeps its open ports, and the plan warns of them.
   - node - with ``node_manage_firewall``, the openings leave a chain of nftables whose last rule only blocks listed sources. Before the upgrade, check
@@ -216,8 +216,8 @@ security_fixes:
   - heartbeat daemon - the log and the metrics file followed the links of other accounts.
   - keepalived - a local user could forge the state of keepalived with a file in ``/tmp``.
   - mod_jk - a local user of a balancer could redirect a worker, and so get the AJP secret and the requests of all users.
-  - node - a local user of a member could use the closed bus of Redis and the cluster ports of Tomcat. On the port of a stopped Redis, they got the
-    password from the other members.
+  - node - a local user of a member could use the closed bus of Redis and the cluster ports of Tomcat. On the port of a stopped Redis, Elasticsearch or
+    Tomcat, they got the passwords of the clients, the AJP secret, and the requests of users.
   - node - a stop or the first start of ``nftables.service`` removed the rules of the role.
   - node - with ``node_manage_firewall``, the openings were put before the rules of an nftables chain that only blocks listed sources, so blocked
     hosts reached the service.
@@ -337,8 +337,8 @@ known_issues:
   - pacemaker - with ``pgsqlms``, the cluster stays down after all nodes have crashed. Allow the start as ``docs/examples/postgresql.md`` shows.
   - redis_cluster - a master that is back from a power failure before a failover lacks the writes of its last second, and its replica copies that. Set
     ``redis_cluster_append_fsync`` to ``always`` if that matters.
-  - redis_cluster - without TLS, a local user who listens on the port of a stopped instance gets the password of clients on hosts that are no members.
-    That includes the probe of a drill there. If you do not trust local users, turn on TLS.
+  - redis_cluster, elasticsearch, tomcat - a local user can take the port of a stopped daemon, and read what clients send without TLS, on loopback or
+    where the role has closed no cluster port. If you do not trust local users, turn on TLS, or set ``node_manage_firewall`` to true for a cluster.
   - redis_cluster, elasticsearch - ``--check`` does not test whether a restore or the shards of a node have room, and warns of that. The real run
     tests it first.
   - site - keepalived is always built last. If applications need its VIP first, as for a database, run the playbooks of the systems in your own order.

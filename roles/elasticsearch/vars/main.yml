@@ -14,7 +14,12 @@ __elasticsearch_needs:
   # Java looks it up at its start.
   own_name: "{{ ansible_facts.nodename | default('') }}"
   firewall:
-    member_ports: {openings: [elasticsearch transport], files: "{{ elasticsearch_config_dir }}/jvm.options.d/steadfast.options"}
+    member_ports:
+      openings: [elasticsearch transport]
+      files: "{{ elasticsearch_config_dir }}/jvm.options.d/steadfast.options"
+      guarded: {elasticsearch transport: [elasticsearch transport, elasticsearch http]}
+      users: ["{{ elasticsearch_service_user }}"]
+      has_loopback: false
     optional_openings: [elasticsearch http]
     client_ports: ["{{ elasticsearch_http_port }}"]
     client_sources: "{{ elasticsearch_client_sources }}"

@@ -32,7 +32,7 @@ __tomcat_own_needs:
     member_ports:
       openings: "{{ ['tomcat ajp'] + (['tomcat cluster', 'tomcat membership'] if tomcat_cluster_enabled | bool else []) }}"
       files: "{{ tomcat_base_dir }}/*/conf/server.xml"
-      guarded: {tomcat cluster: [tomcat cluster], tomcat membership: []}
+      guarded: {tomcat cluster: [tomcat cluster, tomcat ajp], tomcat membership: []}
       users: ["{{ tomcat_user }}"]
       # Otherwise another program may have the same port on loopback.
       has_loopback: "{{ tomcat_cluster_address | default(tomcat_address, true) is match('127[.]|::1$|localhost$') }}"

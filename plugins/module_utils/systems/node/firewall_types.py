@@ -21,7 +21,7 @@ class Guard(TypedDict):
     users: list[str]
     #: those of all members
     ports: list[str]
-    #: where only these users may answer a member, which would send its password or its sessions there
+    #: where only these users may answer, because a client would send its password or its sessions there
     server_ports: list[str]
     #: whether the daemon also listens on other addresses than the one that the members know
     has_loopback: bool

@@ -5,10 +5,12 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Sequence
 from typing import Any
 
 import pytest
+import yaml
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.types import Cluster
 from module_utils.systems.node import addresses, risks, uninstall
@@ -16,6 +18,7 @@ from module_utils.systems.node.prerequisites import members
 from module_utils.uninstall.types import Footprint
 from node_plans import plan_hosts
 from node_platforms import build_params, build_state
+from pipeline_run import ROOT
 
 FILES = "/etc/steadfast-redis/*.acl"
 NEEDS = {"redis_cluster": {"firewall": {"member_ports": {"openings": ["bus"], "files": FILES}}}}
@@ -200,3 +203,25 @@ def test_other_users_are_shut_out_but_never_the_one_that_still_runs_the_daemon()
     states["a"]["listening_ports"] = [17000]
     assert run_as("cache") == [None, ["cache"]]
     assert run_as("cache") == []
+
+
+def test_a_daemon_that_listens_only_for_clients_keeps_them_until_the_end_of_the_play() -> None:
+    """Such as a Tomcat without replication, which runs as another user until the adoption has replaced it."""
+    declared = declare_redis()
+    declared["needs"]["redis_cluster"]["firewall"]["member_ports"]["guarded"] = {"bus": ["bus", "clients"]}
+    declared["openings"].append({"name": "clients", "protocol": "tcp", "port": 7000, "from": ["a"]})
+    states = make_states()
+    states["a"]["listening_ports"] = [7000]
+    changes = run_role(states, **declared, manage_firewall=True)["a"]["changes"].values()
+    files = [json.loads(change["files"][members.OPENINGS]) for change in changes]
+    assert ["guard" in content["openings"][0] for content in files] == [False, True]
+
+
+@pytest.mark.parametrize("role", ["redis_cluster", "elasticsearch", "tomcat"])
+def test_no_other_user_answers_on_any_port_of_a_daemon(role: str) -> None:
+    """Clients send a password, a secret or their sessions to whoever listens there."""
+    text = "".join((ROOT / "roles" / role / part / "main.yml").read_text() for part in ("defaults", "vars"))
+    tcp_openings = re.findall(r"name: ([a-z ]+),?\s+protocol: tcp", text.replace("'", ""))
+    (guarded,) = re.findall(r"guarded: (.+)", text)
+    assert len(tcp_openings) > 1
+    assert {name for names in yaml.safe_load(guarded).values() for name in names} == set(tcp_openings)

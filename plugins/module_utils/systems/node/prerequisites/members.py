@@ -9,6 +9,7 @@ import json
 from collections.abc import Mapping, Sequence
 
 from ....catalogue.finding import Finding
+from ....host.packet_filter import is_in_ranges
 from ....pipeline.errors import ValidationError
 from ....pipeline.plan import shorten_reasons
 from ..blocks import append_block, remove_block
@@ -194,7 +195,10 @@ def _add_guards(
     """A daemon that runs may have another user until the play has restarted it. Its guard comes at the end."""
     former_users = {entry["name"]: entry["guard"]["users"] for entry in earlier["openings"] if "guard" in entry}
     guarded = [opening for opening in current if opening["name"] in guards and opening["ports"]]
-    is_running = any(openings.list_covering(guarded, port) for port in listening_ports)
+    server_ports = [ports for opening in guarded for ports in guards[opening["name"]]["server_ports"]]
+    is_running = any(
+        openings.list_covering(guarded, port) or is_in_ranges(port, server_ports) for port in listening_ports
+    )
     for opening in guarded:
         guard = guards[opening["name"]]
         if guard["ports"] and (not is_running or former_users.get(opening["name"]) == guard["users"]):
