@@ -8,7 +8,7 @@ ansible:
       ansible_playbook:
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/build/lab/${MOLECULE_SCENARIO_NAME}/inventory.yml
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/lab/inventory
-        - --extra-vars=${STEADFAST_EXTRA:-@extra_vars.yml}
+        - --extra-vars=${STEADFAST_EXTRA:-@vars/extra.yml}
         - --inventory=${MOLECULE_SCENARIO_DIRECTORY}/inventory
   playbooks:
     prepare: prepare.yml
