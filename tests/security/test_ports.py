@@ -83,6 +83,8 @@ def test_the_first_example_has_the_ports_of_the_table_and_no_finding(system: str
             if port.startswith("tcp/"):
                 expected = results[audiences[DEFAULT_PORTS.get(port, port)]]
                 assert connect(example, node, int(port[4:])) == expected, (node, port)
+        # The role has created the service user after the rules.
+        assert not any("uid None" in shell(example, node, "nft list ruleset || true") for node in example.nodes)
         output = run_verb(example, "")
         assert not has_changed(output)
         assert list_warnings(output) == set()

@@ -18,6 +18,10 @@
         cluster_tasks: "{{ __cluster_main_plan.install_tasks }}"
       when: "'install' in __cluster_stage.tags and __cluster_main_plan.install_tasks | length > 0"
 
+    - name: Update the firewall after the installation
+      ansible.builtin.import_tasks: "{{ role_path | dirname }}/node/tasks/update_firewall.yml"
+      when: "'install' in __cluster_stage.tags and __cluster_main_plan.install_tasks | length > 0 and not ansible_check_mode"
+
     - name: Apply the configuration, and check the health of the cluster
       ansible.builtin.include_role:
         name: steadfast.ha.cluster

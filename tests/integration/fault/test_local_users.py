@@ -65,3 +65,20 @@ def test_only_the_daemon_uses_the_bus_and_answers_clients(user: str, address: st
     arguments = json.dumps([[bus, {**bus, "protocol": "udp"}], address, uid])
     command = ["unshare", "--net", sys.executable, "-c", PROGRAM, str(TOOL), arguments]
     assert subprocess.check_output(command, text=True, timeout=60).split() == expected.split()
+
+
+def test_rules_from_before_the_service_user_are_out_of_date() -> None:
+    """They admit each account that comes later."""
+    program = """
+import json, runpy, subprocess, sys
+tool = runpy.run_path(sys.argv[1])
+openings = json.loads(sys.argv[2])
+rules = tool["format_own_table"]([{**openings[0], "guard": {**openings[0]["guard"], "users": ["not-yet-there"]}}])
+revision = next(word for word in rules.split() if word.startswith("revision_"))
+subprocess.run(["nft", "-f-"], input=rules.replace(revision, tool["compute_revision"](openings)), text=True, check=True)
+print(tool["find_differences"](tool["read_ruleset"](), openings))
+"""
+    guard = {"users": ["daemon"], "ports": ["17000"], "server_ports": ["17000"], "has_loopback": False}
+    bus = {"name": "bus", "protocol": "tcp", "ports": ["17000"], "sources": ["127.0.0.1"], "guard": guard}
+    command = ["unshare", "--net", sys.executable, "-c", program, str(TOOL), json.dumps([bus])]
+    assert "does not match" in subprocess.check_output(command, text=True, timeout=60)

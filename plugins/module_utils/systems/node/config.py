@@ -83,6 +83,9 @@ def _find_changes(host: NodeHost) -> dict[str, Change]:
             if last.files[members.OPENINGS].count('"guard":') > now.files[members.OPENINGS].count('"guard":'):
                 action = "close the ports of the members to other local users, at the end"
                 changes["last"] = dataclasses.replace(changes["last"], action=action, reasons=["they have no login"])
+            elif last.files[members.OPENINGS].count('"is_closed":') < now.files[members.OPENINGS].count('"is_closed":'):
+                action = "remove the rules for a former port, at the end"
+                changes["last"] = dataclasses.replace(changes["last"], action=action, reasons=["it is no longer used"])
     return changes
 
 

@@ -225,3 +225,28 @@ def test_no_other_user_answers_on_any_port_of_a_daemon(role: str) -> None:
     (guarded,) = re.findall(r"guarded: (.+)", text)
     assert len(tcp_openings) > 1
     assert {name for names in yaml.safe_load(guarded).values() for name in names} == set(tcp_openings)
+
+
+@pytest.mark.parametrize("is_managed", [None, True])
+@pytest.mark.parametrize("is_still_declared", [False, True])
+def test_a_port_that_a_daemon_gives_up_stays_closed_until_the_end_of_the_play(
+    is_managed: bool, is_still_declared: bool
+) -> None:
+    """Such as the receiver of a Tomcat without replication, or its multicast port. It listens until its restart."""
+    before = declare_redis()
+    after = declare_redis()
+    for declared in (before, after):
+        declared["openings"].append({"name": "ajp", "protocol": "tcp", "port": 8009, "from": ["a"]})
+    before["needs"]["redis_cluster"]["firewall"]["member_ports"]["openings"] = ["ajp", "bus"]
+    after["needs"]["redis_cluster"]["firewall"]["member_ports"]["openings"] = ["ajp"]
+    if not is_still_declared:
+        del after["openings"][0]
+    states = make_states()
+    run_role(states, **before, manage_firewall=is_managed)
+    present = states["a"]["files"]
+    changes = run_role(states, **after, manage_firewall=is_managed)["a"]["changes"]
+    meanwhile = changes.get("firewall", {"files": present})["files"]
+    assert list(read_closed({"files": meanwhile})) == ["ajp", "bus"]
+    assert "no longer closes" not in str(changes.get("firewall"))
+    assert list(read_closed(states["a"])) == ["ajp"]
+    assert run_role(states, **after, manage_firewall=is_managed)["a"]["changes"] == {}

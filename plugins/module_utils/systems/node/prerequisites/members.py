@@ -170,6 +170,8 @@ def _build_content(wanted: FirewallWanted, state: State, is_last: bool) -> openi
         if len(opening["systems"]) == 1 and opening["systems"][0] in cluster_names:
             opening["cluster"] = cluster_names[opening["systems"][0]]
     _add_guards(current, wanted.get("guards", {}), earlier, () if is_last else state["listening_ports"])
+    if not is_last:
+        current = openings.keep_closed(current, earlier, wanted["systems"])
     removed_systems = [system for system in wanted["ignored"] if system not in list_running_systems(state)]
     others = openings.find_other_systems_openings(earlier, current, wanted["systems"], removed_systems)
     others += [opening for opening in present.get("openings", ()) if opening not in earlier["openings"]]

@@ -131,6 +131,20 @@ def add_former_ports(openings: Sequence[ResolvedOpening], earlier: OpeningsFile)
     ]
 
 
+def keep_closed(
+    current: Sequence[ResolvedOpening], earlier: OpeningsFile, systems: Sequence[str]
+) -> list[ResolvedOpening]:
+    """Return the openings, with the closed ones that these systems give up. A daemon uses them until its restart."""
+    closed = [opening["name"] for opening in current if opening.get("is_closed")]
+    kept = {
+        opening["name"]: opening
+        for opening in earlier.get("openings", ())
+        if opening.get("is_closed") and opening["name"] not in closed
+        if not set(systems).isdisjoint(opening.get("systems", ()))
+    }
+    return [*(opening for opening in current if opening["name"] not in kept), *kept.values()]
+
+
 def find_other_systems_openings(
     earlier: OpeningsFile, current: Sequence[ResolvedOpening], systems: Sequence[str], removed: Sequence[str]
 ) -> list[ResolvedOpening]:

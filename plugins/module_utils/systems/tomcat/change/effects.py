@@ -38,7 +38,7 @@ def list_restart_effects(
     )
     if unserved:
         yield f"no answer for {', '.join(unserved)}"
-    if any(map(rollout.has_new_replication, batch.start)):
+    if any(rollout.has_new_replication(name) and rollout.targets[name]["replication"] for name in batch.start):
         yield "sessions may end"
     for host, balancer in balancers.items():
         for worker in balancer.workers.workers.values():

@@ -229,17 +229,18 @@ def check_new_replication(rollout: Rollout) -> Iterator[Finding]:
     changing = [name for name in _find_sharing_instances(rollout) if rollout.has_new_replication(name)]
     if changing:
         text = f"the settings for replication change on {', '.join(changing)}, so the present sessions may end"
-        yield REPLICATION_CHANGES.refuse("", text, "Keep the <Cluster> of server.xml until a maintenance window")
+        is_turned_off = not any(rollout.targets[name]["replication"] for name in changing)
+        setting = "tomcat_cluster_enabled" if is_turned_off else "the <Cluster> of server.xml"
+        yield REPLICATION_CHANGES.refuse("", text, f"Keep {setting} as it was until a maintenance window")
 
 
 def check_replaced_versions(rollout: Rollout) -> Iterator[Finding]:
     """Yield the versions that would end with sessions which outlive other restarts."""
     for name, state in _find_sharing_instances(rollout).items():
-        counts = state["copies"]["session_counts"] if state["copies"] else {}
         for application in rollout.list_replaced_versions(name):
-            if application in state["not_replicated"] or counts.get(application) == 0:
+            if application in state["not_replicated"]:
                 continue
-            verb = "has" if application in counts else "may have"
+            verb = "has" if state["copies"] and application in state["copies"]["session_counts"] else "may have"
             text = f"{application} would be removed, but it {verb} sessions. No other version gets them"
             remedy = f"Keep {application} beside the new version in tomcat_applications, until its sessions have ended"
             yield VERSION_HAS_SESSIONS.refuse("", text, remedy, subject=application)

@@ -99,16 +99,20 @@ class Rollout:
         )
 
     def list_replaced_versions(self, name: str) -> list[str]:
-        """Return the applications that an instance loses while another version serves their path.
+        """Return the applications that an instance loses for another version, unless they have no sessions.
 
         Sessions belong to the name with its version, not to the path.
         """
         state = self.find_serving_state(name)
+        if state is None:
+            return []
         target = self.targets[name]
+        counts = state["copies"]["session_counts"] if state["copies"] else {}
         return [
             application
-            for application in (state["applications"] if state else [])
+            for application in state["applications"]
             if application not in target["applications"] and to_context_path(application) in target["paths"]
+            if counts.get(application) != 0
         ]
 
     def list_clustered_instances(self) -> list[str]:
