@@ -48,7 +48,7 @@ STAND_IN = """
 from ansible.plugins.action import ActionBase
 class ActionModule(ActionBase):
     def run(self, tmp=None, task_vars=None):
-        return {"changed": True, "arguments": self._task.args}
+        return {"changed": True, "stdout": "", "arguments": self._task.args}
 """
 #: In place of apt, which would update the package lists of this machine.
 PACKAGE_MANAGER = """
