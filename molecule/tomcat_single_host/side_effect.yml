@@ -34,7 +34,8 @@
     mod_jk_workers_template: my-workers.properties
     tomcat_ajp_secret: secret-of-the-tutorial
     tomcat_cluster_enabled: false
-    scenario_accepted: [replication-changes, not-sticky, no-probing]
+    # A plain file cannot give the new secret to one Tomcat at a time, so both restart at once.
+    scenario_accepted: [replication-changes, not-sticky, no-probing, "files-do-not-fit:secret"]
 
 - name: Reload a page
   hosts: mod_jk
