@@ -313,6 +313,7 @@ known_issues:
     balancers. A misspelt subject gets no hint.
   - all roles - to go on without a replica, or without the copies of sessions, you may have to accept several findings in turn. Each refusal prints
     the next.
+  - all roles - a run and verify name the rules that they did not check, and do not say why. ``docs/reference/rules.md`` explains each rule.
   - drill - a stopped service has the budget of a frozen one. For a stricter one, set ``drill_budgets``. A cloud address needs a VIP beside it.
   - elasticsearch - the role does not check for room before it copies its archive. After "No space left on device", make room and run again.
   - heartbeat daemon - it does not start while a service of ``haresources`` is masked. Unmask that unit, and disable it instead.
@@ -334,6 +335,9 @@ known_issues:
     playbook.
   - pacemaker - if two sets of one resource have the same score and the same parameter, adopt takes the first value, and Pacemaker 2 may use the last.
     Remove one of them.
+  - pacemaker - a misspelt unit is refused, but the refusal also offers the consent ``service-ends`` for the right one. Correct the name, and give no
+    consent.
+  - pacemaker - one failed resource gives two warnings. ``pacemaker_cleanup`` clears the failure.
   - pacemaker - with ``pgsqlms``, the cluster stays down after all nodes have crashed. Allow the start as ``docs/examples/postgresql.md`` shows.
   - redis_cluster - a master that is back from a power failure before a failover lacks the writes of its last second, and its replica copies that. Set
     ``redis_cluster_append_fsync`` to ``always`` if that matters.
