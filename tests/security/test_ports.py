@@ -159,11 +159,13 @@ def test_an_open_cluster_stays_open_and_is_reported_until_it_is_closed(redis: Ex
 def test_the_bus_is_closed_even_if_firewalld_or_ufw_opens_it(redis: Example) -> None:
     profiles = json.dumps({"profiles": {"db1": "el", "db2": "ubuntu", "db3": "ubuntu"}})
     redis.check_playbook(str(HERE / "examples" / "delivered.yml"), "-e", profiles, by_lab=True)
-    left_alone = {"node_manage_firewall": False, "ha_accept": ["removes-openings", "traffic-blocked"]}
-    assert list_warnings(run_verb(redis, "", "--check", **left_alone)) == set()
+    # The example's own variables outrank those of a single run.
+    accepted = ["masters-on-one-machine", "traffic-blocked"]
+    (redis.directory / "variables.yml").write_text(json.dumps({**redis.variables, "ha_accept": accepted}))
+    assert list_warnings(run_verb(redis, "", "--check", node_manage_firewall=False)) == set()
     shell(redis, "db1", "firewall-cmd --permanent --add-port=17000/tcp && firewall-cmd --reload")
     shell(redis, "db2", "ufw allow 17000/tcp")
-    assert "db1, db2: any host can reach tcp/17000." in run_verb(redis, "", "--check", **left_alone)
+    assert "db1, db2: any host can reach tcp/17000." in run_verb(redis, "", "--check", node_manage_firewall=False)
 
     assert list_warnings(run_verb(redis, "")) == set()
     shell(redis, "db1", "firewall-cmd --complete-reload")
