@@ -636,6 +636,8 @@ releases:
       known_issues:
       - If a host has two clusters of one system, an uninstall can remove only both,
         and refuses while the other is in use. To keep one, remove the other by hand.
+      - all roles - a run and verify name the rules that they did not check, and do
+        not say why. ``docs/reference/rules.md`` explains each rule.
       - all roles - a run costs the controller more time and memory than with 1.0.0.
         See ``docs/run-times.md``.
       - all roles - a run that loses its lock finishes its present step before it
@@ -684,9 +686,13 @@ releases:
         run or boot. Run ``systemctl restart steadfast-firewall`` after it.
       - node - after a change of ``SYSTEM_service_name``, the former openings stay.
         Remove them from ``/etc/steadfast/openings.json``, and run the playbook.
+      - pacemaker - a misspelt unit is refused, but the refusal also offers the consent
+        ``service-ends`` for the right one. Correct the name, and give no consent.
       - pacemaker - if two sets of one resource have the same score and the same parameter,
         adopt takes the first value, and Pacemaker 2 may use the last. Remove one
         of them.
+      - pacemaker - one failed resource gives two warnings. ``pacemaker_cleanup``
+        clears the failure.
       - pacemaker - with ``pgsqlms``, the cluster stays down after all nodes have
         crashed. Allow the start as ``docs/examples/postgresql.md`` shows.
       - redis_cluster - a master that is back from a power failure before a failover
