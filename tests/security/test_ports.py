@@ -160,12 +160,13 @@ def test_the_bus_is_closed_even_if_firewalld_or_ufw_opens_it(redis: Example) -> 
     profiles = json.dumps({"profiles": {"db1": "el", "db2": "ubuntu", "db3": "ubuntu"}})
     redis.check_playbook(str(HERE / "examples" / "delivered.yml"), "-e", profiles, by_lab=True)
     # The example's own variables outrank those of a single run.
-    accepted = ["masters-on-one-machine", "traffic-blocked"]
+    accepted = ["masters-on-one-machine", "traffic-blocked", "firewall-closed"]
     (redis.directory / "variables.yml").write_text(json.dumps({**redis.variables, "ha_accept": accepted}))
     assert list_warnings(run_verb(redis, "", "--check", node_manage_firewall=False)) == set()
     shell(redis, "db1", "firewall-cmd --permanent --add-port=17000/tcp && firewall-cmd --reload")
     shell(redis, "db2", "ufw allow 17000/tcp")
-    assert "db1, db2: any host can reach tcp/17000." in run_verb(redis, "", "--check", node_manage_firewall=False)
+    refusal = run_verb(redis, "", "--check", fails=True, node_manage_firewall=False)
+    assert "db1, db2: tcp/17000 asks for no login, and the firewall lets any host in." in refusal
 
     assert list_warnings(run_verb(redis, "")) == set()
     shell(redis, "db1", "firewall-cmd --complete-reload")
