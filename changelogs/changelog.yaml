@@ -721,6 +721,10 @@ releases:
         in ``node_firewall_openings``.
       - tomcat - the farm deployer and the manager application delete the files of
         a mount inside ``webapps/NAME``. Mount it elsewhere.
+      - tomcat - when all Tomcats start at once, as in the first run, one can miss
+        the sessions that the check of ``pages`` makes on its peers. The run then
+        fails with ``sessions-not-copied``. Restart the Tomcat that it names, or wait
+        until these sessions have ended.
       - tomcat - with ``tomcat_manager=backup``, or with session ids in URLs, a crash
         during a takeover can end a session. Keep ``sticky_session`` on.
       - tomcat - with ``tomcat_send_options=8``, copies lack attributes of many new

@@ -348,6 +348,8 @@ known_issues:
   - site - keepalived is always built last. If applications need its VIP first, as for a database, run the playbooks of the systems in your own order.
   - tomcat - a client that repeats a request which fills the heap can end each Tomcat in turn. So can mod_jk, if Tomcat cannot answer it;
     ``recovery_options=3`` in ``mod_jk_worker_options`` prevents that.
+  - tomcat - when all Tomcats start at once, as in the first run, one can miss the sessions that the check of ``pages`` makes on its peers. The run
+    then fails with ``sessions-not-copied``. Restart the Tomcat that it names, or wait until these sessions have ended.
   - tomcat - after a cut, a Tomcat lacks the sessions of that time, so a second drill can be refused. Run ``tomcat_restart`` first.
   - tomcat - with ``tomcat_send_options=8``, copies lack attributes of many new sessions. Verify warns, and a restart needs your consent. Use 6.
   - tomcat - copies of sessions are compared by their ids and the names of their attributes, and not by values.
