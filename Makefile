@@ -120,7 +120,7 @@ fuzz: setup ## Damaged datagrams and files for the daemon's parsers and decision
 
 bench: setup ## Run the benchmarks on an idle machine, and write docs/performance.md (root): make bench [ROUNDS=3] [ONLY=pair]
 	@$(if $(ONLY),:,$(AS_ROOT) $(PYTEST) -p no:cacheprovider tests/bench)
-	@$(AS_ROOT) env PYTHONPATH=plugins:plugins/module_utils:tests/integration $(PYTHON_ENV) tests/bench/side_by_side.py \
+	@$(AS_ROOT) env PYTHONPATH=plugins:tests/integration $(PYTHON_ENV) tests/bench/side_by_side.py \
 		$(ROUNDS:%=--rounds %) $(ONLY:%=--only %)
 
 compare-runs: $(BUILD) ## Processor time of a run with nothing to do, against a revision (root): make compare-runs REVISION=main [SYSTEM=heartbeat]
@@ -156,7 +156,7 @@ figures: prepare build ## Run the demo, and write the example report and the REA
 docs: setup ## Write docs/reference and the other generated pages
 	@$(PYTHON_ENV) $(TOOLS)/role_docs.py
 	@$(PYTHON_ENV) $(TOOLS)/daemon_faults.py
-	@PYTHONPATH=plugins/module_utils $(PYTHON_ENV) $(TOOLS)/daemon_reference.py
+	@PYTHONPATH=plugins $(PYTHON_ENV) $(TOOLS)/daemon_reference.py
 	@$(PYTHON_ENV) $(TOOLS)/node_platforms.py
 	@$(PYTHON_ENV) $(TOOLS)/tested.py
 	@PYTHONPATH=molecule/lab:plugins $(PYTHON_ENV) -m steadfast_matrix.page

@@ -6,15 +6,14 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from module_utils.daemon.config.authkeys import HIGHEST_ID, METHODS
+from module_utils.daemon.config.directives import DIRECTIVES, Directive, Effect
+from module_utils.daemon.config.haresources import ADDRESS_AGENTS
+from module_utils.daemon.config.resolve import INIT_D, OCF_ROOT
+from module_utils.daemon.config.rules import MAX_NODES
+from module_utils.daemon.config.text import MAX_LINE_BYTES
+from module_utils.daemon.config.values import FACILITIES
 from role_docs import ROOT
-
-from daemon.config.authkeys import HIGHEST_ID, METHODS
-from daemon.config.directives import DIRECTIVES, Directive, Effect
-from daemon.config.haresources import ADDRESS_AGENTS
-from daemon.config.resolve import INIT_D, OCF_ROOT
-from daemon.config.rules import MAX_NODES
-from daemon.config.text import MAX_LINE_BYTES
-from daemon.config.values import FACILITIES
 
 _METHODS = ", ".join(f"`{method}`" for method in METHODS)
 _AGENTS = ", ".join(f"`{agent}`" for agent in ADDRESS_AGENTS)

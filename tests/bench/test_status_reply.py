@@ -7,7 +7,7 @@ from __future__ import annotations
 import time
 from typing import TYPE_CHECKING
 
-from daemon.control.client import send_request
+from module_utils.daemon.control.client import send_request
 
 if TYPE_CHECKING:
     from pathlib import Path

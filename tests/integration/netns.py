@@ -17,14 +17,13 @@ import time
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from module_utils.daemon.control.client import NotRunning, send_request
 from probing import Probe
-
-from daemon.control.client import NotRunning, send_request
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence
 
-MODULE_UTILS = Path(__file__).resolve().parents[2] / "plugins" / "module_utils"
+PLUGINS = Path(__file__).resolve().parents[2] / "plugins"
 VIP = "10.77.0.100"
 VIP6 = "fd77::100"
 CLIENT_ADDRESS = "10.77.0.9"
@@ -131,14 +130,14 @@ class Node(Namespace):
 
     def command(self, *arguments: str) -> list[str]:
         """The command line of the program with this node's directories."""
-        return [sys.executable, "-m", "daemon.hbctl", *arguments]
+        return [sys.executable, "-m", "module_utils.daemon.hbctl", *arguments]
 
     def start(self, env: Mapping[str, str] | None = None, within: Sequence[str] = ()) -> None:
         """Start the daemon; its standard error goes to ``log_path``. ``within``: a program that starts it."""
         directories = ("--config-dir", str(self.config), "--state-dir", str(self.state))
         command = self.command("run", *directories, "--runtime-dir", str(self.runtime), "--node-name", self.node_name)
         with self.log_path.open("a") as log:
-            environment = {**os.environ, "PYTHONPATH": str(MODULE_UTILS), **(env or {})}
+            environment = {**os.environ, "PYTHONPATH": str(PLUGINS), **(env or {})}
             self.process = self.popen(
                 *within, *command, stderr=log, stdout=log, stdin=subprocess.DEVNULL, env=environment
             )
@@ -168,7 +167,7 @@ class Node(Namespace):
     def hbctl(self, *arguments: str) -> subprocess.CompletedProcess[str]:
         """Run hbctl with this node's socket."""
         command = self.command(*arguments, "--runtime-dir", str(self.runtime))
-        environment = {**os.environ, "PYTHONPATH": str(MODULE_UTILS)}
+        environment = {**os.environ, "PYTHONPATH": str(PLUGINS)}
         return subprocess.run(command, capture_output=True, text=True, env=environment, check=False)
 
     def tool_arguments(self, *arguments: str) -> list[str]:
@@ -178,7 +177,7 @@ class Node(Namespace):
 
     def tool(self, *arguments: str) -> subprocess.CompletedProcess[str]:
         """Run such a command."""
-        return self.run("env", f"PYTHONPATH={MODULE_UTILS}", *self.command(*self.tool_arguments(*arguments)))
+        return self.run("env", f"PYTHONPATH={PLUGINS}", *self.command(*self.tool_arguments(*arguments)))
 
     def script(self, path: str, body: str) -> None:
         """Write a shell script into the configuration directory."""

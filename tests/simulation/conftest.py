@@ -9,10 +9,10 @@ from random import Random
 from typing import Any
 
 import pytest
+from module_utils.daemon.config.model import Configuration
+from module_utils.daemon.protocol.clock import MS
+from module_utils.daemon.protocol.events import Command, Verb
 
-from daemon.config.model import Configuration
-from daemon.protocol.clock import MS
-from daemon.protocol.events import Command, Verb
 from simulator.faults import Fault
 from simulator.oracle import Oracle
 from simulator.samples import VIP, WEB, build_sample

@@ -13,20 +13,20 @@ from collections import deque
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from daemon.core.node import Node
-from daemon.host.loop import Timer
-from daemon.host.net.addresses import Addresses
-from daemon.host.net.announce import Announcer
-from daemon.host.net.placement import Placement
-from daemon.host.net.rtnl import Device
-from daemon.host.process.worker import Outcome, Task
-from daemon.host.resources.agents import AgentPaths
-from daemon.host.resources.groups import Groups
-from daemon.host.resources.health_checks import HealthChecks
-from daemon.host.resources.services import Services
-from daemon.host.resources.work_queue import SLICE_NS, WorkQueue
-from daemon.protocol.clock import MS
-from daemon.protocol.effects import (
+from module_utils.daemon.core.node import Node
+from module_utils.daemon.host.loop import Timer
+from module_utils.daemon.host.net.addresses import Addresses
+from module_utils.daemon.host.net.announce import Announcer
+from module_utils.daemon.host.net.placement import Placement
+from module_utils.daemon.host.net.rtnl import Device
+from module_utils.daemon.host.process.worker import Outcome, Task
+from module_utils.daemon.host.resources.agents import AgentPaths
+from module_utils.daemon.host.resources.groups import Groups
+from module_utils.daemon.host.resources.health_checks import HealthChecks
+from module_utils.daemon.host.resources.services import Services
+from module_utils.daemon.host.resources.work_queue import SLICE_NS, WorkQueue
+from module_utils.daemon.protocol.clock import MS
+from module_utils.daemon.protocol.effects import (
     AbandonGroup,
     AllowStart,
     Announce,
@@ -38,8 +38,9 @@ from daemon.protocol.effects import (
     StopServices,
     TakeGroup,
 )
-from daemon.protocol.events import GroupReport, Stage
-from daemon.protocol.persistent_state import PersistentState
+from module_utils.daemon.protocol.events import GroupReport, Stage
+from module_utils.daemon.protocol.persistent_state import PersistentState
+
 from simulator.world import World
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "unit" / "daemon" / "host" / "net"))
@@ -49,9 +50,10 @@ from kernel import Kernel
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from daemon.config.model import Configuration, Service
-    from daemon.protocol.effects import Effect
-    from daemon.protocol.events import Event
+    from module_utils.daemon.config.model import Configuration, Service
+    from module_utils.daemon.protocol.effects import Effect
+    from module_utils.daemon.protocol.events import Event
+
     from simulator.machine import Machine
 
 DEVICES = {"eth0": Device(2, "eth0", bytes(6), 1, True), "eth1": Device(3, "eth1", bytes(6), 1, True)}

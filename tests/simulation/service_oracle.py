@@ -15,11 +15,11 @@ import enum
 from collections import Counter
 from itertools import combinations
 
+from module_utils.daemon.core.service_recovery import FAILURE_TIMEOUT_NS, LONGEST_RESTART_PAUSE_NS
+from module_utils.daemon.host.resources.services import SLOW_STATUS_NS
+from module_utils.daemon.protocol.clock import MS, SECOND
 from service_world import APP, DEADTIME_MS, FIRST, INTERVAL_MS, SECOND_VIP, Script, ServiceWorld
 
-from daemon.core.service_recovery import FAILURE_TIMEOUT_NS, LONGEST_RESTART_PAUSE_NS
-from daemon.host.resources.services import SLOW_STATUS_NS
-from daemon.protocol.clock import MS, SECOND
 from simulator.oracle import Violation
 from simulator.world import Watcher
 

@@ -8,12 +8,12 @@ from random import Random
 from typing import TYPE_CHECKING, Any
 
 import pytest
+from module_utils.daemon.config.model import Failback
+from module_utils.daemon.protocol.clock import MS, SECOND
+from module_utils.daemon.protocol.events import Command, Verb
 from service_oracle import SERVED_BOUND_NS, ServiceOracle, can_serve, is_served, list_problems
 from service_world import FIRST, SECOND_VIP, Script, ServiceWorld, Wiring, build_configuration, list_devices
 
-from daemon.config.model import Failback
-from daemon.protocol.clock import MS, SECOND
-from daemon.protocol.events import Command, Verb
 from simulator.campaign import format_timeline
 from simulator.oracle import Violation
 

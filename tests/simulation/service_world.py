@@ -12,20 +12,21 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from hosted import Host, HostedWorld
+from module_utils.daemon.config.model import Address, Bcast, Configuration, Group, HealthCheck, Service
+from module_utils.daemon.host.process.worker import Outcome, Task
+from module_utils.daemon.protocol.clock import MS, SECOND
+from module_utils.daemon.protocol.effects import ProbeMachines, ResetMachine
+from module_utils.daemon.protocol.events import AddressReport, CarrierChanged, HeartbeatsDropped, MachineAnswered
+from module_utils.daemon.protocol.persistent_state import PersistentState
 
-from daemon.config.model import Address, Bcast, Configuration, Group, HealthCheck, Service
-from daemon.host.process.worker import Outcome, Task
-from daemon.protocol.clock import MS, SECOND
-from daemon.protocol.effects import ProbeMachines, ResetMachine
-from daemon.protocol.events import AddressReport, CarrierChanged, HeartbeatsDropped, MachineAnswered
-from daemon.protocol.persistent_state import PersistentState
 from simulator.samples import build_sample
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from daemon.host.process.connections import Request
-    from daemon.protocol.effects import Effect
+    from module_utils.daemon.host.process.connections import Request
+    from module_utils.daemon.protocol.effects import Effect
+
     from simulator.machine import Machine
     from simulator.transport import Packet
 

@@ -9,9 +9,8 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
-
-from daemon.config.model import Failback
-from daemon.protocol.events import Verb
+from module_utils.daemon.config.model import Failback
+from module_utils.daemon.protocol.events import Verb
 
 #: Each reason for a holder to pass the group on to the third node, while it can still serve.
 REASONS: dict[str, Callable[[Any, str, str], object]] = {

@@ -7,12 +7,11 @@ from __future__ import annotations
 from itertools import product
 
 import pytest
+from module_utils.daemon.config.model import Failback
+from module_utils.daemon.protocol.events import Command, Verb
 from service_oracle import is_served, list_problems
 from service_schedule import Run
 from service_world import Script
-
-from daemon.config.model import Failback
-from daemon.protocol.events import Command, Verb
 
 
 def end_daemon(run: Run, name: str, how: str) -> None:

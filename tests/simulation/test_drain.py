@@ -5,12 +5,11 @@
 from __future__ import annotations
 
 import pytest
+from module_utils.daemon.config.model import DialectChoice, Failback
+from module_utils.daemon.protocol.events import Command, Verb
 from service_oracle import list_problems
 from service_schedule import Run
 from service_world import FIRST
-
-from daemon.config.model import DialectChoice, Failback
-from daemon.protocol.events import Command, Verb
 
 
 def ask(run: Run, node: str, verb: Verb) -> bool:

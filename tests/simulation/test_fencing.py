@@ -10,12 +10,12 @@ from random import Random
 from typing import Any
 
 import pytest
+from module_utils.daemon.config.model import DialectChoice, Failback
+from module_utils.daemon.core.ownership import State
+from module_utils.daemon.core.peers.fencing import LONGEST_PAUSE_NS
+from module_utils.daemon.protocol.clock import MS
+from module_utils.daemon.protocol.events import Verb
 
-from daemon.config.model import DialectChoice, Failback
-from daemon.core.ownership import State
-from daemon.core.peers.fencing import LONGEST_PAUSE_NS
-from daemon.protocol.clock import MS
-from daemon.protocol.events import Verb
 from simulator.campaign import plan_random_faults
 from simulator.faults import POWER_SWITCH_KINDS, schedule_repairs
 from simulator.oracle import Oracle, Violation, compute_liveness_bound_ns

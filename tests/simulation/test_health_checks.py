@@ -8,13 +8,12 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 import pytest
+from module_utils.daemon.config.model import DialectChoice, HealthCheck
+from module_utils.daemon.protocol.clock import SECOND
+from module_utils.daemon.protocol.events import Command, Verb
 from service_oracle import is_served, list_problems
 from service_schedule import Run, play_seed
 from service_world import FIRST, SECOND_VIP, build_configuration
-
-from daemon.config.model import DialectChoice, HealthCheck
-from daemon.protocol.clock import SECOND
-from daemon.protocol.events import Command, Verb
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -69,7 +68,7 @@ def test_two_failed_tries_and_a_pause_move_nothing() -> None:
 @pytest.mark.fault("The health check of a service fails on all nodes", "Each node is tried once. Then the group stays")
 def test_a_service_that_fails_everywhere_does_not_bounce(monkeypatch: pytest.MonkeyPatch) -> None:
     for module in ("service_recovery", "native.conditions"):
-        monkeypatch.setattr(f"daemon.core.{module}.FAILURE_TIMEOUT_NS", 60 * SECOND)
+        monkeypatch.setattr(f"module_utils.daemon.core.{module}.FAILURE_TIMEOUT_NS", 60 * SECOND)
     run = Run(1, checks={"start_period_ms": 0})
     with monkeypatch.context() as patch:
         patch.setattr(run.world.host_type, "connect", lambda _host, _request, done: done("status 500"))

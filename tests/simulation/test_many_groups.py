@@ -10,15 +10,15 @@ from random import Random
 from typing import TYPE_CHECKING, Any
 
 import pytest
+from module_utils.daemon.config.haresources import parse_haresources
+from module_utils.daemon.config.model import Address, DialectChoice, Failback, Group
+from module_utils.daemon.core.context import Context
+from module_utils.daemon.core.native import dialect as native_dialect
+from module_utils.daemon.core.native import pending_groups
+from module_utils.daemon.core.native.pending_groups import PendingGroups
+from module_utils.daemon.protocol.clock import MS
+from module_utils.daemon.protocol.events import CarrierChanged
 
-from daemon.config.haresources import parse_haresources
-from daemon.config.model import Address, DialectChoice, Failback, Group
-from daemon.core.context import Context
-from daemon.core.native import dialect as native_dialect
-from daemon.core.native import pending_groups
-from daemon.core.native.pending_groups import PendingGroups
-from daemon.protocol.clock import MS
-from daemon.protocol.events import CarrierChanged
 from simulator.campaign import plan_random_faults, plan_random_moves, run_plan
 from simulator.faults import Fault
 from simulator.samples import build_sample
@@ -27,7 +27,8 @@ from simulator.world import TimelineEntry, World, shut_down
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from daemon.protocol.effects import Effects
+    from module_utils.daemon.protocol.effects import Effects
+
     from simulator.machine import Machine
 
 

@@ -11,10 +11,10 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
+from module_utils.daemon.config.model import Failback
+from module_utils.daemon.protocol.clock import MS
+from module_utils.daemon.protocol.events import CarrierChanged, GroupReport, Stage, Verb
 
-from daemon.config.model import Failback
-from daemon.protocol.clock import MS
-from daemon.protocol.events import CarrierChanged, GroupReport, Stage, Verb
 from simulator.samples import build_sample_groups
 
 Build = Callable[..., Any]

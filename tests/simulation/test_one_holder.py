@@ -12,11 +12,11 @@ from typing import Any
 import pytest
 from hypothesis import Phase, given, settings
 from hypothesis import strategies as st
+from module_utils.daemon.config.haresources import parse_haresources
+from module_utils.daemon.config.model import Configuration, Failback, Group
+from module_utils.daemon.core.ownership import HOLDING
+from module_utils.daemon.protocol.events import CarrierChanged, Verb
 
-from daemon.config.haresources import parse_haresources
-from daemon.config.model import Configuration, Failback, Group
-from daemon.core.ownership import HOLDING
-from daemon.protocol.events import CarrierChanged, Verb
 from simulator.samples import build_sample
 from simulator.world import World
 

@@ -11,10 +11,10 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
+from module_utils.daemon.config.model import Address, Failback, Group, Service
+from module_utils.daemon.protocol.clock import MS, SECOND
+from module_utils.daemon.protocol.events import Verb
 
-from daemon.config.model import Address, Failback, Group, Service
-from daemon.protocol.clock import MS, SECOND
-from daemon.protocol.events import Verb
 from simulator.samples import build_sample, build_sample_groups
 
 Build = Callable[..., Any]

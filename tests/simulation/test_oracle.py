@@ -8,14 +8,14 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
+from module_utils.daemon.config.model import Failback
+from module_utils.daemon.core.native import dialect as native_dialect
+from module_utils.daemon.core.native import reconcile
+from module_utils.daemon.core.native.arbitration import Candidate
+from module_utils.daemon.core.native.peer_configs import PeerConfigs
+from module_utils.daemon.core.native.reconcile import Conditions, Decision, decide
+from module_utils.daemon.core.ownership import Action
 
-from daemon.config.model import Failback
-from daemon.core.native import dialect as native_dialect
-from daemon.core.native import reconcile
-from daemon.core.native.arbitration import Candidate
-from daemon.core.native.peer_configs import PeerConfigs
-from daemon.core.native.reconcile import Conditions, Decision, decide
-from daemon.core.ownership import Action
 from simulator.campaign import Outcome, plan_random_faults, plan_random_moves, run_plan, shrink
 from simulator.samples import build_sample
 

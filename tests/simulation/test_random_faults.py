@@ -8,8 +8,8 @@ from collections.abc import Iterable
 from random import Random
 
 import pytest
+from module_utils.daemon.config.model import DialectChoice, Failback
 
-from daemon.config.model import DialectChoice, Failback
 from simulator.campaign import Outcome, format_timeline, plan_random_faults, plan_random_moves, run_plan, shrink
 from simulator.samples import build_sample
 

@@ -15,13 +15,13 @@ from random import Random
 from typing import TYPE_CHECKING, Any
 
 import pytest
+from module_utils.daemon.config.haresources import parse_haresources
+from module_utils.daemon.config.model import DialectChoice
+from module_utils.daemon.core.ownership import State
+from module_utils.daemon.host.net import addresses
+from module_utils.daemon.protocol.clock import MS
+from module_utils.daemon.protocol.events import Command, Verb
 
-from daemon.config.haresources import parse_haresources
-from daemon.config.model import DialectChoice
-from daemon.core.ownership import State
-from daemon.host.net import addresses
-from daemon.protocol.clock import MS
-from daemon.protocol.events import Command, Verb
 from simulator.samples import build_sample
 from simulator.world import shut_down
 
@@ -32,7 +32,7 @@ from hosted import HostedWorld
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from daemon.config.model import Configuration
+    from module_utils.daemon.config.model import Configuration
 
 #: The same addresses in other groups, under other names, with and without services.
 FILES = (

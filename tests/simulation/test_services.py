@@ -9,13 +9,12 @@ from random import Random
 from typing import TYPE_CHECKING
 
 import pytest
+from module_utils.daemon.config.model import Address, Failback, Group
+from module_utils.daemon.protocol.clock import SECOND
+from module_utils.daemon.protocol.events import Command, Verb
 from service_oracle import Excuse, is_served, list_problems
 from service_schedule import Run, play_seed
 from service_world import APP, FIRST, Script, ServiceWorld, Wiring, build_configuration
-
-from daemon.config.model import Address, Failback, Group
-from daemon.protocol.clock import SECOND
-from daemon.protocol.events import Command, Verb
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -300,7 +299,7 @@ def test_a_dead_service_is_restarted_although_its_status_takes_longer_than_the_i
 def test_the_oracle_finds_a_daemon_that_lacks_a_rule(
     monkeypatch: pytest.MonkeyPatch, target: str, result: object, violation: str
 ) -> None:
-    monkeypatch.setattr(f"daemon.core.{target}", lambda *_arguments, **_options: result)
+    monkeypatch.setattr(f"module_utils.daemon.core.{target}", lambda *_arguments, **_options: result)
     with pytest.raises(pytest.fail.Exception, match=violation):
         list(map(play_seed, range(48)))
 

@@ -10,10 +10,9 @@ from collections.abc import Callable
 from typing import Any
 
 import pytest
-
-from daemon.config.model import Failback
-from daemon.protocol.clock import MS
-from daemon.protocol.events import Verb
+from module_utils.daemon.config.model import Failback
+from module_utils.daemon.protocol.clock import MS
+from module_utils.daemon.protocol.events import Verb
 
 Build = Callable[..., Any]
 ON = Failback.ON

@@ -9,13 +9,13 @@ from dataclasses import replace
 from functools import partial
 
 import pytest
+from module_utils.daemon.config.model import Failback
+from module_utils.daemon.core import node
+from module_utils.daemon.core.native import peer_views
+from module_utils.daemon.protocol.effects import Effects
+from module_utils.daemon.protocol.events import Event
 from service_schedule import play_seed
 
-from daemon.config.model import Failback
-from daemon.core import node
-from daemon.core.native import peer_views
-from daemon.protocol.effects import Effects
-from daemon.protocol.events import Event
 from simulator.campaign import plan_random_faults, plan_random_moves, run_plan
 from simulator.samples import build_sample
 

@@ -20,23 +20,23 @@ from typing import TYPE_CHECKING, Any
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "unit"))
 sys.path.append(str(Path(__file__).resolve().parents[1] / "simulation"))
-sys.path.append(str(Path(__file__).resolve().parents[2] / "plugins" / "module_utils"))
+sys.path.append(str(Path(__file__).resolve().parents[2] / "plugins"))
 
 from c_recording import read_recording
 from cost import count_instructions
+from module_utils.daemon.config.authkeys import parse_authkeys
+from module_utils.daemon.config.ha_cf import parse_ha_cf
+from module_utils.daemon.config.haresources import parse_haresources
+from module_utils.daemon.config.model import Configuration, DialectChoice, Failback
+from module_utils.daemon.config.text import decode as decode_text
+from module_utils.daemon.control.protocol import RequestError, parse_request
+from module_utils.daemon.protocol.clock import SECOND
+from module_utils.daemon.protocol.message import Message
+from module_utils.daemon.wire.codec import decode, encode, split
+from module_utils.daemon.wire.digest import sign
+from module_utils.daemon.wire.errors import WireError
 from mutations import mutate_bytes, mutate_message
 
-from daemon.config.authkeys import parse_authkeys
-from daemon.config.ha_cf import parse_ha_cf
-from daemon.config.haresources import parse_haresources
-from daemon.config.model import Configuration, DialectChoice, Failback
-from daemon.config.text import decode as decode_text
-from daemon.control.protocol import RequestError, parse_request
-from daemon.protocol.clock import SECOND
-from daemon.protocol.message import Message
-from daemon.wire.codec import decode, encode, split
-from daemon.wire.digest import sign
-from daemon.wire.errors import WireError
 from simulator.campaign import plan_random_faults
 from simulator.samples import build_sample
 from simulator.transport import Packet, WireTransport

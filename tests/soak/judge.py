@@ -8,8 +8,8 @@ import enum
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
-from daemon.cli.main import CONFLICT, OK
-from daemon.cli.status import compute_exit_code
+from module_utils.daemon.cli.main import CONFLICT, OK
+from module_utils.daemon.cli.status import compute_exit_code
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

@@ -14,19 +14,18 @@ from typing import TYPE_CHECKING
 
 from app import HEALTHY, STOP_FAULTS, App, read_overlaps
 from judge import NodeState, NodeView, list_problems
-from netns import MODULE_UTILS, Cluster, Node, ip
+from module_utils.daemon.cli.status import compute_exit_code
+from module_utils.daemon.control.client import NotRunning, send_request
+from netns import PLUGINS, Cluster, Node, ip
 from service_judge import Instance, StatusWatch, Violation, check_overlap, is_served, list_service_problems
 from setup import FILES, SERVICE, Groups, Setup, list_vips, render_haresources
 from wiring import DEVICES, Cut, Wiring
-
-from daemon.cli.status import compute_exit_code
-from daemon.control.client import NotRunning, send_request
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
 #: The first directory has the module that gives a daemon its own clock.
-PYTHONPATH = f"{Path(__file__).parent / 'clock'}{os.pathsep}{MODULE_UTILS}"
+PYTHONPATH = f"{Path(__file__).parent / 'clock'}{os.pathsep}{PLUGINS}"
 #: A cluster has settled when it was healthy for this long. It is longer than the dead time.
 STABLE_S = 1.2
 #: The timeout is far longer than a cluster needs. One poll counts for at most MAX_POLL_S, so the daemons get more time

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from daemon.protocol.message import Field, Message
+from module_utils.daemon.protocol.message import Field, Message
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

@@ -13,11 +13,10 @@ from typing import TYPE_CHECKING, Callable
 from app import HEALTHY, Mode
 from judge import NodeState
 from live_cluster import LiveCluster, Member
+from module_utils.daemon.control.client import NotRunning, send_request
 from service_judge import Violation
 from setup import FILES, list_vips
 from wiring import DEVICES, Cut
-
-from daemon.control.client import NotRunning, send_request
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Sequence

@@ -19,7 +19,7 @@ from random import Random, SystemRandom
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "integration"))
 sys.path.append(str(Path(__file__).resolve().parents[1] / "simulation"))
-sys.path.append(str(Path(__file__).resolve().parents[2] / "plugins" / "module_utils"))
+sys.path.append(str(Path(__file__).resolve().parents[2] / "plugins"))
 sys.path.append(str(Path(__file__).resolve().parents[2] / "molecule" / "lab"))
 
 import pytest
@@ -27,13 +27,13 @@ from app import read_uptime
 from judge import NodeState
 from lab_soak import soak_lab
 from live_cluster import LiveCluster
+from module_utils.daemon.config.model import Failback
 from netns import usable
 from operations import KINDS, Operation, draw_operations
 from service_judge import Violation
 from service_schedule import play_seed
 from setup import draw_setup
 
-from daemon.config.model import Failback
 from simulator.campaign import plan_random_faults, run_plan, shrink
 from simulator.samples import build_sample
 

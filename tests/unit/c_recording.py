@@ -10,10 +10,10 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from daemon.config.authkeys import parse_authkeys
-from daemon.config.ha_cf import parse_ha_cf
-from daemon.config.haresources import parse_haresources
-from daemon.config.model import Configuration, KeyRing
+from module_utils.daemon.config.authkeys import parse_authkeys
+from module_utils.daemon.config.ha_cf import parse_ha_cf
+from module_utils.daemon.config.haresources import parse_haresources
+from module_utils.daemon.config.model import Configuration, KeyRing
 
 VECTORS = Path(__file__).resolve().parents[1] / "vectors"
 

@@ -15,8 +15,8 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any, NamedTuple, Optional
 from urllib.parse import parse_qsl
 
-from drill.model import Outcome
-from drill.probe.prober import RunnerInterface, Selectable
+from module_utils.drill.model import Outcome
+from module_utils.drill.probe.prober import RunnerInterface, Selectable
 
 
 class HttpRequest(NamedTuple):

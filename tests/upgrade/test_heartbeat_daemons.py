@@ -30,7 +30,7 @@ class MixedPair(Cluster):
 
     def __init__(self, directory: Path, release: Path, case: str) -> None:
         super().__init__(directory)
-        self._former = {"PYTHONPATH": str(release / "plugins" / "module_utils")}
+        self._former = {"PYTHONPATH": str(release / "plugins")}
         self._services, lines = CASES[case]
         self.configure(f"n1 IPaddr::{VIP}/24/eth0 {self._services}\n", deadtime="1500ms", initdead="3")
         with (self.n2.config / "ha.cf").open("a") as file:

@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 from steadfast_runs import Drills, get_measure
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "plugins" / "module_utils"))
+sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "plugins"))
 from systems.pacemaker.config.corosync import timers
 
 FAULTS = {

@@ -10,13 +10,13 @@ import sys
 import time
 
 import pytest
-from netns import MODULE_UTILS, VIP, VIP6, Cluster, Namespace, Node, wait_for
+from netns import PLUGINS, VIP, VIP6, Cluster, Namespace, Node, wait_for
 
 CONFLICT = 4
 DEGRADED = 1
 BOTH = pytest.mark.parametrize(("vip", "prefix"), [(VIP, 24), (VIP6, 64)], ids=["IPv4", "IPv6"])
 LEFTOVER = """
-from daemon.host.net import netlink, rtnl
+from module_utils.daemon.host.net import netlink, rtnl
 kernel = netlink.Netlink()
 index = kernel.list_devices()["eth0"].index
 assert kernel.execute([rtnl.build_add_request(index, "{}", {})]) == [0]
@@ -61,7 +61,7 @@ def test_a_vip_added_by_hand_on_the_other_node_is_reported_on_both_and_stays(
 def test_a_leftover_of_ours_on_the_other_node_is_removed(cluster: Cluster) -> None:
     cluster.configure()
     cluster.start()
-    environment = {**os.environ, "PYTHONPATH": str(MODULE_UTILS)}
+    environment = {**os.environ, "PYTHONPATH": str(PLUGINS)}
     cluster.n2.run(sys.executable, "-c", LEFTOVER.format(VIP, 24), env=environment, check=True)
     wait_for(lambda: cluster.n2.events("address-leftover"), "reported", logs=cluster.logs)
     wait_for(lambda: cluster.holders() == ["n1"], "removed", logs=cluster.logs)
@@ -133,7 +133,7 @@ def test_the_own_address_of_a_node_is_reported_and_not_taken(cluster: Cluster) -
     wait_for(lambda: cluster.n2.sees("n1", "dead"), "n1 dead", logs=cluster.logs)
     time.sleep(0.3)
     assert cluster.holders("10.77.0.1") == ["n1"]
-    environment = {**os.environ, "PYTHONPATH": str(MODULE_UTILS)}
+    environment = {**os.environ, "PYTHONPATH": str(PLUGINS)}
     command = cluster.n1.command("check", "--live", "--node-name", "n1", "--config-dir", str(cluster.n1.config))
     checked = cluster.n1.run(*command, env=environment)
     assert checked.returncode == 6

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 import pytest
-from netns import CLIENT_ADDRESS, MODULE_UTILS, VIP, Cluster, Node, wait_for
+from netns import CLIENT_ADDRESS, PLUGINS, VIP, Cluster, Node, wait_for
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -223,7 +223,7 @@ def test_a_move_whose_target_dies_meanwhile_is_taken_back(cluster: Cluster) -> N
     wait_for(lambda: runs(cluster.n1, "web"), "n1 runs it", logs=cluster.logs)
     with subprocess.Popen(
         cluster.n1.command("standby", "--runtime-dir", str(cluster.n1.runtime)),
-        env={**os.environ, "PYTHONPATH": str(MODULE_UTILS)},
+        env={**os.environ, "PYTHONPATH": str(PLUGINS)},
         stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT,
     ) as standby:
@@ -276,7 +276,7 @@ def test_a_wall_clock_that_jumps_moves_nothing(cluster: Cluster) -> None:
     clock = cluster.directory / "clock"
     clock.write_text("0")
     cluster.configure()
-    shifted = f"{Path(__file__).parents[2] / 'soak' / 'clock'}:{MODULE_UTILS}"
+    shifted = f"{Path(__file__).parents[2] / 'soak' / 'clock'}:{PLUGINS}"
     for node in cluster.nodes:
         node.start({"PYTHONPATH": shifted, "SOAK_CLOCK": str(clock)})
     wait_for(lambda: len(cluster.holders()) == 1 and cluster.n1.sees("n2", "active"), "up", logs=cluster.logs)

@@ -8,7 +8,7 @@ import time
 from pathlib import Path
 
 import pytest
-from netns import MODULE_UTILS, VIP, Cluster, Node, wait_for
+from netns import PLUGINS, VIP, Cluster, Node, wait_for
 
 LINE = f"n1 IPaddr::{VIP}/24/eth0\n"
 
@@ -170,7 +170,7 @@ def test_a_node_whose_own_address_is_late_takes_nothing(cluster: Cluster, media:
 #: Python loads this at its start: a machine that is busy for 3 s while the daemon opens its sockets.
 BUSY_START = """
 import time
-from daemon.control.server import ControlServer
+from module_utils.daemon.control.server import ControlServer
 opened = ControlServer.open
 ControlServer.open = lambda *arguments: (opened(*arguments), time.sleep(3))
 """
@@ -185,7 +185,7 @@ def test_a_start_that_takes_longer_than_initdead_has_one_holder(cluster: Cluster
     cluster.configure()
     cluster.n2.start()
     wait_for(lambda: cluster.n2.has(VIP), "n2 serves", logs=cluster.logs)
-    cluster.n1.start({"PYTHONPATH": f"{tmp_path}:{MODULE_UTILS}"})
+    cluster.n1.start({"PYTHONPATH": f"{tmp_path}:{PLUGINS}"})
     wait_for(cluster.n1.active, "n1 active", logs=cluster.logs)
     wait_for(lambda: cluster.n1.sees("n2", "active"), "n1 hears n2", logs=cluster.logs)
     assert cluster.n1.events("addresses-up") == [], cluster.logs()

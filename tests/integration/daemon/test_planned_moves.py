@@ -11,10 +11,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 import pytest
-from netns import MODULE_UTILS, VIP, Cluster, wait_for
-
-from drill.analysis.timeline import analyse_samples
-from drill.probe.samples import read_recording_file
+from module_utils.drill.analysis.timeline import analyse_samples
+from module_utils.drill.probe.samples import read_recording_file
+from netns import PLUGINS, VIP, Cluster, wait_for
 
 if TYPE_CHECKING:
     import subprocess
@@ -78,7 +77,7 @@ def test_a_clean_stop_and_the_return_cost_no_client_anything(cluster: Cluster, t
     def drill(*arguments: str) -> None:
         done = cluster.client.run(
             "env",
-            f"PYTHONPATH={MODULE_UTILS}",
+            f"PYTHONPATH={PLUGINS}",
             sys.executable,
             str(Path(__file__).parents[1] / "drill/probe_command.py"),
             runs,

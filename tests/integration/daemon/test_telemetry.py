@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from netns import MODULE_UTILS, VIP, Cluster, Node, wait_for
+from netns import PLUGINS, VIP, Cluster, Node, wait_for
 
 GROUP = f"IPaddr::{VIP}/24/eth0"
 
@@ -110,7 +110,7 @@ def test_events_are_remembered_followed_and_explained(cluster: Cluster) -> None:
     cluster.configure()
     cluster.start()
     command = cluster.n1.command("events", "--follow", "--json", "--runtime-dir", str(cluster.n1.runtime))
-    environment = {**os.environ, "PYTHONPATH": str(MODULE_UTILS)}
+    environment = {**os.environ, "PYTHONPATH": str(PLUGINS)}
     with subprocess.Popen(command, stdout=subprocess.PIPE, text=True, env=environment) as follower:
         assert follower.stdout is not None
         assert json.loads(follower.stdout.readline())["number"] == 1

@@ -14,10 +14,9 @@ import stat
 from pathlib import Path
 from unittest import mock
 
+from module_utils.daemon.cli.main import main
+from module_utils.daemon.control.client import fetch_public_status
 from netns import CLIENT_ADDRESS, VIP, Cluster, Node, wait_for
-
-from daemon.cli.main import main
-from daemon.control.client import fetch_public_status
 
 RECORDED = Path(__file__).parents[2] / "vectors" / "tools" / "recorded.jsonl"
 NAMES = {"node1": "n1", "node2": "n2", "NODE2": "N2", "node.*": "n.*", "10.127.119.200": VIP}

@@ -9,9 +9,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-
-from drill.probe.run_directory import RunDirectory
-from drill.probe.spec import parse_run
+from module_utils.drill.probe.run_directory import RunDirectory
+from module_utils.drill.probe.spec import parse_run
 
 
 @pytest.fixture

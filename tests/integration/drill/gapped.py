@@ -15,7 +15,7 @@ import threading
 import time
 from dataclasses import dataclass, field
 
-from drill.probe.datagram import HEADER_BYTES
+from module_utils.drill.probe.datagram import HEADER_BYTES
 
 SO_TIMESTAMPNS = 35
 

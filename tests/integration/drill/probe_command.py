@@ -11,9 +11,9 @@ import json
 import sys
 from pathlib import Path
 
-from drill.probe.follow import Follower, Timeouts
-from drill.probe.run_directory import RunDirectory
-from drill.probe.spec import parse_run
+from module_utils.drill.probe.follow import Follower, Timeouts
+from module_utils.drill.probe.run_directory import RunDirectory
+from module_utils.drill.probe.spec import parse_run
 
 if __name__ == "__main__":
     run = RunDirectory(sys.argv[1], "r")

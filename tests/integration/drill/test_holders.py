@@ -15,15 +15,14 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from module_utils import drill
+from module_utils.drill.analysis.measures import collect_measures, parse_budgets
+from module_utils.drill.analysis.timeline import analyse_samples
+from module_utils.drill.model import Outcome
+from module_utils.drill.probe.samples import read_recording_file
+from module_utils.drill.probe.spec import KINDS
+from module_utils.drill.report.build import Fault, RunInput, build_run
 from module_utils.host.process import poll
-
-import drill
-from drill.analysis.measures import collect_measures, parse_budgets
-from drill.analysis.timeline import analyse_samples
-from drill.model import Outcome
-from drill.probe.samples import read_recording_file
-from drill.probe.spec import KINDS
-from drill.report.build import Fault, RunInput, build_run
 
 pytestmark = pytest.mark.needs_root
 PROBE_COMMAND = str(Path(__file__).with_name("probe_command.py"))
@@ -89,7 +88,7 @@ class Network:
         ip("-n", self.get_namespace(name), "addr", "del", f"{VIP6}/128", "dev", "eth0")
 
     def python(self, name: str, *arguments: str, may_fail: bool = False) -> subprocess.CompletedProcess[str]:
-        environment = {**os.environ, "PYTHONPATH": str(Path(drill.__file__).parents[1])}
+        environment = {**os.environ, "PYTHONPATH": str(Path(drill.__file__).parents[2])}
         command = ["ip", "netns", "exec", self.get_namespace(name), sys.executable, *arguments]
         result = subprocess.run(command, env=environment, check=False, capture_output=True, text=True)
         assert may_fail or result.returncode == 0, result.stderr
@@ -126,7 +125,7 @@ def network(tmp_path: Path) -> Iterator[Network]:
     finally:
         subprocess.run(
             [sys.executable, PROBE_COMMAND, namespaces.base, "remove"],
-            env={**os.environ, "PYTHONPATH": str(Path(drill.__file__).parents[1])},
+            env={**os.environ, "PYTHONPATH": str(Path(drill.__file__).parents[2])},
             check=False,
             capture_output=True,
         )
@@ -135,7 +134,7 @@ def network(tmp_path: Path) -> Iterator[Network]:
 
 GRATUITOUS = """
 import socket
-from drill.probe.neighbour_wire import build_arp_request
+from module_utils.drill.probe.neighbour_wire import build_arp_request
 mac = bytes.fromhex(open("/sys/class/net/eth0/address").read().strip().replace(":", ""))
 vip = socket.inet_aton("{vip}")
 sock = socket.socket(socket.AF_PACKET, socket.SOCK_RAW)

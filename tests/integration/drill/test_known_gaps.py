@@ -13,11 +13,10 @@ from types import ModuleType
 from typing import Any
 
 import pytest
-
-from drill.analysis.timeline import ProbeAnalysis, analyse_samples
-from drill.model import Sample, is_lost
-from drill.probe.run_directory import RunDirectory
-from drill.probe.samples import read_recording_file
+from module_utils.drill.analysis.timeline import ProbeAnalysis, analyse_samples
+from module_utils.drill.model import Sample, is_lost
+from module_utils.drill.probe.run_directory import RunDirectory
+from module_utils.drill.probe.samples import read_recording_file
 
 GAPS_MS = [10, 50, 200, 1000]
 

@@ -13,12 +13,12 @@ from types import ModuleType
 from typing import Any
 
 import pytest
+from module_utils.drill.analysis.events import Event
+from module_utils.drill.analysis.measures import parse_budgets
+from module_utils.drill.model import Outcome, Sample
+from module_utils.drill.probe.samples import Recording
+from module_utils.drill.report.build import Fault, RunInput, add_run, build_run, create_report
 
-from drill.analysis.events import Event
-from drill.analysis.measures import parse_budgets
-from drill.model import Outcome, Sample
-from drill.probe.samples import Recording
-from drill.report.build import Fault, RunInput, add_run, build_run, create_report
 from plugins.plugin_utils.drill_report import render_html
 
 T0 = 1_795_180_000_000_000_000

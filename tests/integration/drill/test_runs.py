@@ -19,14 +19,13 @@ from pathlib import Path
 from typing import ClassVar
 
 import pytest
-
-import drill
-from drill.analysis.timeline import analyse_samples
-from drill.model import Outcome
-from drill.probe.follow import Follower, Timeouts
-from drill.probe.run_directory import RunDirectory, RunError
-from drill.probe.samples import Recording, read_recording_file
-from drill.probe.spec import parse_run
+from module_utils import drill
+from module_utils.drill.analysis.timeline import analyse_samples
+from module_utils.drill.model import Outcome
+from module_utils.drill.probe.follow import Follower, Timeouts
+from module_utils.drill.probe.run_directory import RunDirectory, RunError
+from module_utils.drill.probe.samples import Recording, read_recording_file
+from module_utils.drill.probe.spec import parse_run
 
 Start = Callable[..., RunDirectory]
 ECHO = {"name": "lo", "kind": "icmp", "target": "127.0.0.1", "interval_ms": 5}
@@ -114,12 +113,12 @@ def test_probes_survive_their_parent_process(tmp_path: Path) -> None:
     base = str(tmp_path / "runs")
     program = (
         "import json, os, signal, sys\n"
-        "from drill.probe.run_directory import RunDirectory\n"
-        "from drill.probe.spec import parse_run\n"
+        "from module_utils.drill.probe.run_directory import RunDirectory\n"
+        "from module_utils.drill.probe.spec import parse_run\n"
         f"RunDirectory({base!r}, 'r').start(parse_run({{'run_id': 'r', 'probes': [{ECHO!r}], 'max_seconds': 30}}))\n"
         "os.killpg(os.getpgrp(), signal.SIGKILL)\n"
     )
-    path = str(Path(drill.__file__).parents[1])
+    path = str(Path(drill.__file__).parents[2])
     started = subprocess.run(
         [sys.executable, "-c", program], env={**os.environ, "PYTHONPATH": path}, start_new_session=True, check=False
     )
@@ -279,7 +278,7 @@ def test_https_checks_the_certificate(start: Start, tmp_path: Path) -> None:
 
 SPIN = """
 import os, time
-from drill.probe.timing import raise_priority
+from module_utils.drill.probe.timing import raise_priority
 granted = raise_priority()
 end = time.monotonic() + 20
 while granted == "real-time" and os.sched_getscheduler(0) & ~os.SCHED_RESET_ON_FORK == os.SCHED_RR:
@@ -289,7 +288,7 @@ print(granted)
 
 
 def test_a_probe_that_never_sleeps_loses_its_priority() -> None:
-    environment = {**os.environ, "PYTHONPATH": str(Path(drill.__file__).parents[1])}
+    environment = {**os.environ, "PYTHONPATH": str(Path(drill.__file__).parents[2])}
     result = subprocess.run(
         [sys.executable, "-c", SPIN], env=environment, capture_output=True, text=True, check=False, timeout=60
     )

@@ -9,11 +9,10 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
-
-from drill.analysis.writes import compare_writes
-from drill.model import Outcome
-from drill.probe.run_directory import RunDirectory, RunError
-from drill.probe.samples import Recording, read_recording_file
+from module_utils.drill.analysis.writes import compare_writes
+from module_utils.drill.model import Outcome
+from module_utils.drill.probe.run_directory import RunDirectory, RunError
+from module_utils.drill.probe.samples import Recording, read_recording_file
 
 Start = Callable[..., RunDirectory]
 

@@ -17,12 +17,12 @@ from typing import Any
 
 import pytest
 
-MODULE_UTILS = Path(__file__).resolve().parents[3] / "plugins" / "module_utils"
+PLUGINS = Path(__file__).resolve().parents[3] / "plugins"
 #: What a controller does by way of the module: ask for a fault, then wait for something, here for ever.
 CONTROLLER = """
 import json, sys, time
-from drill.fault import actions
-from drill.fault.state_directory import StateDirectory
+from module_utils.drill.fault import actions
+from module_utils.drill.fault.state_directory import StateDirectory
 arguments, directory, state, stay = json.loads(sys.argv[1]), sys.argv[2], sys.argv[3], sys.argv[4] == "stay"
 print(json.dumps(actions.ACTIONS[state](arguments, StateDirectory(directory, "process"), False)), flush=True)
 while stay:
@@ -93,7 +93,7 @@ class Net:
             self.command("n1", *argv, "stay" if stay else "end"),
             stdout=subprocess.PIPE,
             text=True,
-            env={**os.environ, "PYTHONPATH": str(MODULE_UTILS)},
+            env={**os.environ, "PYTHONPATH": str(PLUGINS)},
             start_new_session=True,
         )
 

@@ -10,15 +10,14 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from module_utils.drill.probe.run_directory import RunDirectory
+from module_utils.drill.probe.samples import read_recording_file
+from module_utils.drill.probe.spec import parse_run
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.redis_cluster.change.topology.reconcile import read_settled_topology
 from module_utils.systems.redis_cluster.read.discovery import read_view
 from module_utils.systems.redis_cluster.read.report import check_writes
 from module_utils.systems.redis_cluster.read.resp import CommandError, Credentials
-
-from drill.probe.run_directory import RunDirectory
-from drill.probe.samples import read_recording_file
-from drill.probe.spec import parse_run
 
 OPENSSL = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 2 -subj /CN=test".split()
 

@@ -14,19 +14,18 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from module_utils.drill.analysis.measures import Budget, collect_write_measures
+from module_utils.drill.analysis.timeline import analyse_samples
+from module_utils.drill.analysis.verdict import Evidence, Result, judge_probe
+from module_utils.drill.analysis.writes import WriteSummary, compare_writes
+from module_utils.drill.model import Outcome
+from module_utils.drill.probe.redis_client import RedisClient
+from module_utils.drill.probe.run_directory import RunDirectory
+from module_utils.drill.probe.samples import Recording, read_recording_file
+from module_utils.drill.probe.spec import parse_run
 from module_utils.systems.redis_cluster.change.topology.planner import plan_failover
 from module_utils.systems.redis_cluster.change.topology.reconcile import read_settled_topology
 from module_utils.systems.redis_cluster.config.desired import build_desired_topology
-
-from drill.analysis.measures import Budget, collect_write_measures
-from drill.analysis.timeline import analyse_samples
-from drill.analysis.verdict import Evidence, Result, judge_probe
-from drill.analysis.writes import WriteSummary, compare_writes
-from drill.model import Outcome
-from drill.probe.redis_client import RedisClient
-from drill.probe.run_directory import RunDirectory
-from drill.probe.samples import Recording, read_recording_file
-from drill.probe.spec import parse_run
 
 Run = Callable[..., RunDirectory]
 

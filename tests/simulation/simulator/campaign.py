@@ -9,9 +9,9 @@ from dataclasses import dataclass, replace
 from random import Random
 from typing import Callable
 
-from daemon.config.model import Configuration
-from daemon.core.native.operator_requests import ANSWER_TIMEOUT_NS
-from daemon.protocol.clock import MS, SECOND
+from module_utils.daemon.config.model import Configuration
+from module_utils.daemon.core.native.operator_requests import ANSWER_TIMEOUT_NS
+from module_utils.daemon.protocol.clock import MS, SECOND
 
 from .faults import (
     PLANNED_KINDS,

@@ -7,8 +7,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
-from daemon.config.identity import identify_group
-from daemon.config.model import Address, Configuration, Group
+from module_utils.daemon.config.identity import identify_group
+from module_utils.daemon.config.model import Address, Configuration, Group
 
 #: The number of variants that :func:`build_variant` can produce.
 VARIANT_COUNT = 6

@@ -9,9 +9,9 @@ from dataclasses import dataclass
 from random import Random
 from typing import Callable
 
-from daemon.config.model import Configuration
-from daemon.protocol.clock import MS
-from daemon.protocol.events import Command, Verb
+from module_utils.daemon.config.model import Configuration
+from module_utils.daemon.protocol.clock import MS
+from module_utils.daemon.protocol.events import Command, Verb
 
 from .config_variants import VARIANT_COUNT, build_variant, remove_node
 from .machine import Scripts

@@ -11,10 +11,10 @@ import random
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
-from daemon.config.model import Configuration
-from daemon.core.node import Node
-from daemon.protocol.clock import MS, SECOND
-from daemon.protocol.events import FenceResult, GroupReport, Stage
+from module_utils.daemon.config.model import Configuration
+from module_utils.daemon.core.node import Node
+from module_utils.daemon.protocol.clock import MS, SECOND
+from module_utils.daemon.protocol.events import FenceResult, GroupReport, Stage
 
 from .config_variants import GroupKeys
 from .transport import Packet, Transport

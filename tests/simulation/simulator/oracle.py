@@ -22,8 +22,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from daemon.config.model import DialectChoice, Settings
-from daemon.core.native.conditions import (
+from module_utils.daemon.config.model import DialectChoice, Settings
+from module_utils.daemon.core.native.conditions import (
     ADOPT_NS,
     COLD_START_NS,
     DEAF_KEEPALIVES,
@@ -31,9 +31,9 @@ from daemon.core.native.conditions import (
     RETRY_START_NS,
     RETRY_STOP_NS,
 )
-from daemon.core.ownership import State
-from daemon.core.peers.fencing import LONGEST_PAUSE_NS, RACE_DELAY_NS
-from daemon.protocol.clock import MS, SECOND
+from module_utils.daemon.core.ownership import State
+from module_utils.daemon.core.peers.fencing import LONGEST_PAUSE_NS, RACE_DELAY_NS
+from module_utils.daemon.protocol.clock import MS, SECOND
 
 from .machine import BOOT_NS, Machine
 from .world import Watcher, World

@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from daemon.config.model import (
+from module_utils.daemon.config.model import (
     Address,
     Bcast,
     Configuration,

@@ -12,13 +12,13 @@ import random
 from dataclasses import dataclass, field
 from typing import Protocol
 
-from daemon.config.model import Configuration
-from daemon.protocol.clock import MS
-from daemon.protocol.effects import Log
-from daemon.protocol.events import Event, LinkAlive, MessageReceived
-from daemon.protocol.message import Message
-from daemon.wire.endpoint import Endpoint
-from daemon.wire.envelope import Identity
+from module_utils.daemon.config.model import Configuration
+from module_utils.daemon.protocol.clock import MS
+from module_utils.daemon.protocol.effects import Log
+from module_utils.daemon.protocol.events import Event, LinkAlive, MessageReceived
+from module_utils.daemon.protocol.message import Message
+from module_utils.daemon.wire.endpoint import Endpoint
+from module_utils.daemon.wire.envelope import Identity
 
 #: The interface of the heartbeat link, and that of the groups' addresses.
 LINK = "eth1"

@@ -13,10 +13,10 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Callable
 
-from daemon.config.model import Configuration
-from daemon.core.node import Node, Reloaded
-from daemon.protocol.clock import MS
-from daemon.protocol.effects import (
+from module_utils.daemon.config.model import Configuration
+from module_utils.daemon.core.node import Node, Reloaded
+from module_utils.daemon.protocol.clock import MS
+from module_utils.daemon.protocol.effects import (
     Announce,
     Answer,
     Effect,
@@ -31,7 +31,7 @@ from daemon.protocol.effects import (
     StopServices,
     TakeGroup,
 )
-from daemon.protocol.events import (
+from module_utils.daemon.protocol.events import (
     AddressReport,
     CarrierChanged,
     Command,
@@ -44,7 +44,7 @@ from daemon.protocol.events import (
     Tick,
     Verb,
 )
-from daemon.protocol.reasons import format_reason
+from module_utils.daemon.protocol.reasons import format_reason
 
 from .config_variants import GroupKeys
 from .machine import BOOT_NS, Machine, PowerSwitch, Step, Timing

@@ -8,12 +8,11 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 import pytest
-
-from drill.analysis.events import Event
-from drill.analysis.measures import parse_budgets
-from drill.model import Outcome, Sample
-from drill.probe.samples import Recording
-from drill.report.build import Fault, RunInput, add_run, build_run, create_report
+from module_utils.drill.analysis.events import Event
+from module_utils.drill.analysis.measures import parse_budgets
+from module_utils.drill.model import Outcome, Sample
+from module_utils.drill.probe.samples import Recording
+from module_utils.drill.report.build import Fault, RunInput, add_run, build_run, create_report
 
 EPOCH_NS = 1_795_180_000_000_000_000
 FAULT_US = 2_000_000

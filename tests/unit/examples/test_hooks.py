@@ -20,8 +20,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-
-from daemon.protocol.public_events import KINDS, PublicEvent
+from module_utils.daemon.protocol.public_events import KINDS, PublicEvent
 
 HOOKS = Path(__file__).resolve().parents[3] / "examples" / "notify.d"
 

@@ -13,8 +13,7 @@ from typing import Any
 
 import pytest
 import yaml
-
-from daemon.control.metrics import render_metrics
+from module_utils.daemon.control.metrics import render_metrics
 
 EXAMPLES = Path(__file__).resolve().parents[3] / "examples"
 #: What Prometheus and the scrape configuration add.

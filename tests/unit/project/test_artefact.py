@@ -14,9 +14,7 @@ import artefact
 import pytest
 import yaml
 from ansible.utils.version import SemanticVersion
-
-import daemon
-import drill
+from module_utils import daemon, drill
 
 GOOD = [*sorted(artefact.REQUIRED), "plugins", "roles/heartbeat/tasks/main.yml", "tests/config.yml", "tests/sanity"]
 

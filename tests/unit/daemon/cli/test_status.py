@@ -6,10 +6,9 @@ import copy
 from typing import Any
 
 import pytest
-
-from daemon.cli.main import CONFLICT, DEGRADED, OK, USAGE, main
-from daemon.cli.status import compute_exit_code, format_report
-from daemon.control.report import HostFacts, build_report, format_status_line
+from module_utils.daemon.cli.main import CONFLICT, DEGRADED, OK, USAGE, main
+from module_utils.daemon.cli.status import compute_exit_code, format_report
+from module_utils.daemon.control.report import HostFacts, build_report, format_status_line
 
 NODE: dict[str, Any] = {
     "schema_version": 1,

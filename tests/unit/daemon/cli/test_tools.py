@@ -5,11 +5,10 @@
 from __future__ import annotations
 
 import pytest
-
-from daemon.cli.main import main
-from daemon.cli.tools.nodes import add_nodes, remove_nodes
-from daemon.cli.tools.retired import REPLACEMENTS
-from daemon.control.fifo import extract_messages
+from module_utils.daemon.cli.main import main
+from module_utils.daemon.cli.tools.nodes import add_nodes, remove_nodes
+from module_utils.daemon.cli.tools.retired import REPLACEMENTS
+from module_utils.daemon.control.fifo import extract_messages
 
 
 @pytest.mark.parametrize("command", [*REPLACEMENTS, "ResourceManager takegroup 10.0.0.9", "ResourceManager givegroup"])

@@ -9,8 +9,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 import pytest
-
-from daemon.config.machine import LocalAddress, LocalNetwork, Machine, NetworkFile
+from module_utils.daemon.config.machine import LocalAddress, LocalNetwork, Machine, NetworkFile
 
 HA_CF = "node node1 node2\nucast eth0 10.0.0.2\nauto_failback on\n"
 AUTHKEYS = "auth 1\n1 sha1 ee869d3d86e1556f\n"

@@ -5,10 +5,9 @@
 from __future__ import annotations
 
 import pytest
-
-from daemon.config.authkeys import parse_authkeys
-from daemon.config.diagnostics import Diagnostic, Severity
-from daemon.config.model import KeyRing, Method
+from module_utils.daemon.config.authkeys import parse_authkeys
+from module_utils.daemon.config.diagnostics import Diagnostic, Severity
+from module_utils.daemon.config.model import KeyRing, Method
 
 SECRET = "ee869d3d86e1556f"
 

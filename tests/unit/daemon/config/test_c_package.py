@@ -9,10 +9,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-
-from daemon.cli.check import check_directory
-from daemon.config.this_machine import ThisMachine
-from daemon.host.process.loading import load_node_config
+from module_utils.daemon.cli.check import check_directory
+from module_utils.daemon.config.this_machine import ThisMachine
+from module_utils.daemon.host.process.loading import load_node_config
 
 Write = Callable[..., str]
 

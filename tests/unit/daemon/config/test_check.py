@@ -14,12 +14,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-
-from daemon.cli import check
-from daemon.config import this_machine
-from daemon.config.live import check_live
-from daemon.config.load import load_directory
-from daemon.config.this_machine import ThisMachine
+from module_utils.daemon.cli import check
+from module_utils.daemon.config import this_machine
+from module_utils.daemon.config.live import check_live
+from module_utils.daemon.config.load import load_directory
+from module_utils.daemon.config.this_machine import ThisMachine
 
 Write = Callable[..., str]
 LO = "node node1 node2\nbcast lo\nauto_failback on\n"

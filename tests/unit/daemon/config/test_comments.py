@@ -5,10 +5,9 @@
 from __future__ import annotations
 
 import pytest
-
-from daemon.config.diagnostics import Diagnostic, Severity
-from daemon.config.ha_cf import parse_ha_cf as parse
-from daemon.config.model import Settings
+from module_utils.daemon.config.diagnostics import Diagnostic, Severity
+from module_utils.daemon.config.ha_cf import parse_ha_cf as parse
+from module_utils.daemon.config.model import Settings
 
 BASE = "node a b\nbcast eth0\nauto_failback on\n"
 

@@ -9,11 +9,10 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-
-from daemon.config.fingerprint import hash_configuration
-from daemon.config.live import check_live
-from daemon.config.load import LoadResult, load_directory
-from daemon.config.model import FenceDevice
+from module_utils.daemon.config.fingerprint import hash_configuration
+from module_utils.daemon.config.live import check_live
+from module_utils.daemon.config.load import LoadResult, load_directory
+from module_utils.daemon.config.model import FenceDevice
 
 Write = Callable[..., str]
 BASE = "node node1 node2 node3\nbcast eth0\nauto_failback on\n"

@@ -5,11 +5,19 @@
 from __future__ import annotations
 
 import pytest
-
-from daemon.config.diagnostics import Diagnostic, Severity
-from daemon.config.directives import DIRECTIVES, Effect
-from daemon.config.ha_cf import HaCf, parse_ha_cf
-from daemon.config.model import Bcast, DialectChoice, Failback, Mcast, MessageFormat, Serial, Settings, Ucast
+from module_utils.daemon.config.diagnostics import Diagnostic, Severity
+from module_utils.daemon.config.directives import DIRECTIVES, Effect
+from module_utils.daemon.config.ha_cf import HaCf, parse_ha_cf
+from module_utils.daemon.config.model import (
+    Bcast,
+    DialectChoice,
+    Failback,
+    Mcast,
+    MessageFormat,
+    Serial,
+    Settings,
+    Ucast,
+)
 
 BASE = "node a b\nbcast eth0\nauto_failback on\n"
 

@@ -7,15 +7,14 @@ from __future__ import annotations
 from random import Random
 
 import pytest
-
-from daemon.config import haresources
-from daemon.config.diagnostics import Severity
-from daemon.config.haresources import HaResources, parse_haresources
-from daemon.config.model import Address, Key, KeyRing, Method, Service
-from daemon.core.native.gossip import Entry, WireState, compute_group_ids, encode_entry
-from daemon.protocol.message import Message
-from daemon.wire.codec import encode
-from daemon.wire.limits import MAX_DATAGRAM
+from module_utils.daemon.config import haresources
+from module_utils.daemon.config.diagnostics import Severity
+from module_utils.daemon.config.haresources import HaResources, parse_haresources
+from module_utils.daemon.config.model import Address, Key, KeyRing, Method, Service
+from module_utils.daemon.core.native.gossip import Entry, WireState, compute_group_ids, encode_entry
+from module_utils.daemon.protocol.message import Message
+from module_utils.daemon.wire.codec import encode
+from module_utils.daemon.wire.limits import MAX_DATAGRAM
 
 NODES = ("node1", "node2.hoo.com")
 

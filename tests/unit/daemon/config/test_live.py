@@ -10,15 +10,14 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-
-from daemon.cli.check import check_directory
-from daemon.config.diagnostics import Diagnostic, Severity
-from daemon.config.live import check_live
-from daemon.config.load import LoadResult, load_directory
-from daemon.config.machine import LocalAddress, LocalNetwork, Machine, NetworkFile
-from daemon.config.model import Service
-from daemon.config.resolve import Kind, find_boot_unit, resolve_service
-from daemon.config.staticnet import find_static_addresses
+from module_utils.daemon.cli.check import check_directory
+from module_utils.daemon.config.diagnostics import Diagnostic, Severity
+from module_utils.daemon.config.live import check_live
+from module_utils.daemon.config.load import LoadResult, load_directory
+from module_utils.daemon.config.machine import LocalAddress, LocalNetwork, Machine, NetworkFile
+from module_utils.daemon.config.model import Service
+from module_utils.daemon.config.resolve import Kind, find_boot_unit, resolve_service
+from module_utils.daemon.config.staticnet import find_static_addresses
 
 Write = Callable[..., str]
 BASE = "node node1 node2\nbcast eth0\nauto_failback on\n"

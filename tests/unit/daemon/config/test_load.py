@@ -8,10 +8,9 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
-
-from daemon.config.fingerprint import hash_cluster_settings, hash_configuration
-from daemon.config.load import LoadResult, load_directory, read_node_name
-from daemon.config.model import Configuration, Ucast
+from module_utils.daemon.config.fingerprint import hash_cluster_settings, hash_configuration
+from module_utils.daemon.config.load import LoadResult, load_directory, read_node_name
+from module_utils.daemon.config.model import Configuration, Ucast
 
 Write = Callable[..., str]
 

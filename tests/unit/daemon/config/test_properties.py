@@ -8,15 +8,14 @@ from collections.abc import Sequence
 
 from hypothesis import given, settings
 from hypothesis import strategies as st
-
-from daemon.config.authkeys import parse_authkeys
-from daemon.config.diagnostics import Diagnostic
-from daemon.config.directives import DIRECTIVES
-from daemon.config.ha_cf import parse_ha_cf
-from daemon.config.haresources import parse_haresources
-from daemon.config.staticnet import find_static_addresses
-from daemon.config.text import decode
-from daemon.config.values import Invalid, parse_time_ms
+from module_utils.daemon.config.authkeys import parse_authkeys
+from module_utils.daemon.config.diagnostics import Diagnostic
+from module_utils.daemon.config.directives import DIRECTIVES
+from module_utils.daemon.config.ha_cf import parse_ha_cf
+from module_utils.daemon.config.haresources import parse_haresources
+from module_utils.daemon.config.staticnet import find_static_addresses
+from module_utils.daemon.config.text import decode
+from module_utils.daemon.config.values import Invalid, parse_time_ms
 
 WORDS = st.sampled_from([
     *DIRECTIVES, "eth0", "10.0.0.1", "10.0.0.9/24/eth0", "1s", "200ms", "2", "0", "on", "legacy", "node1", "#", "//x",

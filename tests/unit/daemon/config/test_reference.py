@@ -9,9 +9,8 @@ from pathlib import Path
 
 import pytest
 from daemon_reference import render
-
-from daemon.config.directives import DIRECTIVES, Effect, Kind
-from daemon.config.ha_cf import parse_ha_cf
+from module_utils.daemon.config.directives import DIRECTIVES, Effect, Kind
+from module_utils.daemon.config.ha_cf import parse_ha_cf
 
 DOCS = Path(__file__).parents[4] / "docs"
 

@@ -9,10 +9,9 @@ import shutil
 from pathlib import Path
 
 import pytest
-
-from daemon.config.diagnostics import Severity
-from daemon.config.load import LoadResult, load_directory
-from daemon.config.model import Configuration, Failback, Mcast, Ucast
+from module_utils.daemon.config.diagnostics import Severity
+from module_utils.daemon.config.load import LoadResult, load_directory
+from module_utils.daemon.config.model import Configuration, Failback, Mcast, Ucast
 
 FIXTURES = Path(__file__).parent / "fixtures"
 

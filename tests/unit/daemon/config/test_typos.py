@@ -5,9 +5,8 @@
 from __future__ import annotations
 
 import pytest
-
-from daemon.config.ha_cf import parse_ha_cf
-from daemon.config.haresources import parse_haresources
+from module_utils.daemon.config.ha_cf import parse_ha_cf
+from module_utils.daemon.config.haresources import parse_haresources
 
 HA_CF = "node n1 n2\nbcast eth0\nauto_failback on\n"
 

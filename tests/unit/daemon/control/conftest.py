@@ -9,13 +9,13 @@ import random
 from typing import Any, Callable
 
 import pytest
+from module_utils.daemon.config.fingerprint import hash_cluster_settings, hash_configuration
+from module_utils.daemon.control.report import HostFacts, build_report
+from module_utils.daemon.control.telemetry import Telemetry
+from module_utils.daemon.host.loop import Lateness
+from module_utils.daemon.protocol.effects import Level
+from module_utils.daemon.protocol.reasons import format_reason
 
-from daemon.config.fingerprint import hash_cluster_settings, hash_configuration
-from daemon.control.report import HostFacts, build_report
-from daemon.control.telemetry import Telemetry
-from daemon.host.loop import Lateness
-from daemon.protocol.effects import Level
-from daemon.protocol.reasons import format_reason
 from simulator.samples import build_sample
 from simulator.world import World
 

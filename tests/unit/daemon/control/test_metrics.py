@@ -14,11 +14,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from module_utils.daemon.cli import metrics as command
+from module_utils.daemon.cli.main import DEGRADED, NOT_RUNNING, USAGE, main
+from module_utils.daemon.cli.metrics_http import make_server
+from module_utils.daemon.control.metrics import CONTENT_TYPE, Exposition, render_down_page, render_metrics
 
-from daemon.cli import metrics as command
-from daemon.cli.main import DEGRADED, NOT_RUNNING, USAGE, main
-from daemon.cli.metrics_http import make_server
-from daemon.control.metrics import CONTENT_TYPE, Exposition, render_down_page, render_metrics
 from simulator.transport import LINK
 
 SAMPLE = re.compile(r'([a-z_]+)(?:\{((?:[a-z]+="(?:[^"\\\n]|\\.)*",?)*)\})? (-?[0-9.e+-]+)')

@@ -8,10 +8,10 @@ import re
 from pathlib import Path
 from typing import Any
 
-from daemon.control.metrics import GROUP_STATES, NODE_STATES, render_metrics
-from daemon.protocol.public_events import KINDS
-from daemon.protocol.reasons import CATALOGUE
-from daemon.wire.traffic import LOST, OK, RESULTS
+from module_utils.daemon.control.metrics import GROUP_STATES, NODE_STATES, render_metrics
+from module_utils.daemon.protocol.public_events import KINDS
+from module_utils.daemon.protocol.reasons import CATALOGUE
+from module_utils.daemon.wire.traffic import LOST, OK, RESULTS
 
 PAGE = (Path(__file__).resolve().parents[4] / "docs/daemon/monitoring.md").read_text()
 
@@ -37,7 +37,7 @@ def test_results_and_states_are_listed() -> None:
 
 
 def test_the_variables_of_hooks_are_listed() -> None:
-    from daemon.protocol.public_events import PublicEvent
+    from module_utils.daemon.protocol.public_events import PublicEvent
 
     variables = PublicEvent(1, 1, "n1", "notice", "started", "node", "", {}).build_environment()
     assert set(re.findall(r"`(HB_[A-Z_]+)`", PAGE)) == set(variables)

@@ -7,8 +7,7 @@ import json
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-
-from daemon.control.protocol import Request, RequestError, parse_request
+from module_utils.daemon.control.protocol import Request, RequestError, parse_request
 
 
 def test_requests_are_understood() -> None:

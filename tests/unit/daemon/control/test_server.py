@@ -12,11 +12,10 @@ import threading
 from typing import TYPE_CHECKING, Any
 
 import pytest
-
-from daemon.control.client import Busy, NotRunning, send_request
-from daemon.control.protocol import LINE_LIMIT, Request
-from daemon.control.server import MAX_CLIENTS, ControlServer, Credentials, Reply
-from daemon.host.loop import Loop
+from module_utils.daemon.control.client import Busy, NotRunning, send_request
+from module_utils.daemon.control.protocol import LINE_LIMIT, Request
+from module_utils.daemon.control.server import MAX_CLIENTS, ControlServer, Credentials, Reply
+from module_utils.daemon.host.loop import Loop
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator

@@ -6,8 +6,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from daemon.control.stats import BOUNDS_S, Histogram, Stats
-from daemon.protocol.public_events import KINDS, PublicEvent
+from module_utils.daemon.control.stats import BOUNDS_S, Histogram, Stats
+from module_utils.daemon.protocol.public_events import KINDS, PublicEvent
 
 SECOND = 1_000_000_000
 

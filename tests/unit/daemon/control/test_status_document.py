@@ -7,9 +7,9 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
-from daemon.config.model import Address, Configuration, Group, Key, KeyRing, Method, Settings, Ucast
-from daemon.control.report import HostFacts, build_report
-from daemon.core.node import Node
+from module_utils.daemon.config.model import Address, Configuration, Group, Key, KeyRing, Method, Settings, Ucast
+from module_utils.daemon.control.report import HostFacts, build_report
+from module_utils.daemon.core.node import Node
 
 PAGE = Path(__file__).parents[4] / "docs/daemon/status.md"
 

@@ -7,12 +7,11 @@ from __future__ import annotations
 import json
 
 import pytest
-
-from daemon.control.telemetry import MAX_EVENTS, EventLog
-from daemon.host.process.logs import Log
-from daemon.protocol.effects import Level
-from daemon.protocol.public_events import KINDS, MAX_FACT_LENGTH, PublicEvent
-from daemon.protocol.reasons import CATALOGUE, format_reason
+from module_utils.daemon.control.telemetry import MAX_EVENTS, EventLog
+from module_utils.daemon.host.process.logs import Log
+from module_utils.daemon.protocol.effects import Level
+from module_utils.daemon.protocol.public_events import KINDS, MAX_FACT_LENGTH, PublicEvent
+from module_utils.daemon.protocol.reasons import CATALOGUE, format_reason
 
 
 def event(code: str = "peer-silent", **facts: str) -> PublicEvent:

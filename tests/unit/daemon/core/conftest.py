@@ -8,14 +8,14 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
+from module_utils.daemon.config.model import Configuration
+from module_utils.daemon.core import dialect_selection
+from module_utils.daemon.core.node import Node
+from module_utils.daemon.protocol.clock import MS
+from module_utils.daemon.protocol.effects import Effects, Log, ReleaseGroup, Send, TakeGroup
+from module_utils.daemon.protocol.events import Command, GroupReport, MessageReceived, Stage, Tick
+from module_utils.daemon.protocol.message import Message
 
-from daemon.config.model import Configuration
-from daemon.core import dialect_selection
-from daemon.core.node import Node
-from daemon.protocol.clock import MS
-from daemon.protocol.effects import Effects, Log, ReleaseGroup, Send, TakeGroup
-from daemon.protocol.events import Command, GroupReport, MessageReceived, Stage, Tick
-from daemon.protocol.message import Message
 from simulator.samples import build_sample
 
 NATIVE = (("sf", "1"), ("sv", "1.1"))
@@ -115,7 +115,7 @@ def _kit() -> SimpleNamespace:
 def _classic_stub(monkeypatch: pytest.MonkeyPatch) -> list[Any]:
     """Stands in for the classic dialect: the native rules under its name, and a record of what is called."""
     calls: list[Any] = []
-    from daemon.core.native.dialect import NativeDialect
+    from module_utils.daemon.core.native.dialect import NativeDialect
 
     class Stub(NativeDialect):
         name = "classic"

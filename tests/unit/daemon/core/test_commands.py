@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import pytest
+from module_utils.daemon.core.commands import Requests, resolve_group_key, resolve_scope
+from module_utils.daemon.protocol.events import Command, Verb
 
-from daemon.core.commands import Requests, resolve_group_key, resolve_scope
-from daemon.protocol.events import Command, Verb
 from simulator.samples import VIP, WEB, build_sample_groups
 
 BOTH = (VIP, WEB)

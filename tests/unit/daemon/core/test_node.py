@@ -7,16 +7,16 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
+from module_utils.daemon.config.model import DialectChoice
+from module_utils.daemon.core import dialect_selection
+from module_utils.daemon.core.context import Context
+from module_utils.daemon.core.node import Node
+from module_utils.daemon.core.ownership import State
+from module_utils.daemon.protocol.clock import MS
+from module_utils.daemon.protocol.effects import BecameActive, Exit, PeerStatusChanged, TakeGroup
+from module_utils.daemon.protocol.events import Command, Tick, Verb
+from module_utils.daemon.protocol.message import Message
 
-from daemon.config.model import DialectChoice
-from daemon.core import dialect_selection
-from daemon.core.context import Context
-from daemon.core.node import Node
-from daemon.core.ownership import State
-from daemon.protocol.clock import MS
-from daemon.protocol.effects import BecameActive, Exit, PeerStatusChanged, TakeGroup
-from daemon.protocol.events import Command, Tick, Verb
-from daemon.protocol.message import Message
 from simulator.samples import VIP, WEB, build_sample, build_sample_groups
 
 # --- start-up ---------------------------------------------------------------------------------------------

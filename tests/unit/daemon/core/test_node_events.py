@@ -9,12 +9,11 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
-
-from daemon.config.model import Service
-from daemon.core.node import Node, Reloaded
-from daemon.core.ownership import BrokenInvariant, State
-from daemon.protocol.clock import MS
-from daemon.protocol.effects import (
+from module_utils.daemon.config.model import Service
+from module_utils.daemon.core.node import Node, Reloaded
+from module_utils.daemon.core.ownership import BrokenInvariant, State
+from module_utils.daemon.protocol.clock import MS
+from module_utils.daemon.protocol.effects import (
     Announce,
     Exit,
     PeerStatusChanged,
@@ -23,7 +22,7 @@ from daemon.protocol.effects import (
     StopServices,
     TakeGroup,
 )
-from daemon.protocol.events import (
+from module_utils.daemon.protocol.events import (
     CarrierChanged,
     Command,
     GroupReport,
@@ -34,6 +33,7 @@ from daemon.protocol.events import (
     Tick,
     Verb,
 )
+
 from simulator.samples import VIP, WEB, build_sample, build_sample_groups
 
 # --- quiet events -----------------------------------------------------------------------------------------

@@ -9,10 +9,10 @@ from typing import Any
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
+from module_utils.daemon.core.ownership import TABLE, Action, BrokenInvariant, GroupState, Input, Ownership, State
+from module_utils.daemon.protocol.effects import AbandonGroup, ReleaseGroup, StopAnnouncing, StopServices, TakeGroup
+from module_utils.daemon.protocol.events import Stage
 
-from daemon.core.ownership import TABLE, Action, BrokenInvariant, GroupState, Input, Ownership, State
-from daemon.protocol.effects import AbandonGroup, ReleaseGroup, StopAnnouncing, StopServices, TakeGroup
-from daemon.protocol.events import Stage
 from simulator.samples import VIP, WEB, build_sample_groups
 
 #: How to bring a group into each state, by inputs alone.

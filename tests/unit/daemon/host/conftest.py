@@ -8,13 +8,12 @@ import heapq
 from typing import TYPE_CHECKING
 
 import pytest
-
-from daemon.host.loop import Timer
+from module_utils.daemon.host.loop import Timer
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from daemon.host.process.worker import Outcome, Task
+    from module_utils.daemon.host.process.worker import Outcome, Task
 
 
 class VirtualLoop:

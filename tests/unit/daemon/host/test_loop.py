@@ -6,10 +6,9 @@ import socket
 from typing import Any
 
 import pytest
-
-from daemon.host import loop as loop_module
-from daemon.host.loop import Lateness, Loop, receive_datagrams
-from daemon.protocol.clock import MS
+from module_utils.daemon.host import loop as loop_module
+from module_utils.daemon.host.loop import Lateness, Loop, receive_datagrams
+from module_utils.daemon.protocol.clock import MS
 
 
 class Clock:

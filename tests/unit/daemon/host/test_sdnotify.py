@@ -7,8 +7,7 @@ import socket
 from typing import TYPE_CHECKING
 
 import pytest
-
-from daemon.host.sdnotify import Notifier
+from module_utils.daemon.host.sdnotify import Notifier
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

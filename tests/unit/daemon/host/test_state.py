@@ -6,8 +6,7 @@ import os
 from typing import TYPE_CHECKING
 
 import pytest
-
-from daemon.host.state import (
+from module_utils.daemon.host.state import (
     MEMORY,
     AlreadyRunning,
     Lock,
@@ -16,7 +15,7 @@ from daemon.host.state import (
     load_or_create_uuid,
     save_memory,
 )
-from daemon.protocol.persistent_state import PersistentState
+from module_utils.daemon.protocol.persistent_state import PersistentState
 
 if TYPE_CHECKING:
     from pathlib import Path

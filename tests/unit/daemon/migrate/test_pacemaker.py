@@ -15,20 +15,19 @@ import pytest
 import yaml
 from hypothesis import given
 from hypothesis import strategies as st
+from module_utils.daemon.cli.migrate import format_yaml, run
+from module_utils.daemon.config.classic_scripts import SCRIPTS
+from module_utils.daemon.config.directives import DIRECTIVES
+from module_utils.daemon.migrate import yaml_text
+from module_utils.daemon.migrate.conversion import Conversion, Verdict
+from module_utils.daemon.migrate.directives import RULES
+from module_utils.daemon.migrate.pacemaker import compute_token_ms, convert_files
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.pacemaker.config.cib.compose import WITHOUT_FENCING
 from module_utils.systems.pacemaker.config.cib.existing import (
     ExistingObjects,
 )
 from pacemaker_variables import compose_variables
-
-from daemon.cli.migrate import format_yaml, run
-from daemon.config.classic_scripts import SCRIPTS
-from daemon.config.directives import DIRECTIVES
-from daemon.migrate import yaml_text
-from daemon.migrate.conversion import Conversion, Verdict
-from daemon.migrate.directives import RULES
-from daemon.migrate.pacemaker import compute_token_ms, convert_files
 
 HERE = Path(__file__).parent
 FIXTURES = HERE.parent / "config" / "fixtures"
@@ -144,8 +143,8 @@ def test_what_is_written_is_read_again(variables: dict[str, Any]) -> None:
 def test_the_command(project: Path) -> None:
     def run(*arguments: str) -> subprocess.CompletedProcess[str]:
         return subprocess.run(
-            [sys.executable, "-m", "daemon.hbctl", "migrate", "--to", "pacemaker", *arguments],
-            cwd=project / "plugins" / "module_utils",
+            [sys.executable, "-m", "module_utils.daemon.hbctl", "migrate", "--to", "pacemaker", *arguments],
+            cwd=project / "plugins",
             capture_output=True,
             text=True,
             check=False,

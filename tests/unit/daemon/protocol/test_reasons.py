@@ -9,12 +9,12 @@ import string
 from pathlib import Path
 
 import pytest
+from module_utils import daemon
+from module_utils.daemon.core.context import Context
+from module_utils.daemon.core.ownership import BrokenInvariant, ensure
+from module_utils.daemon.protocol.effects import Level
+from module_utils.daemon.protocol.reasons import CATALOGUE, format_reason
 
-import daemon
-from daemon.core.context import Context
-from daemon.core.ownership import BrokenInvariant, ensure
-from daemon.protocol.effects import Level
-from daemon.protocol.reasons import CATALOGUE, format_reason
 from simulator.samples import build_sample
 
 PACKAGE = Path(daemon.__file__).parent

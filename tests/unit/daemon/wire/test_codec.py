@@ -12,13 +12,12 @@ from typing import Any
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-
-from daemon.config.model import Key, KeyRing, MessageFormat, Method
-from daemon.protocol.message import BINARY, COMPRESSED, LIST, STRING, STRUCT, Field, Message
-from daemon.wire.codec import Framing, decode, encode
-from daemon.wire.compression import ALGORITHM, PAYLOAD, Compression
-from daemon.wire.errors import Reason, WireError
-from daemon.wire.limits import MAX_DATAGRAM, MAX_MESSAGE
+from module_utils.daemon.config.model import Key, KeyRing, MessageFormat, Method
+from module_utils.daemon.protocol.message import BINARY, COMPRESSED, LIST, STRING, STRUCT, Field, Message
+from module_utils.daemon.wire.codec import Framing, decode, encode
+from module_utils.daemon.wire.compression import ALGORITHM, PAYLOAD, Compression
+from module_utils.daemon.wire.errors import Reason, WireError
+from module_utils.daemon.wire.limits import MAX_DATAGRAM, MAX_MESSAGE
 
 SHA1 = Key(1, Method.SHA1, b"SpecSecretOne")
 MD5 = Key(2, Method.MD5, b"other")
@@ -162,7 +161,7 @@ def test_text_form_with_two_auth_lines_is_refused() -> None:
 
 def sign_raw(framed: bytes) -> bytes:
     """Return a datagram with a valid signature around bytes that are no message."""
-    from daemon.wire.digest import sign
+    from module_utils.daemon.wire.digest import sign
 
     signature = sign(RING, framed).encode()
     return framed + b"%d:%b," % (len(signature), signature)
@@ -189,7 +188,7 @@ def test_signed_nonsense(body: bytes, reason: Any) -> None:
 
 
 def test_signed_nonsense_in_text_form() -> None:
-    from daemon.wire.digest import sign
+    from module_utils.daemon.wire.digest import sign
 
     for line in (b"no equals sign", b"=x", b"(7)n=AA==", b"(1)n=AA", b"(1)n=A\x80==", b"(1)n=AB=="):
         auth = sign(RING, line + b"\n").encode()

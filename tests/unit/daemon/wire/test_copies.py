@@ -8,14 +8,13 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
-
-from daemon.config.model import Configuration, Key, KeyRing, Method, Settings
-from daemon.protocol.events import LinkAlive, MessageReceived
-from daemon.protocol.message import Message
-from daemon.wire.codec import decode
-from daemon.wire.endpoint import Endpoint
-from daemon.wire.envelope import Identity
-from daemon.wire.errors import Reason
+from module_utils.daemon.config.model import Configuration, Key, KeyRing, Method, Settings
+from module_utils.daemon.protocol.events import LinkAlive, MessageReceived
+from module_utils.daemon.protocol.message import Message
+from module_utils.daemon.wire.codec import decode
+from module_utils.daemon.wire.endpoint import Endpoint
+from module_utils.daemon.wire.envelope import Identity
+from module_utils.daemon.wire.errors import Reason
 
 CONFIGURATION = Configuration(
     Settings(nodes=("n1", "n2"), media=(), pings=()), KeyRing(1, (Key(1, Method.SHA1, b"SpecSecretOne"),)), ()
@@ -35,7 +34,7 @@ def test_a_copy_from_another_link_is_not_verified_again_unless_the_keys_have_cha
         verified.append(datagram)
         return decode(datagram, keyring)
 
-    monkeypatch.setattr("daemon.wire.keys.decode", record_decode)
+    monkeypatch.setattr("module_utils.daemon.wire.keys.decode", record_decode)
     n1 = make_endpoint("n1")
     n2 = make_endpoint("n2")
     status = Message.of(("t", "status"), ("st", "active"), ("dt", "7d0"), ("protocol", "1"))

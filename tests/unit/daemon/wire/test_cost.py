@@ -12,11 +12,10 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 from cost import count_instructions, measure_peak_memory
-
-from daemon.config.model import Configuration, Key, KeyRing, Method, Settings
-from daemon.wire.endpoint import Endpoint
-from daemon.wire.envelope import Identity
-from daemon.wire.limits import MAX_DATAGRAM
+from module_utils.daemon.config.model import Configuration, Key, KeyRing, Method, Settings
+from module_utils.daemon.wire.endpoint import Endpoint
+from module_utils.daemon.wire.envelope import Identity
+from module_utils.daemon.wire.limits import MAX_DATAGRAM
 
 if TYPE_CHECKING:
     from collections.abc import Callable

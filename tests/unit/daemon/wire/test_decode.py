@@ -11,8 +11,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-
-from daemon.cli import decode
+from module_utils.daemon.cli import decode
 
 
 @pytest.fixture

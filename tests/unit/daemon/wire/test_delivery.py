@@ -9,12 +9,11 @@ from collections.abc import Iterable
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-
-from daemon.protocol.message import Message
-from daemon.wire.envelope import Envelope
-from daemon.wire.errors import Reason
-from daemon.wire.inbox import MAX_REQUESTS, Delivery, Inbox
-from daemon.wire.outbox import Outbox
+from module_utils.daemon.protocol.message import Message
+from module_utils.daemon.wire.envelope import Envelope
+from module_utils.daemon.wire.errors import Reason
+from module_utils.daemon.wire.inbox import MAX_REQUESTS, Delivery, Inbox
+from module_utils.daemon.wire.outbox import Outbox
 
 MS = 1_000_000
 

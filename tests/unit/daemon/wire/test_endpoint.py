@@ -9,14 +9,13 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
-
-from daemon.config.model import Configuration, Key, KeyRing, Method, PingNode, Settings
-from daemon.protocol.events import LinkAlive, MessageReceived, PingAnswered
-from daemon.protocol.message import Message
-from daemon.wire.codec import decode, encode
-from daemon.wire.endpoint import Endpoint, ReceiveResult
-from daemon.wire.envelope import Identity, parse_envelope
-from daemon.wire.outbox import Outbox
+from module_utils.daemon.config.model import Configuration, Key, KeyRing, Method, PingNode, Settings
+from module_utils.daemon.protocol.events import LinkAlive, MessageReceived, PingAnswered
+from module_utils.daemon.protocol.message import Message
+from module_utils.daemon.wire.codec import decode, encode
+from module_utils.daemon.wire.endpoint import Endpoint, ReceiveResult
+from module_utils.daemon.wire.envelope import Identity, parse_envelope
+from module_utils.daemon.wire.outbox import Outbox
 
 MS = 1_000_000
 WALL = 0x6B002F0D

@@ -7,12 +7,11 @@ from __future__ import annotations
 import random
 
 import pytest
-
-from daemon.config.model import Configuration, Key, KeyRing, Method, Settings
-from daemon.protocol.events import MessageReceived
-from daemon.protocol.message import Message
-from daemon.wire.endpoint import Endpoint
-from daemon.wire.envelope import Identity
+from module_utils.daemon.config.model import Configuration, Key, KeyRing, Method, Settings
+from module_utils.daemon.protocol.events import MessageReceived
+from module_utils.daemon.protocol.message import Message
+from module_utils.daemon.wire.endpoint import Endpoint
+from module_utils.daemon.wire.envelope import Identity
 
 NAMES = ("n1", "n2", "n3")
 STATUS = Message.of(("t", "status"), ("st", "active"), ("dt", "7d0"), ("protocol", "1"), ("sf", "1"), ("sv", "1.1"))

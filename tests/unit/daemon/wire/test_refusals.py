@@ -5,10 +5,9 @@
 from __future__ import annotations
 
 import pytest
-
-from daemon.wire.errors import Reason
-from daemon.wire.refusals import Refusals, describe_rejection
-from daemon.wire.results import Rejection
+from module_utils.daemon.wire.errors import Reason
+from module_utils.daemon.wire.refusals import Refusals, describe_rejection
+from module_utils.daemon.wire.results import Rejection
 
 SECOND = 1_000_000_000
 WRONG_KEY = Rejection(Reason.BAD_DIGEST, "the digest does not match key id 1", "eth0")

@@ -10,14 +10,14 @@ from random import Random
 
 import pytest
 from cost import count_instructions
+from module_utils.daemon.config.model import Configuration, Key, KeyRing, MessageFormat, Method, Settings
+from module_utils.daemon.protocol.clock import SECOND
+from module_utils.daemon.protocol.events import LinkAlive, MessageReceived
+from module_utils.daemon.protocol.message import Message
+from module_utils.daemon.wire.digest import PreparedHmac
+from module_utils.daemon.wire.endpoint import Endpoint
+from module_utils.daemon.wire.envelope import Identity
 
-from daemon.config.model import Configuration, Key, KeyRing, MessageFormat, Method, Settings
-from daemon.protocol.clock import SECOND
-from daemon.protocol.events import LinkAlive, MessageReceived
-from daemon.protocol.message import Message
-from daemon.wire.digest import PreparedHmac
-from daemon.wire.endpoint import Endpoint
-from daemon.wire.envelope import Identity
 from simulator.samples import build_sample
 from simulator.world import World
 

@@ -8,12 +8,11 @@ import random
 from dataclasses import replace
 
 import pytest
-
-from daemon.config.model import Configuration, Key, KeyRing, Method, Settings
-from daemon.protocol.events import MessageReceived
-from daemon.protocol.message import Message
-from daemon.wire.endpoint import Endpoint, ReceiveResult
-from daemon.wire.envelope import Identity
+from module_utils.daemon.config.model import Configuration, Key, KeyRing, Method, Settings
+from module_utils.daemon.protocol.events import MessageReceived
+from module_utils.daemon.protocol.message import Message
+from module_utils.daemon.wire.endpoint import Endpoint, ReceiveResult
+from module_utils.daemon.wire.envelope import Identity
 
 SECOND = 1_000_000_000
 CONFIGURATION = Configuration(Settings(nodes=("n1", "n2"), media=()), KeyRing(1, (Key(1, Method.SHA1, b"secret"),)), ())

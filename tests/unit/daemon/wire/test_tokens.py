@@ -8,13 +8,12 @@ import random
 from dataclasses import replace
 
 import pytest
-
-from daemon.config.model import Configuration, Key, KeyRing, MessageFormat, Method, Settings
-from daemon.protocol.clock import SECOND
-from daemon.protocol.message import Message
-from daemon.protocol.token import LENGTH, OFFSET
-from daemon.wire.endpoint import Endpoint
-from daemon.wire.envelope import Identity
+from module_utils.daemon.config.model import Configuration, Key, KeyRing, MessageFormat, Method, Settings
+from module_utils.daemon.protocol.clock import SECOND
+from module_utils.daemon.protocol.message import Message
+from module_utils.daemon.protocol.token import LENGTH, OFFSET
+from module_utils.daemon.wire.endpoint import Endpoint
+from module_utils.daemon.wire.envelope import Identity
 
 OLD = Key(1, Method.SHA1, b"the-old-secret")
 NEW = Key(2, Method.SHA256, b"the-new-secret")

@@ -7,13 +7,12 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-
-from daemon.config.model import Configuration, Key, KeyRing, Method, Settings
-from daemon.protocol.message import Message
-from daemon.wire.endpoint import Endpoint
-from daemon.wire.envelope import Identity
-from daemon.wire.errors import Reason
-from daemon.wire.traffic import LOST, OK, RESULTS
+from module_utils.daemon.config.model import Configuration, Key, KeyRing, Method, Settings
+from module_utils.daemon.protocol.message import Message
+from module_utils.daemon.wire.endpoint import Endpoint
+from module_utils.daemon.wire.envelope import Identity
+from module_utils.daemon.wire.errors import Reason
+from module_utils.daemon.wire.traffic import LOST, OK, RESULTS
 
 RING = KeyRing(1, (Key(1, Method.SHA1, b"one-secret"),))
 CONFIGURATION = Configuration(Settings(nodes=("n1", "n2"), media=()), RING, ())

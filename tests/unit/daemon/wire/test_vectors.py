@@ -7,14 +7,13 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-
-from daemon.config.model import Key, KeyRing, Method
-from daemon.protocol.message import BINARY
-from daemon.wire.codec import Framing, decode, encode
-from daemon.wire.compression import Compression
-from daemon.wire.digest import crc32_msb, sign
-from daemon.wire.errors import Reason, WireError
-from daemon.wire.text import encode_signed_lines
+from module_utils.daemon.config.model import Key, KeyRing, Method
+from module_utils.daemon.protocol.message import BINARY
+from module_utils.daemon.wire.codec import Framing, decode, encode
+from module_utils.daemon.wire.compression import Compression
+from module_utils.daemon.wire.digest import crc32_msb, sign
+from module_utils.daemon.wire.errors import Reason, WireError
+from module_utils.daemon.wire.text import encode_signed_lines
 
 
 def test_the_recording_is_complete(recorded: Any) -> None:

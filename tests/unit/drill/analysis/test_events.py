@@ -7,9 +7,15 @@ import json
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-
-from drill.analysis.clock import SAME_CLOCK, Exchange, KernelIdentity, Offset, estimate_offset, is_same_kernel
-from drill.analysis.events import LogLine, extract_events, parse_journal, parse_key_values, parse_plain_log
+from module_utils.drill.analysis.clock import (
+    SAME_CLOCK,
+    Exchange,
+    KernelIdentity,
+    Offset,
+    estimate_offset,
+    is_same_kernel,
+)
+from module_utils.drill.analysis.events import LogLine, extract_events, parse_journal, parse_key_values, parse_plain_log
 
 
 @given(

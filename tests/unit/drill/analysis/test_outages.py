@@ -7,10 +7,9 @@ from collections.abc import Callable
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-
-from drill.analysis.outages import Span, find_blind_spans, find_outages, sum_overlap_us
-from drill.analysis.timeline import analyse_samples, compute_latency_bins, list_state_segments
-from drill.model import Outcome, Sample
+from module_utils.drill.analysis.outages import Span, find_blind_spans, find_outages, sum_overlap_us
+from module_utils.drill.analysis.timeline import analyse_samples, compute_latency_bins, list_state_segments
+from module_utils.drill.model import Outcome, Sample
 
 INTERVALS = st.sampled_from([4_000, 5_000, 10_000, 20_000])
 

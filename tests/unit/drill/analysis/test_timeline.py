@@ -5,16 +5,15 @@ from __future__ import annotations
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-
-from drill.analysis.measures import collect_measures, format_duration
-from drill.analysis.timeline import (
+from module_utils.drill.analysis.measures import collect_measures, format_duration
+from module_utils.drill.analysis.timeline import (
     analyse_samples,
     compute_percentile,
     count_moves,
     find_holder_periods,
     sum_two_holders_us,
 )
-from drill.model import Outcome, Sample
+from module_utils.drill.model import Outcome, Sample
 
 
 @given(st.lists(st.integers(-1000, 1000), min_size=1), st.floats(0, 1))

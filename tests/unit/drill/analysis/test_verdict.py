@@ -7,9 +7,8 @@ from typing import Any
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-
-from drill.analysis.measures import Budget, BudgetError, get_budget, parse_budgets
-from drill.analysis.verdict import Evidence, Result, combine_results, judge_probe
+from module_utils.drill.analysis.measures import Budget, BudgetError, get_budget, parse_budgets
+from module_utils.drill.analysis.verdict import Evidence, Result, combine_results, judge_probe
 
 
 def make_evidence(outage_us: int = 0, **fields: Any) -> Evidence:

@@ -8,12 +8,11 @@ from typing import Any
 
 from hypothesis import given
 from hypothesis import strategies as st
-
-from drill.analysis.measures import collect_write_measures, parse_budgets
-from drill.analysis.writes import compare_writes
-from drill.model import Outcome, Sample
-from drill.probe.samples import Recording, from_ranges, to_ranges
-from drill.report.build import Fault, RunInput, build_run
+from module_utils.drill.analysis.measures import collect_write_measures, parse_budgets
+from module_utils.drill.analysis.writes import compare_writes
+from module_utils.drill.model import Outcome, Sample
+from module_utils.drill.probe.samples import Recording, from_ranges, to_ranges
+from module_utils.drill.report.build import Fault, RunInput, build_run
 
 Make = Callable[..., dict[str, Any]]
 

@@ -13,9 +13,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-
-from drill.fault import procfs
-from drill.fault.state_directory import StateDirectory
+from module_utils.drill.fault import procfs
+from module_utils.drill.fault.state_directory import StateDirectory
 
 #: The last word of the victim's command line. It is unique, so that tests can run in parallel.
 MARK = f"victim-of-{os.getpid()}"

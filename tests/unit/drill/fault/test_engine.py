@@ -12,9 +12,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-
-from drill.fault import actions, engine, heal_timer, procfs, record
-from drill.fault.model import (
+from module_utils.drill.fault import actions, engine, heal_timer, procfs, record
+from module_utils.drill.fault.model import (
     FaultError,
     Plan,
     ValidationError,
@@ -23,7 +22,7 @@ from drill.fault.model import (
     build_run_step,
     build_write_step,
 )
-from drill.fault.state_directory import StateDirectory
+from module_utils.drill.fault.state_directory import StateDirectory
 
 Wait = Callable[[Callable[[], object], str], None]
 

@@ -11,11 +11,10 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-
-from drill.fault import model, payload, procfs
-from drill.fault.executor import execute_step, is_check_passing
-from drill.fault.model import FaultError
-from drill.fault.state_directory import StateDirectory, detect_manager
+from module_utils.drill.fault import model, payload, procfs
+from module_utils.drill.fault.executor import execute_step, is_check_passing
+from module_utils.drill.fault.model import FaultError
+from module_utils.drill.fault.state_directory import StateDirectory, detect_manager
 
 
 def test_a_later_process_of_the_same_pid_is_not_hit(victim: dict[str, Any]) -> None:

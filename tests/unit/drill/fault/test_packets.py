@@ -7,9 +7,8 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-
-from drill.fault.model import Kind, Plan, ValidationError
-from drill.fault.packets import CUT, ICMP_DROP, LOSS
+from module_utils.drill.fault.model import Kind, Plan, ValidationError
+from module_utils.drill.fault.packets import CUT, ICMP_DROP, LOSS
 
 FACTS: dict[str, Any] = {"devices": ["lo", "eth0", "eth1"], "egress": True, "nft": True, "connection": {}}
 

@@ -7,10 +7,9 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-
-from drill.fault.interfaces import parse_restorable_routes
-from drill.fault.kinds import KINDS
-from drill.fault.model import Plan, ValidationError
+from module_utils.drill.fault.interfaces import parse_restorable_routes
+from module_utils.drill.fault.kinds import KINDS
+from module_utils.drill.fault.model import Plan, ValidationError
 
 MIB = 1024 * 1024
 MAIN = {"pid": 100, "started": 5, "command": "nginx: master"}

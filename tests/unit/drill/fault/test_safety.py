@@ -7,9 +7,8 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-
-from drill.fault.kinds import KINDS
-from drill.fault.safety import ACCEPT_QUORUM_LOSS, compute_quorum, validate_arguments
+from module_utils.drill.fault.kinds import KINDS
+from module_utils.drill.fault.safety import ACCEPT_QUORUM_LOSS, compute_quorum, validate_arguments
 
 GOOD: dict[str, Any] = {
     "id": "a",

@@ -7,8 +7,7 @@ import struct
 
 from hypothesis import given
 from hypothesis import strategies as st
-
-from drill.probe.datagram import build_echo_request, compute_checksum, parse_echo_reply
+from module_utils.drill.probe.datagram import build_echo_request, compute_checksum, parse_echo_reply
 
 TOKEN = b"steadfst"
 

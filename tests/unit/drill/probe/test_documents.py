@@ -13,14 +13,13 @@ from unittest import mock
 
 import pytest
 from fake_http import FakeRunner, HttpRequest, serve_http
-
-from drill.analysis.measures import Budget, collect_write_measures
-from drill.analysis.verdict import Evidence, Result, judge_probe
-from drill.analysis.writes import compare_writes
-from drill.model import Outcome
-from drill.probe.documents import DocumentProber, Server, read_documents, send_request
-from drill.probe.prober import ReadError, ReadRequest
-from drill.probe.spec import Address, ProbeSpec, SpecError, parse_probe
+from module_utils.drill.analysis.measures import Budget, collect_write_measures
+from module_utils.drill.analysis.verdict import Evidence, Result, judge_probe
+from module_utils.drill.analysis.writes import compare_writes
+from module_utils.drill.model import Outcome
+from module_utils.drill.probe.documents import DocumentProber, Server, read_documents, send_request
+from module_utils.drill.probe.prober import ReadError, ReadRequest
+from module_utils.drill.probe.spec import Address, ProbeSpec, SpecError, parse_probe
 
 
 class Index:
@@ -125,7 +124,7 @@ def test_a_refused_document_is_not_acknowledged(index: Index, writer: tuple[Docu
 def test_every_number_is_read_back_over_pages_and_lost_ones_are_not(
     index: Index, writer: tuple[DocumentProber, FakeRunner], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("drill.probe.documents.PAGE_SIZE", 3)
+    monkeypatch.setattr("module_utils.drill.probe.documents.PAGE_SIZE", 3)
     prober, runner = writer
     index.loses = {4}
     for seq in range(8):
@@ -207,7 +206,7 @@ def test_a_cluster_that_is_gone_is_an_error_and_not_nothing_found() -> None:
 def test_an_index_that_cannot_be_read_is_removed(index: Index) -> None:
     index.made = ["steadfast-drill-run7-docs"]
     with (
-        mock.patch("drill.probe.documents._read_document_ids", side_effect=ValueError("503")),
+        mock.patch("module_utils.drill.probe.documents._read_document_ids", side_effect=ValueError("503")),
         pytest.raises(ReadError),
     ):
         read_documents(ReadRequest(build_spec(index), "Run7", timeout_s=0))
@@ -239,7 +238,7 @@ def test_mistakes_are_named() -> None:
 def test_an_index_whose_replicas_find_no_place_is_refused_and_removed(
     index: Index, monkeypatch: pytest.MonkeyPatch, status: str, data_nodes: int, is_refused: bool
 ) -> None:
-    monkeypatch.setattr("drill.probe.documents.REPLICAS_SECONDS", 0)
+    monkeypatch.setattr("module_utils.drill.probe.documents.REPLICAS_SECONDS", 0)
     index.health = {"status": status, "number_of_data_nodes": data_nodes}
     runner = FakeRunner()
     prober = DocumentProber(build_spec(index, wait_for_replicas=True), runner)

@@ -11,10 +11,9 @@ from typing import Any
 
 import pytest
 from fake_http import FakeRunner, HttpRequest, serve_http
-
-from drill.model import Outcome
-from drill.probe.fan_out import HealthProber, MasterProber
-from drill.probe.spec import ProbeSpec, SpecError, parse_probe
+from module_utils.drill.model import Outcome
+from module_utils.drill.probe.fan_out import HealthProber, MasterProber
+from module_utils.drill.probe.spec import ProbeSpec, SpecError, parse_probe
 
 
 class Node:

@@ -9,7 +9,7 @@ import time
 from collections.abc import Iterable
 from pathlib import Path
 
-from drill.probe.follow import Follower, Timeouts
+from module_utils.drill.probe.follow import Follower, Timeouts
 
 
 def write(path: Path, *rows: object) -> None:

@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 import pytest
-
-from drill.model import Outcome
-from drill.probe.http import HttpCheck
-from drill.probe.http_wire import ConnectionEnded, HttpError, Response, ResponseReader, build_get_request
+from module_utils.drill.model import Outcome
+from module_utils.drill.probe.http import HttpCheck
+from module_utils.drill.probe.http_wire import ConnectionEnded, HttpError, Response, ResponseReader, build_get_request
 
 EXAMPLES = {
     "length": (b"HTTP/1.1 200 OK\r\nContent-Length: 5\r\nX-A: 1\r\n\r\nhello", 200, b"hello"),

@@ -7,9 +7,8 @@ import struct
 
 from hypothesis import given
 from hypothesis import strategies as st
-
-from drill.probe.neighbour_table import parse_neighbours
-from drill.probe.neighbour_wire import (
+from module_utils.drill.probe.neighbour_table import parse_neighbours
+from module_utils.drill.probe.neighbour_wire import (
     Claim,
     build_arp_request,
     build_neighbour_solicitation,

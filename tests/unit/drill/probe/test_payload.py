@@ -8,12 +8,12 @@ import sys
 import zipfile
 from pathlib import Path
 
-from drill.probe.payload import build_payload
+from module_utils.drill.probe.payload import build_payload
 
 
 def test_the_same_code_packs_to_the_same_bytes() -> None:
-    import drill.probe.follow
-    import drill.probe.run_directory  # noqa: F401
+    import module_utils.drill.probe.follow
+    import module_utils.drill.probe.run_directory  # noqa: F401
 
     assert build_payload() == build_payload()
     names = zipfile.ZipFile(io.BytesIO(build_payload())).namelist()

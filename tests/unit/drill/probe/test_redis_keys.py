@@ -7,10 +7,9 @@ from __future__ import annotations
 import importlib
 
 import pytest
-
-from drill.probe.redis_client import compute_slot, sort_for_refresh
-from drill.probe.redis_keys import format_key
-from drill.probe.spec import Address, list_addresses, parse_probe
+from module_utils.drill.probe.redis_client import compute_slot, sort_for_refresh
+from module_utils.drill.probe.redis_keys import format_key
+from module_utils.drill.probe.spec import Address, list_addresses, parse_probe
 
 key_slot = importlib.import_module("redis.crc").key_slot
 

@@ -10,9 +10,8 @@ from pathlib import Path
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-
-from drill.model import Outcome, Sample
-from drill.probe.samples import SampleWriter, read_recording, read_recording_file
+from module_utils.drill.model import Outcome, Sample
+from module_utils.drill.probe.samples import SampleWriter, read_recording, read_recording_file
 
 SAMPLES = st.lists(
     st.builds(

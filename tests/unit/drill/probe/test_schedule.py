@@ -5,8 +5,7 @@ from __future__ import annotations
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-
-from drill.probe.schedule import Pacer
+from module_utils.drill.probe.schedule import Pacer
 
 
 def test_slots_keep_to_absolute_deadlines_however_late_each_was_taken() -> None:

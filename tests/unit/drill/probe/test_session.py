@@ -13,13 +13,12 @@ from pathlib import Path
 from typing import Any, Optional
 
 import pytest
-
-from drill.model import Outcome
-from drill.probe import session
-from drill.probe.http_wire import Response, ResponseReader
-from drill.probe.prober import ReadError, ReadRequest, RunnerInterface, Selectable
-from drill.probe.session import SessionCheck, SessionProber, read_session
-from drill.probe.spec import ProbeSpec, SpecError, parse_probe
+from module_utils.drill.model import Outcome
+from module_utils.drill.probe import session
+from module_utils.drill.probe.http_wire import Response, ResponseReader
+from module_utils.drill.probe.prober import ReadError, ReadRequest, RunnerInterface, Selectable
+from module_utils.drill.probe.session import SessionCheck, SessionProber, read_session
+from module_utils.drill.probe.spec import ProbeSpec, SpecError, parse_probe
 
 OPTIONS = {"name": "user", "kind": "session", "target": "127.0.0.1", "path": "/w?n={number}", "read_path": "/r"}
 

@@ -6,8 +6,7 @@ import json
 from typing import Any
 
 import pytest
-
-from drill.probe.spec import SpecError, parse_probe, parse_run
+from module_utils.drill.probe.spec import SpecError, parse_probe, parse_run
 
 
 def probe(**options: Any) -> dict[str, Any]:

@@ -10,13 +10,13 @@ from typing import Any
 from xml.etree import ElementTree
 
 import pytest
+from module_utils.drill.analysis.events import Event
+from module_utils.drill.report.build import add_run
+from module_utils.drill.report.junit import render_junit
+from module_utils.drill.report.picture import render_picture
+from module_utils.drill.report.schema import check_report
+from module_utils.drill.report.text import format_table, render_result, render_text
 
-from drill.analysis.events import Event
-from drill.report.build import add_run
-from drill.report.junit import render_junit
-from drill.report.picture import render_picture
-from drill.report.schema import check_report
-from drill.report.text import format_table, render_result, render_text
 from plugins.plugin_utils.drill_report import RENDERINGS, load_report, render_html, render_markdown, write_report
 
 Make = Callable[..., dict[str, Any]]

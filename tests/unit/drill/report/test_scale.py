@@ -8,8 +8,7 @@ from typing import Any
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-
-from drill.report.scale import Window, compute_focus_window, compute_ticks
+from module_utils.drill.report.scale import Window, compute_focus_window, compute_ticks
 
 Make = Callable[..., dict[str, Any]]
 

@@ -10,6 +10,8 @@ from collections.abc import Sequence
 from pathlib import Path
 
 import pytest
+from module_utils.daemon.cli.tool import _MODULES
+from module_utils.daemon.cli.tools.retired import REPLACEMENTS
 from module_utils.systems.heartbeat.change.tools import Tools
 from module_utils.systems.heartbeat.config.tool_files import (
     CL_STATUS,
@@ -19,9 +21,6 @@ from module_utils.systems.heartbeat.config.tool_files import (
     MARK,
     get_original_path,
 )
-
-from daemon.cli.tool import _MODULES
-from daemon.cli.tools.retired import REPLACEMENTS
 
 
 def run_command(command: Sequence[str]) -> tuple[int, str, str]:

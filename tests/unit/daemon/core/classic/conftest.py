@@ -10,12 +10,12 @@ from dataclasses import dataclass, replace
 from typing import Any, Callable
 
 import pytest
+from module_utils.daemon.config.model import Address, Configuration, DialectChoice, Group, Service
+from module_utils.daemon.protocol.clock import MS, SECOND
+from module_utils.daemon.protocol.events import Command, Verb
+from module_utils.daemon.protocol.message import Message
+from module_utils.daemon.wire.codec import decode
 
-from daemon.config.model import Address, Configuration, DialectChoice, Group, Service
-from daemon.protocol.clock import MS, SECOND
-from daemon.protocol.events import Command, Verb
-from daemon.protocol.message import Message
-from daemon.wire.codec import decode
 from simulator.machine import Machine
 from simulator.transport import Packet
 from simulator.world import Watcher, World

@@ -7,9 +7,9 @@ from __future__ import annotations
 from typing import Any, Callable
 
 import pytest
+from module_utils.daemon.config.model import DialectChoice, Failback
+from module_utils.daemon.protocol.events import Verb
 
-from daemon.config.model import DialectChoice, Failback
-from daemon.protocol.events import Verb
 from simulator.oracle import Oracle
 from simulator.samples import build_sample
 from simulator.world import shut_down

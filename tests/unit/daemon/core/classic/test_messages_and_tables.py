@@ -6,10 +6,10 @@ from __future__ import annotations
 
 from typing import Any
 
-from daemon.core.classic import messages
-from daemon.core.classic import standby as handover
-from daemon.core.classic import state as phases
-from daemon.core.classic.messages import Holding, parse_holding
+from module_utils.daemon.core.classic import messages
+from module_utils.daemon.core.classic import standby as handover
+from module_utils.daemon.core.classic import state as phases
+from module_utils.daemon.core.classic.messages import Holding, parse_holding
 
 KEY = "IPaddr::10.0.0.1/24/eth0"  # at home on n5
 

@@ -6,8 +6,9 @@ from __future__ import annotations
 
 from typing import Any, Callable
 
-from daemon.protocol.clock import SECOND
-from daemon.protocol.events import Verb
+from module_utils.daemon.protocol.clock import SECOND
+from module_utils.daemon.protocol.events import Verb
+
 from simulator.oracle import Oracle
 from simulator.world import shut_down
 

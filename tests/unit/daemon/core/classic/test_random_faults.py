@@ -12,10 +12,10 @@ import random
 from typing import Any, Callable
 
 import pytest
+from module_utils.daemon.config.model import Failback
+from module_utils.daemon.protocol.clock import MS, SECOND
+from module_utils.daemon.protocol.events import Command, Verb
 
-from daemon.config.model import Failback
-from daemon.protocol.clock import MS, SECOND
-from daemon.protocol.events import Command, Verb
 from simulator.oracle import Oracle
 from simulator.world import shut_down
 

@@ -13,8 +13,8 @@ from pathlib import Path
 from typing import Any, Callable
 
 import pytest
+from module_utils.daemon.protocol.events import Verb
 
-from daemon.protocol.events import Verb
 from simulator.world import shut_down
 
 #: row -> what it allows here

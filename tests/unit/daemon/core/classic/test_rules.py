@@ -8,13 +8,13 @@ from dataclasses import replace
 from typing import Any, Callable
 
 import pytest
+from module_utils.daemon.config.model import DialectChoice, Failback, PingNode
+from module_utils.daemon.core.classic import messages
+from module_utils.daemon.core.classic.messages import Holding
+from module_utils.daemon.core.peers.membership import PING
+from module_utils.daemon.protocol.events import Verb
+from module_utils.daemon.protocol.message import Message
 
-from daemon.config.model import DialectChoice, Failback, PingNode
-from daemon.core.classic import messages
-from daemon.core.classic.messages import Holding
-from daemon.core.peers.membership import PING
-from daemon.protocol.events import Verb
-from daemon.protocol.message import Message
 from simulator.oracle import Oracle
 from simulator.world import shut_down
 

@@ -7,11 +7,10 @@ import hashlib
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-
-from daemon.core.native import gossip
-from daemon.core.native.gossip import IDLE_ENTRY, Entry, Gossip, WireState
-from daemon.core.ownership import GroupState, State
-from daemon.protocol.message import Message
+from module_utils.daemon.core.native import gossip
+from module_utils.daemon.core.native.gossip import IDLE_ENTRY, Entry, Gossip, WireState
+from module_utils.daemon.core.ownership import GroupState, State
+from module_utils.daemon.protocol.message import Message
 
 NUMBERS = st.integers(0, 2**64 - 1)
 NAMES = st.from_regex(r"[a-z0-9][a-z0-9.-]{0,20}", fullmatch=True)

@@ -8,10 +8,10 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
+from module_utils.daemon.core.context import Context
+from module_utils.daemon.core.native.isolation import MAX_STABLE_WAIT_NS, IsolationDetector
+from module_utils.daemon.protocol.clock import MS, SECOND
 
-from daemon.core.context import Context
-from daemon.core.native.isolation import MAX_STABLE_WAIT_NS, IsolationDetector
-from daemon.protocol.clock import MS, SECOND
 from simulator.samples import build_sample
 
 

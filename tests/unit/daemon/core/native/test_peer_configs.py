@@ -9,16 +9,16 @@ from dataclasses import replace
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
+from module_utils.daemon.config import identity
+from module_utils.daemon.config.haresources import parse_haresources
+from module_utils.daemon.config.identity import find_renamed_groups, identify_group
+from module_utils.daemon.config.model import Configuration, Group
+from module_utils.daemon.core.native import config_differences, gossip
+from module_utils.daemon.core.native.config_summary import MAX_PACKED, parse_summary, summarize_config
+from module_utils.daemon.core.native.gossip import GossipExtensions
+from module_utils.daemon.core.native.peer_configs import TOO_LONG, PeerConfigs
+from module_utils.daemon.protocol.message import Message
 
-from daemon.config import identity
-from daemon.config.haresources import parse_haresources
-from daemon.config.identity import find_renamed_groups, identify_group
-from daemon.config.model import Configuration, Group
-from daemon.core.native import config_differences, gossip
-from daemon.core.native.config_summary import MAX_PACKED, parse_summary, summarize_config
-from daemon.core.native.gossip import GossipExtensions
-from daemon.core.native.peer_configs import TOO_LONG, PeerConfigs
-from daemon.protocol.message import Message
 from simulator.samples import build_sample
 
 DIGESTS = st.from_regex(r"[0-9a-f]{16}", fullmatch=True)

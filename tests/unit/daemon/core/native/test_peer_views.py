@@ -8,15 +8,15 @@ from dataclasses import replace
 
 from hypothesis import given
 from hypothesis import strategies as st
+from module_utils.daemon.config.haresources import parse_haresources
+from module_utils.daemon.config.model import Configuration
+from module_utils.daemon.core.context import Context
+from module_utils.daemon.core.native import gossip
+from module_utils.daemon.core.native.config_summary import summarize_config
+from module_utils.daemon.core.native.gossip import Entry, Gossip, GossipExtensions, WireState
+from module_utils.daemon.core.native.peer_views import PeerViews
+from module_utils.daemon.protocol.message import Message
 
-from daemon.config.haresources import parse_haresources
-from daemon.config.model import Configuration
-from daemon.core.context import Context
-from daemon.core.native import gossip
-from daemon.core.native.config_summary import summarize_config
-from daemon.core.native.gossip import Entry, Gossip, GossipExtensions, WireState
-from daemon.core.native.peer_views import PeerViews
-from daemon.protocol.message import Message
 from simulator.samples import build_sample
 
 

@@ -8,8 +8,7 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
-
-from daemon.core.native.arbitration import (
+from module_utils.daemon.core.native.arbitration import (
     Candidate,
     choose_better_connected,
     choose_holder,
@@ -18,9 +17,9 @@ from daemon.core.native.arbitration import (
     has_claim_priority,
     outranks,
 )
-from daemon.core.native.gossip import Entry, WireState
-from daemon.core.native.reconcile import Conditions, decide
-from daemon.core.ownership import Action
+from module_utils.daemon.core.native.gossip import Entry, WireState
+from module_utils.daemon.core.native.reconcile import Conditions, decide
+from module_utils.daemon.core.ownership import Action
 
 N = WireState
 

@@ -8,14 +8,13 @@ from dataclasses import replace
 
 from hypothesis import assume, given, settings
 from hypothesis import strategies as st
-
-from daemon.core.native.arbitration import (
+from module_utils.daemon.core.native.arbitration import (
     Candidate,
 )
-from daemon.core.native.gossip import ADDRESSED, HOLDERS, Entry, WireState
-from daemon.core.native.reconcile import NOTHING, Conditions, decide
-from daemon.core.ownership import TABLE, Action, State
-from daemon.protocol.reasons import CATALOGUE
+from module_utils.daemon.core.native.gossip import ADDRESSED, HOLDERS, Entry, WireState
+from module_utils.daemon.core.native.reconcile import NOTHING, Conditions, decide
+from module_utils.daemon.core.ownership import TABLE, Action, State
+from module_utils.daemon.protocol.reasons import CATALOGUE
 
 N = WireState
 

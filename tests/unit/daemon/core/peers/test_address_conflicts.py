@@ -8,12 +8,11 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
-
-from daemon.core.node import Node
-from daemon.core.ownership import State
-from daemon.protocol.clock import MS, SECOND
-from daemon.protocol.effects import ExcludeAddresses, RepeatAddressProbes, TakeGroup
-from daemon.protocol.events import (
+from module_utils.daemon.core.node import Node
+from module_utils.daemon.core.ownership import State
+from module_utils.daemon.protocol.clock import MS, SECOND
+from module_utils.daemon.protocol.effects import ExcludeAddresses, RepeatAddressProbes, TakeGroup
+from module_utils.daemon.protocol.events import (
     AddressReport,
     CarrierChanged,
     Command,
@@ -23,7 +22,8 @@ from daemon.protocol.events import (
     UnmanagedAddress,
     Verb,
 )
-from daemon.protocol.message import Message
+from module_utils.daemon.protocol.message import Message
+
 from simulator.samples import VIP, build_sample
 
 OURS = "02:00:00:00:00:01"

@@ -5,10 +5,10 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
+from module_utils.daemon.config.model import Bcast, PingNode
+from module_utils.daemon.core.peers.membership import ACTIVE, DEAD, INIT, MAX_DEATHS, PING, UP, Membership, Timeouts
+from module_utils.daemon.protocol.clock import MS, find_earliest, to_ms
 
-from daemon.config.model import Bcast, PingNode
-from daemon.core.peers.membership import ACTIVE, DEAD, INIT, MAX_DEATHS, PING, UP, Membership, Timeouts
-from daemon.protocol.clock import MS, find_earliest, to_ms
 from simulator.samples import build_sample
 
 

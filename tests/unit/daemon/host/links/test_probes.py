@@ -6,8 +6,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from daemon.host.links.probes import IDLE_NS, Probes
-from daemon.protocol.events import MachineAnswered
+from module_utils.daemon.host.links.probes import IDLE_NS, Probes
+from module_utils.daemon.protocol.events import MachineAnswered
 
 
 def test_an_answer_counts_only_while_the_node_probes(virtual: Any) -> None:

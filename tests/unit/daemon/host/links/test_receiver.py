@@ -11,12 +11,11 @@ import socket
 from typing import TYPE_CHECKING
 
 import pytest
-
-from daemon.host.links import receiver
-from daemon.host.links.receive_queues import ReceiveQueue
-from daemon.host.links.receiver import Receiver
-from daemon.host.loop import Loop
-from daemon.protocol.token import LENGTH, OFFSET
+from module_utils.daemon.host.links import receiver
+from module_utils.daemon.host.links.receive_queues import ReceiveQueue
+from module_utils.daemon.host.links.receiver import Receiver
+from module_utils.daemon.host.loop import Loop
+from module_utils.daemon.protocol.token import LENGTH, OFFSET
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator

@@ -8,11 +8,10 @@ import os
 from typing import TYPE_CHECKING
 
 import pytest
-
-from daemon.config.model import Serial
-from daemon.host.links import serial_lines
-from daemon.host.links.serial_lines import SerialLines
-from daemon.host.loop import Loop
+from module_utils.daemon.config.model import Serial
+from module_utils.daemon.host.links import serial_lines
+from module_utils.daemon.host.links.serial_lines import SerialLines
+from module_utils.daemon.host.loop import Loop
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator

@@ -7,9 +7,8 @@ from __future__ import annotations
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-
-from daemon.host.links.sources import LocalAddresses
-from daemon.host.net.rtnl import IFA_F_TENTATIVE, KernelAddress
+from module_utils.daemon.host.links.sources import LocalAddresses
+from module_utils.daemon.host.net.rtnl import IFA_F_TENTATIVE, KernelAddress
 
 BROADCAST = "255.255.255.255"
 VIP = KernelAddress(2, "10.77.0.100", 24)

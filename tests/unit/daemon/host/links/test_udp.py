@@ -11,13 +11,13 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
+from module_utils.daemon.config.model import Bcast, Key, KeyRing, Mcast, Method, Ucast
+from module_utils.daemon.host.links import udp as udp_module
+from module_utils.daemon.host.links.sources import LocalAddresses
+from module_utils.daemon.host.links.udp import Links, build_socket_address, format_medium, list_implicit_media
+from module_utils.daemon.host.loop import Loop
+from module_utils.daemon.host.net.rtnl import Device, KernelAddress
 
-from daemon.config.model import Bcast, Key, KeyRing, Mcast, Method, Ucast
-from daemon.host.links import udp as udp_module
-from daemon.host.links.sources import LocalAddresses
-from daemon.host.links.udp import Links, build_socket_address, format_medium, list_implicit_media
-from daemon.host.loop import Loop
-from daemon.host.net.rtnl import Device, KernelAddress
 from simulator.samples import build_sample
 
 LO = {"lo": Device(socket.if_nametoindex("lo"), "lo", bytes(6), 772, True)}

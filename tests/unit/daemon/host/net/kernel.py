@@ -12,9 +12,9 @@ import ipaddress
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
-from daemon.host.net import rtnl
-from daemon.host.net.deletion import has_promote_secondaries
-from daemon.host.net.netlink import NetlinkError
+from module_utils.daemon.host.net import rtnl
+from module_utils.daemon.host.net.deletion import has_promote_secondaries
+from module_utils.daemon.host.net.netlink import NetlinkError
 
 SECONDARY = 0x01
 

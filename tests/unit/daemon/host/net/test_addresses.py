@@ -11,12 +11,11 @@ from typing import Any
 import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
-
-from daemon.host.net import addresses, rtnl
-from daemon.host.net.addresses import Addresses, run_all_batches
-from daemon.host.net.audit import is_managed, kernel_keeps_marks
-from daemon.host.net.deletion import delete_addresses
-from daemon.host.net.placement import Placement
+from module_utils.daemon.host.net import addresses, rtnl
+from module_utils.daemon.host.net.addresses import Addresses, run_all_batches
+from module_utils.daemon.host.net.audit import is_managed, kernel_keeps_marks
+from module_utils.daemon.host.net.deletion import delete_addresses
+from module_utils.daemon.host.net.placement import Placement
 
 sys.path.insert(0, str(Path(__file__).parent))
 

@@ -5,10 +5,9 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-
-from daemon.host.net.announce import BURST, SCHEDULE_NS, Announcer
-from daemon.host.net.rtnl import Device
-from daemon.protocol.clock import MS, SECOND
+from module_utils.daemon.host.net.announce import BURST, SCHEDULE_NS, Announcer
+from module_utils.daemon.host.net.rtnl import Device
+from module_utils.daemon.protocol.clock import MS, SECOND
 
 ETH0 = Device(2, "eth0", b"\2" * 6, 1, True)
 

@@ -9,12 +9,11 @@ from typing import Any
 
 from hypothesis import given
 from hypothesis import strategies as st
-
-from daemon.host.loop import Loop
-from daemon.host.net.duplicates import DuplicateDetector, parse_advertisement, parse_arp_reply
-from daemon.host.net.frames import build_announcement, build_arp_probe, build_solicitation
-from daemon.host.net.rtnl import Device
-from daemon.protocol.clock import MS, SECOND
+from module_utils.daemon.host.loop import Loop
+from module_utils.daemon.host.net.duplicates import DuplicateDetector, parse_advertisement, parse_arp_reply
+from module_utils.daemon.host.net.frames import build_announcement, build_arp_probe, build_solicitation
+from module_utils.daemon.host.net.rtnl import Device
+from module_utils.daemon.protocol.clock import MS, SECOND
 
 MAC = bytes([2, 0, 0, 0, 0, 9])
 TEXT = "02:00:00:00:00:09"

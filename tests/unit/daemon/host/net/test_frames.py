@@ -6,8 +6,7 @@ import socket
 import struct
 
 import pytest
-
-from daemon.host.net.frames import build_announcement, compute_checksum
+from module_utils.daemon.host.net.frames import build_announcement, compute_checksum
 
 MAC = bytes.fromhex("02005e0000a1")
 

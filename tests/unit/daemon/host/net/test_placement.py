@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 import pytest
-
-from daemon.config.model import Address, Group
-from daemon.host.net.placement import PlacementError, find_placement, plan_placements
-from daemon.host.net.rtnl import Device, KernelAddress, Route
+from module_utils.daemon.config.model import Address, Group
+from module_utils.daemon.host.net.placement import PlacementError, find_placement, plan_placements
+from module_utils.daemon.host.net.rtnl import Device, KernelAddress, Route
 
 DEVICES = {name: Device(index, name, b"\2" * 6, 1, True) for index, name in ((1, "lo"), (2, "eth0"), (3, "eth1"))}
 ROUTES = [

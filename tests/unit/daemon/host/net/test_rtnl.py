@@ -8,8 +8,7 @@ import struct
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-
-from daemon.host.net import rtnl
+from module_utils.daemon.host.net import rtnl
 
 
 @pytest.mark.parametrize(

@@ -6,11 +6,10 @@ import signal
 from typing import Any
 
 import pytest
-
-from daemon.config.model import Respawn
-from daemon.host.process.clients import EXIT_NO_RESPAWN, MAX_SHORT_RUNS, STOP_TIMEOUT_NS, Clients
-from daemon.host.process.worker import Outcome
-from daemon.protocol.clock import SECOND
+from module_utils.daemon.config.model import Respawn
+from module_utils.daemon.host.process.clients import EXIT_NO_RESPAWN, MAX_SHORT_RUNS, STOP_TIMEOUT_NS, Clients
+from module_utils.daemon.host.process.worker import Outcome
+from module_utils.daemon.protocol.clock import SECOND
 
 A = Respawn("hacluster", "/usr/lib/a -x")
 B = Respawn("root", "/usr/lib/b")

@@ -10,8 +10,7 @@ import threading
 import time
 
 import pytest
-
-from daemon.host.process.connections import Request, send_request
+from module_utils.daemon.host.process.connections import Request, send_request
 
 
 @pytest.mark.parametrize(

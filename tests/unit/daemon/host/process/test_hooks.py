@@ -7,12 +7,11 @@ from __future__ import annotations
 from collections.abc import Callable
 
 import pytest
-
-from daemon.config.model import Configuration, Group, KeyRing, PingNode, Settings
-from daemon.host.process.hooks import OWN_EVENTS, Hooks
-from daemon.host.process.notifydir import HookScan
-from daemon.host.process.worker import Outcome, Task
-from daemon.protocol import effects as fx
+from module_utils.daemon.config.model import Configuration, Group, KeyRing, PingNode, Settings
+from module_utils.daemon.host.process.hooks import OWN_EVENTS, Hooks
+from module_utils.daemon.host.process.notifydir import HookScan
+from module_utils.daemon.host.process.worker import Outcome, Task
+from module_utils.daemon.protocol import effects as fx
 
 
 def list_tasks(effects: fx.Effects, *, systemd: bool = False) -> list[Task]:

@@ -6,11 +6,11 @@ import os
 import socket
 from typing import TYPE_CHECKING
 
-from daemon.config.model import Logging
-from daemon.host.process.logs import Log, format_line
-from daemon.host.process.logwriter import LogWriter, encode_configuration
-from daemon.protocol.effects import Level
-from daemon.protocol.reasons import format_reason
+from module_utils.daemon.config.model import Logging
+from module_utils.daemon.host.process.logs import Log, format_line
+from module_utils.daemon.host.process.logwriter import LogWriter, encode_configuration
+from module_utils.daemon.protocol.effects import Level
+from module_utils.daemon.protocol.reasons import format_reason
 
 if TYPE_CHECKING:
     from pathlib import Path

@@ -8,16 +8,15 @@ import json
 from typing import TYPE_CHECKING, Any
 
 import pytest
-
-from daemon.host.loop import Timer
-from daemon.host.process.notify import MAX_WAITING, START_DELAY_NS, TIMEOUT_S, Notifications
-from daemon.host.process.worker import Outcome, Task
-from daemon.protocol.public_events import KINDS, PublicEvent
+from module_utils.daemon.host.loop import Timer
+from module_utils.daemon.host.process.notify import MAX_WAITING, START_DELAY_NS, TIMEOUT_S, Notifications
+from module_utils.daemon.host.process.worker import Outcome, Task
+from module_utils.daemon.protocol.public_events import KINDS, PublicEvent
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
-    from daemon.protocol.effects import Level
+    from module_utils.daemon.protocol.effects import Level
 
 HOOKS = ("/etc/ha.d/notify.d/10-a", "/etc/ha.d/notify.d/20-b")
 

@@ -8,8 +8,7 @@ import os
 from pathlib import Path
 
 import pytest
-
-from daemon.host.process.notifydir import HookScan, find_hooks
+from module_utils.daemon.host.process.notifydir import HookScan, find_hooks
 
 
 def write_hook(directory: Path, name: str, mode: int = 0o755) -> str:

@@ -7,9 +7,8 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-
-from daemon.host.process.notifydir import HookScan
-from daemon.host.process.rcdir import find_scripts
+from module_utils.daemon.host.process.notifydir import HookScan
+from module_utils.daemon.host.process.rcdir import find_scripts
 
 
 def scan_script(directory: Path, status: str) -> HookScan:

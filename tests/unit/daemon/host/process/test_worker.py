@@ -11,10 +11,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 import pytest
-
-from daemon.host.loop import Loop
-from daemon.host.process.worker import Outcome, Task
-from daemon.host.process.worker_client import WorkerClient
+from module_utils.daemon.host.loop import Loop
+from module_utils.daemon.host.process.worker import Outcome, Task
+from module_utils.daemon.host.process.worker_client import WorkerClient
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator

@@ -6,12 +6,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-
-from daemon.config.classic_scripts import SCRIPTS, check_argument_count
-from daemon.config.model import Service
-from daemon.config.resolve import Kind
-from daemon.host.process.worker import Outcome
-from daemon.host.resources.agents import (
+from module_utils.daemon.config.classic_scripts import SCRIPTS, check_argument_count
+from module_utils.daemon.config.model import Service
+from module_utils.daemon.config.resolve import Kind
+from module_utils.daemon.host.process.worker import Outcome
+from module_utils.daemon.host.resources.agents import (
     Agent,
     AgentNotFoundError,
     AgentPaths,

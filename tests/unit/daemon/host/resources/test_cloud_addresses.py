@@ -8,11 +8,11 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
+from module_utils.daemon.config.model import CloudCommand, Group
+from module_utils.daemon.host.process.worker import Outcome, Task
+from module_utils.daemon.host.resources.cloud_addresses import CloudAddresses
+from module_utils.daemon.protocol.clock import SECOND
 
-from daemon.config.model import CloudCommand, Group
-from daemon.host.process.worker import Outcome, Task
-from daemon.host.resources.cloud_addresses import CloudAddresses
-from daemon.protocol.clock import SECOND
 from simulator.samples import build_sample
 
 

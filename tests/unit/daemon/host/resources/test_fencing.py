@@ -7,11 +7,10 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-
-from daemon.config.model import FenceDevice
-from daemon.host.process.worker import Outcome
-from daemon.host.resources.fencing import Fencer
-from daemon.protocol.events import FenceResult
+from module_utils.daemon.config.model import FenceDevice
+from module_utils.daemon.host.process.worker import Outcome
+from module_utils.daemon.host.resources.fencing import Fencer
+from module_utils.daemon.protocol.events import FenceResult
 
 BMC = FenceDevice("fence_ipmilan", lines=("ip=10.0.0.5", "username=admin", "password=s3cret", "hostlist=n2"))
 OTHER = FenceDevice("fence_ipmilan", lines=("ip=10.0.0.6", "hostlist=n1,N3"))

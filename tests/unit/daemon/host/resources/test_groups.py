@@ -5,15 +5,14 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-
-from daemon.config.model import Address, Group, Service, Settings
-from daemon.host.net.addresses import Batches
-from daemon.host.process.worker import Outcome
-from daemon.host.resources.agents import AgentPaths
-from daemon.host.resources.groups import Groups
-from daemon.host.resources.services import STOP_RETRIES, Services
-from daemon.protocol.clock import MS, SECOND
-from daemon.protocol.events import ServiceReport, ServiceState, Stage
+from module_utils.daemon.config.model import Address, Group, Service, Settings
+from module_utils.daemon.host.net.addresses import Batches
+from module_utils.daemon.host.process.worker import Outcome
+from module_utils.daemon.host.resources.agents import AgentPaths
+from module_utils.daemon.host.resources.groups import Groups
+from module_utils.daemon.host.resources.services import STOP_RETRIES, Services
+from module_utils.daemon.protocol.clock import MS, SECOND
+from module_utils.daemon.protocol.events import ServiceReport, ServiceState, Stage
 
 KEY = "vip"
 RUNS = Outcome(0, "running")

@@ -9,15 +9,15 @@ from typing import Any
 from unittest.mock import Mock
 
 import pytest
+from module_utils.daemon.config.model import Group, HealthCheck, Service
+from module_utils.daemon.host.process.worker import Outcome, Task
+from module_utils.daemon.host.resources.agents import AgentPaths
+from module_utils.daemon.host.resources.groups import Groups
+from module_utils.daemon.host.resources.health_checks import HealthChecks
+from module_utils.daemon.host.resources.services import Services
+from module_utils.daemon.protocol.clock import SECOND
+from module_utils.daemon.protocol.events import CheckReport, CheckState
 
-from daemon.config.model import Group, HealthCheck, Service
-from daemon.host.process.worker import Outcome, Task
-from daemon.host.resources.agents import AgentPaths
-from daemon.host.resources.groups import Groups
-from daemon.host.resources.health_checks import HealthChecks
-from daemon.host.resources.services import Services
-from daemon.protocol.clock import SECOND
-from daemon.protocol.events import CheckReport, CheckState
 from simulator.samples import build_sample
 
 GROUP = Group("db", "n1", (Service("db"), Service("web")))

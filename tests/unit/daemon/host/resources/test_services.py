@@ -13,13 +13,12 @@ from typing import Any, cast
 from unittest.mock import Mock
 
 import pytest
-
-from daemon.config.model import Service, Settings
-from daemon.host.process.worker import Outcome, Task
-from daemon.host.resources.agents import AgentPaths
-from daemon.host.resources.services import CHANGING_LIMIT_NS, Operation, Services
-from daemon.protocol.clock import SECOND
-from daemon.protocol.events import ServiceState
+from module_utils.daemon.config.model import Service, Settings
+from module_utils.daemon.host.process.worker import Outcome, Task
+from module_utils.daemon.host.resources.agents import AgentPaths
+from module_utils.daemon.host.resources.services import CHANGING_LIMIT_NS, Operation, Services
+from module_utils.daemon.protocol.clock import SECOND
+from module_utils.daemon.protocol.events import ServiceState
 
 SETTINGS = replace(Settings(("n1",), ()), monitor_interval_ms=2000, service_restarts=2)
 

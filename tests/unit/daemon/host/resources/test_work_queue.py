@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from daemon.host.net.addresses import BATCH_SIZE
-from daemon.host.resources.work_queue import MIN_REQUESTS, SLICE_NS, WorkQueue
-from daemon.protocol.clock import MS
-from daemon.protocol.effects import ReleaseGroup, StopAnnouncing, TakeGroup
+from module_utils.daemon.host.net.addresses import BATCH_SIZE
+from module_utils.daemon.host.resources.work_queue import MIN_REQUESTS, SLICE_NS, WorkQueue
+from module_utils.daemon.protocol.clock import MS
+from module_utils.daemon.protocol.effects import ReleaseGroup, StopAnnouncing, TakeGroup
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
