@@ -16,6 +16,7 @@ from ..module_utils.host.availability import Availability, PackageRequest
 from ..module_utils.host.systemd import UnitReport
 from ..module_utils.pipeline.templates import RenderedFile, mask_diff, mask_secrets
 from ..module_utils.pipeline.types import CommonValidation, Prerequisite
+from ..module_utils.trust.files import format_refusal
 from ..plugin_utils.clients import ask_services
 from ..plugin_utils.footprints import build_footprint
 from ..plugin_utils.step import SKIPPED, StepAction, StepResult
@@ -118,6 +119,9 @@ class ActionModule(StepAction):
                 report = reports[unit["path"]]
                 refusal = f"template {unit['template']}: systemd does not accept this"
                 validation["errors"] += [f"{refusal}: {line}" for line in report["errors"]]
+                validation["errors"] += [
+                    format_refusal(f"{unit['path']} runs a command", line) for line in report["unsafe"]
+                ]
                 validation["warnings"] += report["warnings"]
                 missing_programs += [f"{refusal}: {line}" for line in report["missing_programs"]]
         return missing_programs

@@ -49,16 +49,16 @@ import os
 import sys
 import threading
 
-from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.checkup.readers import READERS
 from ansible_collections.steadfast.ha.plugins.module_utils.checkup.survey import read_survey
 from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Node
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
 
 _HOST_LIMIT_S = 300
 
 
-def give_up(module: AnsibleModule) -> None:
+def give_up(module: NodeModule) -> None:
     """End the module from another thread. No signal would end a read of a file server that does not answer."""
     try:
         module.fail_json(msg=f"reading it took more than {_HOST_LIMIT_S} s. Look for a file system that hangs")
@@ -69,7 +69,7 @@ def give_up(module: AnsibleModule) -> None:
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
+    module = NodeModule(
         argument_spec={
             "systems": {"type": "list", "elements": "str", "required": True},
             "salt": {"type": "str", "required": True},

@@ -41,8 +41,8 @@ answers:
   returned: success
 """
 
-from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.client import ask_services
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 
 
 def main() -> None:
@@ -51,7 +51,7 @@ def main() -> None:
         "system": {"type": "str"},
         "endpoints": {"type": "list", "elements": "dict", "default": []},
     }
-    module = AnsibleModule(argument_spec=spec, supports_check_mode=True)
+    module = NodeModule(argument_spec=spec, supports_check_mode=True)
     module.exit_json(changed=False, answers=ask_services(module.params["endpoints"]))
 
 

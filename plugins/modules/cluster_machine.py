@@ -37,16 +37,16 @@ machine:
   returned: success
 """
 
-from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.machine import read_machine
 from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Node
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 
 
 def main() -> None:
     """Run the module."""
     spec = {"members": {"type": "list", "elements": "dict", "required": True}}
-    module = AnsibleModule(argument_spec=spec, supports_check_mode=True)
+    module = NodeModule(argument_spec=spec, supports_check_mode=True)
     try:
         machine = read_machine(Node.for_module(module.run_command), module.params["members"])
     except (HostError, OSError) as error:

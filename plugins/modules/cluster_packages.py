@@ -68,14 +68,13 @@ availability:
   returned: success
 """
 
-from collections.abc import Sequence
 
-from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.availability import (
     PackageRequest,
     check_missing,
     find_manager,
 )
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.package_managers import Dnf
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.types import select_keys
@@ -83,7 +82,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.types import
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
+    module = NodeModule(
         argument_spec={
             "packages": {"type": "dict", "required": True},
             "repositories": {"type": "list", "elements": "str", "default": []},
@@ -94,14 +93,10 @@ def main() -> None:
         supports_check_mode=True,
     )
 
-    def run(command: Sequence[str]) -> tuple[int, str, str]:
-        result: tuple[int, str, str] = module.run_command(list(command), expand_user_and_vars=False)
-        return result
-
     try:
-        manager = find_manager(run)
+        manager = find_manager(module.run_command)
         request = select_keys(PackageRequest, module.params)
-        missing, availability = check_missing(run, manager, request, is_check_mode=module.check_mode)
+        missing, availability = check_missing(module.run_command, manager, request, is_check_mode=module.check_mode)
         if module.params["prepare"] and availability["errors"]:
             module.fail_json(msg=" ".join(availability["errors"]))
         is_enabling = module.params["prepare"] and bool(availability["repository"])

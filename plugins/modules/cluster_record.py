@@ -56,7 +56,7 @@ errors:
 import os
 from collections.abc import Sequence
 
-from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import ENV, HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
 from ansible_collections.steadfast.ha.plugins.module_utils.uninstall.record import check_needs, record_system
@@ -65,7 +65,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.uninstall.types impor
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
+    module = NodeModule(
         argument_spec={
             "system": {"type": "str", "required": True},
             "footprint": {"type": "dict", "required": True},
@@ -78,8 +78,7 @@ def main() -> None:
     os.umask(0o022)
 
     def run(command: Sequence[str]) -> tuple[int, str, str]:
-        result: tuple[int, str, str] = module.run_command([*ENV, *command], expand_user_and_vars=False)
-        return result
+        return module.run_command([*ENV, *command])
 
     footprint = Footprint(**module.params["footprint"])
     try:

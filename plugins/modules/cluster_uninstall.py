@@ -70,8 +70,8 @@ import os
 from collections.abc import Sequence
 from typing import TypedDict
 
-from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.deletion import remove_if_empty
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import ENV, HostError, Run
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT, ValidationError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.change.tools import Tools
@@ -155,7 +155,7 @@ def run_step(run: Run, step: str, system: str, footprint: Footprint, deletes_dat
 def main() -> None:
     """Run the module."""
     steps = ["secrets", "read", "prepare", "stop", "remove"]
-    module = AnsibleModule(
+    module = NodeModule(
         argument_spec={
             "system": {"type": "str", "required": True},
             "step": {"type": "str", "choices": steps, "required": True},
@@ -169,8 +169,7 @@ def main() -> None:
     os.umask(0o022)
 
     def run(command: Sequence[str]) -> tuple[int, str, str]:
-        result: tuple[int, str, str] = module.run_command([*ENV, *command], expand_user_and_vars=False)
-        return result
+        return module.run_command([*ENV, *command])
 
     params = module.params
     step = "read" if module.check_mode else params["step"]

@@ -36,16 +36,14 @@ reports:
   returned: success
 """
 
-from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.systemd import verify_changed_units
 
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(argument_spec={"units": {"type": "dict", "required": True}}, supports_check_mode=True)
-    reports = verify_changed_units(
-        lambda command: module.run_command(list(command), expand_user_and_vars=False), module.params["units"]
-    )
+    module = NodeModule(argument_spec={"units": {"type": "dict", "required": True}}, supports_check_mode=True)
+    reports = verify_changed_units(module.run_command, module.params["units"])
     module.exit_json(changed=False, reports=reports)
 
 

@@ -351,7 +351,6 @@ reasons:
 
 import os
 
-from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.drill.fault.actions import ACTIONS, HealError
 from ansible_collections.steadfast.ha.plugins.module_utils.drill.fault.kinds import KINDS
 from ansible_collections.steadfast.ha.plugins.module_utils.drill.fault.model import FaultError, ValidationError
@@ -361,6 +360,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.drill.fault.state_dir
     get_default_directory,
 )
 from ansible_collections.steadfast.ha.plugins.module_utils.drill.fault.types import Arguments
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.paths import open_directory
 
 OPTIONS = {
@@ -408,7 +408,7 @@ ARGUMENTS = {
 
 
 def main() -> None:
-    module = AnsibleModule(
+    module = NodeModule(
         argument_spec=ARGUMENTS,
         required_if=[("state", "started", ["id", "kind"])],
         supports_check_mode=True,

@@ -94,26 +94,23 @@ files:
 import os
 import time
 
-from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host import network, systemd
 from ansible_collections.steadfast.ha.plugins.module_utils.host.files import read_bytes
 from ansible_collections.steadfast.ha.plugins.module_utils.host.listeners import read_listeners
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process_unit import attach_process, notice_exit
 from ansible_collections.steadfast.ha.plugins.module_utils.host.running_systems import list_running_systems
 
 
-def run_shell(module: AnsibleModule, command: str) -> tuple[int, str, str]:
+def run_shell(module: NodeModule, command: str) -> tuple[int, str, str]:
     """Return exit code, output and error output."""
     limit = ["timeout", "--kill-after=5", f"{module.params['timeout']:g}"]
     environment = module.params["environment"]
-    result: tuple[int, str, str] = module.run_command(
-        [*limit, "/bin/sh", "-c", command], environ_update=environment, expand_user_and_vars=False
-    )
-    return result
+    return module.run_command([*limit, "/bin/sh", "-c", command], environ_update=environment)
 
 
-def start_unit(module: AnsibleModule, name: str) -> bool:
+def start_unit(module: NodeModule, name: str) -> bool:
     """Return whether the unit had to be started. Raises HostError."""
     notice_exit(module.run_command, name)
     unit = systemd.read_unit(module.run_command, name, "LoadState", "ActiveState", "Job")
@@ -123,7 +120,7 @@ def start_unit(module: AnsibleModule, name: str) -> bool:
     return True
 
 
-def repeat_command(module: AnsibleModule, command: str, timeout_s: float) -> tuple[bool, str]:
+def repeat_command(module: NodeModule, command: str, timeout_s: float) -> tuple[bool, str]:
     """Return whether a command had to be repeated, and why it has not succeeded or ''."""
     deadline = time.monotonic() + timeout_s
     has_waited = False
@@ -140,7 +137,7 @@ def repeat_command(module: AnsibleModule, command: str, timeout_s: float) -> tup
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
+    module = NodeModule(
         argument_spec={
             "process": {"type": "dict"},
             "start_unit": {"type": "str"},

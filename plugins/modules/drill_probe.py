@@ -270,7 +270,6 @@ samples:
   returned: when O(state=collected)
 """
 
-from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.drill.probe.actions import ACTIONS
 from ansible_collections.steadfast.ha.plugins.module_utils.drill.probe.base_directory import get_default_base
 from ansible_collections.steadfast.ha.plugins.module_utils.drill.probe.run_directory import (
@@ -278,6 +277,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.drill.probe.run_direc
     RunError,
 )
 from ansible_collections.steadfast.ha.plugins.module_utils.drill.probe.spec import KINDS
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 
 PROBE_OPTIONS = {
     "name": {"type": "str", "required": True},
@@ -325,7 +325,7 @@ PROBE_OPTIONS = {
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
+    module = NodeModule(
         argument_spec={
             "state": {"type": "str", "choices": list(ACTIONS), "default": "started"},
             "run_id": {"type": "str", "required": True},

@@ -68,7 +68,7 @@ reasons:
   sample: ["it ends soon"]
 """
 
-from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.config.certificate import (
     issue_certificate,
@@ -79,7 +79,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
+    module = NodeModule(
         argument_spec={
             "directory": {"type": "path", "required": True},
             "cluster": {"type": "str", "required": True},

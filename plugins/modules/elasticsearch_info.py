@@ -91,11 +91,11 @@ data:
 """
 
 
-from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.machine import add_parts
 from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.reader import FACTS_OPTIONS
 from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Node as Host
 from ansible_collections.steadfast.ha.plugins.module_utils.host.limits import limit_time
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.config.service import Service
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.arguments import (
@@ -127,7 +127,7 @@ def main() -> None:
         "no_worse": lambda state: health.check_no_worse(state, **module.params["gate"]),
         "nothing": lambda _state: [],
     }
-    module: AnsibleModule = AnsibleModule(
+    module: NodeModule = NodeModule(
         argument_spec={
             **LOGIN,
             "work_dir": {"type": "str", "default": Service.work_dir},

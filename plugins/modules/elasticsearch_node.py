@@ -58,7 +58,7 @@ EXAMPLES = r"""
     names: [es4]
 """
 
-from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.change import allocation
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.api import Client
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.arguments import (
@@ -67,7 +67,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch
 )
 
 
-def drain_nodes(module: AnsibleModule, client: Client) -> bool:
+def drain_nodes(module: NodeModule, client: Client) -> bool:
     """Move shards away, if they have room."""
     params = module.params
     if params["check_disks"]:
@@ -96,7 +96,7 @@ def main() -> None:
         "elected": lambda client: allocation.elect_master(client, module.params["names"][0], module.params["voters"]),
         "tested": allocation.check_write,
     }
-    module: AnsibleModule = AnsibleModule(
+    module: NodeModule = NodeModule(
         argument_spec={
             **LOGIN,
             "state": {"type": "str", "choices": list(states), "required": True},

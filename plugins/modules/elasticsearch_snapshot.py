@@ -86,7 +86,7 @@ documents:
 import time
 from typing import Optional, TypedDict
 
-from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.change.room import require_room
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.api import Client
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.arguments import (
@@ -120,7 +120,7 @@ class SnapshotResult(TypedDict, total=False):
     documents: dict[str, dict[str, Optional[int]]]
 
 
-def take_snapshot(module: AnsibleModule, client: Client) -> SnapshotResult:
+def take_snapshot(module: NodeModule, client: Client) -> SnapshotResult:
     """Take a snapshot. Fails the module if it is not complete."""
     params = module.params
     name = params["name"] or time.strftime("steadfast-%Y%m%dt%H%M%Sz", time.gmtime()).lower()
@@ -136,7 +136,7 @@ def take_snapshot(module: AnsibleModule, client: Client) -> SnapshotResult:
     return {"changed": True, "snapshot": name, "seconds": round(time.monotonic() - started_at, 1)}
 
 
-def check_disks(module: AnsibleModule, client: Client, name: str, prefix: str) -> None:
+def check_disks(module: NodeModule, client: Client, name: str, prefix: str) -> None:
     """Raise ValidationError unless the primaries of a snapshot have room."""
     params = module.params
     if params["check_disks"]:
@@ -144,7 +144,7 @@ def check_disks(module: AnsibleModule, client: Client, name: str, prefix: str) -
         require_room(client, list_restored_copies(client, snapshot, params["indices"], prefix, params["wait"]))
 
 
-def restore_snapshot(module: AnsibleModule, client: Client) -> SnapshotResult:
+def restore_snapshot(module: NodeModule, client: Client) -> SnapshotResult:
     """Restore indices under their own names. Fails the module if a shard is not restored."""
     params = module.params
     started_at = time.monotonic()
@@ -160,7 +160,7 @@ def restore_snapshot(module: AnsibleModule, client: Client) -> SnapshotResult:
     return {"changed": True, "snapshot": params["name"], "seconds": round(time.monotonic() - started_at, 1)}
 
 
-def check_restore(module: AnsibleModule, client: Client) -> SnapshotResult:
+def check_restore(module: NodeModule, client: Client) -> SnapshotResult:
     """Restore a snapshot beside the live indices, count its documents, and remove it. Fails the module on a loss."""
     params = module.params
     repository = params["repository"]
@@ -210,7 +210,7 @@ def main() -> None:
         "restored": (restore_snapshot, "was restored in {seconds} s"),
         "proven": (check_restore, "({age_seconds} s old) was restored in {seconds} s: {documents}"),
     }
-    module = AnsibleModule(
+    module = NodeModule(
         argument_spec={
             **LOGIN,
             "repository": {"type": "str", "required": True},

@@ -43,7 +43,7 @@ import os
 from collections.abc import Callable
 from typing import TypedDict
 
-from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.change import apply
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.change.objects import apply_objects
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.change.validate import validate_config
@@ -63,71 +63,71 @@ class StepResult(TypedDict, total=False):
     differing: list[str]
 
 
-def validate_files(module: AnsibleModule, node: Node) -> StepResult:
+def validate_files(module: NodeModule, node: Node) -> StepResult:
     """Compare the node with its rendered files."""
     return {"validation": validate_config(node, module.params["config"])}
 
 
-def stage_files(module: AnsibleModule, node: Node) -> StepResult:
+def stage_files(module: NodeModule, node: Node) -> StepResult:
     """Prepare program, configuration, keystore and plugins in the staging directory."""
     apply.stage_files(node, module.params["config"])
     return {"changed": True}
 
 
-def run_test_node(module: AnsibleModule, node: Node) -> StepResult:
+def run_test_node(module: NodeModule, node: Node) -> StepResult:
     """Test the staged files by starting a second, empty node with them."""
     apply.run_test_node(node, module.params["config"])
     return {"changed": False}
 
 
-def back_up_and_stop(_module: AnsibleModule, node: Node) -> StepResult:
+def back_up_and_stop(_module: NodeModule, node: Node) -> StepResult:
     """Copy the files of the node for a rollback, and stop it."""
     apply.back_up_and_stop(node)
     return {"changed": True}
 
 
-def install_files(module: AnsibleModule, node: Node) -> StepResult:
+def install_files(module: NodeModule, node: Node) -> StepResult:
     """Give the stopped node its staged files, and move its data if needed."""
     apply.install_files(node, module.params["config"], module.params["arguments"], module.params["is_wiped"])
     return {"changed": True}
 
 
-def restore_files(module: AnsibleModule, node: Node) -> StepResult:
+def restore_files(module: NodeModule, node: Node) -> StepResult:
     """Start the node with its previous files, after a change has failed."""
     return {"changed": True, "msg": apply.restore_files(node, module.params["config"]["settle_timeout"])}
 
 
-def finish_change(module: AnsibleModule, node: Node) -> StepResult:
+def finish_change(module: NodeModule, node: Node) -> StepResult:
     """Update the CA for clients. Remove the staged files, the backup and the downloads."""
     apply.write_http_ca(node, module.params["config"])
     apply.finish_change(node)
     return {"changed": True}
 
 
-def stop_leaving_node(_module: AnsibleModule, node: Node) -> StepResult:
+def stop_leaving_node(_module: NodeModule, node: Node) -> StepResult:
     """Stop a node that leaves the cluster. A later run may start it again."""
     node.stop()
     return {"changed": True}
 
 
-def write_objects(module: AnsibleModule, node: Node) -> StepResult:
+def write_objects(module: NodeModule, node: Node) -> StepResult:
     """Write the templates, snapshot repositories, policies, roles and users that differ."""
     differences = apply_objects(node.client, module.params["config"]["objects"], module.check_mode)
     return {"changed": bool(differences), "differing": differences}
 
 
-def load_certificates(module: AnsibleModule, node: Node) -> StepResult:
+def load_certificates(module: NodeModule, node: Node) -> StepResult:
     """Let the node use a new key and certificate, without a restart."""
     secret_change.load_certificates(node, module.params["config"], module.params["texts"])
     return {"changed": True}
 
 
-def change_password(module: AnsibleModule, node: Node) -> StepResult:
+def change_password(module: NodeModule, node: Node) -> StepResult:
     """Set the new password of the role's user."""
     return {"changed": secret_change.change_password(node, module.params["config"], module.params["former_password"])}
 
 
-STEPS: dict[str, Callable[[AnsibleModule, Node], StepResult]] = {
+STEPS: dict[str, Callable[[NodeModule, Node], StepResult]] = {
     "validate": validate_files,
     "stage": stage_files,
     "test": run_test_node,
@@ -145,7 +145,7 @@ CHECK_MODE_STEPS = ("validate", "objects")
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
+    module = NodeModule(
         argument_spec={
             "step": {"type": "str", "choices": list(STEPS), "default": "validate"},
             # It contains secrets. meta/runtime.yml routes this module to the action hide_arguments.

@@ -182,11 +182,11 @@ status:
 import functools
 import os
 
-from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.machine import add_parts
 from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.reader import FACTS_OPTIONS
 from ansible_collections.steadfast.ha.plugins.module_utils.daemon.control.client import send_request
 from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Node
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.read.members import list_members
@@ -199,7 +199,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.rul
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
+    module = NodeModule(
         argument_spec={
             "runtime_dir": {"type": "path", "default": "/run/heartbeat"},
             "service_name": {"type": "str", "default": "heartbeat"},

@@ -69,9 +69,9 @@ groups:
   sample: [IPaddr::192.0.2.10/24/eth0]
 """
 
-from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.daemon.config.load import load_directory, read_node_name
 from ansible_collections.steadfast.ha.plugins.module_utils.daemon.control.client import send_request
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.change.migration.node import Node
 
 
@@ -91,7 +91,7 @@ def run_step(node: Node, step: str, holds: list[str], lacks: list[str]) -> tuple
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
+    module = NodeModule(
         argument_spec={
             "step": {"type": "str", "choices": ["hand_over", "stop", "alone", "join", "wait"], "required": True},
             "holds": {"type": "list", "elements": "str", "default": []},
@@ -107,7 +107,7 @@ def main() -> None:
         module.fail_json(msg="; ".join(map(str, loaded.errors())))
         return
     node = Node(
-        lambda command: module.run_command(list(command)),
+        module.run_command,
         lambda request: send_request(request, "/run/heartbeat", arguments["timeout"]),
         loaded.configuration,
         name,

@@ -25,11 +25,14 @@ options:
     description:
       - V(validate) checks the rendered files as C(hbctl check) does, and compares the node with them.
       - V(tools) installs or removes C(cl_status) and the other commands of Linux-HA.
+      - V(hbctl) runs a command of C(hbctl).
     type: str
-    choices: [validate, tools]
+    choices: [validate, tools, hbctl]
     default: validate
   config:
-    description: The result of M(steadfast.ha.cluster_render) for this node. For V(tools), only its key C(tools).
+    description:
+      - The result of M(steadfast.ha.cluster_render) for this node.
+      - For V(tools), only its key C(tools). For V(hbctl), C(argv).
     type: dict
     required: true
   runtime_dir:
@@ -55,17 +58,17 @@ validation:
 
 import os
 
-from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.daemon.control.client import send_request
-from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError, run_checked
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.change.tools import Tools
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.change.validate import validate_node
 
 
-def _validate_files(module: AnsibleModule) -> None:
+def _validate_files(module: NodeModule) -> None:
     validation = validate_node(
-        lambda command: module.run_command(list(command), expand_user_and_vars=False),
+        module.run_command,
         lambda request: send_request(request, module.params["runtime_dir"]),
         module.params["config"],
         is_installed=not module.check_mode,
@@ -73,7 +76,7 @@ def _validate_files(module: AnsibleModule) -> None:
     module.exit_json(changed=False, validation=validation)
 
 
-def _change_linux_ha_tools(module: AnsibleModule) -> None:
+def _change_linux_ha_tools(module: NodeModule) -> None:
     os.umask(0o022)  # every user may call cl_status
     try:
         tools = Tools(module.run_command, module.params["config"])
@@ -86,12 +89,21 @@ def _change_linux_ha_tools(module: AnsibleModule) -> None:
         module.exit_json(changed=bool(paths), paths=paths)
 
 
-_STEPS = {"validate": _validate_files, "tools": _change_linux_ha_tools}
+def _run_hbctl(module: NodeModule) -> None:
+    try:
+        if not module.check_mode:
+            run_checked(module.run_command, module.params["config"]["argv"])
+    except HostError as error:
+        module.fail_json(msg=str(error))
+    module.exit_json(changed=True)
+
+
+_STEPS = {"hbctl": _run_hbctl, "validate": _validate_files, "tools": _change_linux_ha_tools}
 
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
+    module = NodeModule(
         argument_spec={
             "step": {"type": "str", "choices": list(_STEPS), "default": "validate"},
             "config": {"type": "dict", "required": True},

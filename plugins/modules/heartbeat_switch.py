@@ -77,14 +77,14 @@ after:
 
 import time
 
-from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.daemon.control.client import send_request
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.verbs import switching
 
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
+    module = NodeModule(
         argument_spec={
             "group": {"type": "str", "default": "all"},
             "node": {"type": "str", "default": ""},

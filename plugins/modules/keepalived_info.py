@@ -254,10 +254,10 @@ problems:
 
 import os
 
-from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.machine import add_parts
 from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.reader import FACTS_OPTIONS
 from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Node
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.keepalived.read.members import list_members
@@ -266,7 +266,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.keepalived.re
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
+    module = NodeModule(
         argument_spec={
             "wait": {"type": "float", "default": 0.0},
             "holds": {"type": "list", "elements": "str", "default": []},

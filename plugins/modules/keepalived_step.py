@@ -39,9 +39,8 @@ validation:
 """
 
 import os
-from collections.abc import Sequence
 
-from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.keepalived.change.validate import validate_node
@@ -49,16 +48,12 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.keepalived.ch
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(argument_spec={"config": {"type": "dict", "required": True}}, supports_check_mode=True)
+    module = NodeModule(argument_spec={"config": {"type": "dict", "required": True}}, supports_check_mode=True)
     if os.geteuid():
         module.fail_json(msg=NEEDS_ROOT)
 
-    def run(command: Sequence[str]) -> tuple[int, str, str]:
-        result: tuple[int, str, str] = module.run_command(list(command), expand_user_and_vars=False)
-        return result
-
     try:
-        validation = validate_node(run, module.params["config"], module.check_mode)
+        validation = validate_node(module.run_command, module.params["config"], module.check_mode)
     except (HostError, OSError) as error:
         module.fail_json(msg=str(error))
     module.exit_json(changed=False, validation=validation)

@@ -55,7 +55,7 @@ problems:
 
 import dataclasses
 
-from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.read.status import (
     find_faults,
     read_members,
@@ -64,7 +64,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.read.s
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
+    module = NodeModule(
         argument_spec={
             "url": {"type": "str", "default": "http://127.0.0.1:8019/jk-status"},
             "activations": {"type": "dict", "default": {}},

@@ -69,7 +69,7 @@ routes:
 """
 
 
-from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.read.sessions import (
     check_sessions,
     request_in_session,
@@ -78,7 +78,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.read.s
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
+    module = NodeModule(
         argument_spec={
             "url": {"type": "str", "required": True},
             "host": {"type": "str", "default": ""},

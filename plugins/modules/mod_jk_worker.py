@@ -99,7 +99,7 @@ workers:
 
 import time
 
-from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import poll
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import suggest
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.read import drains, status
@@ -107,7 +107,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.read i
 INTERVAL_S = 0.2
 
 
-def select_worker_names(module: AnsibleModule) -> list[str]:
+def select_worker_names(module: NodeModule) -> list[str]:
     """Return the names to change. Fails for an unknown one, unless ``missing_ok`` is set."""
     known = sorted({member.name for member in status.read_members(module.params["url"])})
     for name in module.params["names"]:
@@ -116,7 +116,7 @@ def select_worker_names(module: AnsibleModule) -> list[str]:
     return [name for name in module.params["names"] if name in known]
 
 
-def change_workers(module: AnsibleModule) -> None:
+def change_workers(module: NodeModule) -> None:
     """Set the activation, wait for the drain, and end the module. Raises OSError or ValueError."""
     params = module.params
     names = select_worker_names(module)
@@ -173,7 +173,7 @@ def change_workers(module: AnsibleModule) -> None:
 
 
 def main() -> None:
-    module = AnsibleModule(
+    module = NodeModule(
         argument_spec={
             "names": {"type": "list", "elements": "str", "required": True},
             "missing_ok": {"type": "bool", "default": False},

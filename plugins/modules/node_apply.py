@@ -53,14 +53,14 @@ import os
 from collections.abc import Callable, Sequence
 from typing import Optional
 
-from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import ENV, HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.node import apply, rollback
 
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
+    module = NodeModule(
         argument_spec={
             "change": {"type": "dict", "required": True},
             "step": {
@@ -75,8 +75,7 @@ def main() -> None:
     os.umask(0o022)
 
     def run(command: Sequence[str]) -> tuple[int, str, str]:
-        result: tuple[int, str, str] = module.run_command([*ENV, *command], expand_user_and_vars=False)
-        return result
+        return module.run_command([*ENV, *command])
 
     steps: dict[str, Callable[[], Optional[list[str]]]] = {
         "apply": lambda: apply.apply_change(run, change),

@@ -109,7 +109,6 @@ import re
 import stat
 from typing import Optional, TypedDict, Union
 
-from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.deletion import remove_file, remove_tree
 from ansible_collections.steadfast.ha.plugins.module_utils.host.directories import list_foreign
 from ansible_collections.steadfast.ha.plugins.module_utils.host.files import (
@@ -119,6 +118,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.host.files import (
     read_bytes,
     write_atomically,
 )
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.ownership import look_up_ids
 from ansible_collections.steadfast.ha.plugins.module_utils.host.paths import (
     make_directories,
@@ -177,7 +177,7 @@ def set_attributes(descriptor: int, entry: FileEntry) -> None:
     os.fchmod(descriptor, choose_mode(entry))
 
 
-def write_file(module: AnsibleModule, path: str, entry: FileEntry) -> None:
+def write_file(module: NodeModule, path: str, entry: FileEntry) -> None:
     """Replace a file as a whole. It keeps its SELinux label; a new one gets that of its place."""
     content = decode_content(entry)
     label = module.selinux_context(path) if os.path.lexists(path) else module.selinux_default_context(path)
@@ -193,7 +193,7 @@ def write_file(module: AnsibleModule, path: str, entry: FileEntry) -> None:
         module.set_context_if_different(f"/proc/self/fd/{parent}/{name}", label, False)
 
 
-def remove_path(module: AnsibleModule, path: str, is_recursive: bool) -> Optional[Diff]:
+def remove_path(module: NodeModule, path: str, is_recursive: bool) -> Optional[Diff]:
     """Remove a file or a directory; return the difference, or None when it was not there."""
     if not os.path.lexists(path):
         return None
@@ -210,7 +210,7 @@ def remove_path(module: AnsibleModule, path: str, is_recursive: bool) -> Optiona
     return diff
 
 
-def apply_directory(module: AnsibleModule, path: str, entry: FileEntry) -> Optional[Diff]:
+def apply_directory(module: NodeModule, path: str, entry: FileEntry) -> Optional[Diff]:
     """Bring a directory to what is declared; return the difference, or None when there was none."""
     diff: Optional[Diff] = {"before": {"state": "absent"}, "after": {"state": "directory"}}
     if os.path.isdir(path):
@@ -226,7 +226,7 @@ def apply_directory(module: AnsibleModule, path: str, entry: FileEntry) -> Optio
     return diff
 
 
-def apply_file(module: AnsibleModule, path: str, entry: FileEntry) -> Optional[Diff]:
+def apply_file(module: NodeModule, path: str, entry: FileEntry) -> Optional[Diff]:
     """Bring a file to what is declared; return the difference, or None when there was none."""
     present = read_bytes(path) if os.path.exists(path) and not os.path.islink(path) else None
     content = decode_content(entry)
@@ -252,7 +252,7 @@ def main() -> None:
         "group": {"type": "str", "default": "root"},
         "mode": {"type": "str"},
     }
-    module = AnsibleModule(
+    module = NodeModule(
         argument_spec={
             "files": {
                 "type": "list",

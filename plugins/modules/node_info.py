@@ -55,7 +55,7 @@ problems:
 
 import os
 
-from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import ENV, HostError, poll
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.node import health, state
@@ -64,7 +64,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.node.types im
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
+    module = NodeModule(
         argument_spec={"requested": {"type": "dict", "default": {}}, "wait": {"type": "float", "default": 0}},
         supports_check_mode=True,
     )
@@ -73,7 +73,7 @@ def main() -> None:
 
     def read() -> State:
         node = state.read_state(
-            lambda command: module.run_command([*ENV, *command], expand_user_and_vars=False),
+            lambda command: module.run_command([*ENV, *command]),
             module.params["requested"],
         )
         return {**node, "problems": health.find_node_problems(node)}

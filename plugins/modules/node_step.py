@@ -39,14 +39,14 @@ validation:
 
 import os
 
-from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.node.validate import validate_node
 
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(argument_spec={"config": {"type": "dict", "required": True}}, supports_check_mode=True)
+    module = NodeModule(argument_spec={"config": {"type": "dict", "required": True}}, supports_check_mode=True)
     if os.geteuid():
         module.fail_json(msg=NEEDS_ROOT)
     module.exit_json(changed=False, validation=validate_node(module.params["config"]))

@@ -148,7 +148,7 @@ checked_agents:
   sample: ["ocf:heartbeat:IPaddr2"]
 """
 
-from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.change.patch import CibPatcher
@@ -159,7 +159,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.rea
 
 def main() -> None:
     """Run the module. The action of the same name has checked the keys and types of the configuration."""
-    module = AnsibleModule(
+    module = NodeModule(
         argument_spec={
             "configuration": {"type": "dict", "required": True},
             "secrets": {"type": "dict", "default": {}, "no_log": True},

@@ -53,9 +53,9 @@ report:
   returned: success
 """
 
-from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.daemon.migrate.pacemaker import convert_files
 from ansible_collections.steadfast.ha.plugins.module_utils.host.files import read_text
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.config.layout import (
     LAYOUT_OPTION,
@@ -71,7 +71,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.ver
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
+    module = NodeModule(
         argument_spec={
             "step": {"type": "str", "default": ""},
             "resources": {"type": "list", "elements": "dict", "default": []},

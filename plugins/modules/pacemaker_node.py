@@ -110,7 +110,7 @@ nodes:
   sample: [node1]
 """
 
-from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.read.cli import make_cli
@@ -124,7 +124,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.ver
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
+    module = NodeModule(
         argument_spec={
             "action": {"type": "str", "required": True, "choices": list(ACTIONS)},
             "node": {"type": "str", "default": ""},

@@ -71,7 +71,7 @@ copies:
   returned: for the steps write and reset
 """
 
-from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.change import apply, pcs
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.change.validate import validate_node
@@ -83,12 +83,12 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.con
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.read.cli import make_cli
 
 
-def _validate_config(module: AnsibleModule) -> None:
+def _validate_config(module: NodeModule) -> None:
     validation = validate_node(make_cli(module), module.params["config"], check_mode=module.check_mode)
     module.exit_json(changed=False, validation=validation)
 
 
-def _write_corosync_files(module: AnsibleModule) -> None:
+def _write_corosync_files(module: NodeModule) -> None:
     params = module.params
     try:
         changed, copies = apply.write_files(params["layout"], params["content"], params["authkey"])
@@ -98,12 +98,12 @@ def _write_corosync_files(module: AnsibleModule) -> None:
         module.exit_json(changed=changed, copies=copies)
 
 
-def _stop_cluster_services(module: AnsibleModule) -> None:
+def _stop_cluster_services(module: NodeModule) -> None:
     apply.stop_services(make_cli(module), module.params["layout"], disable=False)
     module.exit_json(changed=True)
 
 
-def _reset_node(module: AnsibleModule) -> None:
+def _reset_node(module: NodeModule) -> None:
     """Stop and disable the cluster services, and replace the cluster's files by dated copies."""
     cli = make_cli(module)
     layout = module.params["layout"]
@@ -111,7 +111,7 @@ def _reset_node(module: AnsibleModule) -> None:
     module.exit_json(changed=True, copies=apply.set_files_aside(layout))
 
 
-def _set_password(module: AnsibleModule) -> None:
+def _set_password(module: NodeModule) -> None:
     """Set the password of a user if it differs, and authenticate pcs with it. No command line shows the password."""
     user = module.params["user"]
     password = module.params["password"]
@@ -138,7 +138,7 @@ _STEPS_WITH_CHECK_MODE = ("validate", "password")
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
+    module = NodeModule(
         argument_spec={
             "step": {"type": "str", "choices": list(_STEPS), "default": "validate"},
             "config": {"type": "dict"},

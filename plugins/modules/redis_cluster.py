@@ -208,7 +208,7 @@ masters_by_machine:
 
 from dataclasses import asdict
 
-from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.types import select_keys
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.change.topology.execute import (
@@ -239,7 +239,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.types import Goal
 
 
-def change_cluster(module: AnsibleModule, desired: DesiredTopology, goal: Goal) -> Outcome:
+def change_cluster(module: NodeModule, desired: DesiredTopology, goal: Goal) -> Outcome:
     """Carry out the goal, or fail the module with the steps that were done."""
     params = module.params
     pace = Pace(max(1, params["batch_keys"]), params["pause_ms"], params["max_slots"])
@@ -279,7 +279,7 @@ def change_cluster(module: AnsibleModule, desired: DesiredTopology, goal: Goal) 
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
+    module = NodeModule(
         argument_spec={
             **CONNECTION_OPTIONS,
             "state": {

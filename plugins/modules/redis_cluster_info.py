@@ -232,11 +232,11 @@ cluster:
           maxmemory: 67108864
 """
 
-from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.machine import add_parts
 from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.reader import FACTS_OPTIONS
 from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Node
 from ansible_collections.steadfast.ha.plugins.module_utils.host.limits import limit_time
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError, poll
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT, ValidationError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.read.arguments import (
@@ -257,7 +257,7 @@ LIMIT_SECONDS = 600
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
+    module = NodeModule(
         argument_spec={
             **CONNECTION_OPTIONS,
             "nodes": NODES_OPTION,

@@ -43,7 +43,7 @@ snapshots: {description: A copy for each port that the caller removes., type: di
 from collections.abc import Callable
 from typing import Optional
 
-from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.change import apply
@@ -56,7 +56,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.read.resp import CommandError
 
 
-def apply_planned_action(module: AnsibleModule, local: LocalInstance) -> None:
+def apply_planned_action(module: NodeModule, local: LocalInstance) -> None:
     """Start, reset or reload an instance, as the plan has decided."""
     params = module.params
     port = str(local.port)
@@ -65,17 +65,17 @@ def apply_planned_action(module: AnsibleModule, local: LocalInstance) -> None:
     apply.apply_action(module.run_command, params["config"], local.port, action, preparations)
 
 
-def restart_instance(module: AnsibleModule, local: LocalInstance) -> None:
+def restart_instance(module: NodeModule, local: LocalInstance) -> None:
     """Restart an instance with its new files."""
     apply.apply_action(module.run_command, module.params["config"], local.port, "restart_now")
 
 
-def retire_instance(module: AnsibleModule, local: LocalInstance) -> None:
+def retire_instance(module: NodeModule, local: LocalInstance) -> None:
     """Stop and disable an instance that has left the cluster."""
     change.retire_instance(module.run_command, local)
 
 
-def save_snapshot(module: AnsibleModule, local: LocalInstance) -> Optional[str]:
+def save_snapshot(module: NodeModule, local: LocalInstance) -> Optional[str]:
     """Let an instance write an RDB snapshot. Without a rollback directory, return the path of a temporary copy."""
     params = module.params
     if not params["rollback_dir"]:
@@ -85,23 +85,23 @@ def save_snapshot(module: AnsibleModule, local: LocalInstance) -> Optional[str]:
     return None
 
 
-def copy_data(module: AnsibleModule, local: LocalInstance) -> None:
+def copy_data(module: NodeModule, local: LocalInstance) -> None:
     """Copy the data of an instance into the rollback directory."""
     apply.copy_data(module.run_command, module.params["config"], local.port, module.params["rollback_dir"])
 
 
-def promote_replica(module: AnsibleModule, local: LocalInstance) -> None:
+def promote_replica(module: NodeModule, local: LocalInstance) -> None:
     """Let a replica take its master's place without a vote."""
     apply.apply_action(module.run_command, module.params["config"], local.port, "take_over")
 
 
-def switch_tls(module: AnsibleModule, local: LocalInstance) -> None:
+def switch_tls(module: NodeModule, local: LocalInstance) -> None:
     """Switch TLS on or off in all instances of the cluster, with the login of a local one."""
     apply.switch_cluster_tls(module.params["config"], local, module.params["tls_switches"])
 
 
 #: step -> the function that changes one instance. It may return the path of a snapshot.
-CHANGE_STEPS: dict[str, Callable[[AnsibleModule, LocalInstance], Optional[str]]] = {
+CHANGE_STEPS: dict[str, Callable[[NodeModule, LocalInstance], Optional[str]]] = {
     "apply": apply_planned_action,
     "restart": restart_instance,
     "retire": retire_instance,
@@ -112,7 +112,7 @@ CHANGE_STEPS: dict[str, Callable[[AnsibleModule, LocalInstance], Optional[str]]]
 }
 
 
-def validate_files(module: AnsibleModule) -> None:
+def validate_files(module: NodeModule) -> None:
     """Test the rendered files of this node, and end the module with the result."""
     try:
         module.exit_json(changed=False, validation=validate_node(module.run_command, module.params["config"]))
@@ -122,7 +122,7 @@ def validate_files(module: AnsibleModule) -> None:
         module.fail_json(msg=str(error))
 
 
-def change_instances(module: AnsibleModule) -> None:
+def change_instances(module: NodeModule) -> None:
     """Run the step for each instance that the options name, and end the module."""
     params = module.params
     snapshots = {}
@@ -140,7 +140,7 @@ def change_instances(module: AnsibleModule) -> None:
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
+    module = NodeModule(
         argument_spec={
             "step": {"type": "str", "choices": ["validate", *CHANGE_STEPS], "default": "validate"},
             "config": {"type": "dict", "required": True},

@@ -106,7 +106,7 @@ present:
 
 import contextlib
 
-from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.change.instance.snapshot import (
     serve_snapshot,
 )
@@ -123,7 +123,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
+    module = NodeModule(
         argument_spec={
             **CONNECTION_OPTIONS,
             "file": {"type": "path", "required": True},

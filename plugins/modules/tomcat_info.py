@@ -114,10 +114,10 @@ tomcats:
 
 import os
 
-from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.machine import add_parts
 from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.reader import FACTS_OPTIONS
 from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Node
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError, poll
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT, ValidationError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.config.catalina.types import (
@@ -134,7 +134,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.read.s
 
 
 def main() -> None:
-    module = AnsibleModule(
+    module = NodeModule(
         argument_spec={
             "wait": {"type": "float", "default": 0.0},
             "absent": {"type": "list", "elements": "str", "default": []},

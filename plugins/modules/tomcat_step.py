@@ -80,9 +80,9 @@ failure:
 
 from urllib.parse import unquote, urlsplit
 
-from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.copies import copy_known_file
 from ansible_collections.steadfast.ha.plugins.module_utils.host.files import hash_file
+from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.change.catalina import service
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.change.mod_jk.service import Apache
@@ -96,12 +96,12 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.read.s
 )
 
 
-def validate_files(module: AnsibleModule) -> None:
+def validate_files(module: NodeModule) -> None:
     """Compare the node with the rendered files, and test those that differ."""
     module.exit_json(changed=False, validation=validate(module.run_command, module.params["config"]))
 
 
-def store_archive(module: AnsibleModule) -> None:
+def store_archive(module: NodeModule) -> None:
     """Copy the archive of an application that is on this node already, perhaps in a directory of Tomcat's account."""
     archive = module.params["config"]
     try:
@@ -113,7 +113,7 @@ def store_archive(module: AnsibleModule) -> None:
         module.fail_json(msg=f"tomcat_applications: {error}")
 
 
-def load_apache(module: AnsibleModule) -> None:
+def load_apache(module: NodeModule) -> None:
     """Write the files of a balancer, and load them into Apache. Roll back if Apache does not serve."""
     changed, failure = Apache(module.run_command, module.params["config"], module.params["files_index"]).apply()
     if failure:
@@ -121,7 +121,7 @@ def load_apache(module: AnsibleModule) -> None:
     module.exit_json(changed=changed)
 
 
-def reload_apache(module: AnsibleModule) -> None:
+def reload_apache(module: NodeModule) -> None:
     """Let Apache replace its worker processes, although its files stay the same."""
     # Only another revision shows when a reload has ended. Then the activations of an operator can be set again.
     for suffix in ("reload", ""):
@@ -130,7 +130,7 @@ def reload_apache(module: AnsibleModule) -> None:
     module.exit_json(changed=True)
 
 
-def wait_for_members(module: AnsibleModule) -> None:
+def wait_for_members(module: NodeModule) -> None:
     """Wait until each Tomcat instance lists its peers as cluster members, and has their sessions."""
     params = module.params
     problems = service.wait_for_members(
@@ -141,14 +141,14 @@ def wait_for_members(module: AnsibleModule) -> None:
     module.exit_json(changed=False, failure="")
 
 
-def restart_instances(module: AnsibleModule) -> None:
+def restart_instances(module: NodeModule) -> None:
     """Restart Tomcat instances with their new files. Roll back if one is not healthy."""
     params = module.params
     failure = service.restart_instances(module.run_command, params["config"], params["restart"], params["timeout"])
     module.exit_json(changed=True, failure=failure)
 
 
-def remove_instances(module: AnsibleModule) -> None:
+def remove_instances(module: NodeModule) -> None:
     """Stop and disable the Tomcat instances that left the inventory, unless the node now is in another cluster."""
     params = module.params
     remove = module.params["remove"]
@@ -175,7 +175,7 @@ STEPS = {
 
 
 def main() -> None:
-    module = AnsibleModule(
+    module = NodeModule(
         argument_spec={
             "step": {"type": "str", "choices": list(STEPS), "default": "validate"},
             "config": {"type": "dict"},

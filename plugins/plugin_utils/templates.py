@@ -64,7 +64,7 @@ class Renderer:
         self.warnings: list[str] = []
         #: the values of the user's own secret variables that the role's variables and the templates use
         self.secrets = find_secrets(" ".join(role_variables), templar, role_variables)
-        #: systemd units and drop-ins from the user's templates
+        #: systemd units and drop-ins from the user's templates, or with the user's commands
         self.units: list[RenderedFile] = []
 
     def __call__(self, template: Template[ComputedT], computed: ComputedT, path: str) -> RenderedFile:
@@ -94,7 +94,8 @@ class Renderer:
         text = add_secret_mark(text, self.secrets, template.comment_style)
         content = add_header(text, [format_mark(template.role)], template.comment_style)
         file = RenderedFile(path=path, template=name, text=text, content=content)
-        if name != template.name and _IS_UNIT.search(path):
+        extra = str(self._role_variables.get(f"{template.role}_unit_extra", ""))
+        if _IS_UNIT.search(path) and (name != template.name or "Exec" in extra):
             self.units.append(file)
         return file
 

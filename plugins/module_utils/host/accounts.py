@@ -13,7 +13,8 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Union
 
-from .process import PATH, Run
+from ..trust.commands import PATH
+from .process import Run
 
 #: the kernel's overflow id, which owns no files
 _NO_GROUP = 65534

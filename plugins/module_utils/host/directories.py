@@ -10,11 +10,11 @@ import stat
 from collections.abc import Iterable, Sequence
 from typing import Literal, TypedDict, Union
 
+from ..trust.files import find_unsafe_part
 from .accounts import Account, acting_as, find_account
 from .deletion import check_mount_points
 from .ownership import look_up_ids
 from .paths import open_directory, walk_path
-from .trust import find_unsafe_part
 
 #: what file systems and file servers put into their top directory
 _OF_FILE_SYSTEM = ("lost+found", ".snapshot", ".zfs")

@@ -143,11 +143,11 @@ def _is_different(path: str, entry: FileEntry) -> bool:
 
 
 def diff_entries(entries: Iterable[FileEntry], secret_keywords: Sequence[str] = ()) -> list[str]:
-    """Return a unified diff for each file that differs from its entry. See ``diff_texts``."""
+    """Return a unified diff for each text file that differs from its entry. See ``diff_texts``."""
     diffs = [
         diff_texts(path, read_text(path), decode_content(entry).decode(errors="replace"), secret_keywords)
         for entry in entries
-        if "content" in entry
+        if "content" in entry and not entry["path"][0].endswith(".pyz")
         for path in entry["path"]
     ]
     return [diff for diff in diffs if diff]

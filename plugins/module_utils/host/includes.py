@@ -9,8 +9,9 @@ import os
 import re
 from collections.abc import Iterator, Mapping
 
+from ..trust.files import describe_unsafe_files
 from .files import read_text
-from .trust import describe_unsafe_files, expand_pattern
+from .paths import expand_pattern
 
 _DIRECTIVE = re.compile(
     r"(?im)(?:^|[;{}])[ \t]*(include|includeoptional|serverroot|define|loadmodule|loadfile|load_module|jkworkersfile)"

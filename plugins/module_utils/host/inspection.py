@@ -51,7 +51,7 @@ class Node:
     @classmethod
     def for_module(cls, run_command: Callable[..., tuple[int, str, str]], salt: str = "") -> Node:
         """Return this host for a module. ``run_command`` is that method of its AnsibleModule."""
-        return cls(lambda command: run_command([*_PREFIX, *command], expand_user_and_vars=False), salt)
+        return cls(lambda command: run_command([*_PREFIX, *command]), salt)
 
     @cached_property
     def listeners(self) -> list[Listener]:

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import contextlib
 import errno
+import glob
 import os
 import re
 import stat
@@ -147,6 +148,15 @@ def open_parent(path: str) -> Iterator[tuple[int, str]]:
         raise UnsafePathError(f"{path!r} does not end with a name. Give the full path of the file or directory")
     with open_directory(directory or ".") as descriptor:
         yield descriptor, name
+
+
+def expand_pattern(pattern: str) -> Iterator[str]:
+    """Yield the directories in which a match of a pattern can appear, the upper ones first; then its matches."""
+    if not glob.has_magic(pattern):
+        yield pattern
+        return
+    yield from expand_pattern(os.path.dirname(pattern))
+    yield from sorted(glob.glob(pattern))
 
 
 def make_directories(path: str, mode: int = 0o755) -> None:

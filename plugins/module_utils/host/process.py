@@ -8,10 +8,11 @@ import time
 from collections.abc import Callable, Sequence
 from typing import TypeVar
 
+from ..trust.commands import PATH
+
 #: Runs a command without a shell, and returns its exit code, output and error output: ``AnsibleModule.run_command``.
 Run = Callable[[Sequence[str]], "tuple[int, str, str]"]
 
-PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 #: In front of each command: for English output, and for an exit code if the program is missing.
 ENV = ("env", f"PATH={PATH}", "LC_ALL=C")
 _ResultT = TypeVar("_ResultT")

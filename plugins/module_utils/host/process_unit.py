@@ -14,11 +14,12 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import TypedDict
 
+from ..trust.commands import describe_unsafe_command
+from ..trust.files import describe_unsafe_files, format_refusal
 from . import systemd
 from .files import read_text, write_atomically
 from .process import HostError, Run, read_arguments, read_environment
 from .process_table import BY_HAND_PREFIX, read_process, read_program, read_unit_name
-from .trust import describe_unsafe_files, format_refusal
 
 RUNTIME_DIR = "/run/systemd/system"
 _SUPERVISORS = ("supervisord", "runsv", "s6-supervise", "supervise")
@@ -112,7 +113,9 @@ def format_unit(process: ProcessUnit, environment_file: str) -> str:
         raise HostError(f"process {pid} could not be started again in {directory!r}. {advice}")
     if users == {"0"}:
         paths = [os.path.join(directory, part) for word in command for part in re.split("[=:]", word)]
-        if reason := describe_unsafe_files(filter(os.path.isfile, paths)):
+        if reason := describe_unsafe_command(command, directory) or describe_unsafe_files(
+            filter(os.path.isfile, paths)
+        ):
             raise HostError(format_refusal(f"process {pid} would be started again", reason))
     limits = read_text(f"/proc/{pid}/limits").replace("unlimited", "infinity")
     lines = [

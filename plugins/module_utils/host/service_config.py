@@ -8,9 +8,9 @@ import os
 import shutil
 from collections.abc import Iterable, Mapping, Sequence
 
+from ..trust.commands import describe_unsafe_command
 from .includes import describe_unsafe_config
 from .process import Run
-from .trust import describe_unsafe_files
 
 #: the unit of a distribution's package -> the command that tests the files of that unit
 TEST_COMMANDS: Mapping[str, Sequence[str]] = {
@@ -41,7 +41,7 @@ def run_config_tests(run: Run, units: Iterable[str]) -> dict[str, str]:
 
 def _run_config_test(run: Run, unit: str, program: str) -> str:
     root = os.path.dirname(_MAIN_FILES[unit]).removesuffix("/conf")
-    if reason := describe_unsafe_files([program]) or describe_unsafe_config(_MAIN_FILES[unit], root, {}):
+    if reason := describe_unsafe_command([program]) or describe_unsafe_config(_MAIN_FILES[unit], root, {}):
         return f"{NO_RESULT}: it runs as root, and {reason}"
     code, output, error_output = run(["timeout", str(_TIMEOUT_S), *TEST_COMMANDS[unit]])
     return (" ".join((error_output or output).split())[-400:] or NO_RESULT) if code else ""

@@ -12,7 +12,7 @@ from typing import TypedDict
 
 from .files import read_bytes
 from .process import Run
-from .trust import describe_unsafe_files
+from .unit_commands import describe_unsafe_commands
 
 #: A command of ``systemctl show`` whose failure ends the start: its program, and its words.
 _COMMAND = re.compile(r"(?m)^Exec\w+=\{ path=(/.*?) ; argv\[\]=(.*) ; ignore_errors=no ;")
@@ -28,6 +28,8 @@ class StartPrograms(TypedDict):
     unit: str
     #: the programs and Python scripts of its start that are missing, empty or cannot run
     damaged: list[str]
+    #: why root must not run commands of the unit
+    unsafe: list[str]
     #: why the files cannot be seen from here, or ''
     not_checked: str
 
@@ -37,11 +39,17 @@ def read_start_programs(run: Run, unit: str) -> StartPrograms:
     properties = ",".join(("ExecStartPre", "ExecStart", *_OTHER_VIEWS))
     code, output, _error = run(["systemctl", "show", unit, f"--property={properties}"])
     if code:
-        return {"unit": unit, "damaged": [], "not_checked": f"this command failed: systemctl show {unit}"}
+        return {"unit": unit, "damaged": [], "unsafe": [], "not_checked": f"this command failed: systemctl show {unit}"}
     for name in _OTHER_VIEWS:
         if re.search(rf"(?m)^{name}=.", output):
-            return {"unit": unit, "damaged": [], "not_checked": f"{name} gives the unit other files"}
-    return {"unit": unit, "damaged": list(dict.fromkeys(_find_damaged_files(run, output))), "not_checked": ""}
+            return {"unit": unit, "damaged": [], "unsafe": [], "not_checked": f"{name} gives the unit other files"}
+    damaged = list(dict.fromkeys(_find_damaged_files(run, output)))
+    return {"unit": unit, "damaged": damaged, "unsafe": read_unsafe_commands(run, unit), "not_checked": ""}
+
+
+def read_unsafe_commands(run: Run, unit: str) -> list[str]:
+    """Return why root must not run commands of an installed unit. ``systemctl show`` would lose their quotes."""
+    return describe_unsafe_commands(run(["systemctl", "cat", unit])[1])
 
 
 def _find_damaged_files(run: Run, output: str) -> Iterator[str]:
@@ -60,5 +68,4 @@ def _has_python_code(run: Run, path: str, interpreter: str) -> bool:
         return False
     except (SyntaxError, ValueError):
         # Another version of Python has another grammar.
-        can_ask = os.access(interpreter, os.X_OK) and not describe_unsafe_files([interpreter])
-        return can_ask and run([interpreter, "-ESc", _COMPILE, path])[0] == 0
+        return os.access(interpreter, os.X_OK) and run([interpreter, "-ISc", _COMPILE, path])[0] == 0

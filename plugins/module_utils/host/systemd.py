@@ -16,6 +16,7 @@ from typing import TypedDict
 from .files import read_text
 from .process import Run, read_environment, run_checked
 from .process_table import BY_HAND_PREFIX
+from .unit_commands import describe_unsafe_commands
 
 #: property -> value, as ``systemctl show`` prints them
 Unit = Mapping[str, str]
@@ -46,6 +47,8 @@ class UnitReport(TypedDict):
     #: settings that systemd would ignore, or a unit that it would not load
     errors: list[str]
     missing_programs: list[str]
+    #: why root must not run its commands
+    unsafe: list[str]
     warnings: list[str]
 
 
@@ -202,7 +205,9 @@ def verify_unit(run: Run, path: str, text: str) -> UnitReport:
         code, output, error_output = run(
             ["env", f"SYSTEMD_UNIT_PATH={directory}:", "systemd-analyze", "verify", "--man=no", unit]
         )
-    report = UnitReport(errors=[], missing_programs=[], warnings=[])
+    user = read_unit(run, unit, "User").get("User", "") if is_drop_in else ""
+    unsafe = describe_unsafe_commands(f"User={user}\n{text}")
+    report = UnitReport(errors=[], missing_programs=[], warnings=[], unsafe=unsafe)
     for line in dict.fromkeys((output + error_output).replace(str(copy), path).splitlines()):
         if line.startswith(f"{path}:"):
             report["warnings" if _IS_ADVICE.search(line) else "errors"].append(line)

@@ -15,7 +15,7 @@ from .errors import check_single_line
 
 #: Where a check connects if it names no address. A host name would lead to the VIP, and so to another node.
 LOOPBACK = "127.0.0.1"
-NO_SHELL = "no shell runs the command. Write /bin/sh -c '...', or put an argument with | ; < > & into quotes"
+NO_SHELL = "no shell runs the command. Write a script, or put an argument with | ; < > & into quotes"
 _KINDS = ("url", "tcp", "command")
 _SHORTEST_S = 0.1
 LONGEST_S = 86400

@@ -5,8 +5,6 @@
 from __future__ import annotations
 
 import os
-import pwd
-import shutil
 from collections.abc import Sequence
 from typing import NamedTuple
 from urllib.parse import urlsplit
@@ -14,8 +12,7 @@ from urllib.parse import urlsplit
 from ..catalogue.finding import FindingData
 from ..catalogue.rule import Gate
 from ..host.client import Endpoint, request_status
-from ..host.process import Run
-from ..host.trust import describe_unsafe_files
+from ..programs.user_commands import NOT_STARTED, run_user_command
 from .health_checks import LOOPBACK, find_address
 
 NEW_CHECK_FAILS = Gate(
@@ -34,9 +31,9 @@ class NewCheck(NamedTuple):
     timeout_s: float
 
 
-def try_new_check(run: Run, check: NewCheck) -> list[FindingData]:
+def try_new_check(check: NewCheck) -> list[FindingData]:
     """Return a finding if the check fails twice. Raises OSError."""
-    error = _try_once(run, check) and _try_once(run, check)
+    error = _try_once(check) and _try_once(check)
     if not error:
         return []
     place = f"on {os.uname().nodename}, where {check.group} serves"
@@ -45,23 +42,13 @@ def try_new_check(run: Run, check: NewCheck) -> list[FindingData]:
     return [NEW_CHECK_FAILS.refuse("", text, remedy, subject=check.group).to_data()]
 
 
-def _try_once(run: Run, check: NewCheck) -> str:
+def _try_once(check: NewCheck) -> str:
     """A program or user that is missing, and an unsafe program, have messages of their own."""
     program = check.target[0]
     if not program.startswith("/"):
         return _ask_page(program, check.timeout_s)
-    try:
-        account = pwd.getpwnam(check.user)
-    except KeyError:
-        return ""
-    if not shutil.which(program) or (account.pw_uid == 0 and describe_unsafe_files([program])):
-        return ""
-    limit = ["env", "--chdir=/", "timeout", "--kill-after=1", f"{check.timeout_s:g}"]
-    user = ["setpriv", f"--reuid={account.pw_uid}", f"--regid={account.pw_gid}", "--init-groups", "--reset-env"]
-    # Another user must not get the terminal of this session.
-    detach = ["sh", "-c", 'exec setsid --wait "$@" </dev/null >/dev/null 2>&1', "sh"]
-    code = run([*detach, *limit, *user, *check.target])[0]
-    return {0: "", 124: "timed out"}.get(code, f"exit code {code} as the user {check.user}")
+    error = run_user_command(check.target, check.user, check.timeout_s)
+    return f"{error} as the user {check.user}" if error and not error.startswith(NOT_STARTED) else ""
 
 
 def _ask_page(url: str, timeout_s: float) -> str:

@@ -14,8 +14,9 @@ from pathlib import Path
 
 from ..host import systemd
 from ..host.directories import is_named
-from ..host.process import PATH, Run
+from ..host.process import Run
 from ..host.process_table import read_processes
+from ..trust.commands import PATH
 from .record import expand
 
 _UNIT_KINDS = ("service", "socket", "timer", "path")

@@ -11,9 +11,10 @@
 
 # Unlike systemctl, hbctl returns only when the daemon has loaded the file.
 - name: Let the daemon load the keys
-  ansible.builtin.command:
-    argv: ["{{ heartbeat_hbctl_path }}", reload]
-  changed_when: true
+  steadfast.ha.heartbeat_step:
+    step: hbctl
+    config:
+      argv: ["{{ heartbeat_python }}", "{{ heartbeat_zipapp_path }}", reload]
   when: __heartbeat_state.running
 
 # A daemon signs with another key only after it has heard that its peers have that key.

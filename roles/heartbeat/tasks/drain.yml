@@ -3,9 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Begin or end the drain
-  ansible.builtin.command:
-    argv: ["{{ heartbeat_hbctl_path }}", "{{ cluster_turn.is_drained | ternary('drain', 'undrain') }}"]
-  changed_when: true
+  steadfast.ha.heartbeat_step:
+    step: hbctl
+    config:
+      argv: ["{{ heartbeat_python }}", "{{ heartbeat_zipapp_path }}", "{{ cluster_turn.is_drained | ternary('drain', 'undrain') }}"]
 
 # The daemon writes in the background, and goes on if that fails.
 - name: Wait until the daemon has saved that for its next start

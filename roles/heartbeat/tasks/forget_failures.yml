@@ -4,6 +4,7 @@
 
 # The new files may have removed the cause. If not, the service fails again.
 - name: Clear the failures of groups on this node
-  ansible.builtin.command:
-    argv: ["{{ heartbeat_hbctl_path }}", cleanup]
-  changed_when: true
+  steadfast.ha.heartbeat_step:
+    step: hbctl
+    config:
+      argv: ["{{ heartbeat_python }}", "{{ heartbeat_zipapp_path }}", cleanup]

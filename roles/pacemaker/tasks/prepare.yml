@@ -5,18 +5,14 @@
 - name: Install the role's agents, and set what starts at boot
   when: inventory_hostname in __pacemaker_hosts.prepare
   block:
-    - name: Create the directories for the agents and the systemd drop-ins
+    - name: Create the directories for the systemd drop-ins
       steadfast.ha.node_files:
         files:
-          - {path: ["{{ __pacemaker_render.config.agents[0].path | dirname }}"], state: directory}
           - {path: "{{ __pacemaker_render.config.drop_ins | map(attribute='path') | map('dirname') | unique | list }}", state: directory}
 
     - name: Install the agents for links, health checks and cloud addresses, and the start guard
-      ansible.builtin.copy:
-        dest: "{{ __pacemaker_render.config.agents[item].path }}"
-        content: "{{ __pacemaker_render.config.agents[item].content }}"
-        mode: "0755"
-      loop: "{{ range(__pacemaker_render.config.agents | length) | list }}"
+      steadfast.ha.node_files:
+        files: "{{ __pacemaker_render.config.agents }}"
       diff: false
 
     - name: Tell the start guard that Pacemaker has already started in this boot

@@ -43,7 +43,14 @@ EXAMPLES: dict[str, tuple[dict[str, Any], dict[str, Any]]] = {
     ),
     "no-standby": ({"can_serve": False}, {}),
     "member-drained": ({"is_drained": True}, {}),
-    "start-program-damaged": ({"start_programs": [{"unit": "x.service", "damaged": ["/x"], "not_checked": ""}]}, {}),
+    "start-program-unsafe": (
+        {"start_programs": [{"unit": "x.service", "damaged": [], "unsafe": ["x"], "not_checked": ""}]},
+        {},
+    ),
+    "start-program-damaged": (
+        {"start_programs": [{"unit": "x.service", "damaged": ["/x"], "unsafe": [], "not_checked": ""}]},
+        {},
+    ),
 }
 
 

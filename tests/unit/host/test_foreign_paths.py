@@ -24,8 +24,8 @@ from module_utils.host.includes import describe_unsafe_config
 from module_utils.host.ownership import give_tree, set_owner
 from module_utils.host.paths import UnsafePathError, make_directories
 from module_utils.host.process import HostError
-from module_utils.host.trust import find_unsafe_part
 from module_utils.systems.keepalived.read.config_test import describe_unsafe_includes
+from module_utils.trust.files import find_unsafe_part
 
 pytestmark = [pytest.mark.needs_root, pytest.mark.skipif(os.geteuid() != 0, reason="changes owners")]
 USER = Account(61001, 61001)

@@ -41,6 +41,8 @@ def test_systemd_judges_a_unit(name: str, line: str, kinds: list[str]) -> None:
 
 def test_only_what_systemd_says_about_the_drop_in_is_an_error() -> None:
     def answer(command: Sequence[str]) -> tuple[int, str, str]:
+        if command[0] == "systemctl":
+            return 0, "", ""
         (copy,) = Path(command[1].partition("=")[2].rstrip(":")).glob("a.service.d/*")
         assert (copy.read_text(), command[-1]) == ("[Servce]", "a.service")
         return 1, "", f"{copy}:1: Unknown section\n/lib/b.service:3: Unknown key\na.service: Two ExecStart=. Refusing."

@@ -55,14 +55,19 @@ def test_a_new_page_is_asked_on_this_node(path: str, is_refused: bool) -> None:
         threading.Thread(target=server.serve_forever).start()
         check = NewCheck("web", [f"http://shop.invalid:{server.server_port}{path}"], "nobody", 60)
         try:
-            findings = try_new_check(lambda _command: (0, "", ""), check)
+            findings = try_new_check(check)
         finally:
             server.shutdown()
     assert [finding["rule"] for finding in findings] == ["new-check-fails"] * is_refused
 
 
-@pytest.mark.parametrize(("codes", "is_refused"), [([0], False), ([124, 0], False), ([1, 1], True)])
-def test_one_slow_answer_refuses_no_new_command(codes: list[int], is_refused: bool) -> None:
-    answers = iter(codes)
+@pytest.mark.parametrize(
+    ("errors", "is_refused"), [([""], False), (["no answer", ""], False), (["exit code 1"] * 2, True)]
+)
+def test_one_slow_answer_refuses_no_new_command(
+    errors: list[str], is_refused: bool, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    answers = iter(errors)
+    monkeypatch.setattr("module_utils.pipeline.new_checks.run_user_command", lambda *_arguments: next(answers))
     check = NewCheck("web", ["/bin/sh"], "nobody", 1)
-    assert bool(try_new_check(lambda _command: (next(answers), "", ""), check)) == is_refused
+    assert bool(try_new_check(check)) == is_refused

@@ -149,7 +149,7 @@ EXAMPLES: dict[str, Example] = {
     "members-differ": in_file("10", "{{ 9 if inventory_hostname == 'n1' else 10 }}"),
     "start-program-damaged": on_node(
         lambda state: state.update(
-            start_programs=[{"unit": "heartbeat.service", "damaged": ["/a.pyz"], "not_checked": ""}]
+            start_programs=[{"unit": "heartbeat.service", "damaged": ["/a.pyz"], "unsafe": [], "not_checked": ""}]
         )
     ),
     "service-config-invalid": on_node(lambda state: state["machine"].update(config_tests={"nginx": "unknown x"})),

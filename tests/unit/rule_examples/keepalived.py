@@ -98,6 +98,11 @@ def add_address(interface: str, address: str) -> Callable[[Any], object]:
     return lambda state: state["interfaces"][interface].append(entry)
 
 
+def build_script_unsafe(directory: Path) -> Scene:
+    finding = Finding("", "another user than root can change /opt", f"{PATH}:5", "/opt", rule="root-command-unsafe")
+    return Scene(build_group(directory, findings=(finding,)).build_cluster())
+
+
 def build_script_missing(directory: Path) -> Scene:
     finding = Finding("", "killall is not executable", f"{PATH}:5", "killall", rule="script-cannot-run")
     return Scene(build_group(directory, findings=(finding,)).build_cluster())
@@ -183,7 +188,7 @@ def break_nginx(state: Any) -> None:
 
 
 TWO_VIPS = TEXT.replace("192.0.2.10/24 dev eth0 label eth0:1", "203.0.113.1/24\n203.0.113.2/24")
-DAMAGED = [{"unit": "keepalived.service", "damaged": ["/usr/sbin/keepalived"], "not_checked": ""}]
+DAMAGED = [{"unit": "keepalived.service", "damaged": ["/usr/sbin/keepalived"], "unsafe": [], "not_checked": ""}]
 
 EXAMPLES: dict[str, Example] = {
     "instances-disagree": in_file("interface", "@n2 advert_int 2\ninterface"),
@@ -230,6 +235,10 @@ EXAMPLES: dict[str, Example] = {
     "members-differ": in_file("track_script", "virtual_routes {\n@n2 10.1.0.0/16 dev eth0\n}\ntrack_script"),
     "versions-differ": on_node(lambda state: state.update(version="2.3.3")),
     "no-start-at-boot": on_machine(starts_at_boot={"keepalived.service": False}),
+    "start-program-unsafe": on_node(
+        lambda state: state.update(start_programs=[{**DAMAGED[0], "damaged": [], "unsafe": ["x"]}])
+    ),
+    "root-command-unsafe": build_script_unsafe,
     "start-program-damaged": on_node(lambda state: state.update(start_programs=DAMAGED)),
     "restart-pending": on_machine(changed_files={"7": [PATH]}),
     "declared-not-in-use": build_lacking_vip,

@@ -17,7 +17,9 @@ from rule_examples import Example, Scene
 MULTICAST = {"membership": "multicast", "membership_options": {"port": 45000}}
 SITE = {"name": "shop", "mounts": ["/*"]}
 JMX = "-Dcom.sun.management.jmxremote.port=9010 -Dcom.sun.management.jmxremote.authenticate=false"
-DAMAGED = [{"unit": "steadfast-tomcat@main.service", "damaged": ["/opt/bin/catalina.sh"], "not_checked": ""}]
+DAMAGED = [
+    {"unit": "steadfast-tomcat@main.service", "damaged": ["/opt/bin/catalina.sh"], "unsafe": [], "not_checked": ""}
+]
 
 
 def build_sound(directory: Path) -> Scene:

@@ -11,6 +11,7 @@ from ..differences import find_differences, number_digests
 from ..facts import Facts, Setting
 from ..finding import LEVELS, Finding, NotChecked, Outcome, Value
 from ..rule import Rule
+from .root_commands import START_PROGRAM_UNSAFE
 
 AnyFacts = Facts[Any, Any]
 
@@ -228,6 +229,7 @@ RULES: Sequence[Rule[Any, Any]] = (
         source="Pacemaker: Clusters from Scratch",
     ),
     START_PROGRAM_DAMAGED,
+    START_PROGRAM_UNSAFE,
     Rule(
         "restart-pending",
         "medium",

@@ -8,8 +8,8 @@ import argparse
 import gc
 from typing import Any
 
+from ...programs.bytecode import enable_cache
 from ..directories import CONFIG_DIRECTORY, RUNTIME_DIRECTORY, STATE_DIRECTORY
-from .bytecode import enable_cache
 
 
 def add_parser(subparsers: Any) -> None:

@@ -50,7 +50,7 @@ def start_daemon(args: argparse.Namespace) -> int:
     if configuration is None:
         _clean_up_after_failed_start(args.runtime_dir, name, notifier)
         return CONFIGURATION
-    worker = WorkerClient(load_node_config)
+    worker = WorkerClient(load_node_config, args.runtime_dir)
     # Only now, so that the worker has no copy of what it does not run.
     from ..daemon import Daemon, StartError, StartParams  # noqa: PLC0415
 

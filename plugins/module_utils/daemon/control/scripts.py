@@ -8,6 +8,7 @@ import os
 import sys
 from typing import TYPE_CHECKING, Any, Callable, NamedTuple
 
+from ...programs.sources import PACKAGE
 from ..host.process.hooks import INTERNAL, OWN_EVENTS
 from ..protocol.effects import Level
 from ..protocol.message import Message
@@ -87,8 +88,8 @@ class Scripts:
             self._hooks.handle_message(message)
             return
         tool = ("tool", *self._options, "--relayed", f"hb_{message.kind}", message.get("nodelist").replace("\0", ""))
-        program = os.path.abspath(os.path.join(__file__, "..", "..", ".."))  # a directory, or the zipapp
-        module = f"{__name__.partition('.')[0]}.hbctl"  # "heartbeat" in the zipapp, "daemon" in a checkout
+        program = os.path.abspath(os.path.join(__file__, "../../../.."))  # a directory, or the zipapp
+        module = f"{PACKAGE}.daemon.hbctl"
         self._hooks.run(f"hb_{message.kind}", (sys.executable, "-m", module, *tool), {"PYTHONPATH": program})
 
     def notify_takeover(self, request: Request, get_dialect: Callable[[], object]) -> None:

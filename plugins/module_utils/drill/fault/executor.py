@@ -13,6 +13,8 @@ import time
 from collections.abc import Mapping
 from typing import Callable, Optional
 
+from ...trust.commands import describe_unsafe_command
+from ...trust.files import format_refusal
 from . import procfs
 from .model import FaultError, Step
 from .types import Process
@@ -44,6 +46,9 @@ def _describe_step(step: Step) -> str:
 
 def _capture_output(step: Step, environment: Mapping[str, str]) -> str:
     """Run the command of a step, and return its output. Raises FaultError for a timeout or a bad exit code."""
+    # The operator's recovery_command. Hooks run on the controller, which is trusted.
+    if step["argv"] == ["sh"] and (reason := describe_unsafe_command(["sh", "-c", step.get("stdin", "")], os.curdir)):
+        raise FaultError(format_refusal("the command would run", reason))
     try:
         result = subprocess.run(  # noqa: S603 - a step of the operator's fault
             step["argv"],

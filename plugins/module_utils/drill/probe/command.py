@@ -16,6 +16,8 @@ import subprocess
 from collections.abc import Sequence
 from typing import Optional
 
+from ...trust.commands import describe_unsafe_command
+from ...trust.files import format_refusal
 from ..model import Outcome
 from .prober import AttemptResult, ReadError, ReadRequest, WriteProber
 
@@ -33,6 +35,8 @@ class CommandProber(WriteProber):
     def open(self) -> None:
         """Read the command from the options."""
         self.command = list(self.spec.options["command"])
+        if reason := describe_unsafe_command(self.command):
+            raise PermissionError(format_refusal(f"the probe {self.spec.name} would run", reason))
         self.processes: dict[int, tuple[subprocess.Popen[bytes], int]] = {}
         self.killed: list[subprocess.Popen[bytes]] = []
 
@@ -97,6 +101,8 @@ class CommandProber(WriteProber):
 def read_numbers(request: ReadRequest) -> list[int]:
     """Run ``read_command`` and take its numbers. Raises ReadError."""
     command = fill_placeholders(request.spec.options["read_command"], 0, request.run_id)
+    if reason := describe_unsafe_command(command, os.curdir):
+        raise ReadError(format_refusal("read_command would run", reason))
     try:
         result = subprocess.run(  # noqa: S603 - the operator's own probe
             command, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=READ_SECONDS, check=False

@@ -128,7 +128,7 @@ class Files(TypedDict):
     exposures: list[Exposure]
     #: see ``Member.shared``
     shared: dict[str, Line]
-    #: of the daemon's parser
+    #: of the daemon's parser, and of the rule for root's commands
     errors: list[FindingData]
     not_checked: list[str]
 

@@ -53,6 +53,9 @@ class InstanceParams(TypedDict):
     is_weighted: bool
     #: whether its checks need the addresses of the other members
     needs_peers: bool
+    has_ah: bool
+    #: from ``options``, or ''
+    mcast_src_ip: str
     #: 4, 6, or both
     families: list[int]
 
@@ -286,8 +289,12 @@ class VrrpValues(TypedDict):
     unicast_src_ip: str
     #: the addresses of the other members; empty for multicast
     unicast_peers: list[str]
-    #: the addresses of the other members for ``firewall_check`` and ``health_checks``; empty without both
+    #: the addresses of the other members for ``arp_check``, ``firewall_check`` and ``health_checks``; else empty
     peers: list[str]
+    #: the addresses from which they send adverts; empty without ``peers``
+    senders: list[str]
+    #: whether its adverts have an authentication header
+    has_ah: bool
     #: the address of this host that they know; empty without ``peers``
     source: str
 

@@ -22,9 +22,10 @@ from ...host.files import read_text
 from ...host.inspection import resolve_name
 from ...host.machine import list_update_timers, read_machine_id
 from ...host.packages import detect_os_family, find_missing
-from ...host.process import PATH, Run
+from ...host.process import Run
 from ...host.selinux import has_selinux, read_path_aliases
 from ...pipeline.types import StateQuery
+from ...trust.commands import PATH
 from . import apply, host_firewall
 from .change import get_recorded
 from .prerequisites import clock, disks, kernel, managers, members, networks, selinux, updates

@@ -4,9 +4,13 @@
 
 from __future__ import annotations
 
+import os
+
 from ...pipeline.types import CommonValidation
+from ...trust.files import describe_unsafe_files, format_refusal
 from .gates import TRAFFIC_BLOCKED
 from .host_firewall import find_blocked
+from .prerequisites.members import FIREWALL_TOOL
 from .types import Config
 
 
@@ -16,8 +20,9 @@ def validate_node(config: Config) -> CommonValidation:
         TRAFFIC_BLOCKED.refuse(config["host"], probe["error"], probe["remedy"], subject=probe["name"]).to_data()
         for probe in find_blocked(config["probes"])
     ]
+    reason = "firewall" in config["changes"] and describe_unsafe_files([os.path.dirname(FIREWALL_TOOL)])
     return {
-        "errors": [],
+        "errors": [format_refusal(f"{FIREWALL_TOOL} runs", reason)] if reason else [],
         "findings": [*config["findings"], *blocked],
         "unmet": [],
         "warnings": [],

@@ -14,7 +14,6 @@ from .config.layout import DEFAULT_LAYOUT, complete_layout
 from .config.packages import list_packages
 from .config.params import parse_params
 from .config.render import (
-    AGENTS,
     BOOT_DELAY,
     COROSYNC_CONF,
     ENVIRONMENT,
@@ -68,7 +67,7 @@ def build_state_arguments(query: StateQuery[Params]) -> Arguments:
 
 PACEMAKER: System[Params, State, Values, Config, Validation] = System(
     name="pacemaker",
-    templates=(COROSYNC_CONF, ENVIRONMENT, *AGENTS.values(), BOOT_DELAY, GUARD_DROP_IN),
+    templates=(COROSYNC_CONF, ENVIRONMENT, BOOT_DELAY, GUARD_DROP_IN),
     parse_params=parse_params,
     build_state_arguments=build_state_arguments,
     compute_values=compute_values,

@@ -11,6 +11,7 @@ from typing import Literal, Optional, TypedDict
 from ...catalogue.facts import Facts, Member
 from ...catalogue.finding import FindingData
 from ...catalogue.rule import Rule
+from ...host.files import FileEntry
 from ...host.listeners import Offer
 from ...host.network import AddressProbe, Interfaces
 from ...host.start_programs import StartPrograms
@@ -370,7 +371,7 @@ class Config(TypedDict):
     corosync_conf: RenderedFile
     packages: Packages
     environment: RenderedFile
-    agents: list[RenderedFile]
+    agents: list[FileEntry]
     #: the delay at boot; with the agent pgsqlms also those that call the start guard
     drop_ins: list[RenderedFile]
     #: that of the params, with what corosync.conf decides about the fencing of a pair

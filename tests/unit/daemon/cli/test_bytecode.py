@@ -28,7 +28,7 @@ def test_only_missing_damaged_outdated_and_exposed_files_are_compiled_again(tmp_
     missing, damaged, outdated, exposed = sorted(before)[:4]
     missing.unlink()
     damaged.write_bytes(damaged.read_bytes()[:-1])
-    outdated.write_bytes(outdated.read_bytes().replace(zipapp.version.encode(), b"0.1.0", 1))
+    outdated.write_bytes(outdated.read_bytes().replace(b" ", b" 0", 1))
     exposed.chmod(0o666)
     before.update({path: path.stat().st_mtime_ns for path in (damaged, outdated)})
     assert {path for path, written in start().items() if written != before[path]} == {

@@ -78,13 +78,6 @@ def test_reading_checks(tmp_path: Path) -> None:
     execute_step(model.build_write_step("/proc/sys/net/ipv6/conf/none0/keep_addr_on_down", "0", may_be_gone=True))
 
 
-def test_the_packed_program_is_complete_and_the_same_each_time(project: Path) -> None:
-    directory = project / "plugins/module_utils/drill/fault"
-    # Only the Ansible module needs `actions` and `payload`.
-    assert set(payload.MODULES) == {path.stem for path in directory.glob("*.py")} - {"__init__", "actions", "payload"}
-    assert payload.build_payload() == payload.build_payload()
-
-
 def test_the_packed_program_runs_alone(tmp_path: Path) -> None:
     program = tmp_path / "p.pyz"
     program.write_bytes(payload.build_payload())

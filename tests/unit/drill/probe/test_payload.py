@@ -18,7 +18,7 @@ def test_the_same_code_packs_to_the_same_bytes() -> None:
     assert build_payload() == build_payload()
     names = zipfile.ZipFile(io.BytesIO(build_payload())).namelist()
     assert "__main__.py" in names
-    assert "drill/probe/runner.py" in names
+    assert "module_utils/drill/probe/runner.py" in names
     assert not [name for name in names if "run_directory" in name or "payload" in name or "report" in name]
 
 

@@ -62,14 +62,14 @@ def test_a_wrong_line_is_refused(line: str, error: str) -> None:
     [
         ("assign", 0, None),
         ("assign status", 0, ""),
-        ("assign status", 1, "/bin/true (user root) says that it is routed elsewhere"),
+        ("assign status", 1, "status_command says that it is routed elsewhere"),
     ],
 )
 def test_verify_asks_the_status_command(kinds: str, code: int, error: str | None) -> None:
-    commands = tuple(CloudCommand("web", kind, ("/bin/true",)) for kind in kinds.split())
+    commands = tuple(CloudCommand("web", kind, ("/bin/sh", "-c", f"exit {code}")) for kind in kinds.split())
     loaded = LoadResult(None, (), replace(SETTINGS, cloud_commands=commands), (Group("web", "n1", ()),))
     state: Any = {"status": {}, "held_here": ["web"]}
-    add_checks(lambda _command: (code, "", ""), state, loaded, "/etc", asks_provider=True)
+    add_checks(state, loaded, "/etc", asks_provider=True)
     assert state["cloud_errors"] == {"web": error}
 
 

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 import copy
 import json
-import shutil
 import subprocess
 import sys
 from dataclasses import astuple, replace
@@ -20,6 +19,7 @@ from module_utils.daemon import __version__
 from module_utils.daemon.config.ha_cf import parse_ha_cf
 from module_utils.daemon.config.model import Address, Configuration, Group, Key, KeyRing, Method
 from module_utils.host.systemd import add_revision, parse_revision
+from module_utils.programs.sources import collect_sources
 from module_utils.systems.heartbeat.change import changes, validate
 from module_utils.systems.heartbeat.config import zipapp
 from module_utils.systems.heartbeat.config.status import get_holders, list_active_peers, list_held_groups, read_status
@@ -320,42 +320,32 @@ def test_the_revision_tells_units_and_daemons_apart() -> None:
     assert add_revision(unit, "1").startswith(unit)
 
 
-def test_the_zipapp_depends_on_nothing_but_the_sources(tmp_path: Path) -> None:
-    for number, order in enumerate((("a.py", "b.py"), ("b.py", "a.py"))):
-        package = tmp_path / str(number) / "heartbeat"
-        (package / "sub").mkdir(parents=True)
-        for name in (*order, "__init__.py", "hbctl.py", "sub/__init__.py"):
-            (package / name).write_text(f"# {name}\n")
-        (package / "__pycache__").mkdir()
-        (package / "__pycache__" / f"a.{number}.pyc").write_bytes(bytes(number))
-        (package / "notes.txt").write_text(str(number))
-    first, second = (zipapp.build_zipapp(tmp_path / str(number) / "heartbeat") for number in range(2))
-    assert first == second
-    assert first.content.startswith(b"#!/usr/bin/env python3\n")
-    (tmp_path / "0" / "heartbeat" / "a.py").write_text("# changed\n")
-    assert zipapp.build_zipapp(tmp_path / "0" / "heartbeat") != first
+def test_the_zipapp_has_the_whole_daemon_and_depends_on_nothing_but_the_sources(project: Path) -> None:
+    sources = zipapp.find_sources()
+    plugins = project / "plugins"
+    assert {str(path.relative_to(plugins)) for path in plugins.glob("module_utils/daemon/**/*.py")} <= set(sources)
+    assert zipapp.build_zipapp(sources) == zipapp.build_zipapp(dict(reversed(sources.items())))
 
 
-def test_two_daemons_have_two_versions_and_tell_them(tmp_path: Path, project: Path) -> None:
-    package = tmp_path / "heartbeat"
-    shutil.copytree(project / "plugins" / "module_utils" / "daemon", package)
+def test_two_daemons_have_two_versions_and_tell_them(tmp_path: Path) -> None:
+    sources = zipapp.find_sources()
     versions = []
     for number in range(2):
-        content, version = astuple(zipapp.build_zipapp(package))
+        content, version = astuple(zipapp.build_zipapp(sources))
         (tmp_path / "heartbeat.pyz").write_bytes(content)
         told = subprocess.run(
             [sys.executable, tmp_path / "heartbeat.pyz", "version"], capture_output=True, text=True, check=True
         )
         assert told.stdout == f"heartbeat (steadfast.ha) {version}\n"
         versions.append(version)
-        (package / "daemon.py").write_text(f"# {number}\n")
+        sources["module_utils/daemon/daemon.py"] = f"# {number}\n".encode()
     assert [version.split("+")[0] for version in versions] == [__version__] * 2
     assert versions[0] != versions[1]
 
 
-def test_missing_daemon_sources_are_reported(tmp_path: Path) -> None:
+def test_missing_sources_are_reported() -> None:
     with pytest.raises(FileNotFoundError, match="installed completely"):
-        zipapp.find_sources(tmp_path)
+        collect_sources("daemon.missing")
 
 
 @pytest.mark.parametrize(

@@ -30,7 +30,9 @@ def test_a_cluster_that_is_as_wanted_needs_nothing() -> None:
 
 def test_a_damaged_program_fails_verify_and_does_not_stop_its_repair() -> None:
     pair = Pair()
-    pair.states["n2"]["start_programs"] = [{"unit": "heartbeat.service", "damaged": ["/a.pyz"], "not_checked": ""}]
+    pair.states["n2"]["start_programs"] = [
+        {"unit": "heartbeat.service", "damaged": ["/a.pyz"], "unsafe": [], "not_checked": ""}
+    ]
     assert [finding.rule for finding in judge_states(HEARTBEAT, pair.states).errors] == ["start-program-damaged"]
     pair.validations["n2"] = RESTART
     assert {step.node for step in pair.plan().steps} == {"n2"}

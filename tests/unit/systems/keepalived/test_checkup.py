@@ -117,7 +117,12 @@ def test_a_notice_of_keepalived_is_no_error() -> None:
     [
         ("#!/usr/bin/env sh", "", ""),
         ("#! /bin/sh -e", "enable_script_security\nscript_user nobody", ""),
-        ("#!/bin/sh", "enable_script_security\nscript_user root", "others than root can change"),
+        pytest.param(
+            "#!/bin/sh",
+            "enable_script_security\nscript_user root",
+            "than root can change",
+            marks=pytest.mark.needs_root,
+        ),
         ("#!/usr/bin/python1", "", "needs '/usr/bin/python1'"),
         ("#!/usr/bin/env python1", "", "needs 'python1'"),
         ("#!/bin/sh\r", "", r"needs '/bin/sh\r'"),
@@ -126,7 +131,7 @@ def test_a_notice_of_keepalived_is_no_error() -> None:
 def test_a_script_that_is_there_and_cannot_run(tmp_path: Path, first_line: str, setting: str, expected: str) -> None:
     script = tmp_path / "notify"
     script.write_text(f"{first_line}\n")
-    script.chmod(0o777)
+    script.chmod(0o777 if setting else 0o755)
     text = f"global_defs {{\n{setting}\n}}\nvrrp_sync_group G {{\nnotify {script}\n}}\n"
     document = parse_config(text, PATH, "n1", lambda _pattern: {})
     messages = [finding.text for finding in check_scripts(lambda _command: (0, "", ""), document)]

@@ -117,7 +117,7 @@ EFFECTS: dict[str, list[tuple[Any, ...]]] = {
     "extra": [("static_routes {\n203.0.113.0/24 dev eth0\n}", RELOAD)],
     "host_extra": [("static_routes {\n203.0.113.0/24 dev eth0\n}", RELOAD)],
     "script_user": [("daemon", NEW_CHECK)],
-    "script_security_enabled": [(False, RELOAD)],
+    "script_security_enabled": [(False, "install support files: nothing; n2 reload: nothing; n1 reload: nothing$")],
     "script_dir": [("/usr/local", NEW_CHECK)],
     "maintenance_file": [("/run/drained", NEW_CHECK)],
     "config_dir": [("./other", RESTART)],

@@ -9,8 +9,8 @@ import sys
 from pathlib import Path
 
 import pytest
-from module_utils.systems.keepalived.config.calls import RESULTS_DIR
-from pipeline_run import ROOT
+from module_utils.systems.keepalived.config.runner.records import RESULTS_DIR
+from node_programs import install_keepalived_programs
 
 pytestmark = pytest.mark.needs_root
 
@@ -23,9 +23,9 @@ ip address add 192.0.2.11/24 dev eth0
 peer ip address add 192.0.2.12/24 dev eth0
 peer ip link set eth0 up
 COMMON="user=nobody timeout=20 period=20 router_id=51 listen=1 start_period=0 primary_only=false"
-check() { ./run health id=a $COMMON source=192.0.2.11 peers=192.0.2.12 "$@"; echo $?; }
-fail_peer() { peer ./run health id=b $COMMON source=192.0.2.12 peers=192.0.2.11 -- /bin/false; }
-pass_peer() { peer ./run health id=b $COMMON source=192.0.2.12 peers=192.0.2.11 drain=drained -- /bin/true; }
+check() { ./steadfast-run health id=a $COMMON source=192.0.2.11 peers=192.0.2.12 "$@"; echo $?; }
+fail_peer() { peer ./steadfast-run health id=b $COMMON source=192.0.2.12 peers=192.0.2.11 -- /bin/false; }
+pass_peer() { peer ./steadfast-run health id=b $COMMON source=192.0.2.12 peers=192.0.2.11 drain=drained -- /bin/true; }
 """
 THIRD = "peer ip address add 192.0.2.13/24 dev eth0;"
 DEAD = "peer ip address flush dev eth0;"
@@ -41,10 +41,7 @@ until [ -e sent ]; do sleep 0.1; done
 
 def play(directory: Path, script: str) -> str:
     """Return what a shell script prints. Its processes end with it."""
-    for name in ("run", "firewall-check", "arp-check"):
-        text = (ROOT / f"roles/keepalived/templates/steadfast-{name}.j2").read_text().partition("#}\n")[2]
-        (directory / name).write_text(text.replace("REPEAT_SECONDS = 10", "REPEAT_SECONDS = 1"))
-        (directory / name).chmod(0o755)
+    install_keepalived_programs(directory)
     command = ["unshare", "--net", "--mount", "--pid", "--mount-proc", "--kill-child", "sh", "-c"]
     command.append(f"PYTHON={sys.executable} RESULTS={RESULTS_DIR}{PRELUDE}{script}")
     result = subprocess.run(command, cwd=directory, capture_output=True, text=True, timeout=120, check=False)
@@ -57,13 +54,42 @@ def test_a_check_has_no_privileges_and_is_ended_after_its_timeout(tmp_path: Path
 
 
 def test_root_runs_no_notify_script_of_another_user(tmp_path: Path) -> None:
-    notify = "./run notify id=a user=root -- /run/mine; cat $RESULTS/a.json"
+    notify = "./steadfast-run notify id=a user=root -- /run/mine; cat $RESULTS/a.json"
     output = play(tmp_path, f"echo 'exit 7' >/run/mine; chmod +x /run/mine; {notify}; chown nobody /run/mine; {notify}")
     assert output.count("exit code 7") == output.count("another user than root can change /run/mine") == 1
 
 
+@pytest.mark.parametrize(
+    ("protocol", "options", "code"),
+    [
+        (112, "peers=192.0.2.13", "0"),
+        (112, "peers=192.0.2.13 senders=192.0.2.12", "1"),
+        (51, "", "0"),
+        (51, "ah=true", "1"),
+        (51, "ah=true peers=192.0.2.13", "0"),
+    ],
+)
+def test_only_the_advert_of_a_peer_shows_another_master(tmp_path: Path, protocol: int, options: str, code: str) -> None:
+    adverts = ADVERTS.replace("112).sendto(", "51).sendto(bytes(24) + ") if protocol == 51 else ADVERTS
+    assert play(tmp_path, f"{adverts} check start_period=99 listen=0 {options} -- /bin/false") == code
+
+
+def test_the_advert_of_a_stranger_does_not_hide_a_second_master(tmp_path: Path) -> None:
+    checks = "for n in 12 13; do ./steadfast-arp-check eth0 51 0.5 192.0.2.10 eth0 192.0.2.$n; echo $?; done"
+    assert play(tmp_path, f"peer ip address add 192.0.2.10/24 dev eth0; {ADVERTS} {checks}") == "0 1"
+
+
+def test_a_service_check_for_root_leaves_out_the_program_of_another_user(tmp_path: Path) -> None:
+    script = """
+    echo runtime_dir=/run >steadfast-check.conf; echo 'echo ran >>/run/log' >/run/mine
+    ln -s /bin/true systemctl; ln -s /bin/true logger; PATH=$PWD:$PATH
+    for owner in root nobody; do chown $owner /run/mine; ./steadfast-check app /bin/sh /run/mine; echo $?; done
+    cat /run/log"""
+    assert play(tmp_path, script) == "0 0 ran"
+
+
 def test_the_route_of_a_crashed_master_does_not_count(tmp_path: Path) -> None:
-    daemon = "sh -c './run cloud id=a table=7 -- /bin/true +; true'"
+    daemon = "sh -c './steadfast-run cloud id=a table=7 -- /bin/true +; true'"
     assert not play(tmp_path, f"{daemon}; ip route add blackhole 192.0.2.0/24 table 7; {daemon}; ip route show table 7")
 
 
@@ -107,13 +133,13 @@ def test_when_a_failure_counts(tmp_path: Path, script: str, codes: str) -> None:
 @pytest.mark.parametrize(("node", "rule", "code"), [("", "", "1"), ("peer", "", "0"), ("", "ip protocol icmp", "0")])
 def test_only_a_node_that_drops_its_input_fails(tmp_path: Path, node: str, rule: str, code: str) -> None:
     rules = f"add table t; add chain t c {{ type filter hook input priority 0; }}; add rule t c {rule} drop"
-    check = "./firewall-check 192.0.2.12; echo $?"
+    check = "./steadfast-firewall-check 192.0.2.12; echo $?"
     assert play(tmp_path, f"{check}; {node} nft '{rules}'; {check}") == f"0 {code}"
 
 
 @pytest.mark.slow
 def test_a_network_that_answers_all_arp_does_not_prevent_a_failover(tmp_path: Path) -> None:
-    check = "./arp-check eth0 51 0.1 192.0.2.10 eth0; echo $?"
+    check = "./steadfast-arp-check eth0 51 0.1 192.0.2.10 eth0; echo $?"
     script = f"for a in 10/32 0/24; do peer ip route add local 192.0.2.$a dev eth0; {check}; done"
     assert play(tmp_path, script) == "1 0"
 
@@ -125,7 +151,9 @@ def test_the_master_repeats_a_failed_call_and_takes_the_address_back(tmp_path: P
     printf '#!/bin/sh\\nshift 5; "$@" &' >systemd-run; chmod +x systemd-run; PATH=$PWD:$PATH
     wait_for() {{ until "$@"; do sleep 0.2; done; }}
     ip route add blackhole 192.0.2.0/24 table 7
-    while sleep 0.5; do ./run cloud id=a user=root timeout=9 table=7 -- /bin/touch /run/api/here + {status}; done &
+    while sleep 0.5; do
+        ./steadfast-run cloud id=a user=root timeout=9 table=7 -- /bin/touch /run/api/here + {status}
+    done &
     wait_for grep -qs 'assign_command fails' $RESULTS/a.json
     mkdir /run/api
     wait_for test -e /run/api/here

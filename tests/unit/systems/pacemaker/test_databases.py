@@ -20,6 +20,7 @@ from module_utils.systems.pacemaker.change.validate import _wait_for_successors
 from module_utils.systems.pacemaker.config.cib.agents import Action, Agent
 from module_utils.systems.pacemaker.config.cib.elements import to_text
 from module_utils.systems.pacemaker.config.cib.schema import parse_duration_ms
+from module_utils.systems.pacemaker.config.layout import CIB_DIR_PATH
 from module_utils.systems.pacemaker.read.status import parse_status
 from module_utils.systems.pacemaker.read.summary import summarize_cib
 from module_utils.systems.pacemaker.verbs.predictions import predict_verb
@@ -110,8 +111,11 @@ def test_the_start_guard(
     (tmp_path / file).touch()
     config = Simulator(1, cib_dir=str(tmp_path), resources=resources).check().configs["db1"]
     guard = config["agents"][-1]
-    assert sum(f"ExecCondition={guard['path']}" in file["text"] for file in config["drop_ins"]) == 2
-    command = [sys.executable, "-c", guard["text"].replace('"/run/', f'"{tmp_path}/'), "unit"]
+    assert sum(f"ExecCondition={guard['path'][0]}" in file["text"] for file in config["drop_ins"]) == 2
+    (setting,) = [entry for entry in config["agents"] if entry["path"] == [CIB_DIR_PATH]]
+    (tmp_path / "cib-dir").write_text(setting["content"])
+    script = guard["content"].replace(CIB_DIR_PATH, f"{tmp_path}/cib-dir")
+    command = [sys.executable, "-c", script.replace('"/run/', f'"{tmp_path}/'), "unit"]
     result = subprocess.run(command, capture_output=True, check=False, timeout=60)
     assert (result.returncode == 0, result.stderr) == (may_start, b"")
     assert (tmp_path / "steadfast-pacemaker-may-start").exists() == may_start

@@ -9,6 +9,7 @@ import re
 import subprocess
 from collections.abc import Sequence
 
+from ....trust.commands import describe_unsafe_command
 from ...config.load import load_directory
 from ...config.model import Address, Group, Resource
 from ...config.this_machine import ThisMachine
@@ -76,6 +77,8 @@ def _is_running(resource: Resource, agent_paths: AgentPaths) -> bool:
     try:
         agent = agent_paths.find_agent(resource)
         task = agent_paths.build_task(agent, "status", 0)
+        if describe_unsafe_command(task.argv):
+            return False
         process = subprocess.run(  # noqa: S603 - root's configuration names it
             task.argv, env=dict(task.env), timeout=task.timeout_s, capture_output=True, check=False
         )

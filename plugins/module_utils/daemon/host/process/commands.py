@@ -14,62 +14,18 @@ from collections.abc import Sequence
 from .transient_units import ALLOW_DURING_SHUTDOWN, LAUNCH_ERRORS, PATH, build_kill_command
 from .worker import Outcome, Task
 
-#: The exit codes of env(1) and of shells for a program that may not be run, or is missing.
+#: The exit codes of shells for a program that may not be run, or is missing.
 _CANNOT_RUN = (126, 127)
 #: systemd.exec(5)
 _NO_SUCH_USER = 217
 #: For the name, systemd logs a warning with each call.
 _NOBODY = "65534"
-#: Runs its arguments, unless another account can replace the program. The daemon cannot look: its sandbox hides /home.
-#: The functions are those of roles/pacemaker/templates/root-trust.j2, which explains them. A test compares both.
-_RUN_IF_TRUSTED = r"""
-list_parts() {
-    [ -n "$1" ] || return 0
-    list_parts "${1%/*}"
-    printf '%s\n' "$1"
-    [ -L "$1" ] || return 0
-    target=$(readlink "$1")
-    case $target in
-        /*) list_parts "$target" ;;
-        *) list_parts "${1%/*}/$target" ;;
-    esac
-}
-is_empty_group() {
-    case $(getent group "$1") in
-        root:*: | root:*:root | staff:*: | staff:*:root) ;;
-        *) return 1 ;;
-    esac
-    getent passwd | awk -F : -v gid="$1" '$4 == gid && $3 >= 20 { exit 1 }'
-}
-check_program() (
-    [ "${1#/}" != "$1" ] && [ -f "$1" ] || exit 1
-    set -f
-    IFS='
-'
-    listing=$(LC_ALL=C ls -ldnU -- $(list_parts "$1")) || exit 1
-    printf '%s\n' "$listing" | while IFS=' ' read -r mode _ uid gid _ _ _ _ part; do
-        part=${part%% -> *}
-        case $uid:$mode in
-            0:l* | 0:d????????[tT]* | 0:?????-??-*) continue ;;
-            *:l*) [ -k "${part%/*}/" ] || continue ;;
-            0:????????-? | 0:????????-?.) is_empty_group "$gid" && continue ;;
-        esac
-        printf '%s\n' "another user than root can change $part"
-        exit 1
-    done
-)
-[ -x "$1" ] || { echo "$1 is missing, or not executable"; exit 127; }
-check_program "$1" || exit 126
-exec "$@"
-"""
 _numbers = itertools.count(1)
 
 
 def build_command_task(command: Sequence[str], user: str, timeout_ms: int, *, systemd: bool) -> Task:
     """Return the task that runs a command as this user."""
     env = (("HOME", "/root" if user == "root" else "/"), ("PATH", PATH))
-    if user == "root" and os.geteuid() == 0 and command[0].startswith("/"):
-        command = ("/bin/sh", "-c", _RUN_IF_TRUSTED, "sh", *command)
     if not systemd:
         return Task(tuple(command), env, timeout_ms / 1000, None if user == "root" else user)
     unit = f"heartbeat-command-{os.getpid()}-{next(_numbers)}.service"
@@ -79,8 +35,7 @@ def build_command_task(command: Sequence[str], user: str, timeout_ms: int, *, sy
         # The call ends also if the daemon crashes.
         f"--property=TimeoutStartSec={timeout_ms}ms",
         *("--property=KillSignal=SIGKILL", "--property=LogLevelMax=crit", ALLOW_DURING_SHUTDOWN),
-        # systemd-run would look for the program from within the sandbox, which hides /root and /home.
-        *("--", "/usr/bin/env"),
+        "--",
         *(argument.replace("$", "$$") for argument in command),
     )
     return Task(argv, env, timeout_ms / 1000, on_timeout=build_kill_command(unit))

@@ -9,6 +9,9 @@ import re
 import stat
 from dataclasses import dataclass
 
+from ....trust.commands import describe_unsafe_command
+from ....trust.files import describe_unsafe_files
+
 DIRECTORY = "notify.d"
 #: Backups of editors and package managers; names that begin with a dot are hidden.
 _IGNORED_NAME = re.compile(
@@ -24,16 +27,21 @@ class HookScan:
     problems: tuple[str, ...] = ()
 
 
+def is_hook(path: str) -> bool:
+    """Return whether a path is an executable file, and no backup."""
+    return not _IGNORED_NAME.search(os.path.basename(path)) and os.path.isfile(path) and os.access(path, os.X_OK)
+
+
 def find_hooks(config_directory: str) -> HookScan:
     """Return the executable files of ``notify.d``, sorted by name.
 
-    Hooks run with this process's rights, so a file that another user could change is skipped and reported. Files
+    Hooks run as root, so one that another user could change is skipped and reported. Files
     that are not executable, such as a README, are skipped silently.
     """
     directory = os.path.join(config_directory, DIRECTORY)
     try:
         names = sorted(os.listdir(directory))
-        problem = _check_permissions(directory, os.stat(directory))
+        problem = _check_mode(directory) or describe_unsafe_files([directory])
     except FileNotFoundError:
         return HookScan()
     except OSError as error:
@@ -45,23 +53,21 @@ def find_hooks(config_directory: str) -> HookScan:
     for name in names:
         path = os.path.join(directory, name)
         try:
-            status = os.stat(path)
+            problem = _check_mode(path)
         except OSError as error:
             problems.append(f"{path} is not called: {error.strerror}")
             continue
-        if _IGNORED_NAME.search(name) or not stat.S_ISREG(status.st_mode) or not status.st_mode & 0o111:
+        if not is_hook(path):
             continue
-        problem = _check_permissions(path, status)
+        problem = problem or describe_unsafe_command([path])
         if problem:
-            problems.append(f"{problem}: it is not called")
+            problems.append(f"{problem}: {name} is not called")
         else:
             hooks.append(path)
     return HookScan(tuple(hooks), tuple(problems))
 
 
-def _check_permissions(path: str, status: os.stat_result) -> str | None:
-    if status.st_uid not in (0, os.geteuid()):
-        return f"{path} belongs to user {status.st_uid}, not to root"
-    if status.st_mode & 0o022:
-        return f"{path} may be changed by others than its owner (mode {stat.S_IMODE(status.st_mode):04o})"
-    return None
+def _check_mode(path: str) -> str:
+    """As for the jobs of cron, not even the group root may write a hook. Raises OSError."""
+    mode = stat.S_IMODE(os.stat(path).st_mode)
+    return f"{path} may be changed by others than its owner (mode {mode:04o})" if mode & 0o022 else ""

@@ -22,8 +22,10 @@ import time
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Callable, Protocol, TypedDict
 
+from ....programs.accounts import look_up_user
 from ..state import save_memory, save_services
 from .connections import send_request
+from .root_guard import NOT_RUN, RootGuard
 
 if TYPE_CHECKING:
     import socket
@@ -146,10 +148,11 @@ class _Job:
 class Worker:
     """The worker process's main loop."""
 
-    def __init__(self, channel: socket.socket, load: Callable[..., Any]) -> None:
+    def __init__(self, channel: socket.socket, load: Callable[..., Any], guard: RootGuard) -> None:
         """Create the worker. ``load(*arguments)`` reads a configuration; its result is sent to the daemon."""
         self._channel = channel
         self._load = load
+        self._guard = guard
         self._selector = selectors.SelectSelector()
         self._running: dict[int, _Job] = {}
         self._loaded: queue.SimpleQueue[tuple[int, Any]] = queue.SimpleQueue()
@@ -210,25 +213,25 @@ class Worker:
             self._is_open = False
 
     def _start_task(self, number: int, task: Task) -> None:
-        identity: dict[str, Any] = {}
         stdin = subprocess.DEVNULL
         try:
             if task.stdin:
                 stdin = _create_memory_file(task.stdin)
-            if task.user is not None:
-                identity = _look_up_user(task.user)
-            process = subprocess.Popen(  # noqa: S603 - root's configuration names it
-                task.argv,
+            uid, gid, groups = look_up_user(task.user) if task.user else (None, None, None)
+            process = subprocess.Popen(  # noqa: S603 - the guard asks whether root may run it
+                self._guard.wrap(task.argv, keeps_output=bool(task.timeout_s)),
                 stdin=stdin,
-                stdout=subprocess.PIPE if task.timeout_s else subprocess.DEVNULL,
-                stderr=subprocess.STDOUT if task.timeout_s else subprocess.DEVNULL,
+                stdout=subprocess.PIPE,
+                stderr=subprocess.STDOUT,
                 env=dict(task.env),
                 cwd="/",
                 start_new_session=True,
-                **identity,
+                user=uid,
+                group=gid,
+                extra_groups=groups,
             )
         except (OSError, ValueError, KeyError, subprocess.SubprocessError) as error:
-            self._send_reply("done", number, Outcome(None, error=f"cannot run {task.argv[0]}: {error}"))
+            self._send_reply("done", number, Outcome(None, error=f"{NOT_RUN} {task.argv[0]}: {error}"))
             return
         finally:
             if stdin != subprocess.DEVNULL:
@@ -275,7 +278,9 @@ class Worker:
             del self._running[pid]
             code = None if job.timed_out else job.process.returncode
             text = job.output.decode("utf-8", "replace")
-            self._send_reply("done", job.number, Outcome(code, text, job.timed_out))
+            is_refused = code == 126 and text.startswith(NOT_RUN)
+            outcome = Outcome(None, error=text.splitlines()[0]) if is_refused else Outcome(code, text, job.timed_out)
+            self._send_reply("done", job.number, outcome)
 
 
 def _call_or_return_error(load: Callable[..., Any], arguments: tuple[Any, ...]) -> Any:
@@ -291,14 +296,6 @@ def _create_memory_file(content: bytes) -> int:
     os.write(descriptor, content)
     os.lseek(descriptor, 0, os.SEEK_SET)
     return descriptor
-
-
-def _look_up_user(user: str) -> dict[str, Any]:
-    import pwd  # noqa: PLC0415 - only clients need it
-
-    entry = pwd.getpwnam(user)
-    groups = os.getgrouplist(entry.pw_name, entry.pw_gid)
-    return {"user": entry.pw_uid, "group": entry.pw_gid, "extra_groups": groups}
 
 
 def _kill_group(pid: int, signal_number: int) -> None:

@@ -17,6 +17,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Callable
 
 from .logwriter import serve_logs
+from .root_guard import RootGuard
 from .worker import Outcome, Task, Worker, encode_frame, extract_frames
 
 if TYPE_CHECKING:
@@ -42,9 +43,10 @@ class WorkerClient:
     If it dies, a new one is started. Its open tasks are reported as failed, and its respawn clients are terminated.
     """
 
-    def __init__(self, load: Callable[..., Any]) -> None:
+    def __init__(self, load: Callable[..., Any], runtime_directory: str) -> None:
         """Fork the worker. Call this before sockets are opened and before real-time scheduling."""
         self._load = load
+        self._guard = RootGuard(runtime_directory)
         self._loop: Loop | None = None
         self._number = 0
         self._pending: dict[int, _Pending] = {}
@@ -139,7 +141,7 @@ class WorkerClient:
             gc.freeze()  # a collection would copy the pages that are shared with the daemon
             gc.enable()
             logs = serve_logs(log_channel)
-            Worker(channel, self._load).run()
+            Worker(channel, self._load, self._guard).run()
             logs.join(timeout=1.0)
             code = 0
         finally:

@@ -27,6 +27,7 @@ if TYPE_CHECKING:
 from ...config import classic_scripts
 from ...config.resolve import Kind, resolve_service
 from ...config.this_machine import ThisMachine
+from ..process.root_guard import NOT_RUN
 
 TIMEOUT_S = {"status": 20.0, "start": 60.0, "stop": 60.0}
 #: Filesystem may run fsck before it mounts, and an fsck that is killed can damage the disk.
@@ -213,7 +214,7 @@ def _read_unit_status(unit: Mapping[str, str]) -> Status:
 
 def was_called(outcome: Outcome) -> bool:
     """Return whether the call reached the script or the unit."""
-    return not outcome.output.startswith(LAUNCH_ERRORS) and not outcome.error.startswith("cannot run")
+    return not outcome.output.startswith(LAUNCH_ERRORS) and not outcome.error.startswith(NOT_RUN)
 
 
 def build_script_environment(

@@ -10,8 +10,8 @@ import shutil
 
 from ....host.accounts import ROOT
 from ....host.certificates import WARNING_DAYS
-from ....host.trust import describe_unsafe_files
 from ....pipeline.errors import ValidationError
+from ....trust.files import describe_unsafe_files
 from ..config.settings import HTTP_CA, HTTP_STORES
 from ..read.local import Node
 from ..types import Config

@@ -9,7 +9,7 @@ import grp
 from dataclasses import dataclass, fields, replace
 
 from ....host.accounts import Account, find_unit_account
-from ....host.trust import describe_unsafe_files
+from ....trust.files import describe_unsafe_files
 from ..types import ServiceOptions
 
 #: where the vendor's packages have the program, the configuration and the data

@@ -67,7 +67,7 @@ class Node:
     def run_as(self, account: Account, command: Sequence[str], **options: str | None) -> tuple[int, str, str]:
         """Run a command with the rights of an account. Paths in it may be that account's, so $NAME stays as it is."""
         with acting_as(ROOT):
-            return self.run(build_command_as(account, command), expand_user_and_vars=False, **options)
+            return self.run(build_command_as(account, command), **options)
 
     def run_checked(self, *command: str, account: Account = ROOT, **options: str | None) -> str:
         """Run a command and return its output. Raises ValidationError with its error."""

@@ -11,7 +11,6 @@ from collections.abc import Iterator
 from ....catalogue.finding import FindingData
 from ....daemon.config.machine import Machine
 from ....daemon.config.model import Configuration
-from ....host.process import Run
 from ....pipeline.health_checks import build_tcp_command
 from ....pipeline.new_checks import NewCheck, try_new_check
 from ....pipeline.types import Unmet
@@ -24,7 +23,7 @@ _HIDDEN = {
 }
 
 
-def list_programs(configuration: Configuration) -> list[tuple[str, str]]:
+def _list_programs(configuration: Configuration) -> list[tuple[str, str]]:
     """Return program and user of each command of health checks and cloud addresses."""
     settings = configuration.settings
     programs = [(check.target[0], check.user) for check in settings.health_checks if check.kind == "command"]
@@ -33,7 +32,7 @@ def list_programs(configuration: Configuration) -> list[tuple[str, str]]:
 
 def find_missing_programs(configuration: Configuration, machine: Machine) -> Iterator[Unmet]:
     """Yield an error for each of those programs and users that this machine lacks."""
-    for program, user in list_programs(configuration):
+    for program, user in _list_programs(configuration):
         if not machine.is_executable(program):
             message = f"{program}, of a health check or cloud address, is missing or not executable. Install it first"
             yield {"prerequisites": ["packages"], "message": message}
@@ -42,7 +41,7 @@ def find_missing_programs(configuration: Configuration, machine: Machine) -> Ite
             yield {"prerequisites": ["packages"], "message": message}
 
 
-def try_new_checks(run: Run, old: Configuration, new: Configuration, status: Status) -> Iterator[FindingData]:
+def try_new_checks(old: Configuration, new: Configuration, status: Status) -> Iterator[FindingData]:
     """Yield each new check that would kill the services that this node runs. Raises OSError."""
     keys = [group["key"] for group in list_held_groups(status)]
     held = [group for group in old.groups if group.key in keys and group.services()]
@@ -52,7 +51,7 @@ def try_new_checks(run: Run, old: Configuration, new: Configuration, status: Sta
         is_running = any(group.has_name(check.group) and group.services() in services for group in held)
         if is_running and not check.primary_only and check not in old.settings.health_checks:
             target = build_tcp_command(check.target[0], int(check.target[1])) if check.kind == "tcp" else check.target
-            yield from try_new_check(run, NewCheck(check.group, target, check.user, check.timeout_ms / 1000))
+            yield from try_new_check(NewCheck(check.group, target, check.user, check.timeout_ms / 1000))
 
 
 def find_hidden_scripts(configuration: Configuration, config_dir: str, unit_text: str) -> Iterator[str]:

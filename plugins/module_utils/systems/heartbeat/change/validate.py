@@ -9,9 +9,8 @@ between writing and loading is finished by the next one.
 from __future__ import annotations
 
 import os
-import shutil
 import tempfile
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Optional
 
@@ -20,15 +19,15 @@ from ....daemon.config.diagnostics import Diagnostic
 from ....daemon.config.fingerprint import hash_configuration
 from ....daemon.config.load import LoadResult, load_directory, read_node_name
 from ....daemon.config.model import Configuration
-from ....daemon.config.resolve import resolve_service
 from ....daemon.config.this_machine import ThisMachine
 from ....host import systemd
 from ....host.files import diff_entries, find_differing, hash_file, read_text, write_atomically
 from ....host.inspection import Node
 from ....host.network import probe_addresses
 from ....host.process import Run, read_arguments
-from ....host.trust import describe_unsafe_files, format_refusal
 from ....pipeline.types import Action, Prerequisite, Unmet
+from ....trust.commands import describe_unsafe_command
+from ....trust.files import format_refusal
 from ..config.render import MARK, SECRET_DIRECTIVE
 from ..config.status import Ask, Status, get_peer_states, read_status
 from ..read.boot_units import find_boot_units
@@ -133,9 +132,9 @@ def validate_node(run: Run, ask: Ask, config: Config, is_installed: bool) -> Val
         # Writing the unit would remove a mask.
         reasons = [] if unit.get("LoadState") == "masked" else [f"{path} differs" for path in daemon.differing]
         action = "write" if reasons else "none"
-    if action != "none" and (reason := describe_unsafe_files(_list_files_of_root(config, new))):
-        errors.append(format_refusal("heartbeat and the scripts of its services run", reason))
-    elif action in ("start", "restart") and run(["env", config["python"], "-c", _PYTHON_VERSION_TEST])[0]:
+    if action != "none" and (reason := describe_unsafe_command([config["python"]])):
+        errors.append(format_refusal("heartbeat runs", reason))
+    elif action in ("start", "restart") and run(["env", config["python"], "-Ic", _PYTHON_VERSION_TEST])[0]:
         message = (
             f"{config['python']} is missing or older than Python 3.9, which the daemon needs. Set heartbeat_python"
         )
@@ -149,7 +148,7 @@ def validate_node(run: Run, ask: Ask, config: Config, is_installed: bool) -> Val
     shown_files = [entry for entry in config["daemon_files"] if not entry["path"][0].endswith("/authkeys")]
     validation: Validation = {
         "errors": errors,
-        "findings": list(scripts.try_new_checks(run, *changes, status)) if changes and status else [],
+        "findings": list(scripts.try_new_checks(*changes, status)) if changes and status else [],
         "files": files,
         "unmet": unmet + (support.find_unknown_units(run, config) if is_installed else []),
         "warnings": warnings,
@@ -189,20 +188,6 @@ def _ignore_key(daemon: Daemon, config: Config) -> Daemon:
     return replace(daemon, differing=differing)
 
 
-def _list_files_of_root(config: Config, new: Optional[Configuration]) -> Iterator[str]:
-    """Yield what the daemon runs. The directories of the role's own files are checked with its footprint."""
-    directory = config["config_dir"]
-    yield shutil.which(config["python"]) or ""
-    if new is None:
-        return
-    yield from (program for program, user in scripts.list_programs(new) if user == "root")
-    for group in new.groups:
-        for service in group.services():
-            resolution = resolve_service(service.name, ThisMachine(directory), directory, service.arguments)
-            if resolution and resolution.target.startswith("/"):
-                yield resolution.target
-
-
 def _check_files(
     node: Node, config: Config, is_installed: bool
 ) -> tuple[Optional[Configuration], Optional[Files], list[Unmet], list[str]]:
@@ -219,7 +204,8 @@ def _check_files(
         parsed = load_directory(directory)
         machine = ProvisionedMachine(config_dir, config["user"], is_installed)
         checked: LoadResult = check_directory(directory, config["node_name"], live=True, machine=machine)
-        files = describe_files(node, parsed, directory, places, config["node_name"])
+        new_files = [*config["daemon_files"], *config["support_files"]]
+        files = describe_files(node, parsed, directory, places, config["node_name"], new_files=new_files)
 
     def describe(diagnostic: Diagnostic) -> str:
         finding = places.describe(diagnostic)

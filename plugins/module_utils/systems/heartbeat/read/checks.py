@@ -8,9 +8,8 @@ import os
 
 from ....daemon.config.load import LoadResult
 from ....daemon.config.model import CloudCommand, HealthCheck
-from ....daemon.host.process.transient_units import PATH
-from ....host.process import Run
-from ....host.trust import describe_unsafe_files
+from ....programs.user_commands import ask_status_command
+from ....trust.files import describe_unsafe_files
 from ..config.status import ScriptFailure
 from ..types import RunningState
 
@@ -23,7 +22,7 @@ def list_checks(loaded: LoadResult, key: str) -> list[HealthCheck]:
     ]
 
 
-def add_checks(run: Run, daemon: RunningState, loaded: LoadResult, directory: str, *, asks_provider: bool) -> None:
+def add_checks(daemon: RunningState, loaded: LoadResult, directory: str, *, asks_provider: bool) -> None:
     """Add what concerns the groups that this node holds. ``asks_provider``: run the status commands."""
     status = daemon["status"]
     daemon["failed_scripts"] = [failure for failure in status.get("failed_scripts", ()) if _is_current(failure)]
@@ -46,7 +45,7 @@ def add_checks(run: Run, daemon: RunningState, loaded: LoadResult, directory: st
         if "status" not in commands:
             daemon["cloud_errors"][group.key] = None
         elif asks_provider and group.key not in reported:
-            daemon["cloud_errors"][group.key] = _ask_provider(run, commands["status"], directory)
+            daemon["cloud_errors"][group.key] = _ask_provider(commands["status"], directory)
 
 
 def _compute_detection_ms(check: HealthCheck) -> int:
@@ -54,14 +53,10 @@ def _compute_detection_ms(check: HealthCheck) -> int:
     return check.interval_ms + (check.fall - 1) * max(check.interval_ms, check.timeout_ms) + check.timeout_ms
 
 
-def _ask_provider(run: Run, command: CloudCommand, directory: str) -> str:
-    name = f"{command.target[0]} (user root)"
-    if reason := describe_unsafe_files([f"{directory}/ha.cf", command.target[0]]):
-        return f"{name} was not run, because {reason}"
-    limit = ("timeout", "--kill-after=1", f"{command.timeout_ms / 1000:g}")
-    code = run(["env", "--ignore-environment", "--chdir=/", "HOME=/root", f"PATH={PATH}", *limit, *command.target])[0]
-    meanings = {0: "", 1: f"{name} says that it is routed elsewhere", 124: f"{name} did not end in time"}
-    return meanings.get(code, f"{name} fails with exit code {code}")
+def _ask_provider(command: CloudCommand, directory: str) -> str:
+    if reason := describe_unsafe_files([f"{directory}/ha.cf"]):
+        return f"root does not run status_command, because {reason}"
+    return ask_status_command(command.target, command.timeout_ms / 1000)
 
 
 def _is_current(failure: ScriptFailure) -> bool:

@@ -10,7 +10,7 @@ from __future__ import annotations
 import json
 import os
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Optional
 
 from ....catalogue.finding import Finding
@@ -21,12 +21,13 @@ from ....daemon.config.directives import DIRECTIVES, Effect
 from ....daemon.config.fingerprint import NEWER_SHARED_SETTINGS, select_cluster_settings
 from ....daemon.config.load import LoadResult
 from ....daemon.config.model import Bcast, Configuration, KeyRing, Mcast, Settings, Ucast
-from ....host.files import read_text
+from ....host.files import FileEntry, read_text
 from ....host.inspection import Node
 from ....pipeline.templates import RenderedFile, format_location
 from ..rules.exposure import list_exposures
 from ..rules.files import STORAGE
 from ..types import Files, Line
+from .root_commands import check_root_commands
 
 #: the role's own template -> what the user has to correct
 _SOURCES = {"haresources.j2": "heartbeat_vip_groups", "ha.cf.j2": "your heartbeat_* variables"}
@@ -67,7 +68,14 @@ class Places:
 
 
 def describe_files(
-    node: Node, loaded: LoadResult, source: str, places: Places, node_name: str, *, is_linux_ha: bool = False
+    node: Node,
+    loaded: LoadResult,
+    source: str,
+    places: Places,
+    node_name: str,
+    *,
+    is_linux_ha: bool = False,
+    new_files: Sequence[FileEntry] = (),
 ) -> Optional[Files]:
     """Return what the rules need, or None if ha.cf cannot be read. ``loaded`` comes from the directory ``source``."""
     settings = loaded.settings
@@ -85,6 +93,7 @@ def describe_files(
     has_crm = is_linux_ha and ("crm",) in loaded.positions
     diagnostics = [error for error in loaded.errors() if not (keyring.keys and error.file == f"{source}/authkeys")]
     errors, not_checked = _sort_errors(diagnostics, places, is_linux_ha=is_linux_ha)
+    errors += check_root_commands(loaded, places.directory, new_files)
     unwatched = {address.device for address in addresses if address.device} - devices
     return {
         "directory": places.directory,

@@ -23,6 +23,7 @@ from ....host.inspection import Node
 from ....host.listeners import build_offer, read_listeners
 from ....host.process import Run, poll
 from ....host.process_table import is_root_process, read_program
+from ....host.start_programs import read_unsafe_commands
 from ....pipeline.types import StateQuery
 from ..config.render import MARK
 from ..config.status import (
@@ -133,9 +134,10 @@ def read_state(
     loaded = load_directory(directory)
     if daemon["running"]:
         _add_services(run, daemon, directory, loaded)
-        add_checks(run, daemon, loaded, directory, asks_provider="slow" in parts)
+        add_checks(daemon, loaded, directory, asks_provider="slow" in parts)
         damaged = find_damaged_program(systemd.parse_command(unit))
-        daemon["start_programs"] = [{"unit": unit_name, "damaged": damaged, "not_checked": ""}]
+        unsafe = read_unsafe_commands(run, unit_name)
+        daemon["start_programs"] = [{"unit": unit_name, "damaged": damaged, "unsafe": unsafe, "not_checked": ""}]
     state: State = {
         **daemon,
         "pid": linux_ha_pid or (systemd.get_main_pid(unit) if systemd.is_running(unit) else 0),

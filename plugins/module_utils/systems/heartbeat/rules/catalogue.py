@@ -10,6 +10,7 @@ from dataclasses import replace
 from ....catalogue.rules import machines, members, vips
 from ....catalogue.rules.clients import CLIENTS_NOT_SERVED
 from ....catalogue.rules.exposures import build_rules
+from ....catalogue.rules.root_commands import ROOT_COMMAND_UNSAFE
 from ....catalogue.rules.standbys import SERVICE_CONFIG, SERVICE_PORT
 from ..types import HeartbeatRule
 from . import files, runtime
@@ -21,6 +22,7 @@ RULES: Sequence[HeartbeatRule] = (
     *runtime.RULES,
     *files.RULES,
     SERVICE_CONFIG,
+    ROOT_COMMAND_UNSAFE,
     SERVICE_PORT,
     *build_rules(DANGERS),
     *(rule for rule in members.RULES if rule is not members.START_PROGRAM_DAMAGED),

@@ -21,10 +21,11 @@ from ....host import network, packages, systemd
 from ....host.files import diff_entries, diff_texts, find_differing, read_text
 from ....host.inspection import Node
 from ....host.process import Run
-from ....host.trust import describe_unsafe_files, format_refusal
 from ....pipeline.new_checks import NewCheck, try_new_check
 from ....pipeline.templates import RenderedFile, format_location, mask_secrets
 from ....pipeline.types import Unmet
+from ....trust.commands import describe_unsafe_command
+from ....trust.files import format_refusal
 from ..config.calls import CURL, PRIMARY_CHECK, Call
 from ..config.checks import list_tracked_calls
 from ..config.header import parse_header
@@ -151,7 +152,7 @@ def _try_new_checks(run: Run, old: Document, new: Document) -> Iterator[FindingD
                 continue
             interfaces = network.parse_interfaces(link for link in network.read_links(run) if link["ifname"] != "lo")
             if any(entry["address"] in list_vips([router]) for entries in interfaces.values() for entry in entries):
-                yield from try_new_check(run, check)
+                yield from try_new_check(check)
 
 
 def _list_primary_checks(document: Document, instance: str) -> list[Call]:
@@ -175,7 +176,7 @@ def _diff_config(conf: RenderedFile, path_in_use: str) -> str:
 def _check_files_of_root(config: Config, config_id: str) -> list[str]:
     """The directories of the role's own files are checked with its footprint."""
     conf = config["conf"]
-    reason = describe_unsafe_files([config["binary"]])
+    reason = describe_unsafe_command([config["binary"]])
     reason = reason or describe_unsafe_includes(conf["text"], conf["path"], config_id)
     return [format_refusal("keepalived runs", reason)] if reason else []
 

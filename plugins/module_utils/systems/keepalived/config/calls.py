@@ -14,19 +14,23 @@ from urllib.parse import quote, unquote
 
 from ....pipeline.cloud_address import CloudAddress
 from ....pipeline.health_checks import HealthCheck, build_command
+from ....trust.shell_text import split_words
 from ..types import RoleParams, ScriptValues, VrrpValues
 from .header import hash_text
 from .parser import Document, Statement, find_all, get_value, merge_blocks, walk_statements
+from .runner.records import RESULTS_DIR
 
 RUNNER = "steadfast-run"
-#: where it keeps the result of each command. Only root can enter.
-RESULTS_DIR = "/run/steadfast-vrrp"
 CURL = "/usr/bin/curl"
 #: the prefixes of the names of the role's ``vrrp_script`` blocks
 HEALTH_CHECK = "health_check_"
 PRIMARY_CHECK = "primary_check_"
 CLOUD_ADDRESS = "cloud_address_"
 EVENTS = ("master", "backup", "fault", "stop", "deleted", "master_rx_lower_pri")
+_OTHER_SCRIPTS = (
+    "misc_path notify_up notify_down quorum_up quorum_down notify_fifo_script vrrp_notify_fifo_script "
+    "lvs_notify_fifo_script startup_script shutdown_script"
+).split()
 #: far above the numbers that people and routing daemons choose
 _FIRST_TABLE = 1_120_000_000
 _WORD = re.compile(r"'[^']*'|\S+")
@@ -124,6 +128,10 @@ def add_peers(script: ScriptValues, block: VrrpValues) -> ScriptValues:
     if script["name"].startswith(CLOUD_ADDRESS):
         return script
     options = f"source={block['source']} peers={','.join(block['peers'])}"
+    if block["senders"] != [peer.partition("%")[0] for peer in block["peers"]]:
+        options += f" senders={','.join(block['senders'])}"
+    if block["has_ah"]:
+        options += " ah=true"
     return {**script, "script": script["script"].replace(" -- ", f" {options} -- ", 1)}
 
 
@@ -152,16 +160,33 @@ def list_calls(document: Document, default_user: str = "") -> list[Call]:
     return [call for call in calls if call.command]
 
 
+def list_other_calls(document: Document, default_user: str) -> list[Call]:
+    """Return the scripts that do not decide about an instance, such as those of virtual servers."""
+    default_user = get_value(merge_blocks(document.statements, "global_defs"), "script_user", default_user)
+    calls = []
+    for section in walk_statements(document.statements):
+        for line in find_all(section.block, *_OTHER_SCRIPTS):
+            # Those of the start and the stop do not follow script_user.
+            user = "root" if line.keyword in ("startup_script", "shutdown_script") else default_user
+            user = (
+                get_value(section.block, "user", user)
+                if line.keyword == "misc_path"
+                else "".join(line.words[2:3]) or user
+            )
+            calls.append(_parse_call(section, line, user))
+    return [call for call in calls if call.command]
+
+
 def _parse_call(section: Statement, line: Statement, user: str) -> Call:
     words = line.value.split()
     end = words.index("--") if "--" in words else 0
     options = dict(word.split("=", 1) for word in words[2:end] if "=" in word)
     if not (options.get("id", "").isalnum() and words[0].endswith(f"/{RUNNER}")):
-        return Call(section, line, user, words)
+        return Call(section, line, user, split_words(line.value))
     kind = words[1]
     user = options.get("user", user).partition(":")[0]
     if kind == "notify":
-        return Call(section, line, user, words[end + 1 :], kind, options)
+        return Call(section, line, user, split_words(" ".join(words[end + 1 :])), kind, options)
     texts = " ".join(words[end + 1 :]).partition("+")[::2]
     command, status_command = ([unquote(word.strip("'")) for word in _WORD.findall(text)] for text in texts)
     return Call(section, line, user, command, kind, options, status_command)

@@ -24,6 +24,7 @@ _FIREWALL_CHECK_S = 2.6
 _NOTICE_S = 0.4
 #: the settings of a check that can make it fail on a healthy node
 _CHECK_SETTINGS = ("script", "user", "timeout", "process", "quorum", "quorum_max", "file", "neighbor_ip", "source_ip")
+_PEER_ARGUMENTS = re.compile(r" source=.*?(?= -- )|(steadfast-firewall-check|steadfast-arp-check(?: \S+){5}) .*")
 
 
 def list_sections(document: Document, instance: str) -> list[Statement]:
@@ -80,9 +81,7 @@ def describe_checks(document: Document, instance: str) -> set[str]:
             ]
             settings = [" ".join(line.words) for entry in blocks for line in find_all(entry.block, *_CHECK_SETTINGS)]
             # A new member makes no check fail.
-            settings = [
-                re.sub(r" source=\S* peers=\S*|(?<=steadfast-firewall-check) .*", "", line) for line in settings
-            ]
+            settings = [_PEER_ARGUMENTS.sub(r"\1", line) for line in settings]
             checks.add(" ".join([keyword, name, *settings, script_user if keyword == "track_script" else ""]))
     return checks
 

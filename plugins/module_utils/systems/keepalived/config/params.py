@@ -97,7 +97,9 @@ def parse_instance(instance: Variables, *, is_weighted: bool = False) -> Instanc
         "preferred": instance.get("preferred") or "",
         "priorities": priorities,
         "is_weighted": is_weighted,
-        "needs_peers": bool(instance.get("firewall_check") or instance.get("health_checks")),
+        "needs_peers": any(instance.get(key) for key in ("arp_check", "firewall_check", "health_checks")),
+        "has_ah": (instance.get("auth") or {}).get("type") == "AH",
+        "mcast_src_ip": str((instance.get("options") or {}).get("mcast_src_ip") or ""),
         "families": sorted({6 if ":" in address else 4 for address in addresses}) or [4],
     }
 

@@ -11,6 +11,7 @@ from ....host.packages import pin_version
 from ....host.secret_lines import remove_secret_mark
 from ....host.systemd import add_revision
 from ....pipeline.errors import raise_errors
+from ....pipeline.program_files import describe_script, describe_zipapp
 from ....pipeline.templates import NoValues, Render, RenderedFile, Template
 from ..types import Config, ConfValues, KeepalivedHost, Params, UnitValues
 from .calls import RUNNER, is_for_one_node, needs_homes
@@ -22,13 +23,10 @@ CONF = Template("keepalived", "keepalived.conf.j2", ConfValues, "keepalived_conf
 DROP_IN = Template("keepalived", "steadfast.conf.j2", UnitValues, "keepalived_unit_template", is_parsed=False)
 SYSCTL = Template("keepalived", "sysctl.conf.j2", NoValues, "keepalived_sysctl_template", is_parsed=False)
 TMPFILES = Template("keepalived", "tmpfiles.conf.j2", NoValues)
-CHECK = Template("keepalived", "steadfast-check.j2", NoValues)
-ARP_CHECK = Template("keepalived", "steadfast-arp-check.j2", NoValues)
-FIREWALL_CHECK = Template("keepalived", "steadfast-firewall-check.j2", NoValues)
-RUN = Template("keepalived", "steadfast-run.j2", NoValues)
+CHECK_SETTINGS = Template("keepalived", "steadfast-check.conf.j2", NoValues)
 RESTART_PATH = Template("keepalived", "steadfast-keepalived-restart@.path.j2", NoValues)
 RESTART_SERVICE = Template("keepalived", "steadfast-keepalived-restart@.service.j2", NoValues)
-TEMPLATES = (CONF, DROP_IN, SYSCTL, TMPFILES, CHECK, ARP_CHECK, FIREWALL_CHECK, RUN, RESTART_PATH, RESTART_SERVICE)
+TEMPLATES = (CONF, DROP_IN, SYSCTL, TMPFILES, CHECK_SETTINGS, RESTART_PATH, RESTART_SERVICE)
 
 #: Keywords that are not in the shared hash: they differ between nodes, or they are secret.
 NOT_SHARED = ("router_id", "state", "interface", "priority", "unicast_src_ip", "unicast_peer", "auth_pass")
@@ -91,25 +89,35 @@ def _get_drop_in_dir(params: Params) -> str:
 
 def _list_support_files(params: Params, render: Render, conf_text: str) -> list[FileEntry]:
     files = [
-        (CHECK, f"{params['script_dir']}/steadfast-check", "0755"),
-        (ARP_CHECK, f"{params['script_dir']}/steadfast-arp-check", "0755"),
-        (RESTART_PATH, f"{params['unit_dir']}/steadfast-keepalived-restart@.path", "0644"),
-        (RESTART_SERVICE, f"{params['unit_dir']}/steadfast-keepalived-restart@.service", "0644"),
-        (SYSCTL, params["sysctl_path"], "0644"),
-        (TMPFILES, params["tmpfiles_path"], "0644"),
+        (CHECK_SETTINGS, f"{params['script_dir']}/steadfast-check.conf"),
+        (RESTART_PATH, f"{params['unit_dir']}/steadfast-keepalived-restart@.path"),
+        (RESTART_SERVICE, f"{params['unit_dir']}/steadfast-keepalived-restart@.service"),
+        (SYSCTL, params["sysctl_path"]),
+        (TMPFILES, params["tmpfiles_path"]),
     ]
-    for template, name in ((RUN, RUNNER), (FIREWALL_CHECK, "steadfast-firewall-check")):
-        if f"/{name} " in conf_text:
-            files.append((template, f"{params['script_dir']}/{name}", "0755"))
     entries: list[FileEntry] = [
-        {"path": [path], "content": render(template, NoValues(), path)["content"], "mode": mode}
-        for template, path, mode in files
+        {"path": [path], "content": render(template, NoValues(), path)["content"], "mode": "0644"}
+        for template, path in files
     ]
     return [
         {"path": [params["config_dir"], _get_drop_in_dir(params)], "state": "directory"},
         {"path": [params["script_dir"]], "state": "directory", "mode": "0755", "entries": ["steadfast-*"]},
         *entries,
+        *list_programs(params["script_dir"], conf_text),
     ]
+
+
+def list_programs(directory: str, conf_text: str) -> Iterator[FileEntry]:
+    """Yield the role's programs. keepalived may start one at any time, so each comes after those that it needs."""
+    if f"/{RUNNER} " in conf_text or "/steadfast-check " in conf_text:
+        yield describe_zipapp(
+            f"{directory}/{RUNNER}.pyz", "systems.keepalived.config.runner.program", "programs.bytecode"
+        )
+        yield describe_script("keepalived", "steadfast_run.py", f"{directory}/{RUNNER}")
+    yield describe_script("keepalived", "steadfast-check", f"{directory}/steadfast-check")
+    yield describe_script("keepalived", "steadfast_arp_check.py", f"{directory}/steadfast-arp-check")
+    if "/steadfast-firewall-check " in conf_text:
+        yield describe_script("keepalived", "steadfast_firewall_check.py", f"{directory}/steadfast-firewall-check")
 
 
 def _hash_shared_part(conf: RenderedFile, host: KeepalivedHost) -> str:

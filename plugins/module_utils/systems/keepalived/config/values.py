@@ -137,6 +137,10 @@ def _compute_blocks(instance: InstanceParams, params: Params, nodes: Mapping[str
     for family in instance["families"]:
         sources = {member: _find_source(instance, family, nodes[member], params["vips"]) for member in unicast_members}
         peer_addresses = [_find_source(instance, family, peer, params["vips"]) for peer in peers]
+        senders = [
+            address if instance["is_unicast"] else _find_multicast_source(instance, family, peer, params["vips"])
+            for peer, address in zip(peers, peer_addresses)
+        ]
         blocks.append(
             {
                 "name": instance["name"] + ("_6" if blocks else ""),
@@ -149,6 +153,8 @@ def _compute_blocks(instance: InstanceParams, params: Params, nodes: Mapping[str
                 "unicast_peers": list(sources.values()),
                 "source": _find_source(instance, family, nodes[host], params["vips"]) if peers else "",
                 "peers": [f"{peer}%{interface}" if peer.startswith("fe80:") else peer for peer in peer_addresses],
+                "senders": senders,
+                "has_ah": instance["has_ah"] and family == 4,
             }
         )
     return blocks
@@ -170,11 +176,28 @@ def _find_interface(instance: InstanceParams, node: _Node) -> str:
     return node.default_interface
 
 
+def _find_node_instance(instance: InstanceParams, node: _Node) -> InstanceParams:
+    """The interface may have another name on that node."""
+    return next((entry for entry in node.instances if entry["name"] == instance["name"]), instance)
+
+
+def _find_multicast_source(instance: InstanceParams, family: int, node: _Node, vips: Collection[str]) -> str:
+    """Keepalived takes the first address of the interface, and for IPv6 the link-local one."""
+    node_instance = _find_node_instance(instance, node)
+    if node_instance["mcast_src_ip"]:
+        return node_instance["mcast_src_ip"]
+    entries = node.interfaces.get(_find_interface(node_instance, node), []) if node.interfaces else []
+    for entry in entries:
+        address = ipaddress.ip_address(entry["address"])
+        if address.version == family and entry["address"] not in vips and (family == 4 or address.is_link_local):
+            return entry["address"]
+    return _find_source(instance, family, node, vips)
+
+
 def _find_source(instance: InstanceParams, family: int, node: _Node, vips: Collection[str]) -> str:
     """Return the address from which a node sends adverts. It is never a VIP."""
     where = f"keepalived_instances {instance['name']}"
-    # The interface may have another name on that node.
-    node_instance = next((entry for entry in node.instances if entry["name"] == instance["name"]), instance)
+    node_instance = _find_node_instance(instance, node)
     candidates = [
         entry
         for key in (node_instance["name"], node_instance["network"], node_instance["interface"])

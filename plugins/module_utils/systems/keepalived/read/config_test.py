@@ -16,8 +16,10 @@ from typing import NamedTuple
 from ....catalogue.finding import Finding
 from ....catalogue.rules.members import CONFIG_INVALID
 from ....host.files import read_text
+from ....host.paths import expand_pattern
 from ....host.process import Run
-from ....host.trust import describe_unsafe_files, expand_pattern
+from ....trust.commands import describe_unsafe_command
+from ....trust.files import describe_unsafe_files
 from ..config.parser import parse_config
 from ..config.preprocessor import read_matching_files
 from ..types import Config
@@ -69,9 +71,10 @@ class PresentTest(NamedTuple):
 def check_present_file(run: Run, binary: str, path: str, config_id: str) -> PresentTest:
     """Return the version of keepalived, and the result of its own test. Raises OSError."""
     version = ""
-    if not describe_unsafe_files([binary]):
+    if not describe_unsafe_command([binary]):
         version = "".join(re.findall(r"Keepalived v([\d.]+)", "".join(run([binary, "--version"])[1:])))
-    if reason := describe_unsafe_files([binary, path]) or describe_unsafe_includes(read_text(path), path, config_id):
+    reason = describe_unsafe_command([binary]) or describe_unsafe_files([path])
+    if reason := reason or describe_unsafe_includes(read_text(path), path, config_id):
         return PresentTest(version, not_checked=f"keepalived tests its files as root, and {reason}")
     if [int(number) for number in re.findall(r"\d+", version)] < [2, 0, 7]:
         return PresentTest(version, not_checked="keepalived can test its files only since version 2.0.7")

@@ -18,7 +18,8 @@ from typing import Any, Optional, TypeVar
 from ....host.files import read_text
 from ....host.process import HostError, Run
 from ....host.process_table import read_program
-from ....host.trust import describe_unsafe_files, format_refusal
+from ....trust.commands import describe_unsafe_command
+from ....trust.files import format_refusal
 from ..types import InstanceState
 
 #: from keepalived's vrrp.h
@@ -31,7 +32,7 @@ _T = TypeVar("_T")
 def request_dump(run: Run, pid: int, timeout_s: float) -> Optional[dict[str, InstanceState]]:
     """Return the instances by name, or None if the daemon writes no dump in time. Raises HostError and OSError."""
     program = shutil.which("keepalived") or read_program(pid)
-    if reason := describe_unsafe_files([program]):
+    if reason := describe_unsafe_command([program]):
         raise HostError(format_refusal("keepalived has to be asked", reason))
     code, output, error_output = run([program, "--signum=JSON"])
     if code or not output.strip().isdigit():

@@ -6,26 +6,19 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator, Mapping
-from typing import TypedDict
+from typing import TYPE_CHECKING
 
 from ....host.files import read_text
-from ....host.process import Run
-from ....host.trust import describe_unsafe_files
+from ....programs.user_commands import ask_status_command
+from ....trust.files import describe_unsafe_files
 from ..config.calls import PRIMARY_CHECK, Call, list_calls
 from ..config.checks import NO_SERVICE_CHECKS, list_sections, list_tracked_calls
 from ..config.parser import Document, merge_blocks
 from ..config.weights import read_weighted_checks
 from ..types import CloudRoute, ScriptFailure, State
 
-
-class _Result(TypedDict, total=False):
-    """What steadfast-run has written. It is empty until the command has ended once."""
-
-    error: str
-    #: not 0 during the start period of a health check
-    counts_from: float
-    #: whether the failure is kept from keepalived: in the start period, or because no peer could serve
-    is_excused: bool
+if TYPE_CHECKING:
+    from ..config.runner.records import Record
 
 
 def add_results(state: State, document: Document, failed: Mapping[str, str]) -> None:
@@ -52,18 +45,16 @@ def add_results(state: State, document: Document, failed: Mapping[str, str]) -> 
     state["script_failures"] += _list_unknown_takeovers(state, document)
 
 
-def ask_providers(run: Run, state: State, document: Document) -> None:
+def ask_providers(state: State, document: Document) -> None:
     """Run the status command of each cloud address that this node has assigned, and note its answer."""
     for name, call in _find_held_cloud_calls(state, document).items():
         address = state["cloud_addresses"][name]
         if address["error"] or not call.status_command:
             continue
-        runner = call.line.value.split()[0]
-        if reason := describe_unsafe_files([state["config_file"], runner, call.status_command[0]]):
+        if reason := describe_unsafe_files([state["config_file"], *document.included_paths]):
             address["error"] = f"root does not run status_command, because {reason}"
-            continue
-        code, output, _errors = run([runner, "status", f"id={call.options['id']}", "--"])
-        address["error"] = "status_command has given no answer" if code else output.strip()
+        else:
+            address["error"] = ask_status_command(call.status_command, float(call.options["timeout"]))
 
 
 def describe_unwatched(document: Document) -> list[str]:
@@ -81,9 +72,9 @@ def _find_held_cloud_calls(state: State, document: Document) -> dict[str, Call]:
     return {call.section.value: call for call in calls if call.kind == "cloud"}
 
 
-def _read_result(call: Call) -> _Result:
+def _read_result(call: Call) -> Record:
     try:
-        result: _Result = json.loads(read_text(call.result_path) if call.kind else "{}")
+        result: Record = json.loads(read_text(call.result_path) if call.kind else "{}")
     except ValueError:
         return {}
     return result

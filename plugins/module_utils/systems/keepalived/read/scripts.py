@@ -12,10 +12,11 @@ from dataclasses import replace
 from typing import Optional
 
 from ....catalogue.finding import Finding
+from ....catalogue.rules.root_commands import check_root_command
 from ....host.process import Run
 from ....host.scripts import find_missing_interpreter
-from ....host.trust import find_unsafe_part
-from ..config.calls import list_calls
+from ....trust.commands import is_root
+from ..config.calls import Call, list_calls, list_other_calls
 from ..config.parser import Document, Statement, find_all, get_value, merge_blocks
 from .config_test import has_user
 
@@ -27,22 +28,48 @@ _MULTI_CALL_PROGRAMS = ("killall5", "busybox")
 def check_scripts(run: Run, document: Document, role_files: Collection[str] = ()) -> Iterator[Finding]:
     """Yield why scripts cannot run. ``role_files`` are the programs that the role has yet to install."""
     settings = merge_blocks(document.statements, "global_defs")
-    for call in list_calls(document, "keepalived_script" if has_user("keepalived_script") else "root"):
+    default_user = "keepalived_script" if has_user("keepalived_script") else "root"
+    calls = list_calls(document, default_user)
+    for call in (*calls, *list_other_calls(document, default_user)):
         is_secured = call.kind in ("health", "cloud") or bool(find_all(settings, "enable_script_security"))
+        for unsafe in _check_root_commands(call, role_files):
+            # An operator who has turned the protection off can accept the finding.
+            yield replace(unsafe, stake="failover") if is_secured else replace(unsafe, refusal="new-high")
+    for call in calls:
         users = dict.fromkeys([call.command[0], *call.status_command[:1]], call.user)
         if call.kind:
             users[call.line.value.split()[0]] = "root"
         for program, user in users.items():
             if program in role_files:
                 continue
-            if finding := _check_script(run, call.line, program, user, is_secured=is_secured):
+            if finding := _check_script(run, call.line, program, user):
                 yield finding
         if call.kind and call.user != get_value(settings, "script_user") and not has_user(call.user):
             text = f"the user {call.user} of {call.command[0]} does not exist"
             yield Finding("", text, call.line.location, call.user, may_come=True, rule="script-cannot-run")
 
 
-def _check_script(run: Run, line: Statement, program: str, user: str, *, is_secured: bool) -> Optional[Finding]:
+def _check_root_commands(call: Call, role_files: Collection[str]) -> Iterator[Finding]:
+    """The role corrects the modes of its own files, so they are no reason to refuse a run."""
+    name = f"the {call.line.keyword} of {call.section.value or call.section.keyword}"
+    location = call.line.location
+    program = call.line.value.split()[0]
+    is_service_check = program.endswith("/steadfast-check")
+    if call.kind and program not in role_files:
+        for path in (program, f"{program}.pyz"):
+            yield from check_root_command(name, [path], location)
+    if not is_root(call.user):
+        return
+    commands = [call.command, call.status_command]
+    if call.command[0] in role_files:
+        commands[0] = call.command[2:] if is_service_check else []
+    elif is_service_check:
+        commands += [[f"{program}.conf"]]
+    for command in commands:
+        yield from check_root_command(name, command, location, has_user=call.kind != "cloud")
+
+
+def _check_script(run: Run, line: Statement, program: str, user: str) -> Optional[Finding]:
     def describe(text: str, remedy: str, command: str = "", *, may_come: bool = False) -> Finding:
         return Finding(
             "",
@@ -65,9 +92,6 @@ def _check_script(run: Run, line: Statement, program: str, user: str, *, is_secu
         return replace(describe(text, "Call it from a script"), level="medium")
     if interpreter := find_missing_interpreter(path):
         return describe(f"{program} needs {interpreter}, which is not on the node", "Install it", may_come=True)
-    if is_secured and user == "root" and (part := find_unsafe_part(path)):
-        text = f"keepalived disables {path}, because others than root can change {part}"
-        return describe(text, "Let only root change it", f"namei -l {shlex.quote(path)}")
     if not _may_execute(run, user, path):
         remedy = "Correct the modes of that file and its directories, or give it another user"
         return describe(f"the user {user} may not run {program}", remedy, may_come=not has_user(user))

@@ -99,7 +99,7 @@ def read_state(
         _add_files(node, reading)
     if "slow" in parts:
         add_paths(node.run, reading.state)
-        ask_providers(node.run, reading.state, reading.document)
+        ask_providers(reading.state, reading.document)
         if reading.header.shared_hash:
             reading.state["not_checked"] += describe_unwatched(reading.document)
     return reading.state

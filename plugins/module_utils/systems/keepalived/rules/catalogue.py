@@ -9,6 +9,7 @@ from collections.abc import Sequence
 from ....catalogue.rules import machines, members, vips
 from ....catalogue.rules.clients import CLIENTS_NOT_SERVED
 from ....catalogue.rules.exposures import build_rules
+from ....catalogue.rules.root_commands import ROOT_COMMAND_UNSAFE
 from ....catalogue.rules.standbys import SERVICE_CONFIG
 from ..types import KeepalivedRule
 from . import checks, instances, lvs, results, runtime
@@ -23,6 +24,7 @@ RULES: Sequence[KeepalivedRule] = (
     *results.RULES,
     *lvs.RULES,
     SERVICE_CONFIG,
+    ROOT_COMMAND_UNSAFE,
     *build_rules(DANGERS),
     *members.RULES,
     members.DECLARED_NOT_IN_USE,

@@ -10,7 +10,7 @@ from ....pipeline.drill import DrillQuery, choose_vip, format_timer
 from ..config.timing import compute_bounds
 from ..types import Delays, State
 
-#: how often the master makes sure of a cloud address, as in steadfast-run.j2
+#: how often the master makes sure of a cloud address, as in config/runner/cloud.py
 _CLOUD_REPEAT_MS = 10_000
 
 

@@ -8,7 +8,7 @@ from typing import Optional, TypedDict
 
 from ....host.directories import DirectoryNeed, require_trusted
 from ....uninstall.types import Footprint
-from ..config.calls import RESULTS_DIR
+from ..config.runner.records import RESULTS_DIR
 from ..types import Config, Params
 
 _RUNTIME_ENTRIES = ("*.tried", "*.restart")

@@ -16,14 +16,16 @@ from typing import Optional
 from xml.etree.ElementTree import Element
 
 from ....catalogue.finding import FindingData
+from ....catalogue.rules.root_commands import ROOT_COMMAND_UNSAFE
 from ....host import network, systemd
-from ....host.files import diff_texts, read_text
+from ....host.files import diff_entries, diff_texts, find_differing, read_text
 from ....host.packages import detect_os_family, find_missing
 from ....host.process import HostError, read_environment
 from ....pipeline.endings import refuse_endings
 from ....pipeline.errors import ValidationError
 from ....pipeline.new_checks import NewCheck, try_new_check
 from ....pipeline.templates import RenderedFile, format_location
+from ....trust.files import describe_unsafe_files, format_refusal
 from ..config import daemons
 from ..config.cib.elements import MONITOR_ID_PREFIXES, Primitive, get_id, list_primitives, make_empty_cib
 from ..config.cib.existing import ExistingObjects, is_in_run_maintenance, read_properties
@@ -35,11 +37,13 @@ from ..config.cib.schema import parse_boolean
 from ..config.cib.setup import Setup
 from ..config.corosync import qdevice
 from ..config.corosync.parser import Keys, find_value_line, list_nodes, parse_config
+from ..config.layout import AGENT_DIR, FENCE_AGENT_DIR, LIBRARY_DIR
 from ..read.cli import NOT_INSTALLED, Cli, MissingAgentError, are_tools_installed
 from ..read.files import describe_cib, extract_message
-from ..read.group_agents import check_root_programs, list_agents
+from ..read.group_agents import list_agents
 from ..read.local import read_local_resources
 from ..read.replicas import wait_for_replicas
+from ..read.root_commands import check_commands
 from ..read.status import Move
 from ..read.summary import read_promotion_scores
 from ..rules.local import find_starts_beside_unit
@@ -63,8 +67,9 @@ def validate_node(cli: Cli, config: Config, *, check_mode: bool) -> Validation:
     diffs = [
         diff_texts(file["path"], read_text(file["path"]), file["content"], secret_keywords=["key"]),
         diff_texts(params["environment_file"], old_block, new_block),
+        *diff_entries(config["agents"]),
     ]
-    for support in (*config["agents"], *config["drop_ins"]):
+    for support in config["drop_ins"]:
         diffs.append(diff_texts(support["path"], read_text(support["path"]), support["content"]))
     test_errors = run_corosync_test(cli, file)
     has_pcs = params["manage_pcs"] and not config["values"]["is_pcsd_stopped"]
@@ -82,7 +87,7 @@ def validate_node(cli: Cli, config: Config, *, check_mode: bool) -> Validation:
         missing_packages=missing,
         upgrades=find_upgrades(cli, upgradable),
         environment_differs=old_block != new_block,
-        agents_differ=any(read_text(agent["path"]) != agent["content"] for agent in config["agents"]),
+        agents_differ=bool(find_differing(config["agents"])),
         drop_ins_differ=any(read_text(file["path"]) != file["content"] for file in config["drop_ins"]),
         enabled_units=[],
         active_resources=[],
@@ -152,7 +157,10 @@ def check_directories(config: Config) -> Iterator[str]:
     """Yield an error if the cluster runs, but ``pacemaker_config_dir`` or ``pacemaker_cib_dir`` does not exist.
 
     These variables tell the role where the daemons look. They cannot move anything.
+    Also yield one if another user can change the directories of the agents.
     """
+    if reason := describe_unsafe_files([LIBRARY_DIR, f"{AGENT_DIR}/steadfast", FENCE_AGENT_DIR]):
+        yield format_refusal("the role's agents run", reason)
     layout = config["params"]["layout"]
     for name, directory in (("config_dir", layout["config_dir"]), ("cib_dir", layout["cib_dir"])):
         if config["units"]["pacemaker"]["pid"] and not os.path.isdir(directory):
@@ -274,7 +282,7 @@ def _validate_local_resources(cli: Cli, config: Config, validation: Validation) 
         validation["new_addresses"] = network.probe_addresses(cli.run, addresses)
     for primitive in list_primitives(resources):
         resource = local[primitive.name]
-        validation["errors"] += check_root_programs(primitive)
+        validation["findings"] += [ROOT_COMMAND_UNSAFE.complete(entry).to_data() for entry in check_commands(primitive)]
         if primitive.agent == CHECK_AGENT and "unit" in primitive.parameters:
             validation["findings"] += _try_check(cli, primitive)
         if parse_boolean(primitive.meta.get("is-managed")) is False:
@@ -303,7 +311,7 @@ def _try_check(cli: Cli, check: Primitive) -> list[FindingData]:
     if options["unit"] not in units or any(known.parameters == options for known in list_agents(cib, CHECK_AGENT)):
         return []
     target = [options["url"]] if "url" in options else shlex.split(options["command"])
-    return try_new_check(cli.run, NewCheck(options["group"], target, options["user"], float(options["seconds"])))
+    return try_new_check(NewCheck(options["group"], target, options["user"], float(options["seconds"])))
 
 
 def _has_pending_changes(config: Config, validation: Validation) -> bool:

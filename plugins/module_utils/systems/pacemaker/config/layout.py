@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Mapping
 from typing import Any, TypedDict
 
@@ -40,6 +41,11 @@ DEFAULT_LAYOUT = Layout(
 DEFAULT_LOG_PATH = "/var/log/pacemaker/pacemaker.log"
 #: fixed by the OCF standard
 AGENT_DIR = "/usr/lib/ocf/resource.d"
+#: what our agents and the start guard read
+LIBRARY_DIR = "/usr/lib/ocf/lib/steadfast"
+COMMON_PATH = f"{LIBRARY_DIR}/common.sh"
+TRUST_PATH = f"{LIBRARY_DIR}/trust.pyz"
+CIB_DIR_PATH = f"{LIBRARY_DIR}/cib-dir"
 LINK_AGENT_PATH = f"{AGENT_DIR}/steadfast/link"
 #: Pacemaker looks for fence agents only in this directory.
 FENCE_AGENT_DIR = "/usr/sbin"
@@ -47,7 +53,7 @@ CHECK_AGENT_PATH = f"{AGENT_DIR}/steadfast/check"
 CLOUD_AGENT_PATH = f"{AGENT_DIR}/steadfast/cloud-address"
 LINK_FENCE_AGENT_PATH = f"{FENCE_AGENT_DIR}/fence_steadfast_link"
 START_GUARD_PATH = f"{FENCE_AGENT_DIR}/steadfast-pacemaker-guard"
-#: see start-guard.j2
+#: see start_guard.py of the role
 START_PERMIT_PATH = "/run/steadfast-pacemaker-may-start"
 LAYOUT_OPTION = {
     "type": "dict",
@@ -96,3 +102,10 @@ def complete_layout(values: Mapping[str, Any]) -> Layout:
     chosen = {name: default if values.get(name) is None else values[name] for name, default in DEFAULT_LAYOUT.items()}
     chosen["services"] = {**DEFAULT_LAYOUT["services"], **(values.get("services") or {})}
     return select_keys(Layout, chosen)
+
+
+def get_agent_path(agent: str) -> str:
+    """Return the program of an agent such as ``ocf:heartbeat:IPaddr2``; '' for a systemd unit."""
+    standard, *names = agent.split(":")
+    directory = {"ocf": AGENT_DIR, "stonith": FENCE_AGENT_DIR, "lsb": "/etc/init.d"}.get(standard)
+    return os.path.join(directory, *names) if directory else ""

@@ -8,7 +8,9 @@ import hashlib
 import math
 from collections.abc import Iterator
 
+from ....host.files import FileEntry
 from ....pipeline.errors import ValidationError
+from ....pipeline.program_files import describe_script, describe_zipapp
 from ....pipeline.templates import NoValues, Render, RenderedFile, Template, format_location
 from ....pipeline.types import Action, Host
 from ..types import BootDelayValues, Config, CorosyncValues, NodeChange, Params, State, Values
@@ -24,11 +26,16 @@ from .corosync.timers import compute_detection_time, select_totem
 from .daemons import parse_environment
 from .databases import PAF, get_type
 from .layout import (
+    AGENT_DIR,
     CHECK_AGENT_PATH,
+    CIB_DIR_PATH,
     CLOUD_AGENT_PATH,
+    COMMON_PATH,
+    LIBRARY_DIR,
     LINK_AGENT_PATH,
     LINK_FENCE_AGENT_PATH,
     START_GUARD_PATH,
+    TRUST_PATH,
     get_boot_delay_path,
     get_config_path,
     list_guard_drop_ins,
@@ -38,13 +45,14 @@ from .packages import choose_packages
 COROSYNC_CONF = Template("pacemaker", "corosync.conf.j2", CorosyncValues, "pacemaker_config_template")
 #: becomes a marked block in the distribution's file: its text, without the header
 ENVIRONMENT = Template("pacemaker", "pacemaker.j2", NoValues, "pacemaker_environment_template")
-#: the role's own agents, by their paths
-AGENTS = {
-    LINK_AGENT_PATH: Template("pacemaker", "link.j2", NoValues),
-    LINK_FENCE_AGENT_PATH: Template("pacemaker", "fence-link.j2", NoValues),
-    CHECK_AGENT_PATH: Template("pacemaker", "check.j2", NoValues),
-    CLOUD_AGENT_PATH: Template("pacemaker", "cloud-address.j2", NoValues),
-    START_GUARD_PATH: Template("pacemaker", "start-guard.j2", NoValues),
+#: path -> the file of the role. Pacemaker may start one at any time, so each comes after those that it needs.
+_SCRIPTS = {
+    COMMON_PATH: "common.sh",
+    LINK_AGENT_PATH: "link",
+    LINK_FENCE_AGENT_PATH: "fence-link",
+    CHECK_AGENT_PATH: "check",
+    CLOUD_AGENT_PATH: "cloud-address",
+    START_GUARD_PATH: "start_guard.py",
 }
 GUARD_DROP_IN = Template("pacemaker", "start-guard.conf.j2", NoValues)
 BOOT_DELAY = Template("pacemaker", "boot-delay.conf.j2", BootDelayValues)
@@ -82,7 +90,7 @@ def render_config(host: PacemakerHost, render: Render) -> Config:
         corosync_conf=corosync_conf,
         packages=choose_packages(params, has_qdevice=has_device(keys)),
         environment=environment,
-        agents=[render(template, NoValues(), path) for path, template in AGENTS.items()],
+        agents=_list_agent_files(params["layout"]["cib_dir"]),
         drop_ins=drop_ins,
         configuration=configuration,
         is_proven=params["adopted"] and state["quorate"] and change["action"] in ("none", "write"),
@@ -104,6 +112,15 @@ def render_config(host: PacemakerHost, render: Render) -> Config:
         units=host.state["units"],
         in_run_maintenance=host.state["cib"]["in_run_maintenance"],
     )
+
+
+def _list_agent_files(cib_dir: str) -> list[FileEntry]:
+    return [
+        FileEntry(path=[LIBRARY_DIR, f"{AGENT_DIR}/steadfast"], state="directory"),
+        FileEntry(path=[CIB_DIR_PATH], content=f"{cib_dir}\n"),
+        describe_zipapp(TRUST_PATH, "trust.approval"),
+        *(describe_script("pacemaker", name, path) for path, name in _SCRIPTS.items()),
+    ]
 
 
 def _adapt_fencing(host: PacemakerHost, keys: Keys) -> Configuration:

@@ -23,9 +23,11 @@ from ....host import systemd
 from ....host.files import read_text
 from ....host.process import HostError, run_checked
 from ....pipeline.errors import ValidationError, find_nearest
+from ....trust.commands import describe_unsafe_command
+from ....trust.files import format_refusal
 from ..config.cib.agents import Agent, parse_metadata
 from ..config.cib.elements import complete_unit_name, to_text
-from ..config.layout import Layout, get_cib_path
+from ..config.layout import Layout, get_agent_path, get_cib_path
 from ..config.status import Status
 from .status import Move, parse_moves, parse_status, parse_tool_output
 
@@ -86,6 +88,9 @@ class Cli:
         # Pacemaker invents metadata for any unit name
         if name.startswith("systemd:") and not self.has_unit(name.removeprefix("systemd:")):
             return None
+        path = get_agent_path(name)
+        if path and (reason := describe_unsafe_command([path])):
+            raise HostError(format_refusal(f"Pacemaker runs the agent {name}", reason))
         code, output, _error_output = self.run(["crm_resource", f"--show-metadata={name}"])
         return parse_metadata(name, output) if code == 0 and "<resource-agent" in output else None
 
@@ -200,7 +205,6 @@ def make_cli(module: AnsibleModule) -> Cli:
         code, output, error_output = module.run_command(
             [program, *arguments[1:]],
             data=stdin,
-            expand_user_and_vars=False,
             environ_update={"LC_ALL": "C", "LANGUAGE": "C", "CIB_shadow_dir": module.tmpdir},
         )
         return code, output, error_output

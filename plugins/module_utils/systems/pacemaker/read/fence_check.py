@@ -7,7 +7,7 @@ from __future__ import annotations
 from typing import NamedTuple, Optional
 from xml.etree.ElementTree import Element
 
-from ....host.trust import describe_unsafe_files
+from ....trust.commands import describe_unsafe_command
 from ..config.cib.elements import LINK_FENCE_DEVICE, find_resources, get_id, has_rule, read_pairs
 from ..config.cib.existing import find_existing_objects
 from ..config.layout import FENCE_AGENT_DIR
@@ -68,7 +68,7 @@ def _monitor_fence_device(cli: Cli, device: Element) -> Optional[bool]:
     has_rules = any(map(has_rule, device.findall("instance_attributes")))
     if not agent.startswith("fence_") or has_rules or _HIDDEN_VALUE in parameters.values():
         return None
-    if "/" in agent or describe_unsafe_files([f"{FENCE_AGENT_DIR}/{agent}"]):
+    if "/" in agent or describe_unsafe_command([f"{FENCE_AGENT_DIR}/{agent}"]):
         return None
     options = {name: value for name, value in parameters.items() if not name.startswith("pcmk_")}
     options["action"] = parameters.get("pcmk_monitor_action", "monitor")

@@ -12,7 +12,7 @@ from ....catalogue.finding import Finding, FindingData
 from ....catalogue.rules.members import CONFIG_INVALID
 from ....host.files import hash_file, read_text
 from ....host.inspection import Node
-from ....host.trust import describe_unsafe_files
+from ....trust.files import describe_unsafe_files
 from ..config.cib.existing import read_properties
 from ..config.cib.schema import is_secret
 from ..config.cib.setup import Setup
@@ -24,6 +24,7 @@ from ..rules.fencing import list_unfenced_storage
 from ..rules.files import InCib
 from ..types import CibFacts, NodeFiles, State
 from .cli import NOT_INSTALLED, Cli
+from .root_commands import check_root_commands
 
 #: the time, level and subsystem of a log line, and the line that follows each error
 _LOG_NOISE = re.compile(r"(?m)^(\w{3} +\d+ [\d:.]+ )?\w+ +\[\w+ *\] |Corosync Cluster Engine exiting.*")
@@ -60,6 +61,7 @@ def describe_files(node: Node, state: State, text: str, cib: Optional[Element]) 
     if cib is None:
         files["not_checked"].append("resources and fencing, because this node has no CIB")
         return files
+    files["findings"] += [finding.to_data() for finding in check_root_commands(cib)]
     for pair in cib.findall("configuration//nvpair"):
         if is_secret(pair.get("name", "")):
             node.hide(pair.get("value", ""))

@@ -10,8 +10,8 @@ from collections.abc import Iterator
 from xml.etree.ElementTree import Element
 
 from ....host.files import read_text
-from ....host.process import Run, poll
-from ....host.trust import describe_unsafe_files, format_refusal
+from ....host.process import poll
+from ....programs.user_commands import ask_status_command
 from ..config.cib.elements import Primitive, list_primitives
 from ..config.cib.group_agents import CHECK_AGENT, CLOUD_AGENT
 from ..config.nodes import get_own_name
@@ -35,13 +35,6 @@ def list_programs(primitive: Primitive) -> list[str]:
     return [word for command in commands for word in shlex.split(command)[:1]]
 
 
-def check_root_programs(primitive: Primitive) -> list[str]:
-    """Return an error if root would run a program that another user can change. Raises OSError."""
-    reason = describe_unsafe_files(list_programs(primitive))
-    is_root = primitive.parameters.get("user", "root") in ("root", "0")
-    return [format_refusal(f"{primitive.name} runs a command", reason)] if reason and is_root else []
-
-
 def read_checks(state: State, cib: Element) -> Iterator[AgentReport]:
     """Yield each check that fails here, although it should pass."""
     running = [local for name, local in state["local"].items() if _runs_here(state, name)]
@@ -61,7 +54,7 @@ def read_checks(state: State, cib: Element) -> Iterator[AgentReport]:
         yield AgentReport(name=check.name, text=text, remedy=remedy, is_holder=is_holder, is_unknown=False)
 
 
-def read_cloud_addresses(run: Run, state: State, cib: Element, *, asks_provider: bool) -> Iterator[AgentReport]:
+def read_cloud_addresses(state: State, cib: Element, *, asks_provider: bool) -> Iterator[AgentReport]:
     """Yield each address of this node that is not known to be routed here. Raises OSError."""
     for address in list_agents(cib, CLOUD_AGENT):
         if not _runs_here(state, address.name):
@@ -71,7 +64,7 @@ def read_cloud_addresses(run: Run, state: State, cib: Element, *, asks_provider:
         is_unknown = not error and not (has_command and asks_provider)
         if is_unknown:
             error = "only verify runs the status_command" if has_command else "it has no status_command"
-        if error := error or "".join(check_root_programs(address)) or _ask_provider(run, address):
+        if error := error or _ask_provider(address):
             remedy = f"The commands run as the user root. See journalctl -u {address.name}"
             yield AgentReport(name=address.name, text=error, remedy=remedy, is_holder=True, is_unknown=is_unknown)
 
@@ -85,8 +78,6 @@ def _read_last_call(path: str) -> str:
     return read_text(path).strip() if has_ended else "assign_command has not ended yet"
 
 
-def _ask_provider(run: Run, address: Primitive) -> str:
-    limit = ["timeout", "--kill-after=1", address.parameters.get("seconds", "30")]
-    code = run([*limit, "setpriv", "--reset-env", *shlex.split(address.parameters["status_command"])])[0]
-    meanings = {0: "", 1: "status_command says that it is routed elsewhere", 124: "status_command has timed out"}
-    return meanings.get(code, f"status_command has ended with exit code {code}")
+def _ask_provider(address: Primitive) -> str:
+    options = address.parameters
+    return ask_status_command(shlex.split(options["status_command"]), float(options.get("seconds", "30")))

@@ -10,7 +10,7 @@ from collections.abc import Collection
 
 from ....host.accounts import find_account, run_as
 from ....host.process import Run, poll
-from ....host.trust import describe_unsafe_files
+from ....trust.commands import describe_unsafe_command
 from ..config.cib.elements import Primitive, list_primitives
 from ..config.databases import PAF, describe_replica, get_type, judge_replicas, list_promoted
 from ..config.layout import START_GUARD_PATH
@@ -80,6 +80,6 @@ def _ask_postgresql(run: Run, primitive: Primitive, query: str) -> str:
 
 def ask_start_guard(run: Run) -> str:
     """Return why the guard would not let Pacemaker start on this node, or ''. Raises OSError."""
-    if not os.path.exists(START_GUARD_PATH) or describe_unsafe_files([START_GUARD_PATH]):
+    if not os.path.exists(START_GUARD_PATH) or describe_unsafe_command([START_GUARD_PATH]):
         return ""
     return run([START_GUARD_PATH])[1].strip()

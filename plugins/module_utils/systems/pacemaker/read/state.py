@@ -85,7 +85,7 @@ def read_state(node: Node, cli: Cli, query: Query) -> State:
             state["fence_failures"], unasked_devices = check_fence_devices(cli, state, cib)
         state["slow"] = SlowFacts(
             checks=list(read_checks(state, cib)),
-            cloud_addresses=list(read_cloud_addresses(cli.run, state, cib, asks_provider=query.asks_fence_devices)),
+            cloud_addresses=list(read_cloud_addresses(state, cib, asks_provider=query.asks_fence_devices)),
             alerts=read_alerts(state, cib),
             failover=simulate_failover(cli, state, cib),
             missing_files=find_missing_files(cli.run, state, cib),

@@ -8,6 +8,7 @@ from collections.abc import Sequence
 
 from ....catalogue.rules import machines, members, standbys, vips
 from ....catalogue.rules.clients import CLIENTS_NOT_SERVED
+from ....catalogue.rules.root_commands import ROOT_COMMAND_UNSAFE
 from ..types import PacemakerRule
 from . import cib, corosync, corosync_errors, databases, exposure, fencing, group_agents, local, membership, status
 
@@ -30,4 +31,5 @@ RULES: Sequence[PacemakerRule] = (
     *members.RULES,
     members.DECLARED_NOT_IN_USE,
     *machines.RULES,
+    ROOT_COMMAND_UNSAFE,
 )

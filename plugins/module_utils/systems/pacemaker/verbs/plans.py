@@ -183,8 +183,8 @@ def _list_other_changes(cluster: PacemakerCluster, host: str) -> list[str]:
     has_new_key = params["current_authkey"] != cluster.values[host]["authkey"]
     config = cluster.configs[host]
     # A newer collection brings newer agents, which need no restart.
-    support_files = (*config["agents"], *config["drop_ins"])
-    headers = tuple(f"--- {file['path']}\n" for file in support_files)
+    paths = [*(entry["path"][0] for entry in config["agents"]), *(file["path"] for file in config["drop_ins"])]
+    headers = tuple(f"--- {path}\n" for path in paths)
     diffs = [diff for diff in validation["diffs"] if not diff.startswith(headers)]
     changes = {
         "the configuration differs": diffs or validation["cib_changes"],

@@ -9,7 +9,7 @@ import re
 
 from ....host.accounts import ROOT, Account, acting_as
 from ....host.files import MAX_TEXT_BYTES, read_bytes, read_text
-from ....host.trust import find_unsafe_part
+from ....trust.files import find_unsafe_part
 from ..config.parser import Config, parse_config
 
 

@@ -12,7 +12,7 @@ from pathlib import Path
 from ....host.accounts import acting_as
 from ....host.process import Run
 from ....host.process_unit import find_supervisor
-from ....host.trust import describe_unsafe_files, find_unsafe_part
+from ....trust.files import describe_unsafe_files, find_unsafe_part
 from ..config.directives import START_OPTIONS
 from ..config.hosts import UNKNOWN_START
 from ..config.instance import ServerSettings

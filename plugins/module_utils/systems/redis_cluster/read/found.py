@@ -23,8 +23,8 @@ from ....host.peers import is_unit_process
 from ....host.process import Run
 from ....host.process_table import Process, describe_stopped_unit
 from ....host.process_unit import describe_process
-from ....host.trust import describe_unsafe_files
 from ....pipeline.templates import format_mark
+from ....trust.files import describe_unsafe_files
 from ..config.directives import START_OPTIONS
 from ..config.instance import InstanceFiles
 from ..config.parser import Config, parse_config

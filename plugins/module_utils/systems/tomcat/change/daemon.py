@@ -16,6 +16,8 @@ from typing import Optional
 from ....host.accounts import Account
 from ....host.files import read_text
 from ....host.process import poll
+from ....trust.commands import describe_unsafe_command
+from ....trust.files import format_refusal
 
 _START_TIMEOUT_S = 120
 
@@ -38,8 +40,10 @@ def try_start(
 
     Only root may be able to write the directory of ``log``.
     """
+    if (account is None or account.uid == 0) and (reason := describe_unsafe_command(command, search_path="")):
+        raise PermissionError(format_refusal("the test would run", reason))
     with open(log, "ab") as output:
-        process = subprocess.Popen(  # noqa: S603 - the callers check its files, or drop root
+        process = subprocess.Popen(  # noqa: S603 - the rule was asked above
             command,
             stdin=subprocess.DEVNULL,
             stdout=output,

@@ -15,9 +15,11 @@ from ....host import systemd
 from ....host.accounts import acting_as, find_unused_account
 from ....host.files import FileEntry, hash_file, is_left_alone, read_text
 from ....host.inspection import Node
+from ....host.paths import expand_pattern
 from ....host.process import Run
-from ....host.trust import describe_unsafe_files, expand_pattern, format_refusal
 from ....pipeline.types import Unmet
+from ....trust.commands import describe_unsafe_command
+from ....trust.files import describe_unsafe_files, format_refusal
 from ..config import ports
 from ..config.catalina import parser, war
 from ..config.catalina.instances import format_unit
@@ -77,6 +79,14 @@ def validate(run: Run, config: Config) -> Validation:
     return validation
 
 
+def _check_converter(config: TomcatConfig, name: str) -> list[str]:
+    """The converter of an archive loads the scripts and libraries beside it."""
+    installation = config["installation"]
+    paths = [path for part in ("bin", "lib") for path in expand_pattern(f"{installation['home']}/{part}/*")]
+    reason = describe_unsafe_command([installation["converter"]]) or describe_unsafe_files(paths)
+    return [format_refusal(f"{name} is converted to jakarta", reason)] if reason else []
+
+
 def _check_installation(config: TomcatConfig, validation: Validation) -> None:
     installation = config["installation"]
     missing = validation["missing"]
@@ -98,6 +108,8 @@ def _check_installation(config: TomcatConfig, validation: Validation) -> None:
         is_present = hash_file(archive["path"]) == archive["sha256"] and os.path.exists(archive["deployed"])
         if not is_present:
             validation["applications"].append(name)
+            if archive["deployed"] != archive["path"]:
+                validation["errors"] += _check_converter(config, name)
             continue
         content = war.inspect_archive(archive["path"], is_thorough=False)
         if not content.is_distributable:

@@ -18,7 +18,7 @@ from ....host.files import read_text
 from ....host.inspection import Node, resolve_name
 from ....host.process import read_environment
 from ....host.process_table import Process, read_program
-from ....host.trust import describe_unsafe_files
+from ....trust.commands import describe_unsafe_command
 from ..config.lines import Line, read_lines, split_text
 from ..config.mod_jk.apache_parser import Directive, Scope, parse_apache
 from ..config.mod_jk.layout import get_workers_file
@@ -103,7 +103,7 @@ def _find_running(node: Node, processes: Sequence[Process]) -> Optional[FoundApa
 def _inspect_process(node: Node, process: Process) -> Optional[FoundApache]:
     options = dict(zip(process.arguments, process.arguments[1:]))
     program = read_program(process.pid)
-    may_run = process.is_root and not describe_unsafe_files([program])
+    may_run = process.is_root and not describe_unsafe_command([program])
     built_in = dict(re.findall(r'-D (\w+)="(.*)"', node.run([program, "-V"])[1])) if may_run else {}
     usual = MAIN_FILES[f"{process.name}.service"]
     root = options.get("-d") or built_in.get("HTTPD_ROOT") or os.path.dirname(usual)

@@ -22,7 +22,7 @@ from ....host.listeners import is_listening_at
 from ....host.process import read_environment
 from ....host.process_table import read_program
 from ....host.start_programs import read_start_programs
-from ....host.trust import describe_unsafe_files
+from ....trust.commands import describe_unsafe_command
 from ..config.ajp_settings import hash_secret
 from ..config.catalina.parser import ParseError
 from ..config.catalina.types import Fault
@@ -210,7 +210,7 @@ def _explain_missing_test(apache: FoundApache) -> str:
     """Return why the test of a running Apache must not run, or ''. It runs the code that its files name."""
     if apache.account.uid != 0:
         return f"Apache's own test was not run for the user {apache.account.name}"
-    reason = describe_unsafe_files([read_program(apache.pid)])
+    reason = describe_unsafe_command([read_program(apache.pid)])
     reason = reason or describe_unsafe_config(apache.main_file, apache.root, read_environment(apache.pid))
     return reason and f"Apache tests its files as root, and {reason}"
 

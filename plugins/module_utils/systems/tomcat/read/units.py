@@ -11,7 +11,7 @@ from dataclasses import dataclass
 
 from ....host import systemd
 from ....host.process import Run, read_environment
-from ....host.trust import describe_unsafe_files
+from ....trust.files import describe_unsafe_files
 from ..config.catalina.instances import format_unit
 
 

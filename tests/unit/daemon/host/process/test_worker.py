@@ -36,8 +36,8 @@ def loop() -> Iterator[Loop]:
 
 
 @pytest.fixture
-def worker(loop: Loop) -> Iterator[WorkerClient]:
-    client = WorkerClient(load)
+def worker(loop: Loop, tmp_path: Path) -> Iterator[WorkerClient]:
+    client = WorkerClient(load, str(tmp_path))
     client.attach(loop)
     yield client
     client.close()
@@ -72,6 +72,19 @@ def test_a_program_that_is_not_there_is_an_outcome(loop: Loop, worker: WorkerCli
     outcome = run(loop, worker, Task(("/no/such/program",)))
     assert outcome.code is None
     assert "/no/such/program" in outcome.error
+
+
+@pytest.mark.needs_root
+@pytest.mark.parametrize("timeout_s", [0, 20], ids=["client", "script"])
+def test_a_script_is_skipped_while_another_user_can_change_it(
+    loop: Loop, worker: WorkerClient, tmp_path: Path, timeout_s: int
+) -> None:
+    script = tmp_path / "script"
+    script.write_text("exit 3")
+    refusal = Outcome(None, error=f"cannot run it as root: another user than root can change {script}")
+    for owner, outcome in ((0, Outcome(3)), (65534, refusal), (0, Outcome(3))):
+        os.chown(script, owner, 0)
+        assert run(loop, worker, Task(("/bin/sh", str(script)), timeout_s=timeout_s)) == outcome
 
 
 def test_a_hung_script_is_killed_with_all_its_children(loop: Loop, worker: WorkerClient, tmp_path: Path) -> None:

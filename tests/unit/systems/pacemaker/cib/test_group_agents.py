@@ -12,12 +12,12 @@ from typing import Any
 from xml.etree.ElementTree import Element, SubElement
 
 import pytest
-from module_utils.host.trust import find_unsafe_part
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.pacemaker.config.cib.elements import to_text
 from module_utils.systems.pacemaker.read.cli import Cli
 from module_utils.systems.pacemaker.read.summary import read_timers
-from pacemaker_simulator import Simulator
+from module_utils.trust.files import find_unsafe_part
+from node_programs import install_agent_library, read_agent
 
 BASE = {"without_fencing": "I accept that data may be lost"}
 WEB = {"name": "web", "address": "192.0.2.100/24", "unit": "nginx"}
@@ -70,7 +70,8 @@ class Pair:
     def __init__(self, directory: Path, managed: str = "true", **parameters: str) -> None:
         self.directory = directory
         self.holders = "a"
-        script = Simulator(1).check().configs["db1"]["agents"][2]["content"].replace("/run/", "$NODE.")
+        script = read_agent("check").replace("/run/", "./$NODE.")
+        install_agent_library(directory)
         for name, text in {**PROGRAMS, "check": script}.items():
             (directory / name).write_text(f"#!/bin/sh\n{text}\n")
             (directory / name).chmod(0o755)
@@ -80,7 +81,7 @@ class Pair:
         defaults["command"] = "/bin/true"
         self.variables = {f"OCF_RESKEY_{name}": value for name, value in {**defaults, **parameters}.items()}
         self.variables.update(PATH=f"{directory}:{os.defpath}", DIR=str(directory), MANAGED=managed)
-        self.variables.update(OCF_RESOURCE_INSTANCE="c:0", OCF_RESKEY_CRM_meta_interval="2000")
+        self.variables.update(OCF_ROOT=str(directory), OCF_RESOURCE_INSTANCE="c:0", OCF_RESKEY_CRM_meta_interval="2000")
         for node in "ab":
             self.run(node, "start")
 
@@ -167,8 +168,13 @@ def test_the_same_holds_for_a_cloud_address(mode: int, tmp_path: Path) -> None:
     program = tmp_path / "assign"
     program.write_text("#!/bin/sh\ntouch called\n")
     program.chmod(mode)
-    script = Simulator(1).check().configs["db1"]["agents"][3]["text"].replace("/run/", "result")
-    variables = {"OCF_RESKEY_assign_command": str(program), "OCF_RESKEY_seconds": "60"}
+    script = read_agent("cloud-address").replace("/run/", "./result")
+    install_agent_library(tmp_path)
+    variables = {
+        "OCF_ROOT": str(tmp_path),
+        "OCF_RESKEY_assign_command": f"/bin/bash {program}",
+        "OCF_RESKEY_seconds": "60",
+    }
     command = ["sh", "-c", f"sleep() {{ exit 0; }}\n{script}", "agent", "keep-route"]
     subprocess.run(command, cwd=tmp_path, env=variables, check=True, timeout=60)
     assert (tmp_path / "called").exists() == (mode == 0o755)

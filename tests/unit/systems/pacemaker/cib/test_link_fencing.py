@@ -17,6 +17,7 @@ from module_utils.systems.pacemaker.config.cib.elements import LINK_FENCE_DEVICE
 from module_utils.systems.pacemaker.config.cib.existing import find_existing_objects, list_fencing_ids
 from module_utils.systems.pacemaker.config.cib.fencing import find_unfenced_nodes
 from module_utils.systems.pacemaker.config.cib.merge import Scope, merge_cib
+from node_programs import read_agent
 from pacemaker_simulator import Simulator
 from pacemaker_variables import compose_variables
 
@@ -98,7 +99,7 @@ def test_the_link_device_does_not_count_as_the_fence_device_of_a_node() -> None:
 def test_the_agent_waits_without_a_carrier_and_never_succeeds_alone(
     action: str, devices: str | None, flags: str, expected: tuple[int, int], tmp_path: Path
 ) -> None:
-    script = Simulator(1).check().configs["db1"]["agents"][1]["content"].replace("/run/", f"{tmp_path}/")
+    script = read_agent("fence-link").replace("/run/", f"{tmp_path}/")
     level = "" if devices is None else f'<fencing-level target="db2" devices="{LINK_FENCE_DEVICE}{devices}"/>'
     programs = {"cibadmin": f"echo '{level}'", "ip": f"echo {flags}", "sleep": "echo slept"}
     for name, text in {**{name: f"#!/bin/sh\n{text}\n" for name, text in programs.items()}, "agent": script}.items():

@@ -14,7 +14,7 @@ import pytest
 from module_utils.systems.pacemaker.config.cib import elements
 from module_utils.systems.pacemaker.config.cib.export import Export
 from module_utils.systems.pacemaker.read.cli import Cli
-from pacemaker_simulator import Simulator
+from node_programs import read_agent
 
 BASE = {"without_fencing": "I accept that data may be lost", "resource_defaults": {"resource-stickiness": "INFINITY"}}
 VIP = {"name": "vip", "vip": {"address": "192.0.2.9", "device": "eth1"}}
@@ -129,7 +129,7 @@ FAKE_PROGRAMS = {
 def test_the_agent_bans_its_node_only_if_another_has_a_carrier(
     route: str, up: str, peer: str, expected: str, tmp_path: Path
 ) -> None:
-    script = Simulator(1).check().configs["db1"]["agents"][0]["content"].replace("/run/", f"{tmp_path}/")
+    script = read_agent("link").replace("/run/", f"{tmp_path}/")
     for name, text in {
         **{name: f"#!/bin/sh\n{text}\n" for name, text in FAKE_PROGRAMS.items()},
         "link": script,

@@ -20,8 +20,8 @@ from .....host.deletion import remove_tree
 from .....host.files import MAX_TEXT_BYTES, write_atomically
 from .....host.ownership import give_tree
 from .....host.paths import UnsafePathError
-from .....host.process import PATH
-from .....host.trust import describe_unsafe_files
+from .....trust.commands import PATH, describe_unsafe_command
+from .....trust.files import describe_unsafe_files
 from ...config.directives import LOAD_MODULE
 from ...config.parser import parse_config
 from ...read.config_reader import ConfigReader
@@ -63,7 +63,7 @@ def make_server_dir(parent: str | None = None) -> Iterator[str]:
 def check_program(account: Account, binary: str, config: str = "") -> None:
     """Raise UnsafePathError if root would run a server, or load a module, that another user can change."""
     modules = [path for line in parse_config(config).find_all("loadmodule") for path in line.arguments[:1]]
-    if account.uid == 0 and (reason := describe_unsafe_files([binary, *modules])):
+    if account.uid == 0 and (reason := describe_unsafe_command([binary]) or describe_unsafe_files(modules)):
         raise UnsafePathError(f"{binary} is not run as root: {reason}. Change its owner or mode")
 
 

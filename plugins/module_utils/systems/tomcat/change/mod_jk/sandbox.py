@@ -17,7 +17,8 @@ from collections.abc import Iterator, Mapping
 from .....host.files import MAX_TEXT_BYTES, read_text
 from .....host.includes import describe_unsafe_config
 from .....host.process import Run
-from .....host.trust import describe_unsafe_files
+from .....trust.commands import describe_unsafe_command
+from .....trust.files import describe_unsafe_files
 from ...config.file_set import File, read_path, write_path
 from ...config.mod_jk.types import Layout
 from ...config.ports import Listener
@@ -107,7 +108,8 @@ class Sandbox:
         """Return why root must not start Apache with these files, or ''."""
         layout = self._layout
         return (
-            describe_unsafe_files([layout["binary"], layout["data_dir"]])
+            describe_unsafe_command([layout["binary"]])
+            or describe_unsafe_files([layout["data_dir"]])
             or describe_unsafe_config(layout["main_file"], self._original, {})
             # The new files may include more.
             or describe_unsafe_config(self._to_sandbox_paths(layout["main_file"]), self._copy, {})

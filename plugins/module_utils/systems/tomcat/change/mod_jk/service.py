@@ -16,10 +16,10 @@ from .....host import systemd
 from .....host.files import hash_file, read_text
 from .....host.listeners import read_tcp_listeners
 from .....host.process import HostError, Run, poll
-from .....host.trust import format_refusal
 from .....pipeline.errors import suggest
 from .....pipeline.templates import add_header, format_mark, locate_error, mask_secrets
 from .....pipeline.types import Unmet
+from .....trust.files import format_refusal
 from ...config import ports
 from ...config.ajp_settings import hash_secret
 from ...config.file_set import File, FileSet, write_path

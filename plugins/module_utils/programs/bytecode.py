@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Keeps the compiled modules of the zipapp. Python itself compiles each module of a zip file twice, at every start.
+"""Keeps the compiled modules of a zipapp. Python itself compiles each module of a zip file twice, at every start.
 
 A file is used only if it belongs to this user, is intact, and comes from the same source and the same Python.
 Otherwise, the module is compiled. So the cache may be missing, or be deleted at any time.
@@ -11,23 +11,20 @@ from __future__ import annotations
 import marshal
 import os
 import sys
-import zlib
 from collections.abc import Sequence
 from importlib.machinery import ModuleSpec, SourceFileLoader
-from importlib.util import MAGIC_NUMBER, spec_from_file_location
+from importlib.util import MAGIC_NUMBER, source_hash, spec_from_file_location
 from types import CodeType
 from zipimport import zipimporter
-
-from .. import __version__
 
 _PACKAGE = __name__.partition(".")[0]
 
 
-def enable_cache(state_directory: str) -> None:
-    """Use a cache for all further modules of the daemon. Does nothing outside of a zipapp."""
+def enable_cache(directory: str) -> None:
+    """Use a cache for all further modules of this program. Does nothing outside of a zipapp."""
     loader: object = __spec__.loader
     if isinstance(loader, zipimporter):
-        sys.meta_path.insert(0, _Finder(os.path.join(state_directory, "bytecode")))
+        sys.meta_path.insert(0, _Finder(os.path.join(directory, "bytecode")))
 
 
 class _Finder:
@@ -52,19 +49,19 @@ class _Loader(SourceFileLoader):
         return self._archive.get_data(path)
 
     def get_code(self, _name: str) -> CodeType:
-        code = _read_code(self._cache_path)
+        source = self.get_data(self.path)
+        code = _read_code(self._cache_path, source)
         if code is None:
-            code = self.source_to_code(self.get_data(self.path), self.path)
-            _write_code(self._cache_path, code)
+            code = self.source_to_code(source, self.path)
+            _write_code(self._cache_path, source, code)
         return code
 
 
-def _build_header(path: str, body: bytes) -> bytes:
-    # The version ends in a checksum of all sources.
-    return f"{MAGIC_NUMBER.hex()} {__version__} {os.path.basename(path)} {zlib.crc32(body)}".encode()
+def _build_header(source: bytes, body: bytes) -> bytes:
+    return f"{MAGIC_NUMBER.hex()} {source_hash(source).hex()} {source_hash(body).hex()}".encode()
 
 
-def _read_code(path: str) -> CodeType | None:
+def _read_code(path: str, source: bytes) -> CodeType | None:
     try:
         with open(os.open(path, os.O_RDONLY | os.O_NOFOLLOW | os.O_NONBLOCK), "rb", buffering=0) as file:
             status = os.fstat(file.fileno())
@@ -73,17 +70,18 @@ def _read_code(path: str) -> CodeType | None:
             header, _newline, body = file.read().partition(b"\n")
     except OSError:
         return None
-    return marshal.loads(body) if header == _build_header(path, body) else None  # noqa: S302 - only this user can write the file
+    return marshal.loads(body) if header == _build_header(source, body) else None  # noqa: S302 - only this user can write the file
 
 
-def _write_code(path: str, code: CodeType) -> None:
+def _write_code(path: str, source: bytes, code: CodeType) -> None:
     body = marshal.dumps(code)
     try:
         if not os.path.isdir(os.path.dirname(path)):
             os.mkdir(os.path.dirname(path), 0o700)
+            os.chmod(os.path.dirname(path), 0o700)  # The umask of keepalived takes the x away.
         if os.path.lexists(path):
             os.unlink(path)
         with open(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as file:
-            file.write(_build_header(path, body) + b"\n" + body)
+            file.write(_build_header(source, body) + b"\n" + body)
     except OSError:
         return  # the next start compiles it again

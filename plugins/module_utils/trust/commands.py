@@ -1,0 +1,195 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Decides whether root may run a command. SECURITY.md has the rule, and says what it cannot see."""
+
+from __future__ import annotations
+
+import errno
+import os
+import pwd
+from collections.abc import Iterator, Sequence
+
+from .files import Evidence, find_unsafe_part
+from .launchers import CODE_VARIABLES, HAS_OPERAND, INTERPRETERS, TAKES_CODE, WRAPPERS, normalize_name, split_options
+from .shell_text import list_commands, split_words
+
+#: as systemd sets it
+PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+#: of programs that start each other
+_MAX_DEPTH = 30
+
+
+def is_root(user: str) -> bool:
+    """Return whether a name or a number means root. An unknown user does not."""
+    if user.isdecimal():
+        return int(user) == 0
+    try:
+        return pwd.getpwnam(user).pw_uid == 0
+    except KeyError:
+        return False
+
+
+def describe_unsafe_command(
+    command: Sequence[str], directory: str = "/", *, search_path: str = PATH, evidence: Evidence | None = None
+) -> str:
+    """Return why root must not run a command in a directory, or ''. Without root, it is always ''.
+
+    With an empty ``search_path``, a program without a path is not looked up: only what it starts is judged.
+    The text has no argument of the command, which may be a secret.
+    """
+    if os.getuid() != 0:
+        return ""
+    try:
+        # Each file is judged before the reader opens it.
+        for path in _Reader(directory, search_path).list_files(command):
+            if part := find_unsafe_part(path, evidence):
+                return f"another user than root can change {part}"
+    except OSError as error:
+        return f"its files cannot be checked: {error.strerror}"
+    return ""
+
+
+def parse_first_line(script: bytes) -> list[str]:
+    """Return the interpreter of a script, and its one argument if it has one. See execve(2)."""
+    line = script.partition(b"\n")[0].partition(b"\0")[0]
+    return [os.fsdecode(word) for word in line[2:].strip().split(maxsplit=1)] if line.startswith(b"#!") else []
+
+
+def _read_first_line(path: str) -> list[str]:
+    if not os.path.isfile(path):
+        return []
+    with open(path, "rb") as file:
+        return parse_first_line(file.read(256))
+
+
+class _Reader:
+    """Follows a command from program to program. Each method yields the paths of the code that root runs."""
+
+    def __init__(self, directory: str, search_path: str, depth: int = 0) -> None:
+        self._directory = directory
+        self._search_path = search_path
+        self._depth = depth
+
+    def list_files(self, command: Sequence[str]) -> Iterator[str]:
+        if self._depth > _MAX_DEPTH:
+            raise OSError(errno.ELOOP, "too many programs start each other")
+        if not command:
+            return
+        program, *arguments = command
+        names = [normalize_name(program)]
+        if candidates := self._search(program, os.X_OK):
+            yield from candidates
+            path = candidates[-1]
+            if interpreter := _read_first_line(path):
+                yield from self._start([self._locate(interpreter[0]), *interpreter[1:], path, *arguments])
+            names.append(normalize_name(os.path.realpath(path)))
+        name = next((name for name in names if name in WRAPPERS or name in INTERPRETERS), names[0])
+        if name in WRAPPERS:
+            yield from self._read_wrapper(name, arguments)
+        elif name in INTERPRETERS:
+            yield from self._read_interpreter(name, arguments)
+        elif name == "ip" and "exec" in arguments:
+            yield from self._start(arguments[arguments.index("exec") + 2 :])
+
+    def _start(self, command: Sequence[str]) -> Iterator[str]:
+        """As in a new process, a change of the directory ends with that command."""
+        return _Reader(self._directory, self._search_path, self._depth + 1).list_files(command)
+
+    def _locate(self, path: str) -> str:
+        return os.path.join(self._directory, path)
+
+    def _search(self, name: str, mode: int) -> list[str]:
+        """Return each path at which a program is looked for, up to the one that has it."""
+        if "/" in name:
+            return [self._locate(name)]
+        if not self._search_path:
+            return []
+        paths = []
+        for directory in self._search_path.split(":"):
+            paths.append(self._locate(os.path.join(directory, name)))
+            if os.path.isfile(paths[-1]) and os.access(paths[-1], mode):
+                break
+        return paths
+
+    def _read_wrapper(self, name: str, arguments: Sequence[str]) -> Iterator[str]:
+        options, command = split_options(arguments, WRAPPERS[name])
+        starts_shell = name in ("su", "runuser") and "user" not in dict(options)
+        if starts_shell:
+            options += [("user", user) for user in command[:1]]
+        elif name == "chroot" and command:
+            yield self._locate(command[0])
+        if starts_shell or name in HAS_OPERAND:
+            more, command = split_options(command[1:], WRAPPERS[name])
+            options += more
+        values = dict(options)
+        user = values.get("user", "root").lstrip("#").partition(":")[0]
+        if user and "$" not in user and not is_root(user):
+            return
+        yield from self._read_options(options)
+        if "words" in values:
+            yield from self._read_wrapper(name, [*split_words(values["words"].replace("\\_", " ")), *command])
+        elif "shell" in values:
+            yield from self._read_text(values["shell"], command)
+        elif starts_shell:
+            yield from self._read_interpreter("sh", command)
+        else:
+            yield from self._read_variables(command)
+            yield from self._start(command)
+
+    def _read_interpreter(self, name: str, arguments: Sequence[str]) -> Iterator[str]:
+        options, operands = split_options(arguments, INTERPRETERS[name])
+        yield from self._read_options(options)
+        if name == "python" and "code" in dict(options) and ("flag", "-I") not in options and self._search_path:
+            yield self._directory  # It looks for modules there.
+        if not operands or name in TAKES_CODE or {"code", "script"} & dict(options).keys():
+            return
+        if name == "sh" and ("flag", "-c") in options:
+            yield from self._read_text(operands[0], operands[1:])
+            return
+        script = self._locate(operands[0])
+        yield script
+        if os.path.isdir(script):
+            for entry in sorted(os.listdir(script)):
+                yield from self._start([f"{script}/{entry}"])
+        elif name == "sh" and not os.path.exists(script):
+            yield from self._search(operands[0], os.R_OK)
+        elif name == "node" and options and "/" not in operands[0]:
+            # That was the value of one of its many options.
+            yield from self._read_interpreter(name, operands[1:])
+
+    def _read_options(self, options: Sequence[tuple[str, str]]) -> Iterator[str]:
+        for meaning, value in options:
+            if meaning == "directory":
+                self._directory = self._locate(value)
+            elif meaning == "variable":
+                yield from self._read_variables([value])
+            elif meaning == "script":
+                yield self._locate(value)
+            elif meaning == "library":
+                yield from map(self._locate, value.split(":"))
+
+    def _read_variables(self, words: list[str]) -> Iterator[str]:
+        """Take each NAME=VALUE off the start of ``words``."""
+        while words and "=" in words[0].partition("/")[0]:
+            name, _equals, value = words.pop(0).partition("=")
+            if name == "PATH":
+                if value == PATH and not self._search_path:
+                    continue
+                value = value.replace("${PATH}", "$PATH").replace("$PATH", self._search_path or PATH)
+                self._search_path = value or "."
+            if name in CODE_VARIABLES:
+                yield from map(self._locate, value.replace(" /", ":/").split(":"))
+
+    def _read_text(self, text: str, parameters: Sequence[str]) -> Iterator[str]:
+        for words in list_commands(text, parameters):
+            if words[0] == "export":
+                del words[0]
+            yield from self._read_variables(words)
+            if words[:1] == ["cd"]:
+                self._directory = self._locate(words[-1])
+            elif words[:1] in (["."], ["source"]):
+                yield from self._read_interpreter("sh", words[1:])
+            elif words[:1] == ["eval"]:
+                yield from self._start(["sh", "-c", " ".join(words[1:])])
+            else:
+                yield from self._start(words[1:] if words[:1] == ["exec"] else words)

@@ -1,0 +1,159 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Many spellings by which root would run a user's file, and many in which that file is only data."""
+
+from __future__ import annotations
+
+import itertools
+import shlex
+import subprocess
+from pathlib import Path
+
+import pytest
+from module_utils.host.unit_commands import describe_unsafe_commands
+from module_utils.systems.keepalived.config.parser import parse_config
+from module_utils.systems.keepalived.read.scripts import check_scripts
+from module_utils.trust.commands import describe_unsafe_command
+from module_utils.trust.launchers import INTERPRETERS
+
+pytestmark = pytest.mark.needs_root
+
+#: A user owns APP, and root owns SAFE.
+SETUP = """umask 022; mkdir app safe; cd safe
+echo '#!/bin/sh' | tee APP/x plain node1-check.sh >/dev/null
+ln -s /usr/bin/python3 APP/python; ln -s /bin/sh my-shell; ln -s APP/x link
+echo '#!APP/python' >venv; echo '#! SAFE/venv' >nested; echo '#!/bin/sh APP/x' >argument
+echo '#!/usr/bin/env -S nice APP/python -u' >split; echo '#!SAFE/loop' >loop
+chmod +x * APP/x; chown 65534 APP"""
+WRAPPERS = [
+    "",
+    *"""/usr/bin/env | env -i - A=b | env -uA -- | timeout 5 | timeout -s KILL -k1 5s | timeout --sig KILL -- 5
+    | nice -n -5 | ionice -c3 -n 7 | chrt -f 1 | taskset -c 0 | nohup | setsid -fw | stdbuf -oL -e 0 | busybox env
+    | flock -w 3 APP/lock | sudo -n A=b | sudo -u #0 | runuser -u root -- | setpriv --reuid=0 | time -o APP/x
+    | xargs -n 1 | ip netns exec a | systemd-run -u a --wait | /lib64/ld-linux-x86-64.so.2 | chroot / | unshare -n
+    | sh -c 'exec "$@"' sh | SAFE/steadfast-check a.service | nice -5""".split("|"),
+]
+UNSAFE = r"""APP/x
+APP/missing
+SAFE/../app/x
+SAFE/link
+SAFE/venv
+SAFE/nested
+SAFE/argument
+SAFE/split
+SAFE/my-shell APP/x
+/bin/sh APP/x
+/bin/bash -euo pipefail +x -- APP/x
+/bin/bash --norc -O extglob APP/x
+/bin/bash --rcfile APP/x -i
+/bin/sh -c APP/x
+/bin/sh -ec 'true && A=1 exec 2>&1 "APP/x" | cat'
+/bin/sh -c 'if [ "$(APP/x)" ]; then :; fi'
+/bin/sh -c '. APP/x'
+/bin/sh -c 'cd APP; ./x'
+/bin/sh -c '"$0"' APP/x
+/bin/sh -c 'export PATH=APP:$PATH; x'
+/bin/sh -c 'eval "sh APP/x"'
+/usr/bin/python3.11 -u -W ignore -Xdev APP/x
+/usr/bin/python3 APP
+/usr/bin/perl -w -Mstrict APP/x
+/usr/bin/perl -IAPP SAFE/plain
+/usr/bin/gawk -F : -f APP/x
+/usr/bin/java -Xmx1g -Dpath=1 -jar APP/x
+/usr/bin/java -cp SAFE:APP/x Main
+/usr/bin/node --title a APP/x
+env -S 'sh APP/x'
+env -C APP sh x
+env -C APP python3 -m x
+env PATH=APP x
+env LD_PRELOAD=APP/x /bin/true
+env PYTHONPATH=APP SAFE/plain
+flock SAFE/lock -c APP/x
+su -c APP/x
+su - root -c APP/x
+su root APP/x""".splitlines()
+SAFE = r"""SAFE/plain APP/x
+SAFE/node1-check.sh APP/x
+/usr/bin/test -x APP/x
+/bin/sh SAFE/plain -c APP/x
+/bin/sh SAFE/venv
+/bin/sh -c 'grep ";APP/x" APP/x >APP/log; <APP/x cat # ; APP/x'
+/bin/sh -c 'cat "$0"' APP/x
+/usr/bin/python3 SAFE/plain APP/x
+/usr/bin/python3 -m json.tool APP/x
+/usr/bin/perl -ne print APP/x
+/usr/bin/awk /tmp/ APP/x
+/usr/bin/java -jar SAFE/plain APP/x
+env CONFIG=APP/x SAFE/plain
+sudo -u nobody APP/x
+runuser -u nobody -- sh APP/x
+su - nobody -c APP/x
+setpriv --reuid=65534 APP/x""".splitlines()
+
+
+@pytest.fixture(scope="module")
+def tree(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    directory = tmp_path_factory.mktemp("tree")
+    subprocess.run(["sh", "-ec", fill(SETUP, directory)], cwd=directory, check=True, timeout=60)
+    return directory
+
+
+def fill(text: str, tree: Path) -> str:
+    return text.replace("APP", f"{tree}/app").replace("SAFE", f"{tree}/safe")
+
+
+def ask(command: str, tree: Path) -> str:
+    return describe_unsafe_command(shlex.split(fill(command, tree)))
+
+
+@pytest.mark.parametrize("command", UNSAFE)
+def test_the_code_of_a_user_is_found_behind_each_wrapper(tree: Path, command: str) -> None:
+    assert [wrapper for wrapper in WRAPPERS if not ask(f"{wrapper} {command}", tree).endswith("/app")] == []
+
+
+@pytest.mark.parametrize("command", SAFE)
+def test_data_and_the_commands_of_other_users_stay_allowed(tree: Path, command: str) -> None:
+    assert [wrapper for wrapper in WRAPPERS if ask(f"{wrapper} {command}", tree)] == []
+
+
+def test_no_pair_of_wrappers_hides_a_script(tree: Path) -> None:
+    assert [pair for pair in itertools.product(WRAPPERS, repeat=2) if not ask(f"{' '.join(pair)} APP/x", tree)] == []
+
+
+def test_each_interpreter_shows_its_script(tree: Path) -> None:
+    assert [name for name in INTERPRETERS if not ask(f"{name} -f APP/x", tree)] == []
+
+
+def test_what_cannot_be_followed_is_not_run(tree: Path) -> None:
+    assert "cannot be checked" in ask("SAFE/loop", tree)
+
+
+@pytest.mark.parametrize(
+    ("unit", "is_safe"),
+    [
+        ("ExecStop=-/bin/sh \\\n APP/x", False),
+        ("WorkingDirectory=APP\nExecStart=@/bin/sh name x", False),
+        ("User=nobody\nExecStartPre=+APP/x", False),
+        ("User=nobody\nPermissionsStartOnly=true\nExecStartPre=APP/x", False),
+        ("User=nobody\nExecStart=APP/x", True),
+        ("ExecStart=APP/x\nExecStart=\nExecStart=SAFE/plain APP/x", True),
+    ],
+)
+def test_the_commands_of_a_unit(tree: Path, unit: str, is_safe: bool) -> None:
+    assert (not describe_unsafe_commands(fill(unit, tree))) == is_safe
+
+
+@pytest.mark.parametrize(
+    "block",
+    [
+        "vrrp_script a {\nscript \"/bin/sh 'APP/x'\"\nuser root\n}",
+        'vrrp_script a {\nscript "SAFE/steadfast-check a /bin/sh APP/x"\nuser root\n}',
+        'vrrp_script a {\nscript "SAFE/steadfast-run cloud id=a user=root -- /bin/true + SAFE/venv"\n}',
+        'vrrp_instance a {\nnotify_master "/bin/sh APP/x" root\n}',
+        'global_defs {\nscript_user nobody\nstartup_script "/bin/sh APP/x"\n}',
+        'virtual_server 192.0.2.1 80 {\nMISC_CHECK {\nmisc_path "/bin/sh APP/x"\nuser root\n}\n}',
+    ],
+)
+def test_each_kind_of_script_in_keepalived_conf(tree: Path, block: str) -> None:
+    findings = check_scripts(lambda _command: (0, "", ""), parse_config(fill(block, tree), "keepalived.conf"))
+    assert [finding.subject for finding in findings if finding.rule == "root-command-unsafe"] == [f"{tree}/app"]
