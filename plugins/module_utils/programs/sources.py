@@ -17,6 +17,8 @@ PACKAGE = "module_utils"
 Sources = dict[str, bytes]
 
 _DIRECTORY = os.path.dirname(os.path.dirname(__file__))
+#: the zip file or the directory that has this package
+PROGRAM_PATH = os.path.dirname(os.path.abspath(_DIRECTORY))
 _RELATIVE_IMPORT = re.compile(r"(?m)^ *from (\.+)([\w.]*) import (\([^)]*\)|[\w, ]+)")
 
 

@@ -139,8 +139,10 @@ class _Reader:
     def _read_interpreter(self, name: str, arguments: Sequence[str]) -> Iterator[str]:
         options, operands = split_options(arguments, INTERPRETERS[name])
         yield from self._read_options(options)
-        if name == "python" and "code" in dict(options) and ("flag", "-I") not in options and self._search_path:
-            yield self._directory  # It looks for modules there.
+        # Python looks for modules beside its script, or else in the working directory.
+        has_local_modules = name == "python" and ("flag", "-I") not in options
+        if has_local_modules and "code" in dict(options) and self._search_path:
+            yield self._directory
         if not operands or name in TAKES_CODE or {"code", "script"} & dict(options).keys():
             return
         if name == "sh" and ("flag", "-c") in options:
@@ -148,6 +150,8 @@ class _Reader:
             return
         script = self._locate(operands[0])
         yield script
+        if has_local_modules:
+            yield os.path.dirname(os.path.realpath(script))
         if os.path.isdir(script):
             for entry in sorted(os.listdir(script)):
                 yield from self._start([f"{script}/{entry}"])

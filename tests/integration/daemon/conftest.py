@@ -44,9 +44,9 @@ def cluster(tmp_path: Path) -> Iterator[Cluster]:
 @pytest.fixture
 def last_version(tmp_path: Path) -> dict[str, str]:
     """The environment in which a node starts the daemon of the last version."""
-    directory = tmp_path / "last-version"
+    directory = tmp_path / "last-version" / "module_utils"
     with tarfile.open(LAST_VERSION) as archive:
         archive.extractall(directory)
     (directory / "heartbeat").rename(directory / "daemon")
     (directory / "daemon" / "__main__.py").rename(directory / "daemon" / "hbctl.py")
-    return {"PYTHONPATH": str(directory)}
+    return {"PYTHONPATH": str(directory.parent)}

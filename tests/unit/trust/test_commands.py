@@ -124,6 +124,13 @@ def test_each_interpreter_shows_its_script(tree: Path) -> None:
     assert [name for name in INTERPRETERS if not ask(f"{name} -f APP/x", tree)] == []
 
 
+def test_python_would_import_from_a_shared_directory(tmp_path: Path) -> None:
+    tmp_path.chmod(0o1777)
+    (tmp_path / "script").touch(0o644)
+    assert describe_unsafe_command(["python3", f"{tmp_path}/script"])
+    assert not describe_unsafe_command(["python3", "-I", f"{tmp_path}/script"])
+
+
 def test_what_cannot_be_followed_is_not_run(tree: Path) -> None:
     assert "cannot be checked" in ask("SAFE/loop", tree)
 

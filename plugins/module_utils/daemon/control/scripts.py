@@ -8,7 +8,7 @@ import os
 import sys
 from typing import TYPE_CHECKING, Any, Callable, NamedTuple
 
-from ...programs.sources import PACKAGE
+from ...programs.sources import PACKAGE, PROGRAM_PATH
 from ..host.process.hooks import INTERNAL, OWN_EVENTS
 from ..protocol.effects import Level
 from ..protocol.message import Message
@@ -88,9 +88,8 @@ class Scripts:
             self._hooks.handle_message(message)
             return
         tool = ("tool", *self._options, "--relayed", f"hb_{message.kind}", message.get("nodelist").replace("\0", ""))
-        program = os.path.abspath(os.path.join(__file__, "../../../.."))  # a directory, or the zipapp
         module = f"{PACKAGE}.daemon.hbctl"
-        self._hooks.run(f"hb_{message.kind}", (sys.executable, "-m", module, *tool), {"PYTHONPATH": program})
+        self._hooks.run(f"hb_{message.kind}", (sys.executable, "-m", module, *tool), {"PYTHONPATH": PROGRAM_PATH})
 
     def notify_takeover(self, request: Request, get_dialect: Callable[[], object]) -> None:
         """Call ``rc.d/hb_takeover`` when an operator requests a takeover.

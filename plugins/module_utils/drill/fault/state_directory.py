@@ -9,6 +9,7 @@ import stat
 import sys
 from dataclasses import dataclass
 
+from ...trust.files import describe_unsafe_files
 from .model import FaultError
 from .types import StateDirectoryFacts
 
@@ -47,6 +48,8 @@ class StateDirectory:
         status = os.lstat(self.path)
         if not stat.S_ISDIR(status.st_mode) or status.st_uid != os.geteuid() or status.st_mode & 0o022:
             raise FaultError(f"{self.path} must be a directory that only its owner, uid {os.geteuid()}, can write to.")
+        if reason := describe_unsafe_files([self.path]):
+            raise FaultError(f"root runs a program in {self.path}, and {reason}. Choose another directory")
 
     def get_program_path(self, fault_id: str) -> str:
         """Return the path of the packed program of a fault."""

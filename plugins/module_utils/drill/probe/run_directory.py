@@ -20,6 +20,7 @@ import time
 from collections.abc import Mapping
 from typing import Optional
 
+from ...trust.files import describe_unsafe_files
 from .agent import SAMPLES, SPEC, STATE, RunState, read_back_writes, remove_directory
 from .payload import build_payload
 from .spec import RunOptions, RunSpec, parse_run
@@ -154,6 +155,8 @@ class RunDirectory:
         # Another user may have created this path in /var/tmp first, and could then replace the program.
         if not stat.S_ISDIR(status.st_mode) or status.st_uid != os.geteuid() or status.st_mode & 0o022:
             raise RunError(f"{self.base} must be a directory that only its owner, uid {os.geteuid()}, can write to")
+        if reason := describe_unsafe_files([self.base]):
+            raise RunError(f"root runs a program in {self.base}, and {reason}. Choose another directory")
 
     def _spawn_agent(self, lock: int) -> None:
         with open(os.path.join(self.path, LOG), "wb") as log:

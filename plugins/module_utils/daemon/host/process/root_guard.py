@@ -13,7 +13,7 @@ import shlex
 import sys
 from collections.abc import Sequence
 
-from ....programs.sources import collect_sources
+from ....programs.sources import PROGRAM_PATH, collect_sources
 from ....trust.files import describe_unsafe_files
 
 #: The output of a task begins like this if its command was not run.
@@ -38,17 +38,28 @@ class RootGuard:
         self._is_written = False
 
     def wrap(self, argv: Sequence[str], *, keeps_output: bool) -> tuple[str, ...]:
-        """Return the arguments of a task with the question in front of its command. Raises OSError."""
+        """Return the arguments of a task with the question in front of its command."""
         start = argv.index("--") + 1 if argv[0] == "systemd-run" else 0
         command = argv[start:]
         if command[0] in _SYSTEM_TOOLS:
             return tuple(argv)
-        if not (self._is_written and os.path.isdir(self._directory)):
-            self._write_rule()
-        rule = shlex.join([sys.executable, "-IS", self._directory])
-        script = _SCRIPT.format(rule=rule, not_run=NOT_RUN, redirection="" if keeps_output else ">/dev/null 2>&1")
-        name = hashlib.sha256(os.fsencode(shlex.join(command))).hexdigest()[:16]
-        return (*argv[:start], "/bin/sh", "-c", script, f"{self._directory}/{name}.approval", *command)
+        rule, approval = self._find_rule(hashlib.sha256(os.fsencode(shlex.join(command))).hexdigest()[:16])
+        script = _SCRIPT.format(
+            rule=shlex.join([sys.executable, "-IS", *rule]),
+            not_run=NOT_RUN,
+            redirection="" if keeps_output else ">/dev/null 2>&1",
+        )
+        return (*argv[:start], "/bin/sh", "-c", script, approval, *command)
+
+    def _find_rule(self, name: str) -> tuple[list[str], str]:
+        """Return the arguments for Python, and the path of an approval."""
+        try:
+            if not (self._is_written and os.path.isdir(self._directory)):
+                self._write_rule()
+        except OSError:  # The directory is full, or was removed. Then each task asks the zipapp.
+            code = f"import sys; sys.path.insert(0, {PROGRAM_PATH!r})\n{self._sources['__main__.py'].decode()}"
+            return ["-c", code], f"{os.devnull}/none"
+        return [self._directory], f"{self._directory}/{name}.approval"
 
     def _write_rule(self) -> None:
         self._is_written = False

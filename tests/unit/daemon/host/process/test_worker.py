@@ -75,10 +75,12 @@ def test_a_program_that_is_not_there_is_an_outcome(loop: Loop, worker: WorkerCli
 
 
 @pytest.mark.needs_root
-@pytest.mark.parametrize("timeout_s", [0, 20], ids=["client", "script"])
+@pytest.mark.parametrize(("timeout_s", "has_directory"), [(0, True), (20, True), (20, False)])
 def test_a_script_is_skipped_while_another_user_can_change_it(
-    loop: Loop, worker: WorkerClient, tmp_path: Path, timeout_s: int
+    loop: Loop, worker: WorkerClient, tmp_path: Path, timeout_s: int, has_directory: bool
 ) -> None:
+    if not has_directory:
+        (tmp_path / "trust").touch()
     script = tmp_path / "script"
     script.write_text("exit 3")
     refusal = Outcome(None, error=f"cannot run it as root: another user than root can change {script}")
