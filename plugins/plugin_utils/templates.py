@@ -95,7 +95,7 @@ class Renderer:
         content = add_header(text, [format_mark(template.role)], template.comment_style)
         file = RenderedFile(path=path, template=name, text=text, content=content)
         extra = str(self._role_variables.get(f"{template.role}_unit_extra", ""))
-        if _IS_UNIT.search(path) and (name != template.name or "Exec" in extra):
+        if _IS_UNIT.search(path) and (name != template.name or re.search("Exec|Environment|WorkingDirectory", extra)):
             self.units.append(file)
         return file
 

@@ -10,7 +10,16 @@ import pwd
 from collections.abc import Iterator, Sequence
 
 from .files import Evidence, find_unsafe_part
-from .launchers import CODE_VARIABLES, HAS_OPERAND, INTERPRETERS, TAKES_CODE, WRAPPERS, normalize_name, split_options
+from .launchers import (
+    CODE_VARIABLES,
+    HAS_OPERAND,
+    INTERPRETERS,
+    PROPERTIES,
+    TAKES_CODE,
+    WRAPPERS,
+    normalize_name,
+    split_options,
+)
 from .shell_text import list_commands, split_words
 
 #: as systemd sets it
@@ -27,6 +36,13 @@ def is_root(user: str) -> bool:
         return pwd.getpwnam(user).pw_uid == 0
     except KeyError:
         return False
+
+
+def select_root_part(command: Sequence[str], user: str) -> Sequence[str]:
+    """Return what root may run of a user's command: all for root, and otherwise what begins with sudo or doas."""
+    if is_root(user):
+        return command
+    return next((command[start:] for start, word in enumerate(command) if normalize_name(word) in ("sudo", "doas")), ())
 
 
 def describe_unsafe_command(
@@ -118,18 +134,24 @@ class _Reader:
             options += [("user", user) for user in command[:1]]
         elif name == "chroot" and command:
             yield self._locate(command[0])
+        elif name == "systemd-run":
+            properties = [value.partition("=") for _meaning, value in options]
+            options += [(PROPERTIES[key], value) for key, _equals, value in properties if key in PROPERTIES]
         if starts_shell or name in HAS_OPERAND:
             more, command = split_options(command[1:], WRAPPERS[name])
             options += more
         values = dict(options)
         user = values.get("user", "root").lstrip("#").partition(":")[0]
         if user and "$" not in user and not is_root(user):
+            yield from self._start(select_root_part(command, user))
             return
         yield from self._read_options(options)
         if "words" in values:
             yield from self._read_wrapper(name, [*split_words(values["words"].replace("\\_", " ")), *command])
         elif "shell" in values:
             yield from self._read_text(values["shell"], command)
+        elif "script" in values:
+            yield from self._start([values["script"], *command])
         elif starts_shell:
             yield from self._read_interpreter("sh", command)
         else:

@@ -70,7 +70,10 @@ def describe_unsafe_files(paths: Iterable[str]) -> str:
 
 def format_refusal(action: str, reason: str) -> str:
     """Return the error of a plan. ``reason`` is from ``describe_unsafe_files`` or ``describe_unsafe_command``."""
-    return f"{action} as root, and {reason}. Use a copy that only root can change, or let only root change that path"
+    return (
+        f"{action} as root, and {reason}. Use a copy that only root can change. "
+        "If no other user needs that path, give it to root, without the right to write for group and others"
+    )
 
 
 def _is_sticky(status: os.stat_result) -> bool:

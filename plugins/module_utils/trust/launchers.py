@@ -36,11 +36,13 @@ WRAPPERS: dict[str, Meanings] = {
     "flock": {"value": "-w --wait --timeout -E --conflict-exit-code", "shell": "-c --command"},
     "ionice": {"value": "-c --class -n --classdata"},
     "ld.so": {"value": "--argv0", "library": "--library-path --preload --audit"},
+    "linux": {},  # linux32 and linux64
     "nice": {"value": "-n --adjustment"},
     "nohup": {},
     "nsenter": {"value": "-t --target -G --setgid", "user": "-S --setuid"},
     "prlimit": {},
     "runuser": _SU,
+    "setarch": {},
     "setpriv": {
         "value": "--ruid --euid --rgid --egid --regid --groups --inh-caps --ambient-caps --bounding-set --securebits "
         "--pdeathsig --selinux-label --apparmor-profile",
@@ -48,6 +50,12 @@ WRAPPERS: dict[str, Meanings] = {
     },
     "setsid": {},
     "sg": {"shell": "-c"},
+    "start-stop-daemon": {
+        "value": "-p --pidfile -n --name -u --user -g --group -N --nicelevel -k --umask -O --output",
+        "user": "-c --chuid",
+        "directory": "-d --chdir",
+        "script": "-x --exec -a --startas",
+    },
     "stdbuf": {"value": "-i --input -o --output -e --error"},
     "steadfast-check": {},
     "su": _SU,
@@ -70,8 +78,10 @@ WRAPPERS: dict[str, Meanings] = {
     "unshare": {"value": "-G --setgid --propagation", "user": "-S --setuid", "directory": "-w --wd"},
     "xargs": {"value": "-a --arg-file -d --delimiter -E -I -L -n --max-args -P --max-procs -s --max-chars"},
 }
+#: of systemd-run -> its meaning
+PROPERTIES = {"Environment": "variable", "EnvironmentFile": "library", "User": "user", "WorkingDirectory": "directory"}
 #: the wrappers with one operand before their command
-HAS_OPERAND = ("chroot", "chrt", "faketime", "flock", "sg", "steadfast-check", "taskset", "timeout")
+HAS_OPERAND = ("chroot", "chrt", "faketime", "flock", "setarch", "sg", "steadfast-check", "taskset", "timeout")
 INTERPRETERS: dict[str, Meanings] = {
     "awk": {"value": "-F -v --assign", "script": "-f --file -E --exec", "library": "-i --include -l --load"},
     "expect": {"value": "-c", "script": "-f -b"},
@@ -136,7 +146,7 @@ def split_options(arguments: Sequence[str], meanings: Meanings) -> tuple[list[tu
 
 def _split_word(word: str, known: dict[str, str]) -> list[tuple[str, str]]:
     """Return each option in a word such as ``-euo`` or ``--sig=KILL``, with the value that the word gives it."""
-    if word in known:
+    if word in known or word == "--start":  # That is no short form of --startas.
         return [(word, "")]
     if word.startswith("--"):
         name, _equals, value = word.partition("=")

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import os
 import re
 import shlex
 from collections.abc import Iterator, Sequence
@@ -12,6 +13,7 @@ from collections.abc import Iterator, Sequence
 _KEYWORDS = ("!", "{", "command", "do", "elif", "else", "exec", "if", "then", "until", "while")
 _GRAMMAR = r"""(?sx)
     \#[^\n]*
+    | \[\[ (?: (?!\$\() . )*? \]\]
     | (?P<redirection> \d*[<>]+&? | &> )
     | (?P<separator> [;&|()`\n] )
     | (?P<word> (?: \\. | '[^']*' | "(?:\\.|[^"\\])*" | [^\s;&|()`<>'"\\] )+ )
@@ -47,4 +49,4 @@ def _expand_word(word: str, parameters: Sequence[str]) -> Sequence[str]:
         return parameters[1:]
     for number, value in enumerate(parameters):
         word = word.replace(f"${number}", value)
-    return [word]
+    return [os.path.expanduser(word)]

@@ -69,6 +69,12 @@ env PATH=APP x
 env LD_PRELOAD=APP/x /bin/true
 env PYTHONPATH=APP SAFE/plain
 flock SAFE/lock -c APP/x
+/bin/sh -c ~root/..APP/x
+/bin/bash -c '[[ $(APP/x) ]]'
+linux64 APP/x
+start-stop-daemon --start --exec /bin/sh -- APP/x
+runuser -u nobody -- sudo -n APP/x
+systemd-run -p WorkingDirectory=APP sh x
 su -c APP/x
 su - root -c APP/x
 su root APP/x""".splitlines()
@@ -85,6 +91,8 @@ SAFE/node1-check.sh APP/x
 /usr/bin/awk /tmp/ APP/x
 /usr/bin/java -jar SAFE/plain APP/x
 env CONFIG=APP/x SAFE/plain
+/bin/bash -c '[[ -f APP/x && APP/x -nt /bin/sh ]]'
+systemd-run -p User=nobody APP/x
 sudo -u nobody APP/x
 runuser -u nobody -- sh APP/x
 su - nobody -c APP/x
@@ -142,7 +150,14 @@ def test_what_cannot_be_followed_is_not_run(tree: Path) -> None:
         ("WorkingDirectory=APP\nExecStart=@/bin/sh name x", False),
         ("User=nobody\nExecStartPre=+APP/x", False),
         ("User=nobody\nPermissionsStartOnly=true\nExecStartPre=APP/x", False),
-        ("User=nobody\nExecStart=APP/x", True),
+        ("EnvironmentFile=-APP/env\nExecStart=/bin/true", False),
+        ('Environment="PYTHONPATH=APP"\nExecStart=/bin/true', False),
+        ("Environment=A=APP/x\nExecStart=/bin/sh ${A}", False),
+        ("ExecStart=/bin/true ; APP/x", False),
+        ("ExecStart=/bin/sh SAFE/../\\x61pp/x", False),
+        ("ExecStart=/bin/sh %E/..APP/x", False),
+        ("Environment=DATA=APP/x\nExecStart=SAFE/plain $DATA", True),
+        ("User=nobody\nEnvironmentFile=APP/env\nExecStart=APP/x", True),
         ("ExecStart=APP/x\nExecStart=\nExecStart=SAFE/plain APP/x", True),
     ],
 )
@@ -156,6 +171,7 @@ def test_the_commands_of_a_unit(tree: Path, unit: str, is_safe: bool) -> None:
         "vrrp_script a {\nscript \"/bin/sh 'APP/x'\"\nuser root\n}",
         'vrrp_script a {\nscript "SAFE/steadfast-check a /bin/sh APP/x"\nuser root\n}',
         'vrrp_script a {\nscript "SAFE/steadfast-run cloud id=a user=root -- /bin/true + SAFE/venv"\n}',
+        'vrrp_script a {\nscript "/usr/bin/sudo -n APP/x"\nuser nobody\n}',
         'vrrp_instance a {\nnotify_master "/bin/sh APP/x" root\n}',
         'global_defs {\nscript_user nobody\nstartup_script "/bin/sh APP/x"\n}',
         'virtual_server 192.0.2.1 80 {\nMISC_CHECK {\nmisc_path "/bin/sh APP/x"\nuser root\n}\n}',

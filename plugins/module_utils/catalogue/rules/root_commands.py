@@ -7,26 +7,30 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Any, Optional
 
-from ...trust.commands import describe_unsafe_command
+from ...trust.commands import describe_unsafe_command, is_root, select_root_part
 from ..facts import Facts
 from ..finding import Finding, Stake
 from ..rule import Rule
 
-_COPY = "a copy of the script in /usr/local/sbin, with an interpreter of the system. Or let only root change that path"
+_COPY = (
+    "a copy of the script in /usr/local/sbin, with an interpreter of the system. "
+    "If no other user needs that path, give it to root, without the right to write for group and others"
+)
 
 
 def check_root_command(
-    name: str, command: Sequence[str], location: str = "", *, has_user: bool = False, stake: Optional[Stake] = None
+    name: str, command: Sequence[str], location: str = "", *, user: str = "", stake: Optional[Stake] = None
 ) -> list[Finding]:
     """Return a finding if root must not run a command.
 
-    ``name`` is such as ``the health check of web``. ``has_user``: whether the operator can give it another user.
+    ``name`` is such as ``the health check of web``. ``user`` is its user, if the operator can choose that.
     """
+    command = select_root_part(command, user or "root")
     reason = describe_unsafe_command(command)
     if not reason:
         return []
     text = f"{name} ({command[0]}) is for root, but {reason}"
-    remedy = f"Give it another user than root, such as the owner of that path. Or use {_COPY}" if has_user else ""
+    remedy = f"Give it another user than root, such as the owner of that path. Or use {_COPY}" if is_root(user) else ""
     subject = reason.split()[-1]
     return [Finding("", text, location, subject, rule=ROOT_COMMAND_UNSAFE.name, stake=stake, remedy=remedy)]
 

@@ -18,6 +18,7 @@ from typing import TYPE_CHECKING, Callable, Protocol
 
 from ...protocol.clock import SECOND
 from ...protocol.effects import Level
+from .root_guard import REFUSED
 from .transient_units import PATH, wrap_in_transient_unit
 from .worker import Outcome, Runner, ScriptFailures, Task
 
@@ -30,6 +31,8 @@ if TYPE_CHECKING:
 EXIT_NO_RESPAWN = 100
 SHORT_RUN_NS = 30 * SECOND
 MAX_SHORT_RUNS = 10
+REFUSAL_PAUSE_NS = 10 * SECOND
+_SKIPPED = "respawn starts it when that is corrected"
 PAUSE_NS = 1 * SECOND
 STOP_TIMEOUT_NS = 5 * SECOND
 
@@ -114,6 +117,7 @@ class Clients:
     def _spawn(self, client: _Client) -> None:
         client.timer = None
         client.started_ns = self._loop.now()
+        self.failures.record(client.definition.command.split()[0], _SKIPPED, Outcome(0))
         argv = ("/bin/sh", "-c", f"exec {client.definition.command}")
         task = Task(argv, self._environment, timeout_s=0, user=client.definition.user)
         client.number = self._runner.run(task, lambda outcome: self._on_client_exit(client, outcome))
@@ -132,6 +136,12 @@ class Clients:
             return
         if outcome.code == EXIT_NO_RESPAWN:
             self._log(Level.NOTICE, "client-done", facts)
+            return
+        if outcome.error.startswith(REFUSED):
+            # It has not run, so this is no reason to reboot or to give up.
+            self._log(Level.WARNING, "client-ended", facts)
+            self.failures.record(client.definition.command.split()[0], _SKIPPED, outcome)
+            client.timer = self._loop.call_at(self._loop.now() + REFUSAL_PAUSE_NS, lambda: self._spawn(client))
             return
         was_short_run = self._loop.now() - client.started_ns < SHORT_RUN_NS
         if client.definition.vital and not was_short_run:

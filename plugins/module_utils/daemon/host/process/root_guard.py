@@ -18,12 +18,13 @@ from ....trust.files import describe_unsafe_files
 
 #: The output of a task begins like this if its command was not run.
 NOT_RUN = "cannot run"
+REFUSED = f"{NOT_RUN} it as root"
 #: The daemon's own calls, by name.
 _SYSTEM_TOOLS = ("systemctl", "reboot")
 #: Only root owns /. $0 is the approval: see trust/approval.py.
 _SCRIPT = """\
 if [ -O / ] && ! {{ [ -s "$0" ] && . "$0"; }}; then
-    reason=$({rule} "$0" "$@" 2>&1) || {{ echo "{not_run} it as root: $reason"; exit 126; }}
+    reason=$({rule} "$0" "$@" 2>&1) || {{ echo "{refused}: $reason"; exit 126; }}
 fi
 case $1 in /*) [ -x "$1" ] || {{ echo "{not_run} $1: it is missing, or not executable"; exit 126; }} ;; esac
 exec "$@" {redirection}"""
@@ -47,6 +48,7 @@ class RootGuard:
         script = _SCRIPT.format(
             rule=shlex.join([sys.executable, "-IS", *rule]),
             not_run=NOT_RUN,
+            refused=REFUSED,
             redirection="" if keeps_output else ">/dev/null 2>&1",
         )
         return (*argv[:start], "/bin/sh", "-c", script, approval, *command)

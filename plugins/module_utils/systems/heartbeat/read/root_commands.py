@@ -31,17 +31,17 @@ def check_root_commands(loaded: LoadResult, directory: str, new_files: Sequence[
         yield from check_root_command(f"the interpreter of {path}", interpreter)
     if settings := loaded.settings:
         for check in settings.health_checks:
-            if check.kind == "command" and is_root(check.user):
+            if check.kind == "command":
                 name = f"a health check of {check.group}"
-                yield from check_root_command(name, check.target, has_user=True, stake="failover")
+                yield from check_root_command(name, check.target, user=check.user, stake="failover")
         for command in settings.cloud_commands:
             name = f"the {command.kind}_command of {command.group}"
             yield from check_root_command(name, command.target, stake="failover")
         for device in settings.fences:
             yield from check_root_command("a fence agent", [device.program()], stake="failover")
         for client in settings.respawns:
-            if is_root(client.user):
-                yield from check_root_command("a respawn command", ["/bin/sh", "-c", client.command], has_user=True)
+            words = ["/bin/sh", "-c", client.command] if is_root(client.user) else client.command.split()
+            yield from check_root_command("a respawn command", words, user=client.user)
     for group in loaded.groups:
         for service in group.services():
             resolution = resolve_service(service.name, ThisMachine(directory), directory, service.arguments)

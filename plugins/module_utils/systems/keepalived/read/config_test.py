@@ -94,6 +94,8 @@ def split_line_number(line: str) -> tuple[int, str]:
 
 def describe_test_error(text: str, location: str) -> Finding:
     """Return the finding for one error of keepalived's test."""
+    if "due to insecure" in text:
+        text += " (it may distrust the link /bin: write /usr/bin)"
     return Finding("", f"keepalived does not accept this: {text}", location, rule=CONFIG_INVALID.name)
 
 

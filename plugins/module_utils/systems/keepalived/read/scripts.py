@@ -44,7 +44,11 @@ def check_scripts(run: Run, document: Document, role_files: Collection[str] = ()
                 continue
             if finding := _check_script(run, call.line, program, user):
                 yield finding
-        if call.kind and call.user != get_value(settings, "script_user") and not has_user(call.user):
+        if (
+            call.kind
+            and call.user != get_value(settings, "script_user")
+            and not (call.user.isdecimal() or has_user(call.user))
+        ):
             text = f"the user {call.user} of {call.command[0]} does not exist"
             yield Finding("", text, call.line.location, call.user, may_come=True, rule="script-cannot-run")
 
@@ -58,15 +62,13 @@ def _check_root_commands(call: Call, role_files: Collection[str]) -> Iterator[Fi
     if call.kind and program not in role_files:
         for path in (program, f"{program}.pyz"):
             yield from check_root_command(name, [path], location)
-    if not is_root(call.user):
-        return
     commands = [call.command, call.status_command]
     if call.command[0] in role_files:
         commands[0] = call.command[2:] if is_service_check else []
     elif is_service_check:
         commands += [[f"{program}.conf"]]
     for command in commands:
-        yield from check_root_command(name, command, location, has_user=call.kind != "cloud")
+        yield from check_root_command(name, command, location, user="" if call.kind == "cloud" else call.user)
 
 
 def _check_script(run: Run, line: Statement, program: str, user: str) -> Optional[Finding]:
@@ -100,6 +102,6 @@ def _check_script(run: Run, line: Statement, program: str, user: str) -> Optiona
 
 def _may_execute(run: Run, user: str, path: str) -> bool:
     """Return whether a user may run a program. A user that does not exist yet is tested as 'nobody'."""
-    if user == "root" or os.geteuid() or not shutil.which("runuser"):
+    if is_root(user) or os.geteuid() or not shutil.which("runuser"):
         return True
     return run(["runuser", "--user", user if has_user(user) else "nobody", "--", "test", "-x", path])[0] == 0

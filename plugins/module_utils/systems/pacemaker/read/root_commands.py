@@ -9,7 +9,6 @@ from xml.etree.ElementTree import Element
 
 from ....catalogue.finding import Finding
 from ....catalogue.rules.root_commands import check_root_command
-from ....trust.commands import is_root
 from ....trust.shell_text import split_words
 from ..config.cib.elements import Primitive, list_primitives
 from ..config.cib.group_agents import CHECK_AGENT, CLOUD_AGENT
@@ -18,13 +17,13 @@ from ..config.layout import COMMON_PATH, TRUST_PATH, get_agent_path
 
 def check_commands(primitive: Primitive) -> Iterator[Finding]:
     """Yield a finding for each such command of a health check or a cloud address."""
-    if primitive.agent not in (CHECK_AGENT, CLOUD_AGENT) or not is_root(primitive.parameters.get("user", "root")):
+    if primitive.agent not in (CHECK_AGENT, CLOUD_AGENT):
         return
-    has_user = primitive.agent == CHECK_AGENT
+    user = primitive.parameters.get("user", "")
     for key, value in primitive.parameters.items():
         if key.endswith("command"):
             name = f"the {key} of {primitive.name}"
-            yield from check_root_command(name, split_words(value), has_user=has_user, stake="failover")
+            yield from check_root_command(name, split_words(value), user=user, stake="failover")
 
 
 def check_root_commands(cib: Element) -> Iterator[Finding]:

@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 from module_utils.daemon.config.model import Respawn
 from module_utils.daemon.host.process.clients import EXIT_NO_RESPAWN, MAX_SHORT_RUNS, STOP_TIMEOUT_NS, Clients
+from module_utils.daemon.host.process.root_guard import REFUSED
 from module_utils.daemon.host.process.worker import Outcome
 from module_utils.daemon.protocol.clock import SECOND
 
@@ -50,6 +51,16 @@ def test_short_runs_delay_the_restart_and_too_many_prevent_it(virtual: Any, runn
     virtual.run_until(virtual.time + 60 * SECOND)
     assert len(runner.tasks) == MAX_SHORT_RUNS + 1
     assert codes[-1] == "client-too-fast"
+
+
+def test_a_client_that_root_must_not_run_starts_when_that_is_corrected(virtual: Any, runner: Any) -> None:
+    clients, codes = create_clients(virtual, runner, Respawn("root", "/opt/vital", vital=True))
+    for _try in range(2 * MAX_SHORT_RUNS):
+        runner.end(Outcome(None, error=f"{REFUSED}: another user than root can change /opt"))
+        assert clients.failures.list_latest()
+        virtual.run_until(virtual.time + 60 * SECOND)
+    assert codes[-1] == "client-started"
+    assert not clients.failures.list_latest()
 
 
 def test_exit_code_100_means_never_again(virtual: Any, runner: Any) -> None:
