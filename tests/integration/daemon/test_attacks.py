@@ -133,7 +133,7 @@ def keeps_signals(node: Node) -> bool:
     assert node.process is not None
     with open(f"/proc/{node.process.pid}/status", encoding="ascii") as stream:
         blocked = next(int(line.split()[1], 16) for line in stream if line.startswith("SigBlk"))
-    return bool(blocked >> (signal.SIGHUP - 1) & 1) or (node.runtime / "lock").exists()
+    return bool(blocked >> (signal.SIGHUP - 1) & 1) or (node.runtime / "daemon.lock").exists()
 
 
 @pytest.mark.fault("A signal comes while the daemon starts", "It waits and is served")

@@ -67,7 +67,8 @@ def test_a_second_daemon_with_other_directories_is_refused(cluster: Cluster, tmp
     assert cluster.n1.wait() == 1
     cluster.n1.process = first
     cluster.n1.runtime = runtime
-    assert "already running here as n1" in cluster.n1.log()
+    assert first is not None
+    assert f"already running here, as process {first.pid}" in cluster.n1.log()
     assert cluster.holders() == ["n1"]
     assert cluster.n1.active()
 

@@ -5,17 +5,21 @@
 from __future__ import annotations
 
 import contextlib
+import fcntl
 import io
 import json
 import os
 import re
 import shlex
+import signal
+import socket
 import stat
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from unittest import mock
 
 from module_utils.daemon.cli.main import main
-from module_utils.daemon.control.client import fetch_public_status
+from module_utils.daemon.control.client import fetch_public_status, find_daemon_pid
 from netns import CLIENT_ADDRESS, VIP, Cluster, Node, wait_for
 
 RECORDED = Path(__file__).parents[2] / "vectors" / "tools" / "recorded.jsonl"
@@ -133,6 +137,37 @@ def test_a_node_is_added_and_deleted_on_all_nodes(cluster: Cluster) -> None:
     assert "Nothing was changed" in call(cluster.n1, "hb_addnode n4")[2]
     assert [(node.config / "ha.cf").read_text() for node in cluster.nodes] == [before, before]
     assert cluster.holders() == ["n1"]
+
+
+def test_a_lock_on_the_directory_of_the_files_stops_no_command(cluster: Cluster) -> None:
+    cluster.configure()
+    cluster.start()
+    directory = os.open(cluster.n1.config, os.O_RDONLY)
+    try:
+        fcntl.flock(directory, fcntl.LOCK_SH)
+        adding = ThreadPoolExecutor().submit(cluster.n1.tool, "hb_addnode", "n3")
+        wait_for(adding.done, "added", logs=cluster.logs)
+        assert adding.result().returncode == 0
+    finally:
+        os.close(directory)
+
+
+def test_root_is_served_while_users_fill_the_status_socket(cluster: Cluster) -> None:
+    cluster.configure(deadtime="10", initdead="60")
+    cluster.start()
+    daemon = cluster.n1.process
+    assert daemon is not None
+    # Frozen, so that the queue stays full.
+    daemon.send_signal(signal.SIGSTOP)
+    try:
+        is_full = False
+        while not is_full:
+            with socket.socket(socket.AF_UNIX, socket.SOCK_STREAM | socket.SOCK_NONBLOCK) as client:
+                is_full = client.connect_ex(str(cluster.n1.runtime / "status.sock")) != 0
+        assert find_daemon_pid(str(cluster.n1.runtime)) == daemon.pid
+    finally:
+        daemon.send_signal(signal.SIGCONT)
+    assert call(cluster.n1, "cl_status hbstatus")[0] == 0
 
 
 def write(node: Node, *messages: str) -> None:

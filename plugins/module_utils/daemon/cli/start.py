@@ -14,13 +14,14 @@ from typing import TYPE_CHECKING
 from ..config.load import read_node_name
 from ..control.protocol import SOCKET_NAME
 from ..host.clock import now_ns, wall_s
+from ..host.lock import AlreadyRunning, Lock
 from ..host.loop import Loop
 from ..host.net.deletion import delete_marked_addresses
 from ..host.process.loading import load_node_config
 from ..host.process.logs import Log
 from ..host.process.worker_client import WorkerClient
 from ..host.sdnotify import Notifier
-from ..host.state import AlreadyRunning, Lock, advance_generation, load_or_create_uuid, load_services, make_directories
+from ..host.state import advance_generation, load_or_create_uuid, load_services, make_directories
 from ..protocol.effects import Level
 from ..protocol.reasons import format_reason
 from ..wire.envelope import Identity
@@ -63,7 +64,7 @@ def start_daemon(args: argparse.Namespace) -> int:
         make_directories([args.runtime_dir])
         with contextlib.suppress(OSError):  # reported later; the node can serve without state files
             make_directories([args.state_dir])
-        lock = Lock(os.path.join(args.runtime_dir, "lock"), name)
+        lock = Lock(args.runtime_dir, name)
         identity, state_errors = _load_identity(args.state_dir, name, configuration.settings, log)
         loop = Loop()
         worker.attach(loop)
@@ -99,7 +100,7 @@ def _clean_up_after_failed_start(runtime_directory: str, name: str, notifier: No
     """
     try:
         make_directories([runtime_directory])
-        lock = Lock(os.path.join(runtime_directory, "lock"), name)
+        lock = Lock(runtime_directory, name)
     except (AlreadyRunning, OSError):
         return
     try:

@@ -11,7 +11,7 @@ import struct
 from typing import TYPE_CHECKING, Any
 
 from ..directories import RUNTIME_DIRECTORY
-from .protocol import PUBLIC_SOCKET_NAME, SOCKET_NAME, encode_json_line
+from .protocol import PUBLIC_SOCKET_NAME, ROOT_STATUS_SOCKET_NAME, SOCKET_NAME, encode_json_line
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -41,7 +41,7 @@ def send_request(
 def fetch_public_status(runtime_directory: str) -> dict[str, Any]:
     """Return the status that every user may read. Raises the same errors as ``send_request``."""
     with socket.socket(socket.AF_UNIX, socket.SOCK_STREAM) as client:
-        _connect(client, runtime_directory, PUBLIC_SOCKET_NAME, 5.0)
+        _connect_for_status(client, runtime_directory)
         return _read_reply(client)
 
 
@@ -49,7 +49,7 @@ def find_daemon_pid(runtime_directory: str) -> int | None:
     """Return the daemon's pid, or None if it does not run. The kernel provides it, even if the daemon hangs."""
     with socket.socket(socket.AF_UNIX, socket.SOCK_STREAM) as client:
         try:
-            _connect(client, runtime_directory, PUBLIC_SOCKET_NAME, 5.0)
+            _connect_for_status(client, runtime_directory)
         except NotRunning:
             return None
         return int(struct.unpack("3i", client.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, 12))[0])
@@ -92,6 +92,13 @@ def _connect_and_send(client: socket.socket, request: dict[str, Any], runtime_di
         client.sendall(encode_json_line(request))
     except BrokenPipeError:
         pass  # the daemon has rejected the connection; its reply has the reason
+
+
+def _connect_for_status(client: socket.socket, runtime_directory: str) -> None:
+    try:
+        _connect(client, runtime_directory, ROOT_STATUS_SOCKET_NAME, 5.0)
+    except (AccessDenied, NotRunning):  # another user, or the daemon of an earlier version
+        _connect(client, runtime_directory, PUBLIC_SOCKET_NAME, 5.0)
 
 
 def _connect(client: socket.socket, runtime_directory: str, name: str, timeout_s: float) -> None:

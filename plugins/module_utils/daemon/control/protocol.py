@@ -19,6 +19,8 @@ from typing import Any
 
 SOCKET_NAME = "control.sock"
 PUBLIC_SOCKET_NAME = "status.sock"
+#: The same for root alone, because any user can fill the queue of the public socket.
+ROOT_STATUS_SOCKET_NAME = "status-root.sock"
 LINE_LIMIT = 4096
 SCOPES = ("all", "local", "foreign", "failback", "group")
 COMMANDS = (

@@ -75,9 +75,9 @@ def _is_looped_back(medium: Medium, local_addresses: Collection[str]) -> bool:
 
 
 class PublicSocket:
-    """Creates the status socket and serves its clients. The constructor raises OSError."""
+    """Creates a status socket and serves its clients. The constructor raises OSError."""
 
-    def __init__(self, loop: Loop, path: str, build_status: Callable[[], dict[str, Any]]) -> None:
+    def __init__(self, loop: Loop, path: str, mode: int, build_status: Callable[[], dict[str, Any]]) -> None:
         self._loop = loop
         self._path = path
         self._build_status = build_status
@@ -85,7 +85,7 @@ class PublicSocket:
             os.unlink(path)
         self._listener = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM | socket.SOCK_NONBLOCK)
         self._listener.bind(path)
-        os.chmod(path, 0o666)  # noqa: S103 - status only, for all users
+        os.chmod(path, mode)
         self._listener.listen(128)
         self._resume_accepting()
 

@@ -12,7 +12,7 @@ from ..host.process.hooks import INTERNAL, OWN_EVENTS
 from ..protocol.effects import Level
 from ..protocol.message import Message
 from .fifo import FIFO_NAME, Fifo
-from .protocol import PUBLIC_SOCKET_NAME, Request
+from .protocol import PUBLIC_SOCKET_NAME, ROOT_STATUS_SOCKET_NAME, Request
 from .public import PublicSocket
 from .server import Credentials, Reply
 
@@ -66,11 +66,13 @@ class Scripts:
         self._options: list[str] = []
 
     def open(self, loop: Loop, directories: Directories, build_status: Callable[[], dict[str, Any]]) -> None:
-        """Open the status socket and the FIFO. A failure is only logged: the node must still serve."""
+        """Open the status sockets and the FIFO. A failure is only logged: the node must still serve."""
         self._options = [f"--{name}-dir={os.path.abspath(path)}" for name, path in directories._asdict().items()]
         path = os.path.join(directories.runtime, PUBLIC_SOCKET_NAME)
         try:
-            self._listeners.append(PublicSocket(loop, path, build_status))
+            self._listeners.append(PublicSocket(loop, path, 0o666, build_status))
+            path = os.path.join(directories.runtime, ROOT_STATUS_SOCKET_NAME)
+            self._listeners.append(PublicSocket(loop, path, 0o600, build_status))
             path = os.path.join(directories.state, FIFO_NAME)
             self._listeners.append(Fifo(loop, path, self._handle_fifo_message))
         except OSError as error:

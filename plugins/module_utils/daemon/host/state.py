@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""State files that survive a restart (uuid, generation, peers, services), and the lock against a second daemon.
+"""State files that survive a restart: uuid, generation, peers and services.
 
 The formats are those of Linux-HA heartbeat 3.0.6, so that either program can take over the other's files:
 ``hb_uuid`` is 16 raw bytes; ``hb_generation`` is a decimal number right-aligned in 15 columns, and a newline.
@@ -10,11 +10,9 @@ A node must never come back with a smaller generation than its peers remember: t
 from __future__ import annotations
 
 import contextlib
-import fcntl
 import hashlib
 import json
 import os
-import socket
 import time
 from dataclasses import asdict, dataclass
 
@@ -27,10 +25,6 @@ _MAX_GENERATION = 1 << 62
 MEMORY = "memory.json"
 #: In the runtime directory, which a reboot empties: the services that the daemon has started and not stopped.
 SERVICES = "services.json"
-
-
-class AlreadyRunning(RuntimeError):
-    """Another daemon holds the lock. The message names it."""
 
 
 def load_or_create_uuid(directory: str, source: str, node_name: str, random_uuid: bytes) -> tuple[bytes, str | None]:
@@ -166,40 +160,6 @@ def _write_atomically(path: str, data: bytes, mode: int = 0o600) -> None:
         os.fsync(directory_fd)
     finally:
         os.close(directory_fd)
-
-
-class Lock:
-    """Prevents a second daemon for the same node. The kernel frees the lock when the process ends.
-
-    The first lock is on a file that holds our pid. That file may be removed, or a second daemon may use other
-    directories. So an abstract socket name (unix(7)) is bound too: one for each node name and network namespace.
-    """
-
-    def __init__(self, path: str, node: str) -> None:
-        """Take the lock. Raises AlreadyRunning, or OSError if the file cannot be opened."""
-        self._descriptor = os.open(path, os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o644)
-        try:
-            fcntl.flock(self._descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        except BlockingIOError:
-            holder = os.read(self._descriptor, 32).decode("ascii", "replace").strip()
-            os.close(self._descriptor)
-            raise AlreadyRunning(f"heartbeat is already running here, as process {holder or 'unknown'}") from None
-        self._name_socket = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM | socket.SOCK_CLOEXEC)
-        try:
-            self._name_socket.bind(b"\0heartbeat " + hashlib.sha256(os.fsencode(node)).digest())
-        except OSError:
-            self.release()
-            raise AlreadyRunning(
-                f"heartbeat is already running here as {node}, but not with {os.path.dirname(path)}: it has another "
-                "runtime directory, or this one was removed. Stop that daemon first"
-            ) from None
-        os.ftruncate(self._descriptor, 0)
-        os.pwrite(self._descriptor, f"{os.getpid()}\n".encode(), 0)
-
-    def release(self) -> None:
-        """Release the lock."""
-        self._name_socket.close()
-        os.close(self._descriptor)
 
 
 def make_directories(paths: list[str]) -> None:

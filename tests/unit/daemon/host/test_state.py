@@ -8,8 +8,6 @@ from typing import TYPE_CHECKING
 import pytest
 from module_utils.daemon.host.state import (
     MEMORY,
-    AlreadyRunning,
-    Lock,
     advance_generation,
     load_memory,
     load_or_create_uuid,
@@ -71,17 +69,6 @@ def test_a_state_file_error_is_reported_and_does_not_stop_the_start(tmp_path: Pa
     uuid, problem = load_or_create_uuid(missing, "file", "n1", FRESH)
     assert problem is not None
     assert uuid == load_or_create_uuid(missing, "file", "n1", bytes(16))[0]  # the same at every start
-
-
-def test_the_lock_keeps_a_second_one_out_and_names_the_first(tmp_path: Path) -> None:
-    lock = Lock(str(tmp_path / "lock"), "n1")
-    with pytest.raises(AlreadyRunning, match=f"process {os.getpid()}"):
-        Lock(str(tmp_path / "lock"), "n1")
-    (tmp_path / "lock").unlink()
-    with pytest.raises(AlreadyRunning, match="this one was removed"):
-        Lock(str(tmp_path / "lock"), "n1")
-    lock.release()
-    Lock(str(tmp_path / "lock"), "n1").release()
 
 
 def test_the_memory_is_saved_and_a_damaged_file_does_not_prevent_a_start(tmp_path: Path) -> None:

@@ -11,6 +11,7 @@ from collections.abc import Sequence
 
 from ...control.client import send_request
 from ...control.fifo import FIFO_NAME
+from ...host.lock import open_lock_file
 from .call import Call, Result
 
 _NAME = re.compile(r"[a-z0-9_][a-z0-9_.-]*")
@@ -26,7 +27,9 @@ def run(call: Call) -> Result:
     names = list(dict.fromkeys(" ".join(call.arguments).lower().split()))
     if not names or not all(_NAME.fullmatch(name) for name in names):
         return Result(1, (f"usage: {call.name} <node> <node> ...",))
-    lock = os.open(call.config_directory, os.O_RDONLY)
+    # Without a daemon, or without rights, this gives a better message than the lock file does.
+    send_request({"command": "status"}, call.runtime_directory)
+    lock = open_lock_file(os.path.join(call.runtime_directory, "nodes.lock"))
     try:
         fcntl.flock(lock, fcntl.LOCK_EX)
         problem = _edit_and_reload(call, names)
