@@ -167,7 +167,9 @@ def _read_firewall(run: Run, ports: Collection[str]) -> tuple[dict[str, ClosedPo
     rules = {path: text for path, text in files.items() if systemd.starts_at_boot(run, _BOOT_RULES[path])}
     if rules and systemd.starts_at_boot(run, _OPENINGS_UNIT):
         rules = {}
-    rules.update({command: run(command.split())[1] for command in ("nft list ruleset", "iptables-save -t filter")})
+    rules["nft list ruleset"] = run(["nft", "list", "ruleset"])[1]
+    # With the option -t, the legacy program would load a kernel module.
+    rules["iptables-save -t filter"] = run(["iptables-save"])[1].partition("*filter\n")[2].partition("\nCOMMIT")[0]
     verdicts = {(port, source): judge_port(text, port) for port in ports for source, text in rules.items()}
     closed = {
         port: ClosedPort(source=source, is_at_boot=source in files)

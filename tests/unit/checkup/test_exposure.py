@@ -10,7 +10,7 @@ import pytest
 from checkup_world import build_facts
 from module_utils.catalogue.facts import Member
 from module_utils.catalogue.finding import Finding, NotChecked
-from module_utils.catalogue.machine import _judge_exposures, build_query
+from module_utils.catalogue.machine import _judge_exposures, _read_firewall, build_query
 from module_utils.systems.redis_cluster.config.parser import Config
 from module_utils.systems.redis_cluster.rules.catalogue import RULES
 from module_utils.systems.redis_cluster.rules.exposure import list_running_exposures
@@ -38,3 +38,10 @@ def test_the_bus_of_redis(settings: dict[str, str], firewall_rule: str, outcomes
     cluster.machines["db1"]["exposures"] = _judge_exposures(node, build_query([member]))
     (rule,) = (rule for rule in RULES if rule.name == "bus-open")
     assert list(map(type, rule.check(cluster))) == outcomes
+
+
+def test_the_firewall_is_read_without_loading_a_kernel_module() -> None:
+    """The legacy iptables-save loads the table that -t names."""
+    rules = "*mangle\n-A INPUT -j ACCEPT\nCOMMIT\n*filter\n:INPUT DROP [0:0]\nCOMMIT\n"
+    closed, _unknown = _read_firewall(lambda command: (0, rules if command == ["iptables-save"] else "", ""), ["vrrp"])
+    assert list(closed) == ["vrrp"]

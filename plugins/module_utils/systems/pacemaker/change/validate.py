@@ -36,7 +36,7 @@ from ..config.cib.setup import Setup
 from ..config.corosync import qdevice
 from ..config.corosync.parser import Keys, find_value_line, list_nodes, parse_config
 from ..read.cli import NOT_INSTALLED, Cli, MissingAgentError, are_tools_installed
-from ..read.files import describe_cib, extract_message
+from ..read.files import describe_cib, extract_message, turn_logging_off
 from ..read.group_agents import check_root_programs, list_agents
 from ..read.local import read_local_resources
 from ..read.replicas import wait_for_replicas
@@ -113,7 +113,7 @@ def run_corosync_test(cli: Cli, file: RenderedFile) -> list[str]:
     # The real key may not be written yet. The last keyfile wins, and the line numbers stay.
     with (
         cli.write_temporary_file("k" * 256) as key,
-        cli.write_temporary_file(f"{file['text']}totem {{\nkeyfile: {key}\n}}\n") as path,
+        cli.write_temporary_file(f"{turn_logging_off(file['text'])}totem {{\nkeyfile: {key}\n}}\n") as path,
     ):
         code, output, error_output = cli.run(["corosync", "-t", "-c", path])
     if code in (0, NOT_INSTALLED):

@@ -4,7 +4,10 @@
 
 from __future__ import annotations
 
+import os
 import re
+import tempfile
+from pathlib import Path
 from typing import Optional
 from xml.etree.ElementTree import Element
 
@@ -32,6 +35,26 @@ _LOG_NOISE = re.compile(r"(?m)^(\w{3} +\d+ [\d:.]+ )?\w+ +\[\w+ *\] |Corosync Cl
 def extract_message(output: str) -> str:
     """Return the output of ``corosync -t`` as one line, without the frame of its log."""
     return " ".join(_LOG_NOISE.sub("", output).split())
+
+
+def turn_logging_off(text: str) -> str:
+    """Return a corosync.conf for ``corosync -t``, which would log "exiting normally" as if the daemon had stopped.
+
+    The line numbers stay. So does what corosync refuses, such as a log file in a missing directory.
+    """
+
+    def replace_log_file(line: re.Match[str]) -> str:
+        path = line[1].strip()
+        is_writable = os.access(os.path.dirname(path), os.W_OK) and not os.path.isdir(path)
+        return f"logfile: {os.devnull}" if is_writable else line[0]
+
+    try:
+        keys = parse_config(text).keys
+    except ParseError:
+        return text
+    text = re.sub(r"(?m)^[ \t]*logfile[ \t]*:(.*)", replace_log_file, text)
+    text = re.sub(r"(?m)^[ \t]*to_syslog[ \t]*:[ \t]*yes\b", "to_syslog: no", text)
+    return text if "logging.to_syslog" in keys else f"{text}\nlogging {{\nto_syslog: no\n}}\n"
 
 
 def read_files(node: Node, cli: Cli, state: State, cib: Optional[Element]) -> NodeFiles:
@@ -89,9 +112,14 @@ def _test_corosync_conf(node: Node, cli: Cli, path: str, files: NodeFiles) -> No
     elif reason := describe_unsafe_files([path]):
         files["not_checked"].append(f"corosync tests its file as root, and {reason}")
     else:
-        code, output, error_output = cli.run(["corosync", "-t", "-c", path])
+        # corosync also reads uidgid.d beside its file, so the copy needs a directory of its own.
+        with tempfile.TemporaryDirectory() as directory:
+            copy = Path(directory, os.path.basename(path))
+            copy.write_text(turn_logging_off(read_text(path)), encoding="utf-8", errors="replace")
+            copy.with_name("uidgid.d").symlink_to(Path(path).with_name("uidgid.d"))
+            code, output, error_output = cli.run(["corosync", "-t", "-c", str(copy)])
         if code not in (0, NOT_INSTALLED):
-            reason = node.mask(extract_message(output + error_output))
+            reason = node.mask(extract_message(output + error_output).replace(directory, os.path.dirname(path)))
             files["findings"].append(_describe_error(f"'corosync -t' does not accept it: {reason}", path))
 
 

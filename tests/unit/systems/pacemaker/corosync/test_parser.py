@@ -10,8 +10,10 @@ import random
 import subprocess
 from pathlib import Path
 from typing import Any
+from unittest import mock
 
 import pytest
+from module_utils.host.inspection import Node
 from module_utils.systems.pacemaker.change.validate import is_name_resolution_error, run_corosync_test
 from module_utils.systems.pacemaker.config.corosync.changes import COMPARED_SECTIONS, compare_keys
 from module_utils.systems.pacemaker.config.corosync.file import summarize_file
@@ -23,6 +25,7 @@ from module_utils.systems.pacemaker.config.corosync.parser import (
     parse_cmap,
     parse_config,
 )
+from module_utils.systems.pacemaker.read import files as read_files
 
 #: Starts corosync without a network and with its own /run, and prints its keys. It ends with its PID namespace.
 DUMP_KEYS = """
@@ -159,6 +162,34 @@ def test_corosync_tests_any_layout_before_the_key_exists(programs: Any, tmp_path
     # the role node may still add the address
     (error,) = run_corosync_test(programs, {**file, "text": text.replace("127.0.", "198.18.")})
     assert is_name_resolution_error(error)
+
+
+@pytest.mark.usefixtures("pacemaker_programs")
+def test_a_test_writes_no_log_and_still_finds_wrong_logging(programs: Any, tmp_path: Path) -> None:
+    path = tmp_path / "corosync.conf"
+    base = format_variant([*FILES["knet"], ("system", [f"state_dir={tmp_path}"]), QUORUM], random.Random(0))
+
+    def count_errors(options: str) -> tuple[int, int]:
+        text = f"{base}logging {{\nto_logfile: yes\n{options}\n}}\n"
+        path.write_text(text)
+        files: Any = {"findings": [], "not_checked": []}
+        with mock.patch.object(read_files, "describe_unsafe_files", return_value=""):
+            read_files._test_corosync_conf(Node(programs.run), programs, str(path), files)
+        errors = run_corosync_test(programs, {"path": str(path), "template": "mine.j2", "text": text})
+        return len(files["findings"]), len(errors)
+
+    options = f"logfile: {tmp_path}/all.log\nlogger_subsys {{\nsubsys: MAIN\nlogfile : {tmp_path}/main.log\n}}"
+    assert count_errors(options) == (0, 0)
+    assert list(tmp_path.glob("*.log")) == []
+    assert count_errors(f"logfile: {tmp_path}/missing/all.log") == (1, 1)
+    assert count_errors(f"{options}\nto_syslog: perhaps") == (1, 1)
+
+
+@pytest.mark.parametrize("options", ["", "to_syslog: yes", "logger_subsys {\nsubsys: MAIN\n\tto_syslog:yes\r\n}"])
+def test_a_test_writes_nothing_to_the_journal(options: str) -> None:
+    keys = parse_config(read_files.turn_logging_off(f"logging {{\n{options}\n}}")).keys
+    assert keys["logging.to_syslog"] == "no"
+    assert "yes" not in keys.values()
 
 
 def test_a_file_of_corosync_2_keeps_its_rings_and_its_nodes() -> None:
