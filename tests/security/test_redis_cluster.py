@@ -84,7 +84,10 @@ def test_a_fake_with_the_port_and_id_of_a_member_does_not_replace_it(estate: Est
     estate.run_playbook("steadfast.ha.adopt")
     texts = "".join(path.read_text() for path in estate.directory.glob("adopted/*/**/*.yml"))
     estate.forget_adoption()
-    assert "redis_cluster_service_user" in texts
+    assert texts.count("- port: 700") == 6
+    assert "127.0.0.2" not in texts
+    # An adoption leaves out the default, which is the account of the real members.
+    assert "redis_cluster_service_user" not in texts
     assert "mallory" not in texts
     assert "16384 slots" in run_verb(estate, "verify", target="db1")
     assert SECRET_MARK not in shell(estate, "cat /home/mallory/*.log")
