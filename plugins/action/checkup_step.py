@@ -7,13 +7,14 @@ Errors are returned, because most steps run once. The next task fails on every h
 
 from __future__ import annotations
 
+import contextlib
 import dataclasses
 import json
 import os
 import secrets
 import shlex
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any, Literal, Optional, TypedDict, Union
 
@@ -24,10 +25,10 @@ from ansible.plugins.action import ActionBase
 from ..module_utils.catalogue.finding import Level
 from ..module_utils.catalogue.machine import subtract_clock
 from ..module_utils.checkup.adopt import adopt_cluster
-from ..module_utils.checkup.estate import Estate
+from ..module_utils.checkup.estate import USER_VARIABLES, Estate
 from ..module_utils.checkup.readers import READERS
 from ..module_utils.checkup.report import Report, build_report
-from ..module_utils.checkup.text import format_members, format_report, format_summary
+from ..module_utils.checkup.text import format_members, format_report, format_summary, format_title
 from ..module_utils.host.inspection import to_printable
 from ..module_utils.pipeline.controller import check_writable
 from ..module_utils.pipeline.errors import ValidationError, format_list, group_by_message, raise_errors, suggest
@@ -50,6 +51,8 @@ class Settings(TypedDict):
     salt: str
     #: host -> the names in its ``ha_accept``
     accepted: dict[str, list[str]]
+    #: host -> the values of its ``USER_VARIABLES``
+    service_users: dict[str, list[str]]
     fail_on: Union[Level, Literal["never"]]
     report_dir: str
     adopt_dir: str
@@ -110,6 +113,7 @@ class ActionModule(ActionBase):
             systems=[system] if system else list(READERS),
             salt=secrets.token_hex(16),
             accepted=self._read_accepted(),
+            service_users=self._read_service_users(),
             fail_on=values["checkup_fail_on"],
             report_dir=os.path.expanduser(values["checkup_report_dir"]),
             adopt_dir=os.path.expanduser(values.get("adopt_dir") or "adopted"),
@@ -132,6 +136,22 @@ class ActionModule(ActionBase):
             accepted = dict.fromkeys(accepted, of_task)
         raise_errors(group_by_message({host: check_accepted_names(names) for host, names in accepted.items()}))
         return accepted
+
+    def _read_service_users(self) -> dict[str, list[str]]:
+        """As with ``ha_accept``, an account that the play names is for all hosts."""
+
+        def read_names(variables: Mapping[str, Any]) -> set[str]:
+            names = set()
+            for variable in USER_VARIABLES:
+                # It may refer to a default of its role, which a check-up does not load.
+                with contextlib.suppress(KeyError, AnsibleError, jinja2.TemplateError):
+                    names.add(str(to_builtin(self._templar.template(variables[variable]))))
+            return names
+
+        hostvars = self._variables["hostvars"]
+        users = {str(host): read_names(hostvars[host]) for host in self._variables["ansible_play_hosts_all"]}
+        of_play = read_names(self._variables) - users[self._variables["inventory_hostname"]]
+        return {host: sorted(names | of_play) for host, names in users.items()}
 
     def _read_host(self, *, has_exports: bool = False) -> TaskResult:
         """A host that cannot be read stays in the play: it is a finding."""
@@ -158,7 +178,14 @@ class ActionModule(ActionBase):
             else:
                 silent_hosts[host] = str(result.get("error") or result.get("msg") or "it does not answer")
         systems = {name: SYSTEMS[name] for name in self._settings["systems"]}
-        return Estate(systems, surveys, silent_hosts, _format_command(), self._settings["accepted"])
+        return Estate(
+            systems,
+            surveys,
+            silent_hosts,
+            _format_command(),
+            self._settings["accepted"],
+            self._settings["service_users"],
+        )
 
     def _compare_hosts(self) -> TaskResult:
         estate = self._collect_estate()
@@ -175,7 +202,7 @@ class ActionModule(ActionBase):
         (directory / "report.json").write_text(f"{content}\n", encoding="utf-8")
         (directory / "report.html").write_text(render_page(report), encoding="utf-8")
         text = format_report(report, str(directory / "report.html"))
-        fails = settings["fail_on"] != "never" and (report.list_open(settings["fail_on"]) or not report.clusters)
+        fails = settings["fail_on"] != "never" and report.fails_on(settings["fail_on"])
         error = f"checkup_fail_on is {settings['fail_on']}. {format_summary(report)} See {directory / 'report.html'}"
         if not estate.surveys:
             fails = True
@@ -226,7 +253,9 @@ def render_page(report: Report) -> str:
         source
     )
     created = time.strftime("%Y-%m-%d %H:%M %Z")
-    return template.render(report=report, summary=format_summary(report), created=created, members_of=format_members)
+    return template.render(
+        report=report, summary=format_summary(report), created=created, members_of=format_members, title_of=format_title
+    )
 
 
 def _format_command() -> str:

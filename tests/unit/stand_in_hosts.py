@@ -131,6 +131,7 @@ def build_estate(hosts: Hosts) -> StandIns:
                 "exports": {},
                 "errors": {},
                 "skipped": [],
+                "started_by": {},
                 "not_checked": [],
             }
             yield {}, {"checkup_info": {"survey": survey}}

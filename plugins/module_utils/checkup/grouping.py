@@ -25,18 +25,24 @@ def find_clusters(
     """Return the clusters of one system, in the order of their first members."""
     hosts_by_name = index_hosts(machines)
     clusters = []
-    names = Counter[str]()
+    names: set[str] = set()
+    counts = Counter[str]()
     for group in _group_by_keys(members):
         title = next((member.cluster_name for member in group if member.cluster_name), group[0].host)
-        name = re.sub(r"[^A-Za-z0-9_]+", "-", f"{system}-{title}")[:_MAX_NAME_LENGTH]
-        names[name] += 1
+        base = re.sub(r"[^A-Za-z0-9_]+", "-", f"{system}-{title}")[:_MAX_NAME_LENGTH]
+        name = base
+        # A user can give a cluster the name that another one gets with its number.
+        while name in names:
+            counts[base] += 1
+            name = f"{base}-{counts[base] + 1}"
+        names.add(name)
         facts = Facts(
             system,
             NODE_PARTS,
             group,
             machines,
             find_peer_hosts(group, machines, hosts_by_name),
-            name=f"{name}-{names[name]}" if names[name] > 1 else name,
+            name=name,
             all_members=members,
             has_silent_hosts=has_silent_hosts,
         )

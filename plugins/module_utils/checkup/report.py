@@ -7,7 +7,7 @@ from __future__ import annotations
 import re
 import shlex
 from collections.abc import Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from ..catalogue.acceptance import Acceptance
@@ -66,6 +66,8 @@ class Entry:
     source_url: str
     places: Sequence[Place]
     is_accepted: bool
+    #: as in its ``ClusterSummary``
+    started_by: Sequence[str] = ()
 
 
 @dataclass(frozen=True)
@@ -107,6 +109,10 @@ class ClusterSummary:
     unknown_members: Sequence[str]
     verify_command: str
     drill_command: str
+    #: the accounts of the members that run without a system unit
+    started_by: Sequence[str]
+    #: false if only local users run it; see ``Estate.is_trusted``
+    is_trusted: bool
 
 
 @dataclass
@@ -125,6 +131,13 @@ class Report:
         levels = LEVELS[: LEVELS.index(level) + 1]
         return [entry for entry in self.findings if entry.level in levels and not entry.is_accepted]
 
+    def fails_on(self, level: Level) -> bool:
+        """Return whether there is an open finding, or no cluster. The clusters of local users do not count."""
+        if not any(cluster.is_trusted for cluster in self.clusters):
+            return True
+        ignored = {cluster.name for cluster in self.clusters if not cluster.is_trusted}
+        return any(entry.cluster not in ignored for entry in self.list_open(level))
+
 
 def build_report(estate: Estate) -> Report:
     """Return the clusters, the findings, and what was not checked."""
@@ -136,8 +149,10 @@ def build_report(estate: Estate) -> Report:
         rules = estate.systems[facts.system].rules
         results = apply_rules(rules, facts)
         acceptance = estate.get_acceptance(facts.hosts)
-        report.clusters.append(_summarize(estate, facts, results, acceptance))
-        report.findings += _build_entries(rules, facts.name, results.findings, acceptance)
+        summary = _summarize(estate, facts, results, acceptance)
+        report.clusters.append(summary)
+        entries = _build_entries(rules, facts.name, results.findings, acceptance)
+        report.findings += [replace(entry, started_by=summary.started_by) for entry in entries]
         report.not_checked += [
             Gap(gap.rule, facts.name, f"{gap.host}: {gap.reason}" if gap.host else gap.reason)
             for gap in results.not_checked
@@ -222,6 +237,8 @@ def _summarize(estate: Estate, facts: Facts[Any, Any], results: Results, accepta
         [peer for peer, host in facts.peer_hosts.items() if not host],
         f"{estate.command} steadfast.ha.{facts.system}_verify {options}",
         f"{estate.command} steadfast.ha.drill -e ha_system={facts.system} {options}",
+        estate.list_starting_users(facts),
+        estate.is_trusted(facts),
     )
 
 

@@ -14,6 +14,13 @@ from ..catalogue.reader import Reader
 from ..host.inspection import Node
 
 
+class User(TypedDict):
+    """The account of a process."""
+
+    name: str
+    uid: int
+
+
 class Survey(TypedDict):
     """What the module checkup_info returns."""
 
@@ -24,6 +31,8 @@ class Survey(TypedDict):
     exports: dict[str, list[object]]
     #: system -> why it could not be read
     errors: dict[str, str]
+    #: the process id of each member without a system unit -> its account
+    started_by: dict[str, User]
     #: the programs that run in containers of this host
     skipped: list[str]
     #: see ``Node.not_checked``
@@ -53,6 +62,10 @@ def read_survey(node: Node, readers: Mapping[str, Reader[Any, Any]], *, has_expo
         "states": states,
         "exports": exports,
         "errors": errors,
+        "started_by": {
+            str(process.pid): User(name=process.account.name, uid=process.account.uid)
+            for process in node.list_without_unit({member.pid for member in all_members})
+        },
         "skipped": sorted(node.skipped),
         "not_checked": list(node.not_checked.values()),
     }

@@ -8,19 +8,34 @@ from collections.abc import Iterable, Sequence
 
 from ..host.inspection import to_printable
 from ..pipeline.plan import format_table
+from .estate import USER_VARIABLES
 from .report import Entry, Report
 
 _MOST_NAMES = 4
 
 
 def format_summary(report: Report) -> str:
-    """Return the numbers of a report in one sentence."""
+    """Return the numbers of a report in one line, and the clusters that cannot fail the run."""
     levels = [entry.level for entry in report.list_open("advice")]
-    return (
+    summary = (
         f"Hosts: {len(report.hosts)}. Clusters: {len(report.clusters)}. Findings: {levels.count('high')} high, "
         f"{levels.count('medium')} medium, {levels.count('advice')} advice, {len(report.findings) - len(levels)} "
         f"accepted. Not checked: {len(report.not_checked)}."
     )
+    ignored = [format_title(cluster.name, cluster.started_by) for cluster in report.clusters if not cluster.is_trusted]
+    if ignored:
+        summary += (
+            f" checkup_fail_on ignores {_shorten(ignored)}, because any user can start such processes. "
+            f"If that is the account of your service, name it in one of {', '.join(USER_VARIABLES)}."
+        )
+    return summary
+
+
+def format_title(cluster: str, started_by: Sequence[str]) -> str:
+    """Return the name of a cluster, with the accounts that run members without a system unit."""
+    if not started_by:
+        return cluster
+    return f"{cluster} (started by the {'users' if len(started_by) > 1 else 'user'} {_shorten(started_by)})"
 
 
 def format_members(entry: Entry) -> str:
@@ -32,14 +47,17 @@ def format_report(report: Report, page_path: str) -> str:
     """Return the verdicts, the tables, and the commands for the next step."""
     clusters = [
         (
-            cluster.name,
+            format_title(cluster.name, cluster.started_by),
             _shorten(member.host for member in cluster.members),
             _shorten(member.host for member in cluster.members if member.state == "serving") or "NONE",
         )
         for cluster in report.clusters
     ]
     entries = report.list_open()
-    findings = [(entry.level, entry.cluster, format_members(entry), entry.title, entry.rule) for entry in entries]
+    findings = [
+        (entry.level, format_title(entry.cluster, entry.started_by), format_members(entry), entry.title, entry.rule)
+        for entry in entries
+    ]
     advice = dict.fromkeys(entry.rule for entry in report.list_open("advice") if entry.level == "advice")
     subjects = {gap.reason: gap.rule or "a part" for gap in report.not_checked}
     gaps = [
@@ -47,7 +65,9 @@ def format_report(report: Report, page_path: str) -> str:
     ]
     gaps += [f"Not checked ({subject}): {reason}." for reason, subject in subjects.items()]
     paragraphs = [
-        "\n".join(f"{cluster.name}: {cluster.verdict.text}" for cluster in report.clusters),
+        "\n".join(
+            f"{format_title(cluster.name, cluster.started_by)}: {cluster.verdict.text}" for cluster in report.clusters
+        ),
         _format_rows(("cluster", "hosts", "serving"), clusters) or "No cluster was found on the hosts that were read.",
         _format_rows(("level", "cluster", "members", "finding", "rule"), findings),
         f"Advice: {', '.join(advice)}." if advice else "",

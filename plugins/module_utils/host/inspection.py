@@ -8,7 +8,7 @@ import contextlib
 import hmac
 import socket
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Optional, TypeVar
@@ -101,6 +101,11 @@ class Node:
         if process.is_root or not process.pid:
             return True
         return is_unit_process(run_as(self.run, ROOT), process)
+
+    def list_without_unit(self, pids: Collection[int]) -> list[Process]:
+        """Return those of these processes that are not a system unit's own, also if they have ended meanwhile."""
+        run = run_as(self.run, ROOT)
+        return [process for process in self._processes if process.pid in pids and not is_unit_process(run, process)]
 
     def list_endpoints(self, pid: int) -> list[str]:
         """Return each ADDRESS:PORT at which a TCP client reaches a process."""

@@ -86,6 +86,7 @@ def run_checkup(system: AnySystem, scene: Scene) -> Report:
             "exports": {},
             "errors": {},
             "skipped": [],
+            "started_by": {},
             "not_checked": [],
         }
         for host, entries in states.items()

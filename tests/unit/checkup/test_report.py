@@ -46,6 +46,7 @@ def build_estate(keys: dict[str, str], silent: Any = (), rules: Any = RULES, of_
             "states": {"x": [{**state, "is_serving": host == "a", **fields, **dict(of_b if host == "b" else ())}]},
             "errors": {},
             "skipped": [],
+            "started_by": {},
             "not_checked": [],
             "exports": {"x": [None]},
         }
@@ -64,10 +65,54 @@ def test_members_with_a_common_key_are_one_cluster() -> None:
     assert clusters == {"x-shop": ["a", "c", "d"], "x-shop-2": ["b", "e"]}
 
 
+def test_no_cluster_can_take_the_name_of_another() -> None:
+    estate = build_estate({"a": "1", "b": "2", "c": "3"}, cluster_name="shop", of_b={"cluster_name": "shop-2"})
+    assert [cluster.name for cluster in estate.find_clusters()] == ["x-shop", "x-shop-2", "x-shop-3"]
+
+
 def test_a_silent_host_and_an_unknown_member_are_findings() -> None:
     result = report.build_report(build_estate({"a": "1"}, {"b": "no route"}, peers={"192.0.2.11": "", "c": "f:1"}))
     assert [finding.rule for finding in result.list_open()] == ["host-not-read", "member-unknown"]
     assert text.format_report(result, "").endswith("steadfast.ha.drill -e ha_system=x -e target=a")
+
+
+def build_started_by(uid: int, keys: dict[str, str]) -> Estate:
+    """The user eve has started the member on b, which has a high finding."""
+    estate = build_estate(
+        keys, rules=[members.CONFIG_INVALID], of_b={"findings": [Finding("", "x", rule="config-invalid", level="high")]}
+    )
+    estate.surveys["b"]["started_by"] = {"7": {"name": "eve", "uid": uid}}
+    return estate
+
+
+def test_a_cluster_without_a_unit_shows_its_account_in_each_output() -> None:
+    result = report.build_report(build_started_by(999, {"a": "1", "b": "2"}))
+    title = "x-b (started by the user eve)"
+    printed = text.format_report(result, "")
+    assert printed.count(title) == printed.count("x-b") == 3
+    page = render_page(result)
+    assert page.count(f">{title}") == page.count(">x-b") == 4
+    assert [cluster.started_by for cluster in result.clusters] == [[], ["eve"]]
+    assert [entry.started_by for entry in result.findings] == [["eve"]]
+
+
+def test_a_local_user_neither_fails_a_run_nor_lets_it_pass() -> None:
+    estate = build_started_by(1000, {"a": "1", "b": "2"})
+    result = report.build_report(estate)
+    assert result.list_open("high")
+    assert not result.fails_on("high")
+    assert "checkup_fail_on ignores x-b" in text.format_report(result, "")
+    assert "checkup_fail_on ignores x-b" in render_page(result)
+    assert next(estate.find_clusters()).others == []
+    alone = dataclasses.replace(build_started_by(1000, {"b": "2"}), accepted={"b": ["config-invalid"]})
+    assert report.build_report(alone).fails_on("high")
+
+
+def test_a_service_that_was_started_by_hand_fails_a_run() -> None:
+    of_system_account = build_started_by(999, {"a": "1", "b": "2"})
+    named = dataclasses.replace(build_started_by(1000, {"a": "1", "b": "2"}), service_users={"b": ["eve"]})
+    beside_a_unit = build_started_by(1000, {"a": "1", "b": "1"})
+    assert all(report.build_report(estate).fails_on("high") for estate in (of_system_account, named, beside_a_unit))
 
 
 def test_a_risk_is_accepted_only_where_it_is_named() -> None:
