@@ -43,6 +43,12 @@ table inet mine {
   }
 }
 """
+#: Prints each file that a daemon locks, and that any user can open. mod_jk holds its lock only for moments.
+OPEN_LOCKS = """
+for path in $(lslocks --noheadings --notruncate --output PATH) /run/apache2/jk-*; do
+    runuser -u nobody -- test ! -f $path -o ! -r $path || echo $path
+done
+"""
 TWO_HOSTS = {"target": "db1:db2", "redis_cluster_members": ["db1", "db2"]}
 
 
@@ -83,6 +89,7 @@ def test_the_first_example_has_the_ports_of_the_table_and_no_finding(system: str
             if port.startswith("tcp/"):
                 expected = results[audiences[DEFAULT_PORTS.get(port, port)]]
                 assert connect(example, node, int(port[4:])) == expected, (node, port)
+        assert [path for node in example.nodes for path in shell(example, node, OPEN_LOCKS).split()] == []
         # The role has created the service user after the rules.
         assert not any("uid None" in shell(example, node, "nft list ruleset || true") for node in example.nodes)
         output = run_verb(example, "")
