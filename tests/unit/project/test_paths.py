@@ -36,6 +36,7 @@ EXCEPTIONS = {
     "keepalived/templates/steadfast-run.j2": "the results have to be gone after a reboot; the usual PATH",
     "keepalived/config/options.py": "default for drills, which run without the role",
     "tomcat/read/apache.py": "where the packages have the main file, for an Apache that is stopped",
+    "keepalived/templates/steadfast.conf.j2": "the default pid files are built into keepalived",
     "tomcat/read/state.py": "default for modules that run without the role",
     "tomcat/read/drains.py": "the module mod_jk_worker shares this file with the role, and runs without it",
     "mod_jk/tasks/build.yml": "a program of a package that the role installs",
