@@ -14,7 +14,7 @@ import os
 import secrets
 import shlex
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any, Literal, Optional, TypedDict, Union
 
@@ -32,7 +32,6 @@ from ..module_utils.checkup.text import format_members, format_report, format_su
 from ..module_utils.host.inspection import to_printable
 from ..module_utils.pipeline.controller import check_writable
 from ..module_utils.pipeline.errors import ValidationError, format_list, group_by_message, raise_errors, suggest
-from ..module_utils.pipeline.types import Variables
 from ..plugin_utils import adopt_directory
 from ..plugin_utils.acceptance import check_accepted_names, check_removed_switches, read_acceptance
 from ..plugin_utils.ansible_internals import encrypt_with_vault, get_command_option, get_raw_variables
@@ -141,7 +140,7 @@ class ActionModule(ActionBase):
     def _read_service_users(self) -> dict[str, list[str]]:
         """As with ``ha_accept``, an account that the play names is for all hosts."""
 
-        def read_names(variables: Variables) -> set[str]:
+        def read_names(variables: Mapping[str, object]) -> set[str]:
             names = set()
             for variable in USER_VARIABLES:
                 # It may refer to a default of its role, which a check-up does not load.

@@ -21,8 +21,9 @@ LOCKS = {
     "drill/probe/run_directory.py": "mode 0600",
     "pipeline/lock.py": "umask 077",
     "plugins/plugin_utils/locks.py": "in Ansible's private directory",
-    "roles/keepalived/templates/steadfast-run.j2": "in a directory with mode 0700",
+    "systems/keepalived/config/runner/cloud.py": "in a directory with mode 0700",
     "systems/redis_cluster/change/handover/master.py": "only Redis can read the file, and the wait has a limit",
+    "trust/launchers.py": "only names the program",
 }
 #: Any user can bind an abstract socket name, or the port id of a netlink socket.
 SOCKET_NAMES = {
@@ -46,7 +47,7 @@ LISTENERS = {
     "daemon/host/links/probes.py": "ARP",
     "daemon/host/loop.py": "udp/694",
     "daemon/host/net/duplicates.py": "ARP",
-    "roles/keepalived/templates/steadfast-run.j2": "vrrp",
+    "systems/keepalived/config/runner/peers.py": "vrrp",
     "systems/keepalived/change/adverts.py": "vrrp",
 }
 SEARCHES = {
