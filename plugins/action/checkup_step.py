@@ -14,7 +14,7 @@ import os
 import secrets
 import shlex
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any, Literal, Optional, TypedDict, Union
 
@@ -140,17 +140,18 @@ class ActionModule(ActionBase):
     def _read_service_users(self) -> dict[str, list[str]]:
         """As with ``ha_accept``, an account that the play names is for all hosts."""
 
-        def read_names(variables: Mapping[str, object]) -> set[str]:
+        def read_names(get_value: Callable[[str], object]) -> set[str]:
             names = set()
             for variable in USER_VARIABLES:
                 # It may refer to a default of its role, which a check-up does not load.
-                with contextlib.suppress(KeyError, AnsibleError, jinja2.TemplateError):
-                    names.add(str(to_builtin(self._templar.template(variables[variable]))))
+                with contextlib.suppress(AnsibleError, jinja2.TemplateError):
+                    if value := get_value(variable):
+                        names.add(str(to_builtin(self._templar.template(value))))
             return names
 
         hostvars = self._variables["hostvars"]
-        users = {str(host): read_names(hostvars[host]) for host in self._variables["ansible_play_hosts_all"]}
-        of_play = read_names(self._variables) - users[self._variables["inventory_hostname"]]
+        users = {str(host): read_names(hostvars[host].get) for host in self._variables["ansible_play_hosts_all"]}
+        of_play = read_names(self._variables.get) - users[self._variables["inventory_hostname"]]
         return {host: sorted(names | of_play) for host, names in users.items()}
 
     def _read_host(self, *, has_exports: bool = False) -> TaskResult:
