@@ -13,6 +13,7 @@ security_fixes:
     checkup - a local user could make up a cluster, and so decide the result of ``checkup_fail_on``. A cluster without a system unit now shows its account,
     and does not count if only ordinary users run it. If you start a service by hand under such an account, name that in ``tomcat_user``,
     ``redis_cluster_service_user`` or ``elasticsearch_service_user``.
+  - checkup - a local user could keep the real Apache from being read, by an application whose name is not UTF-8.
 bugfixes:
   - pacemaker - the test of ``corosync.conf`` no longer writes "Corosync Cluster Engine exiting normally" into the log and the journal.
   - checkup - reading the firewall no longer loads a kernel module of the legacy iptables.

@@ -7,6 +7,7 @@ from __future__ import annotations
 import functools
 import json
 import os
+import re
 import socket
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
@@ -37,6 +38,8 @@ STOPPED_BY_HAND = "it was stopped by hand, and the role leaves it so. To start i
 DEFAULT_RECORD_FILE = "/var/lib/steadfast-tomcat/expected.json"
 #: The Tomcat of a user must not use up the time for the Apache of the host.
 _MOST_PATHS_OF_A_USER = 20
+#: The real Apache is asked for the paths of a user, too. One that cannot be sent would end its reading.
+_PLAIN_PATH = re.compile(r"[A-Za-z0-9/._~-]{0,255}")
 
 
 @dataclass(frozen=True)
@@ -175,7 +178,7 @@ def _add_found_tomcats(
             if tomcat.is_started_by_root:
                 paths += instance["paths"]
             else:
-                users_paths += instance["paths"]
+                users_paths += [path for path in instance["paths"] if _PLAIN_PATH.fullmatch(path)]
     return paths + users_paths[:_MOST_PATHS_OF_A_USER]
 
 
