@@ -12,6 +12,7 @@ security_fixes:
   - Verify and the check-up report ``root-command-unsafe`` and ``start-program-unsafe``. A plan also refuses such a command in your own unit.
 
 bugfixes:
+  - elasticsearch - verify and the verbs take ``elasticsearch_service_user`` and ``elasticsearch_config_dir`` without ``elasticsearch_install=archive``.
   - The refusal of a script that another user can change names the easy ways first. Give the check another user, or copy the script.
 
 breaking_changes:

@@ -12,7 +12,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ..trust.commands import describe_unsafe_command
 
 
-class NodeModule(AnsibleModule):  # type: ignore[misc]  # ansible-core publishes no types
+class NodeModule(AnsibleModule):  # type: ignore[misc, unused-ignore]  # ansible-core publishes no types
     """A module that asks for each command whether root may run it."""
 
     def run_command(self, args: Sequence[str], **options: object) -> tuple[int, str, str]:

@@ -43,7 +43,7 @@ def parse_params(host_input: HostInput) -> Params:
     """Return the checked variables of one host. Raises ValidationError."""
     variables = _normalize_variables(host_input.variables)
     errors = check_members("elasticsearch", host_input) + _check_values(variables) + _check_paths(variables)
-    errors += _check_service(select_keys(ServiceOptions, variables), variables["install"])
+    errors += _check_service(select_keys(ServiceOptions, variables))
     errors += [error for key in _LISTS for error in check_unique(f"elasticsearch_{key}", variables[key])]
     errors += [error for key in _ONE_LINE for error in check_single_line(f"elasticsearch_{key}", variables[key])]
     errors += _check_sources(variables) + check_extra_settings(variables["config"]) + _check_security(variables)
@@ -162,11 +162,6 @@ def _check_paths(variables: Variables) -> list[str]:
         for path in to_list(variables[key])
         if work_dir.startswith(f"{path}/") or path.startswith(work_dir)
     ]
-    if variables["install"] != "archive" and variables["config_dir"] != PACKAGE_CONFIG:
-        errors.append(
-            f"elasticsearch_config_dir: the start script of the vendor's packages reads {PACKAGE_CONFIG}, not "
-            f"{variables['config_dir']}. Remove this variable, or set elasticsearch_install=archive"
-        )
     return errors + [
         f"elasticsearch_{key}: {error}"
         for key in ("data_dir", "home", *_DIRECTORIES, "repository_paths")
@@ -175,13 +170,28 @@ def _check_paths(variables: Variables) -> list[str]:
     ]
 
 
-def _check_service(service: ServiceOptions, install: str) -> list[str]:
+def check_installation(params: Params) -> list[str]:
+    """Return the errors that concern only a run that installs. Verify and the verbs take any cluster."""
     errors = [
         f"elasticsearch_{key}: the vendor's packages give their files to '{default}' at each upgrade. "
         f"Remove this variable, or set elasticsearch_install=archive"
         for key, default in (("service_user", Service.service_user), ("service_group", Service.service_group))
-        if service.get(key) != default and install != "archive"
+        if params.get(key) != default and params["install"] != "archive"
     ]
+    if params["install"] != "archive" and params["config_dir"] != PACKAGE_CONFIG:
+        errors.append(
+            f"elasticsearch_config_dir: the start script of the vendor's packages reads {PACKAGE_CONFIG}, not "
+            f"{params['config_dir']}. Remove this variable, or set elasticsearch_install=archive"
+        )
+    if not params["version"]:
+        errors.append(
+            "elasticsearch_version: is required. Set it to the version that the nodes shall run, such as 9.5.3"
+        )
+    return errors
+
+
+def _check_service(service: ServiceOptions) -> list[str]:
+    errors = []
     if service["service_user"] == "root":
         errors.append("elasticsearch_service_user: Elasticsearch does not run as root. Name another user")
     if service["service_name"].endswith(".service"):

@@ -22,6 +22,7 @@ from .addresses import (
 from .checksum import check_checksum
 from .declared import VARIABLES
 from .heap import MIB, compute_heap_bytes
+from .params import check_installation
 from .schema import to_list
 
 #: Variables that are about the whole cluster. The rules compare the settings of elasticsearch.yml.
@@ -30,12 +31,8 @@ SHARED_VARIABLES = ("ca_dir", "leaving")
 
 def compute_values(cluster: ElasticsearchCluster) -> dict[str, Values]:
     """Return the values of each host. Raises ValidationError."""
-    # Not in the params, because verify and the verbs do without it.
     if not cluster.request.verb:
-        error = "elasticsearch_version: is required. Set it to the version that the nodes shall run, such as 9.5.3"
-        raise_errors(
-            group_by_message({host: [error] for host, entry in cluster.params.items() if not entry["version"]})
-        )
+        raise_errors(group_by_message({host: check_installation(params) for host, params in cluster.params.items()}))
     members = [
         _describe_present_member(cluster.params[host], cluster.states[host])
         if host in cluster.params
