@@ -92,7 +92,7 @@ class Servers:
     def declare(self, letters: str, **more: Any) -> DesiredTopology:
         return build_desired_topology(self.rows(letters), **{"allow_data_move": True, **more})
 
-    def start(self, *addresses: str, password: str = PASSWORD, more: Sequence[str] = ()) -> None:
+    def start(self, *addresses: str, password: str = PASSWORD, more: Sequence[str] = (), waits: bool = True) -> None:
         for address in addresses:
             host, _colon, port = address.partition(":")
             place = self.get_data_dir(address)
@@ -107,8 +107,9 @@ class Servers:
             self.processes[address] = subprocess.Popen(
                 words, executable=PROGRAM, stdin=subprocess.DEVNULL, restore_signals=False
             )
-        for address in addresses:
-            self.wait(address)
+        if waits:
+            for address in addresses:
+                self.wait(address)
 
     def run_guard(self, event: str, address: str) -> bool:
         """Run the start guard as the unit does. Tell whether it has passed."""

@@ -5,80 +5,22 @@
 from __future__ import annotations
 
 import contextlib
-import json
 import resource
-import subprocess
+import signal
 import time
 from collections.abc import Iterator
-from dataclasses import replace
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 from unittest import mock
 
 import pytest
-from module_utils.systems.redis_cluster.change.handover.master import Instance, Master, read_lines, refuses_writes
-from module_utils.systems.redis_cluster.change.handover.program import prepare_stop
+from module_utils.systems.redis_cluster.change.handover.master import read_lines, refuses_writes
 from module_utils.systems.redis_cluster.change.handover.watcher import Watcher
 
+from .watched_cluster import Cluster
+
 pytestmark = pytest.mark.slow
-OPENSSL = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=test".split()
-
-
-class Cluster:
-    """Three machines with two instances each, and the files that the role gives them."""
-
-    def __init__(self, servers: Any, stack: contextlib.ExitStack, *, uses_tls: bool) -> None:
-        self.servers = servers
-        self.desired = servers.declare("aabbcc")
-        self.lock = servers.directory / "lock"
-        self.now = 0
-        self.instances: dict[str, Instance] = {}
-        servers.is_durable = True
-        pem = f"{servers.directory}/tls.pem"
-        if uses_tls:
-            subprocess.run([*OPENSSL, "-keyout", pem, "-out", pem], capture_output=True, check=True, timeout=60)
-            servers.credentials = replace(servers.credentials, uses_tls=True, ca_file=pem, cert_file=pem, key_file=pem)
-        for member in self.desired.instances:
-            directory = servers.get_data_dir(member.address)
-            options = "--unixsocket socket --cluster-node-timeout 2000"
-            if uses_tls:
-                options += f" --port 0 --tls-port {member.port} --tls-cluster yes --tls-replication yes"
-                options += f" --tls-cert-file {pem} --tls-key-file {pem} --tls-ca-cert-file {pem}"
-            servers.start(member.address, more=options.split())
-            (directory / "known.conf").write_text(f"dir {directory}\nmasterauth former\n")
-            (directory / "1.conf").write_text(f"masterauth {servers.credentials.password}\n")
-            self.instances[member.address] = Instance(directory / "1.conf", directory)
-        self.switch_failback(is_enabled=True)
-        servers.operate(self.desired)
-        self.clients = {name: stack.enter_context(instance.connect()) for name, instance in self.instances.items()}
-        self.watchers = {name: Watcher(instance, str(self.lock)) for name, instance in self.instances.items()}
-        self.home = self.list_masters()
-        self.master = self.home[0]
-        self.replica = Master(self.instances[self.master], self.clients[self.master]).list_successors()[0].line.address
-
-    def switch_failback(self, *, is_enabled: bool) -> None:
-        for name, instance in self.instances.items():
-            settings = {"failback_enabled": is_enabled, "machine": name.partition(":")[0], "may_be_master": True}
-            (instance.runtime_dir / "1.json").write_text(json.dumps(settings))
-
-    def list_masters(self) -> list[str]:
-        return [name for name, client in self.clients.items() if read_lines(client)[0].slots]
-
-    def watch(self, seconds: int) -> list[str]:
-        for _step in range(seconds // 5):
-            self.now += 5
-            for name, watcher in self.watchers.items():
-                watcher.check(self.clients[name], self.now)
-        return self.list_masters()
-
-    def stop(self, name: str) -> None:
-        prepare_stop(self.instances[name], self.servers.directory / "stop-mark")
-
-    def wait_for_votes(self) -> None:
-        master = Master(self.instances[self.replica], self.clients[self.replica])
-        self.servers.wait_until(
-            lambda: master.list_successors() and not master.estimate_wait_s(master.list_successors())
-        )
 
 
 @pytest.fixture
@@ -89,7 +31,9 @@ def cluster(servers: Any, request: pytest.FixtureRequest) -> Iterator[Cluster]:
 
 @pytest.mark.parametrize("cluster", [False, True], indirect=True, ids=["plain", "tls"])
 def test_failback(cluster: Cluster) -> None:
+    cluster.watch(5)
     cluster.stop(cluster.master)
+    cluster.watchers[cluster.master] = Watcher(cluster.instances[cluster.master], str(cluster.lock))
     crowded = cluster.list_masters()
     assert cluster.replica in crowded
     cluster.wait_for_votes()
@@ -113,11 +57,12 @@ def test_failback(cluster: Cluster) -> None:
     assert cluster.watch(100) == cluster.home
 
 
-def test_by_hand(cluster: Cluster) -> None:
+@pytest.mark.parametrize("option", ["", "FORCE", "TAKEOVER"])
+def test_by_hand(cluster: Cluster, option: str) -> None:
     mark = cluster.instances[cluster.master].runtime_dir / "moved-here"
     mark.touch()
     cluster.watch(5)
-    cluster.servers.ask(cluster.replica, "CLUSTER", "FAILOVER")
+    cluster.servers.ask(cluster.replica, "CLUSTER", "FAILOVER", *option.split())
     cluster.servers.wait_until(lambda: cluster.master not in cluster.list_masters())
     time.sleep(1)
     cluster.wait_for_votes()
@@ -125,7 +70,18 @@ def test_by_hand(cluster: Cluster) -> None:
     assert not mark.exists()
 
 
-def test_stops(cluster: Cluster, tmp_path: Path) -> None:
+def test_after_failure(cluster: Cluster) -> None:
+    """No watcher sees the failure, only its result."""
+    cluster.watch(5)
+    cluster.servers.send(cluster.master, signal.SIGSTOP)
+    cluster.servers.wait_until(lambda: read_lines(cluster.clients[cluster.replica])[0].slots)
+    cluster.servers.send(cluster.master, signal.SIGCONT)
+    cluster.servers.wait_until(lambda: "state=online" in cluster.servers.ask(cluster.replica, "INFO"))
+    cluster.wait_for_votes()
+    cluster.servers.wait_until(lambda: cluster.watch(20) == cluster.home)
+
+
+def test_stops(cluster: Cluster, tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     (tmp_path / "stop-mark").touch()
     cluster.stop(cluster.master)
     assert cluster.list_masters() == cluster.home
@@ -135,11 +91,25 @@ def test_stops(cluster: Cluster, tmp_path: Path) -> None:
         assert name in cluster.list_masters()
         cluster.stop(name)
         assert name not in cluster.list_masters()
-    started_at = time.monotonic()
     for name in cluster.instances:
         cluster.stop(name)
         cluster.servers.kill(name)
-    assert time.monotonic() - started_at < 15
+    assert "no progress" not in caplog.text
+    assert "TimeoutStopSec" not in caplog.text
+
+
+@pytest.mark.parametrize("has_replicas", [True, False], ids=["all", "masters"])
+def test_at_once(cluster: Cluster, caplog: pytest.LogCaptureFixture, has_replicas: bool) -> None:
+    """Elections at the same moment can be lost, and are repeated."""
+
+    def stop(name: str) -> None:
+        cluster.stop(name)
+        cluster.servers.kill(name)
+
+    with ThreadPoolExecutor(len(cluster.instances)) as pool:
+        list(pool.map(stop, cluster.instances if has_replicas else cluster.home))
+    assert "no progress" not in caplog.text
+    assert "TimeoutStopSec" not in caplog.text
 
 
 def test_full_disk(cluster: Cluster) -> None:

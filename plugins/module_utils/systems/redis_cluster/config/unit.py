@@ -12,7 +12,13 @@ from typing import Optional
 #: redis_cluster_enabled -> the last line of the unit. If systemd differs from it, an operator has switched that.
 BOOT_MARKS = {True: "# The role has enabled this unit.\n", False: "# The role has disabled this unit.\n"}
 
-_MILLISECONDS = {"ms": 1, "msec": 1, "": 1000, "s": 1000, "sec": 1000, "m": 60_000, "min": 60_000}
+_MILLISECONDS = {
+    **dict.fromkeys(("ms", "msec"), 1),
+    **dict.fromkeys(("", "s", "sec", "second", "seconds"), 1000),
+    **dict.fromkeys(("m", "min", "minute", "minutes"), 60_000),
+    **dict.fromkeys(("h", "hr", "hour", "hours"), 3_600_000),
+    **dict.fromkeys(("d", "day", "days"), 86_400_000),
+}
 _TIME_PART = re.compile(r"\s*(\d+(?:\.\d+)?)\s*([a-z]*)")
 
 

@@ -21,6 +21,7 @@ from ..config import guard
 from ..config.directives import NO_FAILOVER
 from ..config.entries import HANDOVER_PROGRAM, MOVE_MARK
 from ..config.facts import Gossip, KnownMember, Place
+from ..config.hold import has_hold
 from ..config.hosts import describe_stopped_by_hand
 from ..config.parser import parse_config
 from ..config.replies import NodeLine, parse_fields, parse_nodes
@@ -161,7 +162,7 @@ def _ask_runtime(client: Client, local: LocalInstance, state: InstanceState, *, 
         lines = parse_nodes(nodes)
         _add_lines(state, lines)
         _add_role(state, lines)
-        state["is_drained"] = state["is_drained"] and not _declares_no_failover(local)
+        state["is_drained"] = state["is_drained"] and not _declares_no_failover(local) and not has_hold(info)
         state["is_cluster_ok"] = cluster_state == "ok"
         if keeps_gossip:
             fields = {name: info[name] for name in _GOSSIP_FIELDS if name in info}

@@ -20,6 +20,7 @@ from ....host.process_unit import ProcessUnit
 from ....host.systemd import describe_manual_stop
 from ..config.acl import parse_acl
 from ..config.directives import START_OPTIONS
+from ..config.hold import omit_hold
 from ..config.instance import InstanceFiles, RunningInstance, ServerSettings
 from ..config.replies import NodeLine, parse_fields, parse_nodes
 from ..config.unit import BOOT_MARKS, parse_service
@@ -68,7 +69,7 @@ def read_settings(client: Client) -> ServerSettings:
     values = [] if client.credentials.renamed.get("CONFIG") == "" else client.call("CONFIG", "GET", "*")
     info = parse_fields(client.call("INFO"))
     users = client.call("ACL", "LIST") if has_acl(client, info) else []
-    return ServerSettings(info, dict(zip(values[::2], values[1::2])), users)
+    return ServerSettings(info, omit_hold(dict(zip(values[::2], values[1::2]))), users)
 
 
 def load_rendered_files(instance: InstanceConfig) -> InstanceFiles:

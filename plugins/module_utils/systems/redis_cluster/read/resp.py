@@ -92,15 +92,23 @@ class Client:
     """One connection. Use it in a ``with`` statement, or call ``close``."""
 
     def __init__(
-        self, host: str = "", port: int = 0, credentials: Optional[Credentials] = None, *, path: str = ""
+        self,
+        host: str = "",
+        port: int = 0,
+        credentials: Optional[Credentials] = None,
+        *,
+        path: str = "",
+        defers_login: bool = False,
     ) -> None:
         """Connect and log in. ``path``: of a Unix socket, instead of host and port.
 
+        With ``defers_login``, the login is sent together with the first commands.
         Raises Unreachable, or CommandError when the password is not accepted.
         """
         self.credentials = credentials or Credentials()
         self.address = path or f"{host}:{port}"
         self._buffer = bytearray()
+        self._login: list[Sequence[Word]] = []
         self._bytes_left = math.inf
         self._deadline = math.inf
         try:
@@ -115,7 +123,11 @@ class Client:
             if self.credentials.password:
                 # Instances without named users understand only the short form.
                 named = [] if self.credentials.username in ("", "default") else [self.credentials.username]
-                self.call("AUTH", *named, self.credentials.password)
+                login = ["AUTH", *named, self.credentials.password]
+                if defers_login:
+                    self._login = [login]
+                else:
+                    self.call(*login)
         except BaseException:
             self.close()
             raise
@@ -165,10 +177,13 @@ class Client:
 
     def pipeline(self, commands: Sequence[Sequence[Word]]) -> list[Any]:
         """Send several commands at once. An error is returned as a CommandError in the list. Raises Unreachable."""
+        skipped = len(self._login)
+        commands = [*self._login, *commands]
+        self._login = []
         named = [[self.credentials.renamed.get(str(command)) or command, *rest] for command, *rest in commands]
         try:
             self._socket.sendall(b"".join(_encode_command(words) for words in named))
-            return [self._read_bounded_reply(words[0]) for words in commands]
+            return [self._read_bounded_reply(words[0]) for words in commands][skipped:]
         except (ValueError, RecursionError):
             raise Unreachable("does not speak the Redis protocol. Check the port", self.address) from None
         except OSError as error:

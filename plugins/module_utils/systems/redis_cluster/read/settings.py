@@ -20,6 +20,7 @@ from ....host.memory import read_memory_limit
 from ....host.mounts import is_in_memory
 from ..config.acl import parse_acl
 from ..config.directives import DEFAULTS, NO_FAILOVER, SECRET_DIRECTIVE
+from ..config.hold import omit_hold
 from ..config.memory import parse_size
 from ..config.parser import Config, FileError, normalize_name
 from ..config.unit import parse_service
@@ -67,7 +68,7 @@ def ask_settings(client: Client, local: LocalInstance, info: Mapping[str, str]) 
     if client.credentials.renamed.get("CONFIG") != "":
         with contextlib.suppress(CommandError):
             pairs = client.call("CONFIG", "GET", "*")
-            settings.values = dict(zip(map(normalize_name, pairs[::2]), pairs[1::2]))
+            settings.values = omit_hold(dict(zip(map(normalize_name, pairs[::2]), pairs[1::2])))
             # An older server does not tell all directives. A newer one tells the hidden ones only by name.
             if settings.changed_files and int(info["redis_version"].partition(".")[0]) >= 7:
                 pairs = client.call("CONFIG", "GET", *config.names)

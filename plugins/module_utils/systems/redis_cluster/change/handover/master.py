@@ -11,6 +11,7 @@ import contextlib
 import fcntl
 import logging
 import re
+import stat
 import time
 from collections import Counter
 from collections.abc import Iterator, Sequence
@@ -21,20 +22,19 @@ from typing import Optional
 from .....host.files import read_text
 from .....host.process import poll
 from ...config.parser import Config, parse_config
-from ...config.replies import NodeLine, parse_fields, parse_nodes
+from ...config.replies import NodeLine, parse_nodes
 from ...read.resp import Client, CommandError, Credentials
 from .choice import Status, list_electable, parse_status
+from .peers import ELECTIONS, Peers
+from .progress import Replica, Sync
 
 LOG = logging.getLogger(__name__)
 ERRORS = (CommandError, OSError, ValueError, LookupError)
-#: the longest time for which a stop waits until a replica can take over
-STOP_WAIT_S = 30
-_REPLY_S = 2
+REPLY_S = 5
 #: The server gives a manual failover up after this time.
 _FAILOVER_S = 5
 #: The former master redirects its clients for this long. Otherwise they would meet a closed port.
 _REDIRECT_S = 0.5
-_ELECTIONS = "cluster_stats_messages_auth-req_sent"
 
 
 @dataclass(frozen=True)
@@ -53,24 +53,24 @@ class Instance:
         """Return its configuration as of its start."""
         return parse_config(read_text(str(self.started_file)))
 
-    def connect(self) -> Client:
+    def read_running(self, client: Client) -> Config:
+        """Return its configuration, with the present values of the directives that this program uses."""
+        config = self.read_started()
+        names = ("tls-*", "cluster-node-timeout", "appendonly", "save", "shutdown-on-sigterm")
+        with contextlib.suppress(CommandError):  # Without CONFIG, nothing has changed since the start.
+            words = client.call("CONFIG", "GET", *names)
+            config = config.extend(dict(zip(words[::2], words[1::2])))
+        return config
+
+    def connect(self, timeout_s: float = REPLY_S) -> Client:
         """Log in on its Unix socket. The password may have changed since its start, or may not be needed."""
         started = self.read_started()
         path = str(self.runtime_dir / "socket")
-        credentials = Credentials(timeout=_REPLY_S, renamed=started.renamed_commands)
+        credentials = Credentials(timeout=timeout_s, renamed=started.renamed_commands)
         for config in (parse_config(read_text(str(self.config_file))), started):
             with contextlib.suppress(CommandError):
                 return Client(path=path, credentials=replace(credentials, password=config.get("masterauth")))
         return Client(path=path, credentials=credentials)
-
-
-@dataclass(frozen=True)
-class Successor:
-    """A replica that is in sync, and can write."""
-
-    line: NodeLine
-    is_fixed: bool
-    has_held_election: bool
 
 
 def read_lines(client: Client) -> tuple[NodeLine, ...]:
@@ -96,85 +96,73 @@ class Master:
 
     def __init__(self, instance: Instance, client: Client) -> None:
         self._client = client
-        config = instance.read_started()
-        with contextlib.suppress(CommandError):  # Without CONFIG, nothing has changed since the start.
-            words = client.call("CONFIG", "GET", "tls-*", "cluster-node-timeout")
-            config = config.extend(dict(zip(words[::2], words[1::2])))
-        self._node_timeout_s = int(config.get("cluster-node-timeout", "15000")) / 1000
-        self._credentials = replace(
-            client.credentials,
-            uses_tls=config.get("tls-cluster") == "yes",
-            ca_file=config.resolve(config.get("tls-ca-cert-file")),
-            cert_file=config.resolve(config.get("tls-cert-file")),
-            key_file=config.resolve(config.get("tls-key-file")),
-        )
+        self.config = instance.read_running(client)
+        self.node_timeout_s = int(self.config.get("cluster-node-timeout", "15000")) / 1000
+        #: A replica holds one election in four node timeouts. Source: the Redis Cluster specification.
+        self.election_pause_s = 4 * max(1, self.node_timeout_s) + 1
+        self.peers = Peers(client.credentials, self.config)
         self.lines = read_lines(client)
-        if self._credentials.uses_tls:
+        if self.peers.credentials.uses_tls:
             # On a Unix socket, CLUSTER NODES has the ports without TLS.
-            with Client(self.lines[0].host, int(config.get("tls-port")), self._credentials) as tls_client:
+            with self.peers.connect(replace(self.lines[0], port=int(self.config.get("tls-port")))) as tls_client:
                 self.lines = read_lines(tls_client)
 
     def read_status(self, line: NodeLine) -> Optional[Status]:
         """Ask a member for the status of its watcher."""
-        with Client(line.host, line.port, self._credentials) as peer:
+        with self.peers.connect(line) as peer:
             return parse_status(_list_clients(peer, "normal"))
 
-    def list_successors(self) -> list[Successor]:
-        """Return the replicas that can take over, the best first. This host may be about to stop as a whole."""
+    def ask_replicas(self) -> list[Replica]:
+        """Return the states of all its replicas."""
+        return [self.peers.ask_replica(line, self._client) for line in self.lines if line.master == self.lines[0].id]
+
+    def list_successors(self) -> list[Replica]:
+        """Return the replicas that can take over now, the best first."""
+        lines = list_electable(self.lines, self.lines[0])
+        return self.choose_successors([self.peers.ask_replica(line, self._client) for line in lines])
+
+    def choose_successors(self, replicas: Sequence[Replica]) -> list[Replica]:
+        """Return those that can take over now, the best first. This host may be about to stop as a whole."""
         myself = self.lines[0]
         counts = Counter(line.host for line in self.lines if line.slots)
-        successors = []
-        for line in list_electable(self.lines, myself):
-            try:
-                if successor := self._ask_replica(line):
-                    successors.append(successor)
-            except ERRORS as error:
-                LOG.warning("The replica %s cannot be asked: %s", line.address, error)
+        electable = {line.id for line in list_electable(self.lines, myself)}
+        successors = [
+            replica
+            for replica in replicas
+            if replica.line.id in electable and replica.sync is Sync.IN_SYNC and replica.is_candidate
+        ]
         return sorted(
             successors, key=lambda entry: (entry.line.host == myself.host, entry.is_fixed, counts[entry.line.host])
         )
 
-    def _ask_replica(self, line: NodeLine) -> Optional[Successor]:
-        history = parse_fields(self._client.call("INFO", "replication"))["master_replid"]
-        with Client(line.host, line.port, self._credentials) as peer:
-            info = parse_fields(peer.call("INFO", "replication"))
-            status = parse_status(_list_clients(peer, "normal"))
-            is_in_sync = info.get("master_link_status") == "up" and info["master_replid"] == history
-            # Gossip brings a new drain only after some seconds.
-            is_drained = "nofailover" in read_lines(peer)[0].flags
-            if not is_in_sync or is_drained or refuses_writes(peer) or (status and not status.has_room):
-                return None
-            return Successor(line, bool(status and status.is_fixed), _ELECTIONS in peer.call("CLUSTER", "INFO"))
+    def estimate_wait_s(self, successors: Sequence[Replica]) -> float:
+        """Return how long it may still take until the first successor can win an election.
 
-    def estimate_wait_s(self, successors: Sequence[Successor]) -> float:
-        """Return how long it may still take until a replica can win an election; 0 if waiting is of no use.
-
-        A replica holds one election in four node timeouts, and a master votes once for a shard in two. Source: the
-        Redis Cluster specification. The link to the replica is younger than the last election.
+        A master votes once for a shard in two node timeouts. The link to the replica is younger than the last election.
         """
         ages = [int(age) for age in re.findall(r" age=(\d+)", _list_clients(self._client, "replica"))]
         if not ages:
             return 0
-        if not successors:
-            # Gossip has to tell of a new replica, and that has to copy the keys.
-            patience_s = STOP_WAIT_S if list_electable(self.lines, self.lines[0]) else self._node_timeout_s
-            return 1 if min(ages) < patience_s else 0
         if successors[0].has_held_election:
-            return max(0, 4 * max(1, self._node_timeout_s) + 1 - min(ages))
-        was_elected = _ELECTIONS in self._client.call("CLUSTER", "INFO")
-        return max(0, 2 * self._node_timeout_s + 1 - min(ages)) if was_elected else 0
+            return max(0, self.election_pause_s - min(ages))
+        was_elected = ELECTIONS in self._client.call("CLUSTER", "INFO")
+        return max(0, 2 * self.node_timeout_s + 1 - min(ages)) if was_elected else 0
 
-    def hand_over(self, replica: NodeLine, reason: str) -> None:
-        """Let a replica take over, and wait for it. It is the one to ask: on a full disk this master may end."""
-        with Client(replica.host, replica.port, self._credentials) as peer:
-            peer.call("CLUSTER", "FAILOVER")
-            if poll(lambda: "role:master" in peer.call("INFO", "replication"), bool, _FAILOVER_S, 0.05):
-                LOG.info("%s has taken over, because %s.", replica.address, reason)
-                time.sleep(_REDIRECT_S)
-            else:
-                LOG.warning(
-                    "%s should take over, because %s. It was not elected: see its log.", replica.address, reason
-                )
+    def hand_over(self, replica: NodeLine, reason: str) -> bool:
+        """Return whether a replica has taken over. It is the one to ask: on a full disk this master may end."""
+        failure = "It was not elected: see its log."
+        try:
+            # With a login first. A frozen replica must not find the command later.
+            with Client(replica.host, replica.port, self.peers.credentials) as peer:
+                peer.call("CLUSTER", "FAILOVER")
+                if poll(lambda: "role:master" in peer.call("INFO", "replication"), bool, _FAILOVER_S, 0.05):
+                    LOG.info("%s has taken over, because %s.", replica.address, reason)
+                    time.sleep(_REDIRECT_S)
+                    return True
+        except (CommandError, OSError) as error:
+            failure = f"That has failed: {error}"
+        LOG.warning("%s should take over, because %s. %s", replica.address, reason, failure)
+        return False
 
 
 @contextlib.contextmanager
@@ -187,26 +175,16 @@ def taking_turns(instance: Instance, seconds: float) -> Iterator[None]:
             return True
         return False
 
+    def is_private(path: Path) -> bool:
+        status = path.lstat()
+        expected = instance.config_file.stat()
+        has_same_owner = (status.st_uid, status.st_gid) == (expected.st_uid, expected.st_gid)
+        return has_same_owner and not status.st_mode & stat.S_IRWXO
+
     with contextlib.ExitStack() as stack:
         with contextlib.suppress(PermissionError):  # while the service user changes
-            # No other user can open this file, and so none can hold the lock.
-            file = stack.enter_context(min(instance.config_file.parent.glob("[0-9]*.conf")).open("rb"))
-            poll(lambda: try_lock(file.fileno()), bool, seconds, 0.05)
+            # Whoever can open the file can hold the lock. The directory may have files that the role did not write.
+            if paths := list(filter(is_private, instance.config_file.parent.glob("[0-9]*.conf"))):
+                file = stack.enter_context(min(paths).open("rb"))
+                poll(lambda: try_lock(file.fileno()), bool, seconds, 0.05)
         yield
-
-
-def hand_over_before_stop(instance: Instance) -> None:
-    """Hand over, if the instance is a master and a replica can take over soon. It serves its clients meanwhile."""
-    deadline = time.monotonic() + STOP_WAIT_S
-    with instance.connect() as client:
-        while read_lines(client)[0].slots:
-            with taking_turns(instance, deadline - time.monotonic()):
-                master = Master(instance, client)
-                successors = master.list_successors()
-                if not 0 < master.estimate_wait_s(successors) < deadline - time.monotonic():
-                    if successors:
-                        master.hand_over(successors[0].line, "this master stops")
-                    else:
-                        LOG.warning("This master stops without a hand-over: no replica can take over now.")
-                    return
-            time.sleep(0.5)

@@ -15,7 +15,9 @@ from pathlib import Path
 
 from .....host.systemd import STOP_MARK
 from .....pipeline.lock import Lock
-from .master import ERRORS, LOG, Instance, hand_over_before_stop
+from .limit import read_stop_limit_s
+from .master import ERRORS, LOG, Instance
+from .stop import Stop
 from .watcher import Watcher
 
 
@@ -27,14 +29,15 @@ def main(arguments: Sequence[str]) -> None:
     if command == "watch":
         _watch(instance, Path(program))
     else:
-        prepare_stop(instance, Path(STOP_MARK + unit[0]))
+        limit_s = read_stop_limit_s(unit[0], instance.runtime_dir / "known.service")
+        prepare_stop(instance, Path(STOP_MARK + unit[0]), limit_s)
 
 
-def prepare_stop(instance: Instance, stop_mark: Path) -> None:
+def prepare_stop(instance: Instance, stop_mark: Path, limit_s: float) -> None:
     """Hand over, unless a run stops the instance: its plan has decided which masters move. No error keeps a stop."""
     try:
         if not (stop_mark.exists() and stop_mark.stat().st_mtime > instance.started_file.stat().st_mtime):
-            hand_over_before_stop(instance)
+            Stop(instance, limit_s).run()
     except ERRORS as error:
         LOG.warning("The instance stops without a hand-over: %s", error)
 

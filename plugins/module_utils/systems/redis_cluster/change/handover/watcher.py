@@ -14,10 +14,13 @@ from .....host.deletion import remove_file
 from .....pipeline.lock import is_held
 from ...config.entries import MOVE_MARK
 from ...config.guard import FULL_DISK_BYTES
+from ...config.hold import MARK, PRIORITY, build_release
 from ...config.replies import NodeLine, parse_fields
 from ...read.resp import Client
+from .by_hand import FailoverDetector
 from .choice import Status, choose_failback, is_reachable
 from .master import LOG, Instance, Master, read_lines, refuses_writes, taking_turns
+from .peers import Peers, catches_up
 
 #: how long the cluster has to be healthy before each failback
 QUIET_S = 60
@@ -46,10 +49,8 @@ class Watcher:
         self._has_warned = False
         self._save_at = -math.inf
         self._save_pause_s = _SAVE_PAUSE_S
-        #: the manual failovers that replicas have asked this instance for, and when an operator was last behind one
-        self._requests = math.inf
-        self._requested_at = -math.inf
-        #: the ids of all masters after that operator's failover, until they change
+        self._detector = FailoverDetector()
+        #: the ids of all masters after an operator's failover, until they change
         self._chosen_masters: set[str] = set()
 
     def check(self, client: Client, now: float) -> None:
@@ -62,6 +63,7 @@ class Watcher:
         is_refusing = refuses_writes(client)
         has_room = shutil.disk_usage(self._data_dir).free >= FULL_DISK_BYTES
         self._follow_operator(lines, info, now, is_locked=is_locked)
+        self._end_hold(client, lines[0], info)
         if is_refusing and has_room:
             self._repeat_save(client, now)
         elif not is_refusing:
@@ -92,19 +94,31 @@ class Watcher:
         self, lines: Sequence[NodeLine], info: Mapping[str, str], now: float, *, is_locked: bool
     ) -> None:
         """Notice a CLUSTER FAILOVER by hand, and the end of a move. In a run, masters change for a while."""
-        requests = int(info.get("cluster_stats_messages_mfstart_received", 0))
-        if requests > self._requests and not is_locked:
-            self._requested_at = now
-        self._requests = requests
         masters = {line.id for line in lines if line.slots}
-        if lines[0].is_replica and now - self._requested_at < _GAP_S:
+        if self._detector.detect(lines, info, now, is_locked=is_locked):
             self._chosen_masters = masters
-            self._requested_at = -math.inf
-            LOG.info("This master was replaced by hand. There is no failback until the masters change again.")
+            LOG.info("The master was replaced by hand. There is no failback until the masters change again.")
         elif masters != self._chosen_masters and not is_locked:
             self._chosen_masters = set()
         if lines[0].is_replica and not is_locked and (self._data_dir / MOVE_MARK).exists():
             remove_file(str(self._data_dir / MOVE_MARK))
+
+    def _end_hold(self, client: Client, myself: NodeLine, info: Mapping[str, str]) -> None:
+        """A master may have held this instance back at its stop. That ends when it is in sync, or a master itself."""
+        if "nofailover" not in myself.flags or info.get("master_link_status") == "down":
+            return
+        if client.pipeline([["CONFIG", "GET", PRIORITY]])[0] != [PRIORITY, MARK]:
+            return
+        config = self._instance.read_running(client)
+        if "master_host" in info:
+            credentials = Peers(client.credentials, config).credentials
+            with Client(info["master_host"], int(info["master_port"]), credentials) as master:
+                if not catches_up(master, client):
+                    return
+        elif not myself.slots:
+            return
+        client.call(*build_release(config))
+        LOG.info("This instance is no longer held back from elections.")
 
     def _publish_status(self, client: Client, *, has_room: bool, is_quiet: bool) -> None:
         settings = json.loads(self._instance.config_file.with_suffix(".json").read_bytes())
@@ -166,7 +180,7 @@ class Watcher:
             self._hand_over(master, replica, "a machine has too many masters")
 
     def _hand_over(self, master: Master, replica: NodeLine, reason: str) -> None:
-        self._requests = math.inf  # The next one is not an operator's.
+        self._detector.ignore_next_request()
         master.hand_over(replica, reason)
 
 

@@ -13,6 +13,7 @@ import pwd
 
 from .....host.files import write_atomically
 from ...config.directives import NO_FAILOVER
+from ...config.hold import MARK, PRIORITY, build_release
 from ...read.local import LocalInstance, read_unless_link
 
 
@@ -22,6 +23,8 @@ def set_drained(local: LocalInstance, data_dir: str, *, is_drained: bool) -> Non
     # A directory with foreign entries may have another owner.
     status = os.lstat(path) if os.path.lexists(path) else os.stat(data_dir)
     lines = [line for line in read_unless_link(path).splitlines() if line.lower().split()[:1] != [NO_FAILOVER]]
+    # CONFIG REWRITE may have saved the mark of a hold. With it, the watcher would end the drain.
+    lines = [line for line in lines if line != f"{PRIORITY} {MARK}"]
     if is_drained:
         lines.append(f"{NO_FAILOVER} yes")
     owner = pwd.getpwuid(status.st_uid).pw_name
@@ -29,4 +32,7 @@ def set_drained(local: LocalInstance, data_dir: str, *, is_drained: bool) -> Non
     write_atomically(path, "".join(f"{line}\n" for line in lines).encode(), 0o600, owner, group)
     if local.read_if_running():
         with local.connect() as client:
-            client.call("CONFIG", "SET", NO_FAILOVER, "yes" if is_drained else "no")
+            if client.call("CONFIG", "GET", PRIORITY) != [PRIORITY, MARK]:
+                client.call("CONFIG", "SET", NO_FAILOVER, "yes" if is_drained else "no")
+            elif is_drained:
+                client.call(*build_release(local.started.config, is_drained=True))
