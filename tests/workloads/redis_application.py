@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""An application that uses redis-py: redis_application.py fill|digest|delete|write HOST..., with REDISCLI_AUTH."""
+"""An application that uses redis-py: redis_application.py FUNCTION HOST..., with REDISCLI_AUTH."""
 
 from __future__ import annotations
 
@@ -20,6 +20,8 @@ TAG = next(tag for tag in (b"{%d}" % number for number in itertools.count()) if 
 #: A name with a zero byte has stopped a rebalance in redis/redis#6304.
 SIZES = {TAG + b"large": 100_000_000, TAG + b"\0\xff": 1, **{b"item:%d" % number: 40_000 for number in range(10_000)}}
 WORDS = [TAG + b"words", *(b"words:%d" % number for number in range(30))]
+#: 400 MB more for the shard of the large key
+BALLAST = [TAG + b"ballast:%d" % number for number in range(10_000)]
 
 
 def ask_module(cluster: Any, command: str, key: bytes, *words: object) -> Any:
@@ -31,6 +33,15 @@ def fill(cluster: Any) -> None:
         cluster.set(key, os.urandom(size), ex=86400)
     for key in WORDS:
         ask_module(cluster, "FT.SUGADD", key, "hello", 1)
+
+
+def add_ballast(cluster: Any) -> None:
+    for key in BALLAST:
+        cluster.set(key, os.urandom(40_000))
+
+
+def delete_ballast(cluster: Any) -> int:
+    return int(cluster.delete(*BALLAST))
 
 
 def digest(cluster: Any) -> dict[str, int]:

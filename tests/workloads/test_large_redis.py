@@ -6,11 +6,13 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import subprocess
 import sys
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
@@ -22,6 +24,7 @@ from steadfast_verbs import has_changed, open_example, run_verb
 
 pytestmark = pytest.mark.logged
 MEMBERS = ("db1", "db2", "db3")
+LOGIN = "REDISCLI_AUTH=$(cat /etc/steadfast-redis/password)"
 #: The lab has a smaller one for the first example.
 LIMIT = {"redis_cluster_maxmemory": yaml.safe_load(read_example("large_redis"))["redis_cluster_maxmemory"]}
 
@@ -49,13 +52,12 @@ EXAMPLE = FilledExample("large_redis", "workload", LIMIT)
 
 
 def shell(node: str, command: str) -> str:
-    return EXAMPLE.lab.execute(node, "sh", "-c", command)[1]
+    return EXAMPLE.lab.execute(node, "sh", "-c", command, timeout=600)[1]
 
 
 def ask(node: str, command: str) -> str:
     """Return the replies of both instances of a node."""
-    login = "REDISCLI_AUTH=$(cat /etc/steadfast-redis/password)"
-    return shell(node, f"for port in 7000 7001; do {login} redis-cli -p $port {command} 2>&1; done")
+    return shell(node, f"for port in 7000 7001; do {LOGIN} redis-cli -p $port {command} 2>&1; done")
 
 
 def count_masters() -> list[int]:
@@ -171,6 +173,89 @@ def test_the_drill_passes_with_protected_writes() -> None:
 def test_maintain_reboots_each_node_and_loses_no_write() -> None:
     with watch():
         run_verb(EXAMPLE, "maintain", maintain_reboot=True)
+
+
+@dataclass(frozen=True)
+class Server:
+    node: str
+    port: int
+
+    @property
+    def unit(self) -> str:
+        return f"steadfast-redis@{self.port}.service"
+
+    def ask(self, command: str) -> str:
+        return shell(self.node, f"{LOGIN} redis-cli -p {self.port} {command} 2>&1")
+
+    def wait_for(self, command: str, pattern: str) -> None:
+        assert poll(lambda: re.search(pattern, self.ask(command)), bool, 240, 0.5), self.ask(command)
+
+    def stop(self) -> str:
+        """Return what the unit has logged meanwhile."""
+        since = time.time()
+        assert "=success" in shell(self.node, f"systemctl stop {self.unit}; systemctl show -p Result {self.unit}")
+        journal = shell(self.node, f"journalctl --sync; journalctl -u {self.unit} --since @{since:.0f}")
+        print(journal)
+        return journal
+
+
+@pytest.fixture
+def copying_shard() -> Iterator[tuple[Server, Server]]:
+    """A master with more than 500 MB, and its replica, which was restarted and loads them for more than a minute."""
+    servers = [Server(node, port) for node in MEMBERS for port in (7000, 7001)]
+    shard = [server for server in servers if int(server.ask("cluster countkeysinslot 16383"))]
+    master, replica = sorted(shard, key=lambda server: server.ask("role"))
+    master.ask("config set maxmemory 2gb")
+    ask_application("add_ballast")
+    shell(replica.node, f"systemctl restart {replica.unit}")
+    # Few large values load much faster than the usual many small ones.
+    replica.ask("config set key-load-delay 5000 maxmemory 2gb")
+    replica.wait_for("info persistence", r"\nloading:1")
+    size = int(re.findall(r"loading_total_bytes:(\d+)", replica.ask("info persistence"))[0])
+    print("bytes of the copy:", size)
+    assert size > 500_000_000
+    # A master that returns with its usual limit would evict keys.
+    assert ask_application("delete_ballast") == 10_000
+    yield master, replica
+    replica.ask(f"config set key-load-delay 0 maxmemory {LIMIT['redis_cluster_maxmemory']}")
+    shell(master.node, f"rm -f /run/systemd/system/{master.unit}.d/limit.conf; systemctl daemon-reload")
+    shell(master.node, f"systemctl start {master.unit}")
+    for server in shard:
+        server.wait_for("info replication", "state=online|master_link_status:up")
+    run_verb(EXAMPLE, "spread")
+
+
+def test_a_stop_waits_for_the_copy_of_the_replica(copying_shard: tuple[Server, Server]) -> None:
+    master, replica = copying_shard
+    with watch():
+        journal = master.stop()
+        replica.wait_for("role", "master")
+        replica.wait_for("cluster info", "cluster_state:ok")
+    assert "has taken over" in journal
+
+
+def test_a_stop_that_gives_up_loses_no_write(copying_shard: tuple[Server, Server]) -> None:
+    master, replica = copying_shard
+    directory = f"/run/systemd/system/{master.unit}.d"
+    shell(master.node, f"mkdir -p {directory}; printf '[Service]\\nTimeoutStopSec=40\\n' >{directory}/limit.conf")
+    shell(master.node, "systemctl daemon-reload")
+    with start_application("write") as application:
+        assert "is held back" in master.stop()
+        replica.ask("config set key-load-delay 0")
+        replica.wait_for("cluster nodes", "master,fail ")
+        output = run_verb(EXAMPLE, "verify", fails=True) + run_verb(EXAMPLE, "fix", fails=True)
+        print(output[-2000:])
+        assert "undrain" not in output
+        assert "no-failover no" not in output
+        shell(master.node, f"systemctl start {master.unit}")
+        replica.wait_for("cluster nodes", "myself,slave ")
+        for node in MEMBERS:
+            for port in (7000, 7001):
+                Server(node, port).wait_for("cluster info", "cluster_state:ok")
+        result = json.loads(application.communicate(timeout=120)[0])
+    print("redis-py:", result)
+    assert result["writes"] > 20
+    assert not result["lost"]
 
 
 def test_the_failback_respects_a_drain() -> None:
