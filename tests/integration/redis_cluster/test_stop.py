@@ -14,8 +14,10 @@ from collections.abc import Iterator
 from typing import Any
 
 import pytest
+from module_utils.programs.packing import pack_program
+from module_utils.programs.sources import collect_sources
+from module_utils.systems.redis_cluster.config.entries import HANDOVER_MODULE
 from module_utils.systems.redis_cluster.config.replies import parse_fields
-from module_utils.systems.redis_cluster.config.zipapp import build_zipapp
 from module_utils.systems.redis_cluster.read.resp import CommandError
 
 from .watched_cluster import Cluster
@@ -65,7 +67,7 @@ class Shard(Cluster):
         process = self.servers.processes[self.master]
         (instance.runtime_dir / "known.service").write_text(f"[Service]\nTimeoutStopSec={limit_s}\n")
         program = self.servers.directory / "handover.pyz"
-        program.write_bytes(build_zipapp())
+        program.write_bytes(pack_program(collect_sources(HANDOVER_MODULE)))
         command = [sys.executable, "-IS", program, "stop", instance.config_file, instance.runtime_dir, "a@1.service"]
         has_ended = threading.Event()
         writer = threading.Thread(target=self.write, args=(has_ended, padding))

@@ -14,14 +14,16 @@ from pathlib import Path
 import pytest
 from module_utils.drill.profile import Bound, Effect
 from module_utils.pipeline.lock import is_held
+from module_utils.programs.packing import pack_program
+from module_utils.programs.sources import collect_sources
 from module_utils.systems.redis_cluster.change.handover.choice import (
     Status,
     choose_failback,
     list_electable,
     parse_status,
 )
+from module_utils.systems.redis_cluster.config.entries import HANDOVER_MODULE
 from module_utils.systems.redis_cluster.config.replies import parse_nodes
-from module_utils.systems.redis_cluster.config.zipapp import build_zipapp
 from module_utils.systems.redis_cluster.verbs.drill import compute_bounds
 from redis_servers import NODES, Servers
 
@@ -105,7 +107,7 @@ def test_the_budget_of_a_stop_follows_the_unit_and_the_replicas(has_hook: bool, 
 
 
 def test_the_packed_program_runs_alone_and_lets_a_dead_instance_stop(tmp_path: Path) -> None:
-    (tmp_path / "handover.pyz").write_bytes(build_zipapp())
+    (tmp_path / "handover.pyz").write_bytes(pack_program(collect_sources(HANDOVER_MODULE)))
     command = [
         sys.executable,
         "-IS",

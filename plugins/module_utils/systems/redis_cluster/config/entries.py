@@ -12,6 +12,7 @@ _PORTS = ["[0-9]" * digits for digits in (4, 5)]
 #: the copies from before a change
 ROLLBACK_DIRS = "before-2???????T??????"
 HANDOVER_PROGRAM = "handover.pyz"
+HANDOVER_MODULE = "systems.redis_cluster.change.handover.program"
 #: In the directory of a master that the verb move has placed. Its watcher deletes it when it has become a replica.
 MOVE_MARK = "moved-here"
 DATA_DIR_ENTRIES = [*_PORTS, *(f"{port}.copy-*" for port in _PORTS), ROLLBACK_DIRS]

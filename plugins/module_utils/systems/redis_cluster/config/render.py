@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import base64
 import json
 from pathlib import Path
 from typing import TypedDict
@@ -12,16 +11,16 @@ from typing import TypedDict
 from ....host.files import FileEntry
 from ....host.packages import OsFamily, pin_version
 from ....host.systemd import add_revision
+from ....pipeline.program_files import describe_zipapp
 from ....pipeline.templates import NoValues, Render, Template
 from ....pipeline.types import Host
 from ..types import InstanceConfig, NodeConfig, Params, Server, State, Values
 from . import guard, memory
 from .desired import BUS_OFFSET
-from .entries import CONFIG_DIR_ENTRIES, DATA_DIR_ENTRIES, HANDOVER_PROGRAM
+from .entries import CONFIG_DIR_ENTRIES, DATA_DIR_ENTRIES, HANDOVER_MODULE, HANDOVER_PROGRAM
 from .params import get_client_port
 from .parser import parse_config
 from .unit import BOOT_MARKS
-from .zipapp import build_zipapp
 
 
 class InstanceValues(TypedDict):
@@ -100,8 +99,7 @@ def _render_handover_files(host: RedisHost, render: Render) -> list[FileEntry]:
     layout = params["layout"]
     if params["mode"] != "cluster":
         return []
-    program = base64.b64encode(build_zipapp()).decode()
-    files = [FileEntry(path=[f"{params['config_dir']}/{HANDOVER_PROGRAM}"], content=program, is_base64=True)]
+    files = [describe_zipapp(f"{params['config_dir']}/{HANDOVER_PROGRAM}", HANDOVER_MODULE)]
     # For each port, because the node may have instances of another cluster, too.
     for instance in params["instances"]:
         port = instance["port"]

@@ -9,6 +9,7 @@ handover.pyz watch CONFIG_FILE RUNTIME_DIR
 from __future__ import annotations
 
 import logging
+import sys
 import time
 from collections.abc import Sequence
 from pathlib import Path
@@ -22,12 +23,12 @@ from .watcher import Watcher
 
 
 def main(arguments: Sequence[str]) -> None:
-    """Run the program. ``arguments`` begins with its own path."""
+    """Run the program."""
     logging.basicConfig(level=logging.INFO, format="%(message)s")
-    program, command, config_file, runtime_dir, *unit = arguments
+    command, config_file, runtime_dir, *unit = arguments
     instance = Instance(Path(config_file), Path(runtime_dir))
     if command == "watch":
-        _watch(instance, Path(program))
+        _watch(instance, Path(sys.argv[0]))
     else:
         limit_s = read_stop_limit_s(unit[0], instance.runtime_dir / "known.service")
         prepare_stop(instance, Path(STOP_MARK + unit[0]), limit_s)
