@@ -26,6 +26,8 @@ REVISION = "STEADFAST_REVISION"
 
 #: ``systemctl enable`` puts its links here, wherever the unit is.
 ADMIN_DIR = "/etc/systemd/system"
+#: Where people and packages put units and drop-ins, on all distributions. The first has priority.
+SEARCH_PATH = (ADMIN_DIR, "/run/systemd/system", "/usr/local/lib/systemd/system", "/usr/lib/systemd/system")
 
 #: A run touches this file, with the full name of a unit appended, before it stops that unit. If the run is interrupted,
 #: the next one starts the unit. The file loses its meaning with the next start, so no task has to remove it.

@@ -12,10 +12,10 @@ import math
 from collections.abc import Sequence
 from pathlib import Path
 
+from .....host.systemd import SEARCH_PATH
 from ...config.unit import parse_milliseconds, parse_service
 
-#: The first has priority.
-_UNIT_DIRS = tuple(Path(top, "systemd/system") for top in ("/etc", "/run", "/usr/local/lib", "/usr/lib"))
+_UNIT_DIRS = tuple(map(Path, SEARCH_PATH))
 _DEFAULT_S = 90.0
 
 

@@ -5,11 +5,10 @@
 from __future__ import annotations
 
 import contextlib
-import math
 import socket
 from collections.abc import Sequence
 from dataclasses import replace
-from typing import Any, Optional
+from typing import Optional, TypeVar
 
 from .....host.process import poll
 from ...config.directives import NO_FAILOVER
@@ -24,6 +23,7 @@ from .progress import Replica, Sync
 ELECTIONS = "cluster_stats_messages_auth-req_sent"
 #: A replica that is further behind is not in sync. A hand-over would pause the writes for that long.
 _LAG_S = 1
+_WordT = TypeVar("_WordT")
 _QUESTIONS = (
     ("INFO", "replication", "persistence"),
     ("CONFIG", "GET", NO_FAILOVER, PRIORITY),
@@ -76,7 +76,7 @@ class Peers:
         with contextlib.suppress(CommandError, Unreachable), self.connect(line) as peer:
             replica = _read_replica(line, peer)
             if master is None:
-                is_in_sync = replica.sync is not Sync.COPYING and _has_announced_offset(line, peer)
+                is_in_sync = _has_announced_offset(line, peer)
             else:
                 is_in_sync = replica.sync is Sync.BEHIND and catches_up(master, peer)
             if is_in_sync:
@@ -88,10 +88,11 @@ def _has_announced_offset(line: NodeLine, peer: Client) -> bool:
     """A busy master still tells its offset on the cluster bus, also after its replica has given up the link."""
     nodes = [_parse_pairs(node) for shard in peer.call("CLUSTER", "SHARDS") for node in _parse_pairs(shard)["nodes"]]
     offsets = {node["id"]: int(node["replication-offset"]) for node in nodes}
-    return offsets.get(line.id, 0) >= offsets.get(line.master, math.inf)
+    # After a start, both are 0.
+    return offsets.get(line.id, 0) >= offsets.get(line.master, 0) > 0
 
 
-def _parse_pairs(words: Sequence[Any]) -> dict[str, Any]:
+def _parse_pairs(words: Sequence[_WordT]) -> dict[_WordT, _WordT]:
     return dict(zip(words[::2], words[1::2]))
 
 
