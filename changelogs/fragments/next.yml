@@ -10,8 +10,29 @@ security_fixes:
     ``health_checks`` and ``arp_check`` now believe only the members, and listen to AH only if the instance uses it.
   - tomcat - root converts an application to jakarta only if no other user can change the converter.
   - Verify and the check-up report ``root-command-unsafe`` and ``start-program-unsafe``. A plan also refuses such a command in your own unit.
+  - heartbeat - any local user could keep the daemon from starting, by taking the name of a socket. The message about a second daemon now names its process.
+  - heartbeat - a local user could block ``hb_addnode`` and ``hb_delnode`` with a lock on ``/etc/ha.d``.
+  - heartbeat - a local user who flooded the status socket could make ``cl_status``, ``heartbeat -k`` and the check-up fail for root.
+  - >-
+    keepalived - after a crash, a local user could keep the daemon from starting, by the pid files that it had left. The unit now removes them.
+    The next run restarts keepalived for that.
+  - >-
+    checkup - a local user could make up a cluster, and so decide the result of ``checkup_fail_on``. A cluster without a system unit now shows its account,
+    and does not count if only ordinary users run it. If you start a service by hand under such an account, name that in ``tomcat_user``,
+    ``redis_cluster_service_user`` or ``elasticsearch_service_user``.
+  - checkup - a local user could keep the real Apache from being read, by an application whose name is not UTF-8.
 
 bugfixes:
+  - >-
+    redis_cluster - the stop of a master lost acknowledged writes if its replica still loaded. It now waits as long as the replica makes progress,
+    within ``TimeoutStopSec``. If it gives up, that replica is not elected until it is in sync again. If that cannot be ensured, the journal says so.
+  - redis_cluster - a stop still hands over after a slow reply or a lost election. No hand-over begins while the replica is far behind.
+  - redis_cluster - a stop no longer waits five minutes for a script that does not end.
+  - redis_cluster - the failback no longer undoes ``CLUSTER FAILOVER FORCE`` and ``TAKEOVER``.
+  - redis_cluster - a local user could delay a hand-over, by a lock on a foreign file in the configuration directory.
+  - pacemaker - the test of ``corosync.conf`` no longer writes "Corosync Cluster Engine exiting normally" into the log and the journal.
+  - checkup - reading the firewall no longer loads a kernel module of the legacy iptables.
+  - checkup - two clusters could get the same name in the report.
   - elasticsearch - verify and the verbs take ``elasticsearch_service_user`` and ``elasticsearch_config_dir`` without ``elasticsearch_install=archive``.
   - The refusal of a script that another user can change names the easy ways first. Give the check another user, or copy the script.
 
