@@ -14,7 +14,7 @@ import pytest
 from steadfast_runs import Drills, get_measure
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "plugins"))
-from systems.pacemaker.config.corosync import timers
+from module_utils.systems.pacemaker.config.corosync import timers
 
 FAULTS = {
     "Clean stop of the serving node": "service_stop",
