@@ -397,7 +397,12 @@ class Daemon:
         wire = self._endpoint.counters()
         late = self._loop.lateness.snapshot()
         counters = {"wire": wire, "log_dropped": self._log.dropped, "worker_restarts": self._worker.restarts}
-        failures = (self._telemetry.hook_failures, self._host.hooks.failures, self._host.clients.failures)
+        failures = (
+            self._telemetry.hook_failures,
+            self._host.hooks.failures,
+            self._host.clients.failures,
+            self._host.services.failures,
+        )
         host = HostFacts(
             pid=os.getpid(),
             generation=self._identity.generation,

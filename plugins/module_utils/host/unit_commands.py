@@ -9,7 +9,7 @@ import itertools
 import re
 from collections.abc import Iterator, Mapping
 
-from ..trust.commands import describe_unsafe_command, is_root
+from ..trust.commands import PATH, describe_unsafe_command, is_root
 from ..trust.files import describe_unsafe_files
 from ..trust.shell_text import split_words
 from .files import read_text
@@ -19,6 +19,7 @@ from .paths import expand_pattern
 _Settings = dict[str, list[str]]
 
 _SETTING = re.compile(r"(?m)^[ \t]*(\w+)[ \t]*=[ \t]*(.*?)[ \t]*$")
+_ESCAPE = re.compile(r"\\(x\w{2}|u\w{4}|U\w{8}|[0-3][0-7]{2})")
 _COMMANDS = ("ExecCondition", "ExecStartPre", "ExecStart", "ExecStartPost", "ExecReload", "ExecStop", "ExecStopPost")
 _TRUE = ("1", "on", "true", "yes")
 #: those that are directories, from systemd.unit(5)
@@ -50,10 +51,11 @@ def describe_unsafe_commands(text: str) -> list[str]:
     variables = _read_variables(settings, files)
     environment = ["/usr/bin/env", *(f"{name}={value}" for name, value in variables.items())]
     directory = "/" + _get_last(settings, "WorkingDirectory").lstrip("-/")
+    search_path = ":".join(settings.get("ExecSearchPath") or [PATH])
     reasons: dict[str, str] = {}
     for name, command in commands:
         words = [part for word in command for part in _expand_word(word, variables)]
-        if reason := describe_unsafe_command([*environment, *words], directory):
+        if reason := describe_unsafe_command([*environment, *words], directory, search_path=search_path):
             reasons.setdefault(reason, "Environment" if reason == describe_unsafe_command(environment) else name)
     return [f"{reason} ({name})" for reason, name in reasons.items()]
 
@@ -62,7 +64,7 @@ def _parse_unit(text: str) -> _Settings:
     text = re.sub(r"%.", lambda match: _SPECIFIERS.get(match[0], match[0]), text.replace("\\\n", " "))
     settings: _Settings = {}
     for name, value in _SETTING.findall(text):
-        decoded = re.sub(r"\\x([0-9a-fA-F]{2})", lambda match: chr(int(match[1], 16)), value)
+        decoded = _ESCAPE.sub(lambda match: match[0].encode().decode("unicode_escape", "replace"), value)
         settings[name] = [*settings.get(name, ()), decoded] if value else []
     return settings
 

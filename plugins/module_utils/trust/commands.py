@@ -7,6 +7,7 @@ from __future__ import annotations
 import errno
 import os
 import pwd
+import shlex
 from collections.abc import Iterator, Sequence
 
 from .files import Evidence, find_unsafe_part
@@ -42,7 +43,15 @@ def select_root_part(command: Sequence[str], user: str) -> Sequence[str]:
     """Return what root may run of a user's command: all for root, and otherwise what begins with sudo or doas."""
     if is_root(user):
         return command
-    return next((command[start:] for start, word in enumerate(command) if normalize_name(word) in ("sudo", "doas")), ())
+    for start, word in enumerate(command):
+        if normalize_name(word) in ("sudo", "doas"):
+            return command[start:]
+        if normalize_name(word) == "sh":
+            options, operands = split_options(command[start + 1 :], INTERPRETERS["sh"])
+            if ("flag", "-c") in options and operands:
+                parts = [select_root_part(words, user) for words in list_commands(operands[0], operands[1:])]
+                return ["/bin/sh", "-c", "\n".join(map(shlex.join, parts))] if any(parts) else ()
+    return ()
 
 
 def describe_unsafe_command(
@@ -137,6 +146,11 @@ class _Reader:
         elif name == "systemd-run":
             properties = [value.partition("=") for _meaning, value in options]
             options += [(PROPERTIES[key], value) for key, _equals, value in properties if key in PROPERTIES]
+            for key, _equals, value in properties:
+                if key.startswith("Exec"):
+                    yield from self._start(split_words(value.lstrip("@-:+!")))
+        elif name == "start-stop-daemon" and {("flag", "--start"), ("flag", "-S")}.isdisjoint(options):
+            return
         if starts_shell or name in HAS_OPERAND:
             more, command = split_options(command[1:], WRAPPERS[name])
             options += more
@@ -198,6 +212,7 @@ class _Reader:
         """Take each NAME=VALUE off the start of ``words``."""
         while words and "=" in words[0].partition("/")[0]:
             name, _equals, value = words.pop(0).partition("=")
+            value = ":".join(map(os.path.expanduser, value.split(":")))
             if name == "PATH":
                 if value == PATH and not self._search_path:
                     continue

@@ -221,3 +221,20 @@ def test_an_interface_without_its_own_address_is_a_problem(cluster: Cluster) -> 
     wait_for_problem(cluster, cluster.n1, "own-address-gone")
     cluster.n1.ip("address", "add", "10.77.0.1/24", "dev", "eth0")
     wait_for(lambda: "own-address-gone" not in str(cluster.n1.status()["problems"]), "it is over", logs=cluster.logs)
+
+
+def test_a_service_runs_on_while_another_user_can_change_its_script(cluster: Cluster) -> None:
+    serve(cluster, extra=RECOVERY)
+    for node in cluster.nodes:
+        (node.config / "resource.d/app").chmod(0o757)
+    wait_for_problem(cluster, cluster.n1, "service-absent")
+    cluster.n1.kill()
+    cluster.n1.start()
+    wait_for(lambda: cluster.n1.status().get("failed_scripts"), "n1 reports the script", logs=cluster.logs)
+    wait_for(lambda: cluster.n1.status()["groups"][0]["state"] == "held", "n1 holds the group", logs=cluster.logs)
+    assert "another user than root can change" in cluster.n1.hbctl("status").stdout
+    assert cluster.n1.status()["groups"][0]["services"][0]["state"] == "running"
+    for node in cluster.nodes:
+        (node.config / "resource.d/app").chmod(0o755)
+    wait_until_healthy(cluster, "n1")
+    assert not cluster.n1.events("service-stop-retry")

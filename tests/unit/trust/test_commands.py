@@ -72,6 +72,9 @@ flock SAFE/lock -c APP/x
 /bin/sh -c ~root/..APP/x
 /bin/bash -c '[[ $(APP/x) ]]'
 linux64 APP/x
+runuser -u nobody -- sh -c 'true; timeout 2 sudo -n APP/x'
+systemd-run -p User=nobody -p ExecStartPre=+APP/x /bin/true
+/bin/sh -c 'PATH=/bin:~root/..APP x'
 start-stop-daemon --start --exec /bin/sh -- APP/x
 runuser -u nobody -- sudo -n APP/x
 systemd-run -p WorkingDirectory=APP sh x
@@ -94,6 +97,8 @@ env CONFIG=APP/x SAFE/plain
 /bin/bash -c '[[ -f APP/x && APP/x -nt /bin/sh ]]'
 systemd-run -p User=nobody APP/x
 sudo -u nobody APP/x
+sudo -u nobody sh -c 'APP/x; sudo true'
+start-stop-daemon --status --exec APP/x
 runuser -u nobody -- sh APP/x
 su - nobody -c APP/x
 setpriv --reuid=65534 APP/x""".splitlines()
@@ -153,6 +158,8 @@ def test_what_cannot_be_followed_is_not_run(tree: Path) -> None:
         ("EnvironmentFile=-APP/env\nExecStart=/bin/true", False),
         ('Environment="PYTHONPATH=APP"\nExecStart=/bin/true', False),
         ("Environment=A=APP/x\nExecStart=/bin/sh ${A}", False),
+        ("ExecStart=/bin/sh SAFE/../\\141\\u0070p/x", False),
+        ("ExecSearchPath=APP:/usr/bin\nExecStart=x", False),
         ("ExecStart=/bin/true ; APP/x", False),
         ("ExecStart=/bin/sh SAFE/../\\x61pp/x", False),
         ("ExecStart=/bin/sh %E/..APP/x", False),

@@ -110,7 +110,7 @@ CATALOGUE: dict[str, str] = {
     "service-changing": "{service} is starting or stopping on {node}",
     "service-unknown": "it is not known whether {service} runs on {node}: its script or unit is missing there, or its"
     " status call hangs or gives no answer. Run that call by hand there",
-    "service-absent": "{service} cannot run on {node}: its script or unit is missing or masked there",
+    "service-absent": "{service} cannot run on {node}: its script or unit is missing or masked there, or unsafe",
     "service-stray": "{service} runs on {node}, which does not hold its group. Stop it there, and make sure that it"
     " does not start at boot",
     "service-stuck": "{service} does not stop on {node}, so no other node starts it. Stop it by hand there",

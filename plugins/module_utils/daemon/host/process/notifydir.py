@@ -61,7 +61,7 @@ def find_hooks(config_directory: str) -> HookScan:
             continue
         problem = problem or describe_unsafe_command([path])
         if problem:
-            problems.append(f"{problem}: {name} is not called")
+            problems.append(f"{problem}: {name} is not called. Correct that, and run 'hbctl reload'")
         else:
             hooks.append(path)
     return HookScan(tuple(hooks), tuple(problems))

@@ -19,8 +19,9 @@ from ...protocol.effects import Level
 from ...protocol.events import ServiceReport, ServiceState
 from ...protocol.labels import strip_arguments
 from ...protocol.reasons import CLOUD_ADVICE
+from ..process.root_guard import REFUSED
 from ..process.transient_units import build_kill_command
-from ..process.worker import Outcome, Runner, Task
+from ..process.worker import Outcome, Runner, ScriptFailures, Task
 from .agents import (
     Agent,
     AgentNotFoundError,
@@ -119,6 +120,8 @@ class Services:
         self._changed = False
         self._saved: tuple[Service, ...] = ()
         self._calls = 0
+        #: the scripts that root must not run
+        self.failures = ScriptFailures()
         #: Does ha.cf ask for more than Linux-HA does (``service_restarts``)?
         self.recovery_enabled = False
 
@@ -128,6 +131,7 @@ class Services:
         self.recovery_enabled = settings.service_restarts is not None
         self._interval_ns = settings.monitor_interval_ms * MS
         self._configured = frozenset(self._ensure_record(service).service.label() for service in services)
+        self.failures.entries.clear()
         self._changed = True
         if self._monitoring:
             for record in self._records.values():
@@ -262,7 +266,11 @@ class Services:
                 return None
             self._set_state(record, ServiceState.DEAD if record.owned else ServiceState.ABSENT)
             return str(error)
-        status = _read_status(record, agent, (yield from self._call_agent(record, agent, "status")))
+        outcome = yield from self._call_agent(record, agent, "status")
+        if outcome.error.startswith(REFUSED) and record.may_run():
+            self._set_state(record, ServiceState.KEPT if record.stop_failed else ServiceState.RUNNING)
+            return None
+        status = _read_status(record, agent, outcome)
         record.is_stateless = status is Status.ASSUMED and (record.is_stateless or not record.owned)
         if status is Status.RUNNING:
             record.owned = True
@@ -376,8 +384,14 @@ class Services:
 
     def _on_status_result(self, record: _Record, agent: Agent, operations: int, outcome: Outcome) -> None:
         record.checking_since = None
-        if record.operations == operations:
+        # A call that was not made is no reason to end a service. But a standby could not start it.
+        is_refused = outcome.error.startswith(REFUSED)
+        self.failures.record(agent.path, "status", outcome if is_refused else Outcome(0))
+        if record.operations == operations and not is_refused:
             self._apply_status(record, _read_status(record, agent, outcome))
+        elif record.operations == operations and not record.owned and record.state is not ServiceState.STRAY:
+            self._set_state(record, ServiceState.ABSENT)
+            self.publish()
 
     def _apply_status(self, record: _Record, status: Status) -> None:
         if status is not Status.CHANGING:

@@ -44,7 +44,7 @@ def test_a_hook_that_others_may_change_is_skipped_and_reported(tmp_path: Path, m
     scan = find_hooks(str(tmp_path))
     assert scan.hooks == (good,)
     (problem,) = scan.problems
-    assert problem == f"{bad} may be changed by others than its owner (mode {mode:04o}): 20-bad is not called"
+    assert problem.startswith(f"{bad} may be changed by others than its owner (mode {mode:04o}): 20-bad is not called")
 
 
 def test_a_directory_that_others_may_change_holds_no_hooks(tmp_path: Path) -> None:
@@ -61,7 +61,9 @@ def test_a_hook_of_another_user_is_not_called(tmp_path: Path) -> None:
     if os.geteuid() != 0:
         pytest.skip("needs root")
     os.chown(path, 65534, 65534)
-    assert find_hooks(str(tmp_path)).problems == (f"another user than root can change {path}: 10-theirs is not called",)
+    assert find_hooks(str(tmp_path)).problems == (
+        f"another user than root can change {path}: 10-theirs is not called. Correct that, and run 'hbctl reload'",
+    )
 
 
 def test_a_dangling_link_is_reported(tmp_path: Path) -> None:
