@@ -30,14 +30,14 @@ from ..module_utils.checkup.readers import READERS
 from ..module_utils.checkup.report import Report, build_report
 from ..module_utils.checkup.text import format_members, format_report, format_summary, format_title
 from ..module_utils.host.inspection import to_printable
-from ..module_utils.pipeline.controller import check_writable
 from ..module_utils.pipeline.errors import ValidationError, format_list, group_by_message, raise_errors, suggest
-from ..plugin_utils import adopt_directory
-from ..plugin_utils.acceptance import check_accepted_names, check_removed_switches, read_acceptance
-from ..plugin_utils.ansible_internals import encrypt_with_vault, get_command_option, get_raw_variables
-from ..plugin_utils.no_log import run_hidden
+from ..module_utils.pipeline.variables.controller import check_writable
+from ..plugin_utils.adopt import directory as adopt_directory
+from ..plugin_utils.runtime.ansible_internals import encrypt_with_vault, get_command_option, get_raw_variables
+from ..plugin_utils.runtime.no_log import run_hidden
 from ..plugin_utils.systems import SYSTEMS
-from ..plugin_utils.variables import ROLES, find_misspelt, load_options, resolve_variables, to_builtin
+from ..plugin_utils.variables.acceptance import check_accepted_names, check_removed_switches, read_acceptance
+from ..plugin_utils.variables.resolve import ROLES, find_misspelt, load_options, resolve_variables, to_builtin
 
 #: options of this run that the next commands need, too -> their names in Ansible
 _OPTIONS = {"-i": "inventory", "--vault-password-file": "vault_password_files", "--vault-id": "vault_ids"}

@@ -4,8 +4,8 @@
 
 from __future__ import annotations
 
-from ..plugin_utils.clients import ask_services
-from ..plugin_utils.step import StepAction, StepResult
+from ..plugin_utils.steps.clients import ask_services
+from ..plugin_utils.steps.step import StepAction, StepResult
 
 
 class ActionModule(StepAction):

@@ -12,8 +12,8 @@ from typing import Any, Optional, TypedDict
 from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 
-from ..plugin_utils.ansible_internals import get_raw_variables
-from ..plugin_utils.no_log import run_hidden
+from ..plugin_utils.runtime.ansible_internals import get_raw_variables
+from ..plugin_utils.runtime.no_log import run_hidden
 
 
 class TaskResult(TypedDict, total=False):

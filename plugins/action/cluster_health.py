@@ -13,17 +13,17 @@ from ansible.utils.display import Display
 from ..module_utils.catalogue.finding import FindingData
 from ..module_utils.catalogue.output import format_findings, format_not_checked
 from ..module_utils.catalogue.rules.members import MEMBER_DRAINED
-from ..module_utils.pipeline.assessment import list_absent, verify_cluster
-from ..module_utils.pipeline.baseline import HEALTHY, is_inherited
 from ..module_utils.pipeline.errors import ValidationError, format_list
-from ..module_utils.pipeline.options import Option
-from ..module_utils.pipeline.policy import Verdict, list_warnings
+from ..module_utils.pipeline.planning.assessment import list_absent, verify_cluster
+from ..module_utils.pipeline.planning.baseline import HEALTHY, is_inherited
+from ..module_utils.pipeline.planning.policy import Verdict, list_warnings
+from ..module_utils.pipeline.planning.vips import qualify_summary
 from ..module_utils.pipeline.types import AnyCluster
-from ..module_utils.pipeline.vips import qualify_summary
-from ..plugin_utils.clients import collect_clients
-from ..plugin_utils.output import INHERITED_OUTAGE
-from ..plugin_utils.results import collect_cluster
-from ..plugin_utils.step import StepAction
+from ..module_utils.pipeline.variables.options import Option
+from ..plugin_utils.runtime.output import INHERITED_OUTAGE
+from ..plugin_utils.steps.clients import collect_clients
+from ..plugin_utils.steps.results import collect_cluster
+from ..plugin_utils.steps.step import StepAction
 
 #: Nodes are read one after the other, and an address may just be moving. So a disagreement is checked again.
 TRIES = 6

@@ -14,10 +14,10 @@ from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
-from ..module_utils.pipeline.lock import DIRECTORY, Lock, parse_holder
-from ..plugin_utils.ansible_internals import get_command_option
-from ..plugin_utils.connection import watch_connection
-from ..plugin_utils.locks import is_kept, keep_lock, release_locks
+from ..module_utils.pipeline.operations.lock import DIRECTORY, Lock, parse_holder
+from ..plugin_utils.runtime.ansible_internals import get_command_option
+from ..plugin_utils.runtime.connection import watch_connection
+from ..plugin_utils.runtime.locks import is_kept, keep_lock, release_locks
 
 
 class TaskResult(TypedDict):

@@ -8,7 +8,7 @@ from typing import Optional
 
 from ansible.plugins.action import ActionBase
 
-from ..plugin_utils.locks import find_lost_lock
+from ..plugin_utils.runtime.locks import find_lost_lock
 
 
 class ActionModule(ActionBase):

@@ -8,10 +8,10 @@ from typing import Any, TypedDict
 
 from ansible.errors import AnsibleError
 
-from ..module_utils.pipeline.scopes import Membership, check_overlap
-from ..plugin_utils.ansible_internals import get_play_id, get_strategy, get_task_id
-from ..plugin_utils.step import StepAction
-from ..plugin_utils.variables import to_builtin
+from ..module_utils.pipeline.inventory.scopes import Membership, check_overlap
+from ..plugin_utils.runtime.ansible_internals import get_play_id, get_strategy, get_task_id
+from ..plugin_utils.steps.step import StepAction
+from ..plugin_utils.variables.resolve import to_builtin
 
 #: With these strategies, hosts do not reach a task together.
 _FREE_STRATEGIES = ("free", "host_pinned")

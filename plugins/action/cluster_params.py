@@ -14,16 +14,16 @@ from ansible.errors import AnsibleActionFail
 from ansible.utils.display import Display
 
 from ..module_utils.pipeline.errors import NEEDS_ROOT, ValidationError, explain_missing_sudo, raise_errors
-from ..module_utils.pipeline.options import Option
-from ..module_utils.pipeline.other_roles import find_other_variables
-from ..module_utils.pipeline.refusal import list_messages
+from ..module_utils.pipeline.planning.refusal import list_messages
 from ..module_utils.pipeline.types import HostInput, Variables
-from ..plugin_utils.acceptance import check_accepted_names, check_removed_switches
-from ..plugin_utils.ansible_internals import hide_output, list_extra_names
-from ..plugin_utils.distributions import check_family, list_distribution_options
-from ..plugin_utils.local_files import check_local_files
-from ..plugin_utils.step import SKIPPED, StepAction, StepResult
-from ..plugin_utils.variables import NODE_OPTIONS, find_misspelt, load_options, resolve_variables, to_builtin
+from ..module_utils.pipeline.variables.options import Option
+from ..module_utils.pipeline.variables.other_roles import find_other_variables
+from ..plugin_utils.runtime.ansible_internals import hide_output, list_extra_names
+from ..plugin_utils.runtime.local_files import check_local_files
+from ..plugin_utils.steps.step import SKIPPED, StepAction, StepResult
+from ..plugin_utils.variables.acceptance import check_accepted_names, check_removed_switches
+from ..plugin_utils.variables.distributions import check_family, list_distribution_options
+from ..plugin_utils.variables.resolve import NODE_OPTIONS, find_misspelt, load_options, resolve_variables, to_builtin
 
 _MARK = "steadfast-file-follows"
 

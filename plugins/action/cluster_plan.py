@@ -17,30 +17,30 @@ from ansible.utils.display import Display
 
 from ..module_utils.catalogue.facts import Machine
 from ..module_utils.catalogue.output import format_findings
-from ..module_utils.pipeline.assessment import Decision, decide_plan
-from ..module_utils.pipeline.baseline import HEALTHY, take_baseline
-from ..module_utils.pipeline.diffs import format_diffs
 from ..module_utils.pipeline.errors import ValidationError, format_list, group_by_message, raise_errors
-from ..module_utils.pipeline.members import check_all_present
+from ..module_utils.pipeline.inventory.members import check_all_present
 from ..module_utils.pipeline.plan import Plan, Step, format_steps, merge_steps
-from ..module_utils.pipeline.policy import Verdict, list_warnings
-from ..module_utils.pipeline.refusal import RefusalError, format_refusal
-from ..module_utils.pipeline.templates import mask_secrets
+from ..module_utils.pipeline.planning.assessment import Decision, decide_plan
+from ..module_utils.pipeline.planning.baseline import HEALTHY, take_baseline
+from ..module_utils.pipeline.planning.policy import Verdict, list_warnings
+from ..module_utils.pipeline.planning.refusal import RefusalError, format_refusal
+from ..module_utils.pipeline.planning.vips import check_node_addresses, qualify_summary
+from ..module_utils.pipeline.render.diffs import format_diffs
+from ..module_utils.pipeline.render.templates import mask_secrets
 from ..module_utils.pipeline.types import AnyCluster
-from ..module_utils.pipeline.vips import check_node_addresses, qualify_summary
-from ..plugin_utils import prerequisites
-from ..plugin_utils.clients import collect_clients
-from ..plugin_utils.footprints import add_recording
-from ..plugin_utils.local_files import check_local_files
-from ..plugin_utils.no_log import Result
-from ..plugin_utils.other_clusters import read_other_clusters
-from ..plugin_utils.output import CHECK_MODE_OUTCOME, INHERITED_OUTAGE, NOTHING_CHANGED, print_section
-from ..plugin_utils.partial_plan import check_batch
-from ..plugin_utils.results import collect_cluster, list_hosts, raise_host_errors, read_results
-from ..plugin_utils.step import StepAction
+from ..plugin_utils.runtime.local_files import check_local_files
+from ..plugin_utils.runtime.no_log import Result
+from ..plugin_utils.runtime.output import CHECK_MODE_OUTCOME, INHERITED_OUTAGE, NOTHING_CHANGED, print_section
+from ..plugin_utils.steps import prerequisites
+from ..plugin_utils.steps.clients import collect_clients
+from ..plugin_utils.steps.footprints import add_recording
+from ..plugin_utils.steps.other_clusters import read_other_clusters
+from ..plugin_utils.steps.partial_plan import check_batch
+from ..plugin_utils.steps.results import collect_cluster, list_hosts, raise_host_errors, read_results
+from ..plugin_utils.steps.step import StepAction
+from ..plugin_utils.steps.verb_plan import describe_earlier_steps, print_verb_plan
 from ..plugin_utils.systems import SYSTEMS
-from ..plugin_utils.variables import to_builtin
-from ..plugin_utils.verb_plan import describe_earlier_steps, print_verb_plan
+from ..plugin_utils.variables.resolve import to_builtin
 
 #: The keys that the role reads from every plan.
 _NOTHING_TO_DO: Result = {"error": "", "install_tasks": [], "tasks": [], "installed": [], "baseline": HEALTHY}

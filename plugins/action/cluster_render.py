@@ -13,14 +13,14 @@ from typing import ClassVar
 from ansible.utils.display import Display
 
 from ..module_utils.pipeline.errors import ValidationError
-from ..module_utils.pipeline.options import Option
-from ..module_utils.pipeline.refusal import list_messages
-from ..module_utils.pipeline.templates import mask_secrets
+from ..module_utils.pipeline.planning.refusal import list_messages
+from ..module_utils.pipeline.render.templates import mask_secrets
 from ..module_utils.pipeline.types import Host
-from ..plugin_utils import prerequisites
-from ..plugin_utils.step import SKIPPED, StepAction, StepResult
-from ..plugin_utils.templates import Renderer
-from ..plugin_utils.variables import to_builtin
+from ..module_utils.pipeline.variables.options import Option
+from ..plugin_utils.steps import prerequisites
+from ..plugin_utils.steps.step import SKIPPED, StepAction, StepResult
+from ..plugin_utils.variables.resolve import to_builtin
+from ..plugin_utils.variables.templates import Renderer
 
 
 class ActionModule(StepAction):

@@ -6,13 +6,13 @@ from __future__ import annotations
 
 from typing import TypedDict
 
-from ..module_utils.pipeline.site_health import ALL_PASSED
-from ..module_utils.pipeline.verbs import VerbResult
-from ..plugin_utils.locks import release_locks
-from ..plugin_utils.output import CHECK_MODE_OUTCOME
-from ..plugin_utils.prerequisites import is_dry_run
-from ..plugin_utils.step import StepAction
-from ..plugin_utils.variables import to_builtin
+from ..module_utils.pipeline.operations.site_health import ALL_PASSED
+from ..module_utils.pipeline.operations.verbs import VerbResult
+from ..plugin_utils.runtime.locks import release_locks
+from ..plugin_utils.runtime.output import CHECK_MODE_OUTCOME
+from ..plugin_utils.steps.prerequisites import is_dry_run
+from ..plugin_utils.steps.step import StepAction
+from ..plugin_utils.variables.resolve import to_builtin
 
 
 class TaskResult(TypedDict):

@@ -10,15 +10,15 @@ from typing import ClassVar, TypedDict
 from ansible.utils.display import Display
 
 from ..module_utils.pipeline.errors import format_list, group_by_message
-from ..module_utils.pipeline.inventory import list_memberships
-from ..module_utils.pipeline.options import Option
-from ..module_utils.pipeline.scopes import Membership, Scope, find_scopes
-from ..plugin_utils.inventory import open_inventory
-from ..plugin_utils.output import NOTHING_CHANGED
-from ..plugin_utils.prerequisites import is_dry_run
-from ..plugin_utils.results import list_role_hosts, read_results
-from ..plugin_utils.step import Stage, StepAction
-from ..plugin_utils.variables import load_options
+from ..module_utils.pipeline.inventory.clusters import list_memberships
+from ..module_utils.pipeline.inventory.scopes import Membership, Scope, find_scopes
+from ..module_utils.pipeline.variables.options import Option
+from ..plugin_utils.runtime.inventory import open_inventory
+from ..plugin_utils.runtime.output import NOTHING_CHANGED
+from ..plugin_utils.steps.prerequisites import is_dry_run
+from ..plugin_utils.steps.results import list_role_hosts, read_results
+from ..plugin_utils.steps.step import Stage, StepAction
+from ..plugin_utils.variables.resolve import load_options
 
 #: Without ha_node, these must not go from one cluster to the next.
 _VERBS_FOR_ONE = ("backup", "restore", "restore_drill", "uninstall")

@@ -10,12 +10,12 @@ from collections.abc import Mapping
 from typing import Any, ClassVar, Union
 
 from ..module_utils.catalogue.machine import subtract_clock
-from ..module_utils.pipeline.options import Option
 from ..module_utils.pipeline.types import Arguments, StateQuery
-from ..plugin_utils.footprints import build_footprint
-from ..plugin_utils.results import list_hosts, read_results
-from ..plugin_utils.step import SKIPPED, StepAction
-from ..plugin_utils.variables import to_builtin
+from ..module_utils.pipeline.variables.options import Option
+from ..plugin_utils.steps.footprints import build_footprint
+from ..plugin_utils.steps.results import list_hosts, read_results
+from ..plugin_utils.steps.step import SKIPPED, StepAction
+from ..plugin_utils.variables.resolve import to_builtin
 
 
 class ActionModule(StepAction):

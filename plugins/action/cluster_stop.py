@@ -11,9 +11,9 @@ from typing import NoReturn, Optional, TypedDict
 
 from ansible.plugins.action import ActionBase
 
-from ..plugin_utils.ansible_internals import StopError
-from ..plugin_utils.locks import release_locks
-from ..plugin_utils.output import STOPS_ON_ALL_HOSTS, stop_with_reason
+from ..plugin_utils.runtime.ansible_internals import StopError
+from ..plugin_utils.runtime.locks import release_locks
+from ..plugin_utils.runtime.output import STOPS_ON_ALL_HOSTS, stop_with_reason
 
 
 class _PlayVariables(TypedDict):

@@ -9,9 +9,9 @@ from typing import Any, Optional
 
 from ansible.plugins.action import ActionBase
 
-from ..plugin_utils.ansible_internals import get_command_option
-from ..plugin_utils.output import stop_with_reason
-from ..plugin_utils.step import TAGS
+from ..plugin_utils.runtime.ansible_internals import get_command_option
+from ..plugin_utils.runtime.output import stop_with_reason
+from ..plugin_utils.steps.step import TAGS
 
 
 class ActionModule(ActionBase):

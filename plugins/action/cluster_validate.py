@@ -14,13 +14,13 @@ from ..module_utils.catalogue.facts import Machine
 from ..module_utils.catalogue.machine import build_query
 from ..module_utils.host.availability import Availability, PackageRequest
 from ..module_utils.host.systemd import UnitReport
-from ..module_utils.pipeline.templates import RenderedFile, mask_diff, mask_secrets
+from ..module_utils.pipeline.render.templates import RenderedFile, mask_diff, mask_secrets
 from ..module_utils.pipeline.types import CommonValidation, Prerequisite
 from ..module_utils.trust.files import format_refusal
-from ..plugin_utils.clients import ask_services
-from ..plugin_utils.footprints import build_footprint
-from ..plugin_utils.step import SKIPPED, StepAction, StepResult
-from ..plugin_utils.variables import to_builtin
+from ..plugin_utils.steps.clients import ask_services
+from ..plugin_utils.steps.footprints import build_footprint
+from ..plugin_utils.steps.step import SKIPPED, StepAction, StepResult
+from ..plugin_utils.variables.resolve import to_builtin
 
 
 class CheckResult(TypedDict, total=False):

@@ -7,11 +7,11 @@ from __future__ import annotations
 import dataclasses
 
 from ..module_utils.pipeline.errors import ValidationError
-from ..module_utils.pipeline.refusal import list_messages
-from ..module_utils.pipeline.verbs import check_node
-from ..plugin_utils import prerequisites
-from ..plugin_utils.results import collect_cluster, read_inventory
-from ..plugin_utils.step import SKIPPED, StepAction, StepResult
+from ..module_utils.pipeline.operations.verbs import check_node
+from ..module_utils.pipeline.planning.refusal import list_messages
+from ..plugin_utils.steps import prerequisites
+from ..plugin_utils.steps.results import collect_cluster, read_inventory
+from ..plugin_utils.steps.step import SKIPPED, StepAction, StepResult
 
 
 class ActionModule(StepAction):

@@ -8,11 +8,11 @@ from typing import Any, Optional
 
 from ansible.plugins.action import ActionBase
 
-from ..plugin_utils.ansible_internals import get_raw_variables
-from ..plugin_utils.locks import release_locks
-from ..plugin_utils.output import print_section, stop_with_reason
-from ..plugin_utils.step import Stage
-from ..plugin_utils.variables import to_builtin
+from ..plugin_utils.runtime.ansible_internals import get_raw_variables
+from ..plugin_utils.runtime.locks import release_locks
+from ..plugin_utils.runtime.output import print_section, stop_with_reason
+from ..plugin_utils.steps.step import Stage
+from ..plugin_utils.variables.resolve import to_builtin
 
 
 class ActionModule(ActionBase):

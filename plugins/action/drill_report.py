@@ -10,8 +10,8 @@ from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 
 from ..module_utils.drill.report.arguments import ReportArguments, ReportReply
-from ..plugin_utils.drill_report import add_to_report
-from ..plugin_utils.variables import to_builtin
+from ..plugin_utils.drill.report import add_to_report
+from ..plugin_utils.variables.resolve import to_builtin
 
 _OPTIONS = {
     "report_dir": {"type": "path", "required": True},

@@ -29,20 +29,20 @@ from ..module_utils.drill.engine.types import (
     Settings,
     StateRequest,
 )
-from ..module_utils.pipeline.clients import parse_client_ports
 from ..module_utils.pipeline.errors import ValidationError
 from ..module_utils.pipeline.types import CommonParams, StateQuery
-from ..plugin_utils.ansible_internals import connect_to_controller, forget_remote_directory, list_extra_names
-from ..plugin_utils.connection import watch_connection
-from ..plugin_utils.drill_clock import measure_clock
-from ..plugin_utils.drill_health import assess_layers
-from ..plugin_utils.drill_settings import DrillVariables
-from ..plugin_utils.drill_store import load_machine, save_machine
-from ..plugin_utils.locks import find_lost_lock, release_locks
-from ..plugin_utils.no_log import run_hidden
-from ..plugin_utils.output import print_section, stop_with_reason
+from ..module_utils.pipeline.variables.clients import parse_client_ports
+from ..plugin_utils.drill.clock import measure_clock
+from ..plugin_utils.drill.health import assess_layers
+from ..plugin_utils.drill.settings import DrillVariables
+from ..plugin_utils.drill.store import load_machine, save_machine
+from ..plugin_utils.runtime.ansible_internals import connect_to_controller, forget_remote_directory, list_extra_names
+from ..plugin_utils.runtime.connection import watch_connection
+from ..plugin_utils.runtime.locks import find_lost_lock, release_locks
+from ..plugin_utils.runtime.no_log import run_hidden
+from ..plugin_utils.runtime.output import print_section, stop_with_reason
 from ..plugin_utils.systems import SYSTEMS
-from ..plugin_utils.variables import to_builtin
+from ..plugin_utils.variables.resolve import to_builtin
 
 #: These begin a series. The other values of the argument are phases.
 _BEGINNINGS = ("series", "gameday")
@@ -139,7 +139,7 @@ class ActionModule(ActionBase):
             return {}
         if machine.verdicts:
             # Only here and in the phase JUDGE: Jinja and the templates take time to load.
-            from ..plugin_utils.drill_report import render_summary  # noqa: PLC0415
+            from ..plugin_utils.drill.report import render_summary  # noqa: PLC0415
 
             print_section(
                 "Result: drill", render_summary(machine.report_dir, None if machine.progress else machine.verdicts)
@@ -197,7 +197,7 @@ class ActionModule(ActionBase):
         if request.fault:
             reply.fault = self._run_module("drill_fault", request.fault)
         if request.report:
-            from ..plugin_utils.drill_report import add_to_report  # noqa: PLC0415
+            from ..plugin_utils.drill.report import add_to_report  # noqa: PLC0415
 
             reply.report = add_to_report(request.report)
 

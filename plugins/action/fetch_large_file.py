@@ -18,7 +18,7 @@ from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 from ansible.utils.hashing import secure_hash
 
-from ..plugin_utils.no_log import run_hidden
+from ..plugin_utils.runtime.no_log import run_hidden
 
 
 class ActionModule(ActionBase):

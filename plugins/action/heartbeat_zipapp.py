@@ -14,7 +14,7 @@ from ansible.utils.display import Display
 
 from ..module_utils.pipeline.types import Variables
 from ..module_utils.systems.heartbeat.config import zipapp
-from ..plugin_utils.no_log import Result
+from ..plugin_utils.runtime.no_log import Result
 
 
 class ActionModule(ActionBase):

@@ -9,7 +9,7 @@ from typing import Optional
 from ansible.plugins.action import ActionBase
 
 from ..module_utils.pipeline.types import Variables
-from ..plugin_utils.no_log import Result, run_hidden
+from ..plugin_utils.runtime.no_log import Result, run_hidden
 
 
 class ActionModule(ActionBase):

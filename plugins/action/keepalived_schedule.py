@@ -10,7 +10,7 @@ from typing import ClassVar, TypedDict
 
 from ansible.utils.display import Display
 
-from ..module_utils.pipeline.options import Option
+from ..module_utils.pipeline.variables.options import Option
 from ..module_utils.systems.keepalived.change.synchronized import (
     Clock,
     Timers,
@@ -19,8 +19,8 @@ from ..module_utils.systems.keepalived.change.synchronized import (
     choose_reload_time,
     judge_cancellation,
 )
-from ..plugin_utils.results import read_results
-from ..plugin_utils.step import StepAction
+from ..plugin_utils.steps.results import read_results
+from ..plugin_utils.steps.step import StepAction
 
 
 class Schedule(TypedDict, total=False):

@@ -14,18 +14,18 @@ from typing import Optional, TypedDict
 from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 
-from ..module_utils.pipeline import maintenance
 from ..module_utils.pipeline.errors import ValidationError, find_nearest, format_list, raise_errors
-from ..module_utils.pipeline.options import Option
+from ..module_utils.pipeline.operations import maintenance
+from ..module_utils.pipeline.operations.verbs import VerbResult
 from ..module_utils.pipeline.plan import format_steps
 from ..module_utils.pipeline.types import Variables
-from ..module_utils.pipeline.verbs import VerbResult
-from ..plugin_utils.ansible_internals import list_extra_names
-from ..plugin_utils.locks import release_locks
-from ..plugin_utils.output import print_section
-from ..plugin_utils.request import check_extra_names
+from ..module_utils.pipeline.variables.options import Option
+from ..plugin_utils.runtime.ansible_internals import list_extra_names
+from ..plugin_utils.runtime.locks import release_locks
+from ..plugin_utils.runtime.output import print_section
 from ..plugin_utils.systems import SYSTEMS
-from ..plugin_utils.variables import load_options, resolve_variables, to_builtin
+from ..plugin_utils.variables.request import check_extra_names
+from ..plugin_utils.variables.resolve import load_options, resolve_variables, to_builtin
 
 _SHARED_OPTIONS: dict[str, Option] = {"ha_node": {"type": "str"}, "ha_confirm": {"type": "bool"}}
 _ROLES = (*maintenance.DRAIN_ORDER, "mod_jk")

@@ -11,14 +11,14 @@ from typing import ClassVar, Union
 from ansible.errors import AnsibleError
 from ansible.utils.display import Display
 
+from ..module_utils.node import health
+from ..module_utils.node.types import State
 from ..module_utils.pipeline.errors import format_list
-from ..module_utils.pipeline.options import Option
-from ..module_utils.systems.node import health
-from ..module_utils.systems.node.types import State
-from ..plugin_utils.output import print_section
-from ..plugin_utils.results import list_hosts, read_results
-from ..plugin_utils.step import StepAction
-from ..plugin_utils.variables import to_builtin
+from ..module_utils.pipeline.variables.options import Option
+from ..plugin_utils.runtime.output import print_section
+from ..plugin_utils.steps.results import list_hosts, read_results
+from ..plugin_utils.steps.step import StepAction
+from ..plugin_utils.variables.resolve import to_builtin
 
 
 class ActionModule(StepAction):

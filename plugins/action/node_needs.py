@@ -15,13 +15,13 @@ from ansible import constants
 from ansible.errors import AnsibleError
 
 from ..module_utils.host.files import write_atomically
-from ..module_utils.pipeline.inventory import ROLES
+from ..module_utils.node.params import PlayInput
+from ..module_utils.pipeline.inventory.clusters import ROLES
 from ..module_utils.pipeline.types import Arguments
-from ..module_utils.systems.node.params import PlayInput
-from ..plugin_utils.ansible_internals import get_raw_variables
-from ..plugin_utils.play import PlaySystem, add_role_variables, list_systems
-from ..plugin_utils.step import SKIPPED, StepAction
-from ..plugin_utils.variables import explain_failure, to_builtin
+from ..plugin_utils.runtime.ansible_internals import get_raw_variables
+from ..plugin_utils.steps.play import PlaySystem, add_role_variables, list_systems
+from ..plugin_utils.steps.step import SKIPPED, StepAction
+from ..plugin_utils.variables.resolve import explain_failure, to_builtin
 
 
 class ActionModule(StepAction):

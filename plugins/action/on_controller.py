@@ -8,8 +8,8 @@ from typing import Any, Optional
 
 from ansible.plugins.action import ActionBase
 
-from ..plugin_utils.ansible_internals import connect_to_controller
-from ..plugin_utils.no_log import run_hidden
+from ..plugin_utils.runtime.ansible_internals import connect_to_controller
+from ..plugin_utils.runtime.no_log import run_hidden
 
 
 class ActionModule(ActionBase):

@@ -9,10 +9,10 @@ from typing import Optional
 from ansible.plugins.action import ActionBase
 
 from ..module_utils.pipeline.errors import ValidationError
-from ..module_utils.pipeline.templates import mask_secrets
+from ..module_utils.pipeline.render.templates import mask_secrets
 from ..module_utils.pipeline.types import Variables
-from ..plugin_utils.no_log import Result, run_hidden
-from ..plugin_utils.pacemaker import convert_configuration
+from ..plugin_utils.runtime.no_log import Result, run_hidden
+from ..plugin_utils.variables.pacemaker import convert_configuration
 
 
 class ActionModule(ActionBase):

@@ -10,7 +10,7 @@ from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
 from ..module_utils.systems.pacemaker.verbs.migration.plan import FIRST_STEPS, Decision, Situation, decide_step
-from ..plugin_utils.variables import to_builtin
+from ..plugin_utils.variables.resolve import to_builtin
 
 _OPTIONS = {
     "goal": {"type": "str", "required": True, "choices": list(FIRST_STEPS)},

@@ -9,12 +9,12 @@ from typing import Any, Optional, TypedDict
 from ansible.plugins.action import ActionBase
 
 from ..module_utils.drill.report.text import format_table
-from ..module_utils.pipeline.inventory import list_clusters
-from ..module_utils.pipeline.site_health import ClusterHealth, HostHealth, judge_cluster
-from ..plugin_utils.ansible_internals import get_raw_variables
-from ..plugin_utils.inventory import open_inventory
-from ..plugin_utils.output import STOPS_ON_ALL_HOSTS, print_section
-from ..plugin_utils.variables import to_builtin
+from ..module_utils.pipeline.inventory.clusters import list_clusters
+from ..module_utils.pipeline.operations.site_health import ClusterHealth, HostHealth, judge_cluster
+from ..plugin_utils.runtime.ansible_internals import get_raw_variables
+from ..plugin_utils.runtime.inventory import open_inventory
+from ..plugin_utils.runtime.output import STOPS_ON_ALL_HOSTS, print_section
+from ..plugin_utils.variables.resolve import to_builtin
 
 
 class TaskResult(TypedDict):

@@ -26,8 +26,8 @@ from ansible.executor.stats import AggregateStats
 from ansible.playbook.task import Task
 from ansible.plugins.callback.default import CallbackModule as DefaultCallback
 
-from ..plugin_utils.ansible_internals import get_command_option, get_result_part
-from ..plugin_utils.output import STOPS_ON_ALL_HOSTS, print_section
+from ..plugin_utils.runtime.ansible_internals import get_command_option, get_result_part
+from ..plugin_utils.runtime.output import STOPS_ON_ALL_HOSTS, print_section
 
 if TYPE_CHECKING:
     from ansible.executor.task_result import CallbackTaskResult as TaskResult

@@ -8,7 +8,7 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from ..plugin_utils.distributions import Facts, Value
+    from ..plugin_utils.variables.distributions import Facts, Value
 
 DOCUMENTATION = r"""
 name: distribution_vars
@@ -45,7 +45,7 @@ _value:
 
 def distribution_vars(facts: Facts, role: str) -> dict[str, Value]:
     """Return the variables of a role for the distribution that these facts describe."""
-    from ..plugin_utils.distributions import load_distribution  # Ansible loads all filter files together
+    from ..plugin_utils.variables.distributions import load_distribution  # Ansible loads all filter files together
 
     return load_distribution(role, facts)
 

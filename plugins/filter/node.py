@@ -12,22 +12,22 @@ from typing import Any
 
 
 def list_own_addresses(*arguments: Any) -> list[str]:
-    """See the function of the same name in ``systems/node/addresses.py``."""
-    from ..module_utils.systems.node import addresses
+    """See the function of the same name in ``node/addresses.py``."""
+    from ..module_utils.node import addresses
 
     return addresses.list_own_addresses(*arguments)
 
 
 def list_ipv6_sources(*arguments: Any) -> list[str]:
-    """See the function of the same name in ``systems/node/addresses.py``."""
-    from ..module_utils.systems.node import addresses
+    """See the function of the same name in ``node/addresses.py``."""
+    from ..module_utils.node import addresses
 
     return addresses.list_ipv6_sources(*arguments)
 
 
 def list_other_sources(*arguments: Any) -> list[str]:
-    """See the function of the same name in ``systems/node/addresses.py``."""
-    from ..module_utils.systems.node import addresses
+    """See the function of the same name in ``node/addresses.py``."""
+    from ..module_utils.node import addresses
 
     return addresses.list_other_sources(*arguments)
 

@@ -36,8 +36,8 @@ from typing import Any
 
 from ansible.plugins.lookup import LookupBase
 
-from ..module_utils.pipeline.targets import choose_group
-from ..plugin_utils.inventory import open_inventory
+from ..module_utils.pipeline.inventory.targets import choose_group
+from ..plugin_utils.runtime.inventory import open_inventory
 
 
 class LookupModule(LookupBase):

@@ -37,8 +37,8 @@ from typing import Any
 from ansible.errors import AnsibleError
 from ansible.plugins.lookup import LookupBase
 
-from ..module_utils.pipeline.targets import list_patterns, list_site_patterns
-from ..plugin_utils.inventory import open_inventory
+from ..module_utils.pipeline.inventory.targets import list_patterns, list_site_patterns
+from ..plugin_utils.runtime.inventory import open_inventory
 
 
 class LookupModule(LookupBase):

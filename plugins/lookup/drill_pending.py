@@ -38,7 +38,7 @@ from typing import Optional
 
 from ansible.plugins.lookup import LookupBase
 
-from ..plugin_utils.drill_store import load_machine
+from ..plugin_utils.drill.store import load_machine
 
 
 class LookupModule(LookupBase):

@@ -73,12 +73,12 @@ from typing import TypedDict
 from ansible_collections.steadfast.ha.plugins.module_utils.host.deletion import remove_if_empty
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import ENV, HostError, Run
+from ansible_collections.steadfast.ha.plugins.module_utils.node import apply as node_apply
+from ansible_collections.steadfast.ha.plugins.module_utils.node import state as node_state
+from ansible_collections.steadfast.ha.plugins.module_utils.node.types import PlannedChange
+from ansible_collections.steadfast.ha.plugins.module_utils.node.uninstall import DIRECTORIES, plan_undo
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT, ValidationError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.change.tools import Tools
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.node import apply as node_apply
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.node import state as node_state
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.node.types import PlannedChange
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.node.uninstall import DIRECTORIES, plan_undo
 from ansible_collections.steadfast.ha.plugins.module_utils.uninstall import apply, record
 from ansible_collections.steadfast.ha.plugins.module_utils.uninstall.removal import Uninstall
 from ansible_collections.steadfast.ha.plugins.module_utils.uninstall.types import Footprint, UninstallState

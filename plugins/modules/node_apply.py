@@ -55,7 +55,7 @@ from typing import Optional
 
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import ENV, HostError
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.node import apply, rollback
+from ansible_collections.steadfast.ha.plugins.module_utils.node import apply, rollback
 
 
 def main() -> None:

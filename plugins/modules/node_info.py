@@ -36,7 +36,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 record:
-  description: What the role has done. See C(State) in C(plugins/module_utils/systems/node/types.py) for the other keys.
+  description: What the role has done. See C(State) in C(plugins/module_utils/node/types.py) for the other keys.
   type: dict
   returned: success
   sample: {hostname: {before: {}, wanted: {name: web1}}}
@@ -57,9 +57,9 @@ import os
 
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import ENV, HostError, poll
+from ansible_collections.steadfast.ha.plugins.module_utils.node import health, state
+from ansible_collections.steadfast.ha.plugins.module_utils.node.types import State
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.node import health, state
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.node.types import State
 
 
 def main() -> None:

@@ -40,8 +40,8 @@ validation:
 import os
 
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
+from ansible_collections.steadfast.ha.plugins.module_utils.node.validate import validate_node
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.node.validate import validate_node
 
 
 def main() -> None:

@@ -6,11 +6,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from ..module_utils.node.system import NODE
 from ..module_utils.pipeline.system import AnySystem
 from ..module_utils.systems.elasticsearch.system import ELASTICSEARCH
 from ..module_utils.systems.heartbeat.system import HEARTBEAT
 from ..module_utils.systems.keepalived.system import KEEPALIVED
-from ..module_utils.systems.node.system import NODE
 from ..module_utils.systems.pacemaker.system import PACEMAKER
 from ..module_utils.systems.redis_cluster.system import REDIS_CLUSTER
 from ..module_utils.systems.tomcat.system import TOMCAT

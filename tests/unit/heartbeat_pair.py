@@ -13,9 +13,9 @@ import pytest
 from checkup_world import build_machine
 from module_utils.daemon.config.load import load_directory
 from module_utils.host.inspection import Node
-from module_utils.pipeline.assessment import Decision
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import Plan
+from module_utils.pipeline.planning.assessment import Decision
 from module_utils.pipeline.types import AnyCluster, Request
 from module_utils.systems.heartbeat.read import state
 from module_utils.systems.heartbeat.read.files import Places, describe_files

@@ -10,10 +10,10 @@ from typing import Any
 import node_platforms
 from module_utils.catalogue.acceptance import Acceptance
 from module_utils.catalogue.finding import Finding
+from module_utils.node.gates import GATES
+from module_utils.node.prerequisites import members
 from module_utils.pipeline.plan import Plan
-from module_utils.pipeline.refusal import require_acceptance
-from module_utils.systems.node.gates import GATES
-from module_utils.systems.node.prerequisites import members
+from module_utils.pipeline.planning.refusal import require_acceptance
 
 EVERY_GATE = [gate.name for gate in GATES]
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from module_utils.host.files import FileEntry, decode_content
-from module_utils.pipeline.program_files import describe_script, describe_zipapp
+from module_utils.pipeline.render.program_files import describe_script, describe_zipapp
 from module_utils.systems.keepalived.config.render import list_programs
 
 

@@ -11,8 +11,8 @@ from typing import Any, Optional
 
 from module_utils.catalogue.output import format_findings
 from module_utils.catalogue.rule import apply_rules
-from module_utils.pipeline.assessment import collect_planned_facts
 from module_utils.pipeline.errors import ValidationError, raise_errors
+from module_utils.pipeline.planning.assessment import collect_planned_facts
 from module_utils.systems.pacemaker.config.cib.compose import DesiredCib, compose_cib
 from module_utils.systems.pacemaker.config.corosync.file import summarize_file
 from module_utils.systems.pacemaker.config.layout import DEFAULT_LAYOUT, complete_layout
@@ -24,7 +24,7 @@ from pipeline_run import PipelineRun, collection_errors
 
 # isort: split
 # pipeline_run has made the collection importable
-from ansible_collections.steadfast.ha.plugins.plugin_utils.pacemaker import convert_configuration
+from ansible_collections.steadfast.ha.plugins.plugin_utils.variables.pacemaker import convert_configuration
 
 NOTHING_PENDING = {
     **dict.fromkeys(("missing_packages", "upgrades", "restart_reasons", "cib_changes", "cib_moves", "undeclared"), ()),

@@ -18,8 +18,8 @@ from typing import Any, Optional
 
 import jinja2
 from module_utils.catalogue.acceptance import Acceptance
-from module_utils.pipeline.assessment import Decision, decide_plan
 from module_utils.pipeline.errors import ValidationError, group_by_message, raise_errors
+from module_utils.pipeline.planning.assessment import Decision, decide_plan
 from module_utils.pipeline.system import System
 from module_utils.pipeline.types import Cluster, Host, HostInput, Request
 
@@ -33,14 +33,14 @@ with warnings.catch_warnings():
 
     init_plugin_loader([str(ROOT / "collection")])
     from ansible_collections.steadfast.ha.plugins.module_utils.pipeline import errors as collection_errors
-    from ansible_collections.steadfast.ha.plugins.plugin_utils.distributions import list_distribution_options
-    from ansible_collections.steadfast.ha.plugins.plugin_utils.templates import Renderer
-    from ansible_collections.steadfast.ha.plugins.plugin_utils.variables import (
+    from ansible_collections.steadfast.ha.plugins.plugin_utils.variables.distributions import list_distribution_options
+    from ansible_collections.steadfast.ha.plugins.plugin_utils.variables.resolve import (
         NODE_OPTIONS,
         load_options,
         resolve_variables,
         to_builtin,
     )
+    from ansible_collections.steadfast.ha.plugins.plugin_utils.variables.templates import Renderer
 
 AnyCluster = Cluster[Any, Any, Any, Any, Any]
 ByHost = Mapping[str, Mapping[str, Any]]

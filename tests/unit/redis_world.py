@@ -9,8 +9,8 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from module_utils.pipeline.assessment import Decision
 from module_utils.pipeline.plan import Plan
+from module_utils.pipeline.planning.assessment import Decision
 from module_utils.pipeline.types import Request
 from module_utils.systems.redis_cluster.change.topology.reconcile import create_empty_preview
 from module_utils.systems.redis_cluster.config.parser import Config, parse_config

@@ -10,9 +10,9 @@ from ..catalogue.facts import Facts
 from ..catalogue.output import format_findings
 from ..catalogue.rule import apply_rules
 from ..catalogue.rules.members import check_stopped, check_unknown_peers
-from ..pipeline.adoption import Adoption
 from ..pipeline.errors import ValidationError, group_by_message, raise_errors
-from ..pipeline.policy import judge_health
+from ..pipeline.operations.adoption import Adoption
+from ..pipeline.planning.policy import judge_health
 from .estate import Estate
 
 

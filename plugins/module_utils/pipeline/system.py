@@ -22,10 +22,12 @@ from ..host.availability import PackageRequest
 from ..host.client import Endpoint
 from ..host.listeners import Offer
 from ..uninstall.types import Footprint
-from .adoption import Adoption
-from .drill import DrillQuery
+from .operations.adoption import Adoption
+from .operations.drill import DrillQuery
+from .operations.uninstall import plan_uninstall
+from .operations.verbs import Verb
 from .plan import Plan
-from .templates import Render, Template
+from .render.templates import Render, Template
 from .types import (
     Arguments,
     Cluster,
@@ -38,8 +40,6 @@ from .types import (
     ValidationT,
     ValuesT,
 )
-from .uninstall import plan_uninstall
-from .verbs import Verb
 
 
 @dataclass(frozen=True)

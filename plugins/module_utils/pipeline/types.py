@@ -15,7 +15,7 @@ from ..catalogue.acceptance import Acceptance
 from ..catalogue.facts import Machine
 from ..catalogue.finding import FindingData
 from ..catalogue.reader import StateParts
-from .other_clusters import OtherCluster
+from .inventory.other_clusters import OtherCluster
 
 #: Variables of the inventory and of a role, as Ansible delivers them.
 Variables = Mapping[str, Any]

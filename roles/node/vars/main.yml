@@ -5,7 +5,7 @@
 # From the other files of this directory. See docs/distributions.md.
 __node_distribution: "{{ ansible_facts | steadfast.ha.distribution_vars('node') }}"
 
-# The result of the step render. Its keys are in plugins/module_utils/systems/node/types.py.
+# The result of the step render. Its keys are in plugins/module_utils/node/types.py.
 __node_config: "{{ __node_render.config }}"
 
 # The systems then refuse a port in their files that their openings do not have. A daemon that runs has shown that its port is open.

@@ -18,8 +18,7 @@ from module_utils.drill.analysis.measures import parse_budgets
 from module_utils.drill.model import Outcome, Sample
 from module_utils.drill.probe.samples import Recording
 from module_utils.drill.report.build import Fault, RunInput, add_run, build_run, create_report
-
-from plugins.plugin_utils.drill_report import render_html
+from plugins.plugin_utils.drill.report import render_html
 
 T0 = 1_795_180_000_000_000_000
 LONG = "a-probe-with-a-name-as-long-as-names-may-be-0123456789-0123456789"

@@ -21,8 +21,8 @@ from module_utils.catalogue import clients
 from module_utils.catalogue.clients import list_endpoints
 from module_utils.host.client import Answer, ask_services
 from module_utils.host.listeners import Offer, build_offer, has_connections, parse_listeners, read_listeners
-from module_utils.pipeline.clients import parse_client_ports
 from module_utils.pipeline.errors import ValidationError
+from module_utils.pipeline.variables.clients import parse_client_ports
 
 VIP = "192.0.2.10"
 VIP6 = "2001:db8::10"

@@ -9,7 +9,7 @@ from collections.abc import Collection
 from checkup_world import Sorted, sort_outcomes
 from module_utils.catalogue.node_ports import Ports, check_ports, list_endpoints
 from module_utils.host.client import Answer
-from module_utils.pipeline.clients import parse_client_ports
+from module_utils.pipeline.variables.clients import parse_client_ports
 
 #: Both balancers have it, as hosts of containers do.
 BRIDGE = "172.17.0.1"

@@ -27,10 +27,10 @@ from ansible_collections.steadfast.ha.plugins.module_utils.checkup.adopt import 
 from ansible_collections.steadfast.ha.plugins.module_utils.checkup.estate import Estate
 from ansible_collections.steadfast.ha.plugins.module_utils.checkup.readers import READERS
 from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Node
-from ansible_collections.steadfast.ha.plugins.module_utils.pipeline import adoption
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
-from ansible_collections.steadfast.ha.plugins.plugin_utils import adopt_directory
-from ansible_collections.steadfast.ha.plugins.plugin_utils.adopt_variables import drop_defaults, format_yaml
+from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.operations import adoption
+from ansible_collections.steadfast.ha.plugins.plugin_utils.adopt import directory as adopt_directory
+from ansible_collections.steadfast.ha.plugins.plugin_utils.adopt.variables import drop_defaults, format_yaml
 from checkup_world import build_machine
 
 RULES = [*members.RULES, *machines.RULES, vips.NO_STANDBY]

@@ -15,7 +15,7 @@ from pipeline_run import ROOT, collection_errors
 
 # isort: split
 # pipeline_run has made the collection importable
-from ansible_collections.steadfast.ha.plugins.plugin_utils.distributions import check_family, list_files
+from ansible_collections.steadfast.ha.plugins.plugin_utils.variables.distributions import check_family, list_files
 
 FILES = sorted(path for path in ROOT.glob("roles/*/vars/*.yml") if path.name != "main.yml")
 

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 from module_utils.catalogue.finding import Finding
-from module_utils.pipeline.baseline import SERVICE_RULES, is_inherited, take_baseline
+from module_utils.pipeline.planning.baseline import SERVICE_RULES, is_inherited, take_baseline
 from module_utils.systems.heartbeat.system import HEARTBEAT
 from module_utils.systems.keepalived.system import KEEPALIVED
 from module_utils.systems.pacemaker.system import PACEMAKER

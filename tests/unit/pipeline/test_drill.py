@@ -11,8 +11,8 @@ from heartbeat_pair import Pair
 from keepalived_group import WEB, Group
 from module_utils.catalogue.clients import list_endpoints
 from module_utils.drill.profile import Effect, Profile
-from module_utils.pipeline.drill import DrillQuery, choose_vip
 from module_utils.pipeline.errors import ValidationError
+from module_utils.pipeline.operations.drill import DrillQuery, choose_vip
 from module_utils.systems.heartbeat.verbs import drill as heartbeat
 from module_utils.systems.keepalived.verbs import drill as keepalived
 

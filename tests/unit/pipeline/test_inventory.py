@@ -8,9 +8,9 @@ from typing import Any
 
 import pytest
 from module_utils.pipeline.errors import ValidationError
-from module_utils.pipeline.inventory import Inventory, InventoryCluster
-from module_utils.pipeline.stacks import choose_stacks
-from module_utils.pipeline.targets import NO_HOSTS, list_site_patterns
+from module_utils.pipeline.inventory.clusters import Inventory, InventoryCluster
+from module_utils.pipeline.inventory.stacks import choose_stacks
+from module_utils.pipeline.inventory.targets import NO_HOSTS, list_site_patterns
 
 
 def make_inventory(variables: Any = None, **groups: list[str]) -> Inventory:

@@ -11,7 +11,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
-from module_utils.pipeline.lock import LEASE_S, Lock, describe_loss, parse_holder
+from module_utils.pipeline.operations.lock import LEASE_S, Lock, describe_loss, parse_holder
 
 
 def run(command: str) -> str:

@@ -9,9 +9,9 @@ from unittest import mock
 
 import pytest
 from first_examples import make_facts, make_run
-from module_utils.pipeline.addresses import strip_prefixes
 from module_utils.pipeline.errors import ValidationError
-from module_utils.pipeline.other_roles import find_other_variables
+from module_utils.pipeline.variables.addresses import strip_prefixes
+from module_utils.pipeline.variables.other_roles import find_other_variables
 from module_utils.systems.keepalived.config.timing import compute_failover_bounds
 from pipeline_run import load_options
 

@@ -5,9 +5,9 @@
 from __future__ import annotations
 
 import pytest
-from module_utils.pipeline.inventory import Inventory
-from module_utils.pipeline.scopes import Membership, find_scopes
-from module_utils.pipeline.targets import choose_group, list_patterns
+from module_utils.pipeline.inventory.clusters import Inventory
+from module_utils.pipeline.inventory.scopes import Membership, find_scopes
+from module_utils.pipeline.inventory.targets import choose_group, list_patterns
 
 
 def join(members: str, balancers: str = "", absent: str = "", service: str = "") -> Membership:

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 from module_utils.host.files import diff_texts
-from module_utils.pipeline.templates import mask_diff
+from module_utils.pipeline.render.templates import mask_diff
 from pipeline_run import DataLoader, Renderer, Templar
 
 # isort: split

@@ -9,12 +9,12 @@ from typing import Any
 import pipeline_run  # It lets Python find the collection.
 import pytest
 from module_utils.pipeline.errors import ValidationError
-from module_utils.pipeline.maintenance import DRAIN_ORDER, find_clusters, plan_maintenance, select_clusters
-from module_utils.pipeline.verbs import check_node, parse_request
+from module_utils.pipeline.operations.maintenance import DRAIN_ORDER, find_clusters, plan_maintenance, select_clusters
+from module_utils.pipeline.operations.verbs import check_node, parse_request
 
 # isort: split
-from ansible_collections.steadfast.ha.plugins.plugin_utils.request import check_extra_names
 from ansible_collections.steadfast.ha.plugins.plugin_utils.systems import SYSTEMS
+from ansible_collections.steadfast.ha.plugins.plugin_utils.variables.request import check_extra_names
 
 GROUPS = {"keepalived": ["lb1", "lb2"], "mod_jk": ["lb1", "lb2"], "tomcat": ["app1"], "db": ["db1", "db2"]}
 CLUSTERS = find_clusters({host: {} for host in ("lb1", "lb2", "app1", "db1")}, GROUPS)

@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 from first_examples import SYSTEMS, make_facts, make_run
 from module_utils.pipeline.errors import ValidationError
-from module_utils.pipeline.options import convert_value
+from module_utils.pipeline.variables.options import convert_value
 from pipeline_run import load_options
 
 SHAPES = (

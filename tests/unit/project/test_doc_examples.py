@@ -20,7 +20,7 @@ import pytest
 import yaml
 from changes import read_groups
 from module_utils.daemon.cli.main import COMMANDS
-from module_utils.pipeline.verbs import VARIABLES
+from module_utils.pipeline.operations.verbs import VARIABLES
 from pipeline_run import ROOT, collection_errors, load_options, resolve_variables
 
 # isort: split

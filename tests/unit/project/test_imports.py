@@ -35,7 +35,19 @@ MAY_IMPORT: dict[str, set[str]] = {
 TOP_LEVEL = {"local_host.py", "daemon.py", "cli", "hbctl.py", "__init__.py"}
 
 #: The packages of module_utils. Each imports only those before it.
-LAYERS = ("trust", "programs", "daemon", "host", "catalogue", "drill", "uninstall", "pipeline", "systems", "checkup")
+LAYERS = (
+    "trust",
+    "programs",
+    "daemon",
+    "host",
+    "catalogue",
+    "drill",
+    "uninstall",
+    "pipeline",
+    "node",
+    "systems",
+    "checkup",
+)
 #: The same for the parts of a system. The types name those of the parsers, and the parsers use the types.
 SYSTEM_LAYERS = {
     "__init__.py": 0,

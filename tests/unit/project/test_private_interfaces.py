@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Only ``plugin_utils/ansible_internals.py`` uses what Ansible does not offer to plugins."""
+"""Only ``plugin_utils/runtime/ansible_internals.py`` uses what Ansible does not offer to plugins."""
 
 from __future__ import annotations
 

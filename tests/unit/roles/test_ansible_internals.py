@@ -223,6 +223,6 @@ def test_a_stop_is_printed_once(directory: Path) -> None:
 
 
 def test_each_interface_is_tried(project: Path) -> None:
-    tree = ast.parse((project / "plugins/plugin_utils/ansible_internals.py").read_text())
+    tree = ast.parse((project / "plugins/plugin_utils/runtime/ansible_internals.py").read_text())
     names = {node.name for node in tree.body if isinstance(node, (ast.FunctionDef, ast.ClassDef))}
     assert {name for name in names if not name.startswith("_")} == {*EXPECTED, *OTHERS}

@@ -17,7 +17,7 @@ import tomcat_cluster
 import yaml
 from first_examples import make_facts
 from keepalived_group import Group
-from module_utils.systems.node.prerequisites import clock, selinux
+from module_utils.node.prerequisites import clock, selinux
 from node_platforms import build_params, build_state, plan_hosts
 from pipeline_run import ROOT, PipelineRun
 

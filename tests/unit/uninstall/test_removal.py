@@ -17,8 +17,8 @@ import pytest
 from module_utils.host import mounts, systemd
 from module_utils.host.directories import DirectoryNeed
 from module_utils.host.process import HostError
-from module_utils.systems.node.prerequisites import members
-from module_utils.systems.node.uninstall import plan_undo
+from module_utils.node.prerequisites import members
+from module_utils.node.uninstall import plan_undo
 from module_utils.uninstall import apply, packages, record
 from module_utils.uninstall.removal import Uninstall
 from module_utils.uninstall.types import Footprint

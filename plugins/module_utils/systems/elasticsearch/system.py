@@ -4,8 +4,8 @@
 
 from __future__ import annotations
 
+from ...pipeline.operations.verbs import Verb
 from ...pipeline.system import System
-from ...pipeline.verbs import Verb
 from .adopt import variables
 from .change import check, gates, packages, plan
 from .config import params, render, values

@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from ...pipeline import vips
+from ...pipeline.planning import vips
 from ...pipeline.system import System
 from .adopt import variables
 from .change import check, plan

@@ -5,9 +5,9 @@
 from __future__ import annotations
 
 from ...host.availability import PackageRequest, build_request
+from ...pipeline.operations.verbs import Verb
 from ...pipeline.system import System
 from ...pipeline.types import Arguments, StateQuery
-from ...pipeline.verbs import Verb
 from .adopt.variables import adopt_cluster
 from .change.check import check_configs
 from .change.plan import plan_change

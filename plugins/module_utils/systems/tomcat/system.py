@@ -4,9 +4,9 @@
 
 from __future__ import annotations
 
+from ...pipeline.operations.verbs import Verb
 from ...pipeline.system import System
 from ...pipeline.types import Arguments, StateQuery
-from ...pipeline.verbs import Verb
 from .adopt.variables import adopt_cluster
 from .change import gates
 from .change.check import check_configs

@@ -16,8 +16,7 @@ from module_utils.drill.report.junit import render_junit
 from module_utils.drill.report.picture import render_picture
 from module_utils.drill.report.schema import check_report
 from module_utils.drill.report.text import format_table, render_result, render_text
-
-from plugins.plugin_utils.drill_report import RENDERINGS, load_report, render_html, render_markdown, write_report
+from plugins.plugin_utils.drill.report import RENDERINGS, load_report, render_html, render_markdown, write_report
 
 Make = Callable[..., dict[str, Any]]
 NASTY = "<script>alert('1')</script> & \"quotes\" | pipe\nline \x07 é"

@@ -8,9 +8,9 @@ from typing import Any
 
 import pytest
 from elasticsearch_world import HOSTS, FakeCluster
-from module_utils.pipeline.adoption import Adoption
-from module_utils.pipeline.assessment import collect_facts
 from module_utils.pipeline.errors import ValidationError
+from module_utils.pipeline.operations.adoption import Adoption
+from module_utils.pipeline.planning.assessment import collect_facts
 from module_utils.systems.elasticsearch.adopt.variables import adopt_cluster
 from module_utils.systems.elasticsearch.read.view import NO_VIEW
 from module_utils.systems.elasticsearch.rules.upkeep import compute_reserve

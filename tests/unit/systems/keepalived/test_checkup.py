@@ -14,7 +14,7 @@ from checkup_world import judge_states, list_firing
 from keepalived_group import PATH, Group
 from module_utils.host.inspection import Node
 from module_utils.host.listeners import build_offer
-from module_utils.pipeline.assessment import collect_facts
+from module_utils.pipeline.planning.assessment import collect_facts
 from module_utils.systems.keepalived.adopt.variables import adopt_cluster
 from module_utils.systems.keepalived.config.calls import list_calls
 from module_utils.systems.keepalived.config.header import Header

@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 from keepalived_group import WEB, Group, parse
 from module_utils.catalogue.rule import apply_rules
-from module_utils.pipeline.assessment import collect_facts
-from module_utils.pipeline.vips import check_takeover, qualify_summary
+from module_utils.pipeline.planning.assessment import collect_facts
+from module_utils.pipeline.planning.vips import check_takeover, qualify_summary
 from module_utils.systems.keepalived.config import calls, checks, timing
 from module_utils.systems.keepalived.read.results import add_results, describe_unwatched
 from module_utils.systems.keepalived.rules import results, runtime

@@ -15,8 +15,8 @@ import pytest
 from checkup_world import judge_states
 from module_utils.catalogue.rule import apply_rules
 from module_utils.checkup.reserve import judge_reserve
-from module_utils.pipeline.assessment import collect_facts
 from module_utils.pipeline.errors import ValidationError
+from module_utils.pipeline.planning.assessment import collect_facts
 from module_utils.systems.pacemaker.adopt.variables import adopt_cluster
 from module_utils.systems.pacemaker.config import former_files, values
 from module_utils.systems.pacemaker.config.cib.export import Export

@@ -15,10 +15,10 @@ import yaml
 from module_utils.catalogue.acceptance import Acceptance
 from module_utils.catalogue.output import format_findings
 from module_utils.catalogue.rule import Results, apply_rules
-from module_utils.pipeline.assessment import collect_planned_facts
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import format_steps
-from module_utils.pipeline.policy import judge_plan
+from module_utils.pipeline.planning.assessment import collect_planned_facts
+from module_utils.pipeline.planning.policy import judge_plan
 from module_utils.systems.pacemaker.change import validate
 from module_utils.systems.pacemaker.change.endings import find_endings
 from module_utils.systems.pacemaker.change.patch import CibPatcher

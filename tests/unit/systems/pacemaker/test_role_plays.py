@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 import yaml
-from module_utils.pipeline.baseline import HEALTHY
+from module_utils.pipeline.planning.baseline import HEALTHY
 from module_utils.systems.pacemaker.config.layout import DEFAULT_LAYOUT
 from pacemaker_simulator import Simulator
 from pacemaker_variables import NOTHING_PENDING

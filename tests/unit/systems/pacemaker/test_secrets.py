@@ -11,7 +11,7 @@ from xml.etree.ElementTree import Element, fromstring
 
 import pytest
 from module_utils.pipeline.errors import ValidationError
-from module_utils.pipeline.templates import add_secret_mark
+from module_utils.pipeline.render.templates import add_secret_mark
 from module_utils.systems.pacemaker.change.pcs import verify_password
 from module_utils.systems.pacemaker.config.cib import describe, elements
 from module_utils.systems.pacemaker.config.cib.export import Export

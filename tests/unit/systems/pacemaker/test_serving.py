@@ -9,12 +9,12 @@ from typing import Any
 from xml.etree.ElementTree import Element
 
 import pytest
-from ansible_collections.steadfast.ha.plugins.plugin_utils.drill_health import _assess_states
+from ansible_collections.steadfast.ha.plugins.plugin_utils.drill.health import _assess_states
 from ansible_collections.steadfast.ha.plugins.plugin_utils.systems import SYSTEMS
 from checkup_world import judge_states
 from module_utils.catalogue.acceptance import Acceptance
 from module_utils.drill.profile import Effect
-from module_utils.pipeline.drill import DrillQuery
+from module_utils.pipeline.operations.drill import DrillQuery
 from module_utils.pipeline.types import StateQuery
 from module_utils.systems.pacemaker.config.cib.elements import list_primitives
 from module_utils.systems.pacemaker.config.nodes import list_awaited_nodes

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 from module_utils.drill.profile import Bound, Effect
-from module_utils.pipeline.lock import is_held
+from module_utils.pipeline.operations.lock import is_held
 from module_utils.programs.packing import pack_program
 from module_utils.programs.sources import collect_sources
 from module_utils.systems.redis_cluster.change.handover.choice import (

@@ -12,8 +12,8 @@ import pytest
 from checkup_world import judge_states
 from module_utils.catalogue.acceptance import Acceptance
 from module_utils.drill.profile import Profile
-from module_utils.pipeline.drill import DrillQuery
 from module_utils.pipeline.errors import ValidationError
+from module_utils.pipeline.operations.drill import DrillQuery
 from module_utils.pipeline.plan import Plan
 from module_utils.pipeline.types import Request
 from module_utils.systems.tomcat.change.catalina.sandbox import summarize_log

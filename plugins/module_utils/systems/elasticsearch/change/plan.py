@@ -8,8 +8,8 @@ from collections.abc import Mapping, Sequence
 
 from ....pipeline.errors import group_by_message
 from ....pipeline.plan import Plan, Step, Turn, shorten_reasons
-from ....pipeline.refusal import RefusalError
-from ....pipeline.templates import format_location
+from ....pipeline.planning.refusal import RefusalError
+from ....pipeline.render.templates import format_location
 from ..config import settings
 from ..config.addresses import is_data_node, is_master_eligible
 from ..config.render import CONFIG

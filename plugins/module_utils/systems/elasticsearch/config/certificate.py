@@ -16,8 +16,8 @@ from pathlib import Path
 
 from ....host.deletion import remove_tree
 from ....host.files import read_text
-from ....pipeline.controller import check_readable, check_writable
 from ....pipeline.errors import ValidationError, raise_errors
+from ....pipeline.variables.controller import check_readable, check_writable
 
 #: in the directory of the CA: the CA that replaces it when a rotation ends
 NEXT_DIR = "next"

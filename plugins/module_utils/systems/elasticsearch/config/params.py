@@ -9,7 +9,7 @@ import re
 from typing import Any, Optional
 
 from ....pipeline.errors import check_single_line, check_unique, raise_errors, suggest
-from ....pipeline.members import check_members
+from ....pipeline.inventory.members import check_members
 from ....pipeline.types import HostInput, Variables, select_keys
 from ..types import Params, ServiceOptions, TlsOptions
 from . import heap

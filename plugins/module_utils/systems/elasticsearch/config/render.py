@@ -13,7 +13,7 @@ from ....host.directories import name_children
 from ....host.files import FileEntry
 from ....host.systemd import add_revision
 from ....pipeline.errors import ValidationError, raise_errors
-from ....pipeline.templates import Render, RenderedFile, Template, format_location
+from ....pipeline.render.templates import Render, RenderedFile, Template, format_location
 from ..types import (
     Config,
     ConfigValues,

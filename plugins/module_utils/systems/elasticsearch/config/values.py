@@ -7,8 +7,8 @@ from __future__ import annotations
 import os
 
 from ....host.files import hash_file
-from ....pipeline.controller import check_readable
 from ....pipeline.errors import ValidationError, group_by_message, raise_errors
+from ....pipeline.variables.controller import check_readable
 from ..types import ElasticsearchCluster, Member, Params, State, Values
 from . import certificate
 from .addresses import (

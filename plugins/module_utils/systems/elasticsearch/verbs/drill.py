@@ -6,8 +6,8 @@ from __future__ import annotations
 
 from ....drill.probe.spec import Address, ProbeOptions
 from ....drill.profile import Bound, ClientFile, Effect, Profile
-from ....pipeline.drill import DrillQuery, format_timer
 from ....pipeline.errors import ValidationError, raise_errors
+from ....pipeline.operations.drill import DrillQuery, format_timer
 from ..config.settings import ALLOCATION, HTTP_TLS, SECURITY, compute_full_disk_ms, get_http_port
 from ..types import State
 

@@ -5,8 +5,8 @@
 from __future__ import annotations
 
 from ....pipeline.errors import ValidationError, group_by_message, raise_errors
+from ....pipeline.operations.verbs import select_secrets
 from ....pipeline.plan import Plan, Step
-from ....pipeline.verbs import select_secrets
 from ..change.check import is_secured
 from ..config.certificate import check_can_sign
 from ..types import ElasticsearchCluster

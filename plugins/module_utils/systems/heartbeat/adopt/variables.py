@@ -11,8 +11,8 @@ from ....catalogue.output import format_problem
 from ....daemon.config.haresources import parse_haresources
 from ....daemon.config.model import Address, Group
 from ....daemon.directories import CONFIG_DIRECTORY
-from ....pipeline.adoption import Adoption, Value
 from ....pipeline.errors import raise_errors
+from ....pipeline.operations.adoption import Adoption, Value
 from ..config.render import MARK
 from ..types import HeartbeatFacts
 

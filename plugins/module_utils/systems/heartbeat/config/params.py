@@ -11,7 +11,7 @@ from typing import Optional
 from ....daemon.config.authkeys import parse_authkeys
 from ....host.files import FileEntry
 from ....pipeline.errors import raise_errors
-from ....pipeline.members import check_members
+from ....pipeline.inventory.members import check_members
 from ....pipeline.types import HostInput, Variables, select_keys
 from ..types import Params
 from . import syntax

@@ -13,9 +13,9 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import TypedDict, Union
 
-from ....pipeline.cloud_address import CloudAddress, check_cloud_address
 from ....pipeline.errors import check_single_line, find_duplicates
-from ....pipeline.health_checks import HealthCheck, check_health_checks
+from ....pipeline.variables.cloud_address import CloudAddress, check_cloud_address
+from ....pipeline.variables.health_checks import HealthCheck, check_health_checks
 
 #: printable ASCII without blank and '#'
 _WORD = re.compile(r"[!-\"$-~]+")

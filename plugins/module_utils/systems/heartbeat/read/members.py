@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from ....catalogue.facts import Member, Setting
 from ....catalogue.finding import Finding
 from ....catalogue.rules.vips import list_held_vips
-from ....pipeline.vips import describe_holders, list_missing_vips
+from ....pipeline.planning.vips import describe_holders, list_missing_vips
 from ..config.status import GroupStatus, list_addresses, list_held_groups
 from ..rules.files import STORAGE
 from ..types import Config, Files, Params, State, Validation

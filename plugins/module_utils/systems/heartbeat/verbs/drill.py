@@ -5,8 +5,8 @@
 from __future__ import annotations
 
 from ....drill.profile import NO_OUTAGE, REACTION_MS, Bound, Effect, Profile
-from ....pipeline.drill import DrillQuery, choose_vip, format_timer
 from ....pipeline.errors import ValidationError
+from ....pipeline.operations.drill import DrillQuery, choose_vip, format_timer
 from ..config.status import list_addresses
 from ..rules.files import STORAGE
 from ..types import State

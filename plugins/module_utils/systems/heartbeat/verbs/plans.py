@@ -6,11 +6,11 @@ from __future__ import annotations
 
 import math
 
-from ....pipeline import vip_verbs
 from ....pipeline.errors import ValidationError, raise_errors, suggest
+from ....pipeline.operations import vip_verbs
+from ....pipeline.operations.verbs import Verb
+from ....pipeline.operations.vip_verbs import REQUESTED, Nodes, describe_move
 from ....pipeline.plan import Plan, Step, Turn
-from ....pipeline.verbs import Verb
-from ....pipeline.vip_verbs import REQUESTED, Nodes, describe_move
 from ..config.status import GroupStatus, get_peer_states, list_active_peers, list_addresses
 from ..read.members import describe_group, list_drained, list_replicas, list_served
 from ..types import HeartbeatCluster, State

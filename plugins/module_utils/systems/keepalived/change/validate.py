@@ -21,8 +21,8 @@ from ....host import network, packages, systemd
 from ....host.files import diff_entries, diff_texts, find_differing, read_text
 from ....host.inspection import Node
 from ....host.process import Run
-from ....pipeline.new_checks import NewCheck, try_new_check
-from ....pipeline.templates import RenderedFile, format_location, mask_secrets
+from ....pipeline.planning.new_checks import NewCheck, try_new_check
+from ....pipeline.render.templates import RenderedFile, format_location, mask_secrets
 from ....pipeline.types import Unmet
 from ....trust.commands import describe_unsafe_command
 from ....trust.files import format_refusal

@@ -12,8 +12,8 @@ from dataclasses import dataclass, field
 from typing import TypedDict
 from urllib.parse import quote, unquote
 
-from ....pipeline.cloud_address import CloudAddress
-from ....pipeline.health_checks import HealthCheck, build_command
+from ....pipeline.variables.cloud_address import CloudAddress
+from ....pipeline.variables.health_checks import HealthCheck, build_command
 from ....trust.shell_text import split_words
 from ..types import RoleParams, ScriptValues, VrrpValues
 from .header import hash_text

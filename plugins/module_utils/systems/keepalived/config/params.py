@@ -9,11 +9,11 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Union
 
-from ....pipeline.cloud_address import check_cloud_address
 from ....pipeline.errors import ValidationError, check_single_line, check_unique, raise_errors, suggest
-from ....pipeline.health_checks import check_health_checks
-from ....pipeline.members import check_members
+from ....pipeline.inventory.members import check_members
 from ....pipeline.types import HostInput, Variables, select_keys
+from ....pipeline.variables.cloud_address import check_cloud_address
+from ....pipeline.variables.health_checks import check_health_checks
 from ..types import InstanceParams, Params, RoleParams
 from .calls import EVENTS, ScriptedInstance, build_scripts
 from .errors import check_advert_interval

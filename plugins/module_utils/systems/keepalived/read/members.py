@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from ....catalogue.facts import Member, Setting
 from ....catalogue.finding import Finding
 from ....catalogue.rules.vips import list_held_vips
-from ....pipeline import vips
+from ....pipeline.planning import vips
 from ..config.routers import get_location, list_vips
 from ..rules.exposure import list_exposures
 from ..rules.runtime import can_serve

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from ....drill.profile import NO_OUTAGE, REACTION_MS, Bound, Effect, Profile
 from ....host.listeners import Listener, Offer
-from ....pipeline.drill import DrillQuery, choose_vip, format_timer
+from ....pipeline.operations.drill import DrillQuery, choose_vip, format_timer
 from ..config.timing import compute_bounds
 from ..types import Delays, State
 

@@ -6,11 +6,11 @@ from __future__ import annotations
 
 import dataclasses
 
-from ....pipeline import vip_verbs
 from ....pipeline.errors import ValidationError, raise_errors, suggest
+from ....pipeline.operations import vip_verbs
+from ....pipeline.operations.verbs import Verb
+from ....pipeline.operations.vip_verbs import REQUESTED, Nodes, describe_move
 from ....pipeline.plan import Plan, Step, Turn
-from ....pipeline.verbs import Verb
-from ....pipeline.vip_verbs import REQUESTED, Nodes, describe_move
 from ..change.plan import plan_change
 from ..read.members import list_drained
 from ..rules.runtime import list_ready_nodes, list_replicas

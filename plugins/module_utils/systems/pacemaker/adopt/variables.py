@@ -9,8 +9,8 @@ from collections.abc import Iterator, Mapping
 from typing import Optional
 
 from ....catalogue.finding import Level
-from ....pipeline.adoption import Adoption, Value
 from ....pipeline.errors import ValidationError, raise_errors
+from ....pipeline.operations.adoption import Adoption, Value
 from ..config.corosync.changes import compare_keys
 from ..config.corosync.options import get_crypto, get_transport
 from ..config.corosync.parser import Keys, Node, index_nodes, parse_config

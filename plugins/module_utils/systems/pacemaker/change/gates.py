@@ -9,8 +9,8 @@ from collections.abc import Sequence
 from ....catalogue.acceptance import Acceptance
 from ....catalogue.finding import Finding
 from ....catalogue.rule import Gate
-from ....pipeline import endings, vips
-from ....pipeline.new_checks import NEW_CHECK_FAILS
+from ....pipeline.planning import endings, vips
+from ....pipeline.planning.new_checks import NEW_CHECK_FAILS
 
 WRONG_UNIT_NAME = Gate(
     "wrong-unit-name",

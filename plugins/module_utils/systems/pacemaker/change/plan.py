@@ -9,8 +9,8 @@ from collections.abc import Iterator, Mapping
 from typing import TypedDict
 
 from ....pipeline.plan import Plan, Step, Turn, shorten_reasons
-from ....pipeline.refusal import require_acceptance
-from ....pipeline.vips import check_new_addresses
+from ....pipeline.planning.refusal import require_acceptance
+from ....pipeline.planning.vips import check_new_addresses
 from ..config.nodes import list_resources_on
 from ..read.members import describe_cluster
 from ..rules.node import KINDS

@@ -10,9 +10,9 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 
 from ....catalogue.finding import Finding
-from ....pipeline.endings import refuse_other_member
-from ....pipeline.other_clusters import OtherCluster
-from ....pipeline.templates import format_location
+from ....pipeline.inventory.other_clusters import OtherCluster
+from ....pipeline.planning.endings import refuse_other_member
+from ....pipeline.render.templates import format_location
 from ..config.corosync.options import has_quorum
 from ..config.corosync.parser import Keys, find_value_line, index_nodes
 from ..config.identity import Machine

@@ -11,9 +11,9 @@ from collections.abc import Iterator, Mapping
 from typing import Optional, Union
 
 from ....pipeline.errors import check_single_line, raise_errors, suggest
-from ....pipeline.members import check_members
+from ....pipeline.inventory.members import check_members
+from ....pipeline.operations.vip_verbs import select_node_secrets
 from ....pipeline.types import HostInput, Variables, select_keys
-from ....pipeline.vip_verbs import select_node_secrets
 from ..types import Params, VariableParams
 from .cib.elements import complete_unit_name, normalize_address, to_xml_value
 from .cib.group_agents import check_group_agents

@@ -10,8 +10,8 @@ from collections.abc import Iterator
 
 from ....host.files import FileEntry
 from ....pipeline.errors import ValidationError
-from ....pipeline.program_files import describe_script, describe_zipapp
-from ....pipeline.templates import NoValues, Render, RenderedFile, Template, format_location
+from ....pipeline.render.program_files import describe_script, describe_zipapp
+from ....pipeline.render.templates import NoValues, Render, RenderedFile, Template, format_location
 from ....pipeline.types import Action, Host
 from ..types import BootDelayValues, Config, CorosyncValues, NodeChange, Params, State, Values
 from .cib.link_fencing import add_link_fencing, can_fence_without_link

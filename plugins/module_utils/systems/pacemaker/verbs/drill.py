@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from ....drill.probe.spec import ProbeOptions
 from ....drill.profile import NO_OUTAGE, Bound, Effect, Profile
-from ....pipeline.drill import DrillQuery, choose_vip, format_timer
+from ....pipeline.operations.drill import DrillQuery, choose_vip, format_timer
 from ..config.corosync.timers import compute_consensus_timeout, compute_token_timeout, select_totem
 from ..config.databases import get_type, list_databases, list_promoted, list_replicated
 from ..config.nodes import get_own_name

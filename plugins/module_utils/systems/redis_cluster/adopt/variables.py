@@ -10,8 +10,8 @@ from collections import Counter
 from collections.abc import Iterator, Mapping
 
 from ....catalogue.rule import apply_rules
-from ....pipeline.adoption import Adoption, Value
 from ....pipeline.errors import group_by_message, raise_errors
+from ....pipeline.operations.adoption import Adoption, Value
 from ..change.check import check_acl
 from ..change.validate import check_version
 from ..config.acl import index_users, parse_acl

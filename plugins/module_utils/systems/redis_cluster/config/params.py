@@ -11,10 +11,10 @@ import re
 from collections.abc import Iterator
 from typing import TypedDict
 
-from ....pipeline.controller import check_readable, check_writable
 from ....pipeline.errors import ValidationError, check_single_line, check_unique, raise_errors
-from ....pipeline.members import check_members
+from ....pipeline.inventory.members import check_members
 from ....pipeline.types import HostInput, select_keys
+from ....pipeline.variables.controller import check_readable, check_writable
 from ..types import Distribution, Layout, Params, Source
 from . import memory
 from .desired import BUS_OFFSET, MAX_PORT

@@ -12,8 +12,8 @@ import secrets
 from collections.abc import Sequence
 
 from ....pipeline.errors import ValidationError, raise_errors
+from ....pipeline.operations.verbs import select_secrets
 from ....pipeline.types import Request
-from ....pipeline.verbs import select_secrets
 from ..types import RedisCluster
 
 #: The second phase of a rotation. All instances accept the new password, so replicas can begin to use it.

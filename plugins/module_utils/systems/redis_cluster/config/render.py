@@ -11,8 +11,8 @@ from typing import TypedDict
 from ....host.files import FileEntry
 from ....host.packages import OsFamily, pin_version
 from ....host.systemd import add_revision
-from ....pipeline.program_files import describe_zipapp
-from ....pipeline.templates import NoValues, Render, Template
+from ....pipeline.render.program_files import describe_zipapp
+from ....pipeline.render.templates import NoValues, Render, Template
 from ....pipeline.types import Host
 from ..types import InstanceConfig, NodeConfig, Params, Server, State, Values
 from . import guard, memory

@@ -10,8 +10,8 @@ from typing import Optional
 
 from ....drill.probe.spec import Address, ProbeOptions
 from ....drill.profile import Bound, ClientFile, Effect, ModuleCall, Profile
-from ....pipeline.drill import DrillQuery, format_timer
 from ....pipeline.errors import ValidationError
+from ....pipeline.operations.drill import DrillQuery, format_timer
 from ..config.facts import ClusterReport
 from ..config.hosts import UNKNOWN_START
 from ..read.client_files import extract_value, split_path

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from ....pipeline.templates import Render
+from ....pipeline.render.templates import Render
 from ....pipeline.types import Host
 from ..types import Config, Expected, Params, State, Values
 from .attributes import build_attribute_pattern

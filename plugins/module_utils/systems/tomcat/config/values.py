@@ -8,8 +8,8 @@ import secrets
 from collections.abc import Collection, Mapping, Sequence
 
 from ....pipeline.errors import ValidationError, raise_errors
+from ....pipeline.operations.verbs import select_secrets
 from ....pipeline.types import Request
-from ....pipeline.verbs import select_secrets
 from ..types import KnownTomcat, TomcatCluster, Values
 from . import attributes
 from .ajp_settings import DEFAULT_PACKET_SIZE, MAX_PACKET_SIZE, round_packet_size

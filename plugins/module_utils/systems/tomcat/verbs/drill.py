@@ -12,8 +12,8 @@ from collections.abc import Collection, Iterable, Mapping
 from ....drill.probe.spec import ProbeOptions
 from ....drill.profile import Bound, Effect, Profile
 from ....host.process_table import BY_HAND_PREFIX
-from ....pipeline.drill import ANY_ANSWER, DrillQuery, format_timer
 from ....pipeline.errors import ValidationError
+from ....pipeline.operations.drill import ANY_ANSWER, DrillQuery, format_timer
 from ..config.catalina.instances import format_unit
 from ..config.catalina.types import InstanceState
 from ..config.catalina.war import to_context_path

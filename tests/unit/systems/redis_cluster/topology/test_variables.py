@@ -9,8 +9,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from module_utils.node.prerequisites.members import plan_firewall
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.node.prerequisites.members import plan_firewall
 from module_utils.systems.redis_cluster.change.effects import describe_step_effect
 from module_utils.systems.redis_cluster.change.topology.planner import plan_present
 from module_utils.systems.redis_cluster.config.desired import find_design_warnings, parse_desired_topology

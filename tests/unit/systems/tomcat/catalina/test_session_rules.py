@@ -11,8 +11,8 @@ from typing import Any
 
 import pytest
 from checkup_world import judge_states, list_findings
-from module_utils.pipeline.assessment import collect_planned_facts
 from module_utils.pipeline.errors import ValidationError
+from module_utils.pipeline.planning.assessment import collect_planned_facts
 from module_utils.systems.tomcat.change.catalina.check import check_start_order, parse_instance
 from module_utils.systems.tomcat.config.catalina import war
 from module_utils.systems.tomcat.system import TOMCAT

@@ -14,7 +14,7 @@ from .....catalogue.finding import Finding
 from .....catalogue.rule import Gate
 from .....pipeline.errors import raise_errors
 from .....pipeline.plan import Plan, Step, Turn, format_table
-from .....pipeline.vips import describe_holders
+from .....pipeline.planning.vips import describe_holders
 from ...types import HeartbeatCluster, MigrationNode
 from .node import LINUX_HA, OURS
 

@@ -9,7 +9,7 @@ from typing import Optional
 from xml.etree.ElementTree import Element
 
 from .....pipeline.errors import ValidationError
-from .....pipeline.options import Option, convert_value
+from .....pipeline.variables.options import Option, convert_value
 from .checks import (
     convert_pairs,
     enumerate_paths,

@@ -12,9 +12,9 @@ import re
 import shlex
 from collections.abc import Collection, Iterator
 
-from .....pipeline.cloud_address import CloudAddress, check_cloud_address
 from .....pipeline.errors import ValidationError, raise_errors
-from .....pipeline.health_checks import HealthCheck, build_command, check_health_checks
+from .....pipeline.variables.cloud_address import CloudAddress, check_cloud_address
+from .....pipeline.variables.health_checks import HealthCheck, build_command, check_health_checks
 from .elements import CHECK_ID_PREFIX, CLOUD_ID_PREFIX, complete_unit_name
 from .existing import ExistingObjects
 from .link_monitors import make_ban, place_monitor

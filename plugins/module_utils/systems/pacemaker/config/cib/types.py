@@ -10,8 +10,8 @@ from __future__ import annotations
 
 from typing import Optional, TypedDict, Union
 
-from .....pipeline.cloud_address import CloudAddress
-from .....pipeline.health_checks import HealthCheck
+from .....pipeline.variables.cloud_address import CloudAddress
+from .....pipeline.variables.health_checks import HealthCheck
 
 Scalar = Union[str, int, float, bool]
 #: name-value pairs whose names Pacemaker or an agent defines

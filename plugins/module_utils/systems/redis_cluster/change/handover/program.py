@@ -15,7 +15,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from .....host.systemd import STOP_MARK
-from .....pipeline.lock import Lock
+from .....pipeline.operations.lock import Lock
 from .limit import read_stop_limit_s
 from .master import ERRORS, LOG, Instance
 from .stop import Stop

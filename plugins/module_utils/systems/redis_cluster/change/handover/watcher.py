@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 from .....host.deletion import remove_file
-from .....pipeline.lock import is_held
+from .....pipeline.operations.lock import is_held
 from ...config.entries import MOVE_MARK
 from ...config.guard import FULL_DISK_BYTES
 from ...config.hold import MARK, PRIORITY, build_release

@@ -11,7 +11,7 @@ from typing import TypedDict
 
 from .....host.files import FileEntry
 from .....host.systemd import REVISION
-from .....pipeline.templates import NoValues, Render, Template
+from .....pipeline.render.templates import NoValues, Render, Template
 from .instances import compute_unique_id
 from .types import (
     ARCHIVES,

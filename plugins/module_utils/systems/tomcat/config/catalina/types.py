@@ -7,7 +7,7 @@ from __future__ import annotations
 from typing import Literal, Optional, TypedDict, Union
 
 from .....host.files import FileEntry
-from .....pipeline.templates import RenderedFile
+from .....pipeline.render.templates import RenderedFile
 
 DEFAULT_SERVICE_NAME = "steadfast-tomcat"
 #: below CATALINA_BASE: one file for each application

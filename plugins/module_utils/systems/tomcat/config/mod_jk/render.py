@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from typing import TypedDict
 
 from .....pipeline.errors import ValidationError, raise_errors
-from .....pipeline.templates import ComputedT, Render, RenderedFile, Template
+from .....pipeline.render.templates import ComputedT, Render, RenderedFile, Template
 from ..ajp_settings import DEFAULT_PACKET_SIZE
 from ..attributes import remove_sent_attributes
 from ..lines import split_rendered

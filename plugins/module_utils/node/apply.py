@@ -1,0 +1,108 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Carries out one change on this node, and keeps the record. See change.py."""
+
+from __future__ import annotations
+
+import errno
+import json
+import os
+import shlex
+import shutil
+import stat
+import tempfile
+from collections.abc import Iterable
+from pathlib import Path
+
+from ..host.process import HostError, Run
+from .change import MAY_FAIL, RECORD
+from .types import Command, PlannedChange, RecordEntry
+
+#: Bytes that are not UTF-8 travel as private characters, so that the operator's comments come back as they were.
+_TO_PRIVATE = {0xDC00 + byte: 0x10FE00 + byte for byte in range(128, 256)}
+_FROM_PRIVATE = {private: escaped for escaped, private in _TO_PRIVATE.items()}
+
+
+def read_file(path: str) -> str:
+    """Return the text of a file, which ``write_file`` turns into the same bytes; '' if it does not exist."""
+    if not os.path.isfile(path):
+        return ""
+    return Path(path).read_bytes().decode(errors="surrogateescape").translate(_TO_PRIVATE)
+
+
+def choose_mode(path: str) -> int:
+    """Return the permissions that a file has, or that a new one gets."""
+    if os.path.exists(path):
+        return stat.S_IMODE(os.stat(path).st_mode)
+    return 0o600 if path.endswith((".nmconnection", "authorized_keys")) else 0o644
+
+
+def write_file(path: str, text: str) -> None:
+    """Replace a file of the operator, and keep its permissions and its SELinux label. An empty text removes it."""
+    target = Path(path).resolve()
+    content = text.translate(_FROM_PRIVATE).encode(errors="surrogateescape")
+    if not text:
+        target.unlink(missing_ok=True)
+        return
+    target.parent.mkdir(parents=True, exist_ok=True)
+    with tempfile.TemporaryDirectory(dir=target.parent, prefix=".steadfast-") as directory:
+        temporary = Path(directory, target.name)
+        if target.exists():
+            shutil.copy2(target, temporary)
+        with temporary.open("wb", buffering=0) as file:
+            file.write(content)
+            os.fsync(file)
+        temporary.chmod(choose_mode(path))
+        try:
+            temporary.replace(target)
+        except OSError as error:
+            if error.errno != errno.EBUSY:
+                raise
+            target.write_bytes(content)  # It is a mount point, as /etc/hosts is in containers.
+
+
+def run_commands(run: Run, commands: Iterable[Command]) -> None:
+    """Run commands in their order. Raises HostError."""
+    for command in commands:
+        may_fail = command[0] == MAY_FAIL
+        code, output, error_output = run(command[1:] if may_fail else command)
+        if code and not may_fail:
+            raise HostError(f"'{shlex.join(command)}' failed: {(error_output or output).strip()}")
+
+
+def read_record() -> dict[str, RecordEntry]:
+    """Return the record by prerequisite. Raises HostError."""
+    try:
+        return dict(json.loads(read_file(RECORD) or "{}"))
+    except ValueError as error:
+        raise HostError(f"{RECORD} is damaged ({error}). Restore it, or remove it") from None
+
+
+def _write_entry(prerequisite: str, entry: RecordEntry) -> None:
+    record = {name: value for name, value in {**read_record(), prerequisite: entry}.items() if value}
+    write_file(RECORD, json.dumps(record, indent=1, sort_keys=True) + "\n" if record else "")
+
+
+def record_begin(change: PlannedChange) -> None:
+    """Record what an undo has to restore."""
+    if change["wanted"] is not None:
+        entry = read_record().get(change["prerequisite"], {})
+        before = {**change["before"], **entry.get("before", {})}
+        _write_entry(change["prerequisite"], {**entry, "before": before, "is_open": True})
+
+
+def record_finish(change: PlannedChange) -> None:
+    """Record that a change is done. After an undo, the prerequisite has no entry."""
+    if change["wanted"] is not None:
+        entry: RecordEntry = {"before": change["before"], "wanted": change["wanted"]} if change["wanted"] else {}
+        _write_entry(change["prerequisite"], entry)
+
+
+def apply_change(run: Run, change: PlannedChange) -> None:
+    """Make a change. Raises HostError and OSError."""
+    record_begin(change)
+    run_commands(run, change["first"])
+    for path, text in change["files"].items():
+        write_file(path, text)
+    run_commands(run, change["commands"])
+    record_finish(change)

@@ -1,0 +1,71 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The prerequisites sysctl and watchdog."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from ...pipeline.errors import ValidationError
+from ..blocks import format_own_file
+from ..change import (
+    DAEMON_RELOAD,
+    MAY_FAIL,
+    Change,
+    check_running,
+    get_before,
+)
+from ..types import (
+    State,
+    WatchdogWanted,
+)
+
+#: read after 99-sysctl.conf, so that a boot ends with the same values as a run
+SYSCTL = "/etc/sysctl.d/99-z-steadfast-node.conf"
+WATCHDOG_UNIT = "steadfast-watchdog.service"
+WATCHDOG = f"/etc/systemd/system/{WATCHDOG_UNIT}"
+
+
+def plan_sysctl(wanted: Mapping[str, str], state: State) -> Change:
+    """Set kernel settings now and at boot. One that is no longer wanted gets its earlier value."""
+    now = state["sysctl"]
+    unknown = [name for name in wanted if name not in now]
+    if unknown:
+        raise ValidationError(f"this kernel has no {', '.join(unknown)}. Correct node_sysctl or that of the system")
+    before = {**{name: now[name] for name in wanted}, **get_before(state).get("sysctl", {})}
+    differing = {name: value for name, value in {**before, **wanted}.items() if now.get(name, value) != value}
+    return Change(
+        "set kernel settings" if wanted else "restore kernel settings",
+        [f"{name} is {now[name]}, not {value}" for name, value in differing.items()],
+        files={SYSCTL: format_own_file([f"{name} = {value}" for name, value in sorted(wanted.items())])},
+        commands=[["sysctl", "--write", f"{name}={value}"] for name, value in differing.items()],
+        before={name: before[name] for name in wanted},
+    )
+
+
+def plan_watchdog(wanted: WatchdogWanted, state: State) -> Change:
+    """Load a watchdog driver now and at boot. By a unit: modules-load.d obeys Ubuntu's blacklist of these drivers."""
+    module = wanted.get("module")
+    watchdog = state["watchdog"]
+    was_loaded = get_before(state).get("watchdog", {})
+    # a driver that a daemon has open stays until the next boot
+    unload = [[MAY_FAIL, "modprobe", "--remove", old] for old, was in was_loaded.items() if not was and old != module]
+    if not module:
+        stop = [MAY_FAIL, "systemctl", "disable", "--now", WATCHDOG_UNIT]
+        return Change(
+            "unload the watchdog driver", first=[stop, *unload], files={WATCHDOG: ""}, commands=[DAEMON_RELOAD]
+        )
+    if module not in watchdog["available"]:
+        raise ValidationError(
+            f"node_watchdog_module: this kernel has no module {module}. Name the driver of your watchdog"
+        )
+    unit = ["[Unit]", "Description=Watchdog driver (steadfast.ha)", "DefaultDependencies=no", "Before=sysinit.target"]
+    unit += ["[Service]", "Type=oneshot", "RemainAfterExit=yes", f"ExecStart=/sbin/modprobe {module}"]
+    return Change(
+        f"load the watchdog driver {module}",
+        check_running(state, WATCHDOG_UNIT) if watchdog["has_device"] else ["there is no /dev/watchdog"],
+        first=unload,
+        files={WATCHDOG: format_own_file([*unit, "[Install]", "WantedBy=sysinit.target"])},
+        commands=[DAEMON_RELOAD, ["systemctl", "enable", WATCHDOG_UNIT], ["systemctl", "restart", WATCHDOG_UNIT]],
+        before={module: was_loaded.get(module, module in watchdog["loaded"])},
+    )

@@ -1,0 +1,345 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Step state: what is true on this node. Reads only, and only for prerequisites that are requested or recorded."""
+
+from __future__ import annotations
+
+import contextlib
+import errno
+import glob
+import os
+import platform
+import re
+import shutil
+import socket
+import time
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from typing import TypedDict
+
+from ..host import listeners, network, packet_filter, systemd
+from ..host.files import read_text
+from ..host.inspection import resolve_name
+from ..host.machine import list_update_timers, read_machine_id
+from ..host.packages import detect_os_family, find_missing
+from ..host.process import Run
+from ..host.selinux import has_selinux, read_path_aliases
+from ..pipeline.types import StateQuery
+from ..trust.commands import PATH
+from . import apply, host_firewall
+from .change import get_recorded
+from .prerequisites import clock, disks, kernel, managers, members, networks, selinux, updates
+from .types import Clock, Connection, Disk, Link, Needs, Params, Selinux, State
+
+#: has the scripts of a network change that is not confirmed yet
+GUARD_DIR = "/var/lib/steadfast-network"
+_PROGRAMS = ("nft", "chronyc", "semanage", "iscsiadm", "multipath")
+_DAEMONS = ("heartbeat", "keepalived", "corosync", "*redis*", "*elasticsearch*", "*tomcat*")
+_LOOPBACK = re.compile(r"(::ffff:)?127\.|::1$")
+_TIMERS = [timer for timers in updates.TIMERS.values() for timer in timers]
+#: prerequisite -> the patterns of its files, and its units
+_FILES_AND_UNITS: dict[str, tuple[Iterable[str], Iterable[str]]] = {
+    "always": ([members.HOSTNAME, members.HOSTS, *members.FIREWALL_FILES], [members.FIREWALL_UNIT]),
+    "ssh": ([members.KEY, members.HOST_KEY, members.AUTHORIZED, members.KNOWN_HOSTS], []),
+    "network": ([pattern for patterns in managers.PATTERNS.values() for pattern in patterns], managers.UNITS.values()),
+    "time": (dict(clock.CHRONY.values()).values(), [*dict(clock.CHRONY.values()), *clock.OTHER_DAEMONS]),
+    "sysctl": ([kernel.SYSCTL], []),
+    "watchdog": ([kernel.WATCHDOG], [kernel.WATCHDOG_UNIT]),
+    "updates": ([updates.APT, *map(updates.DROP_IN.format, _TIMERS)], _TIMERS),
+    "iscsi": ([disks.INITIATOR], []),
+    "disks": ([disks.RULES, disks.MULTIPATH], [disks.MULTIPATHD]),
+}
+
+
+class StateArguments(TypedDict):
+    """The arguments of the module node_info."""
+
+    #: prerequisite -> the names to look up for it
+    requested: dict[str, list[str]]
+
+
+def build_state_arguments(query: StateQuery[Params]) -> StateArguments:
+    """Name the prerequisites that the variables ask for. The node adds those of its record."""
+    params = query.params
+    if params is None:
+        return {"requested": {}}
+    requested = _list_needed_names([*params["needs"].values(), params["own_needs"]])
+    switches = {
+        "ssh": params["manage_ssh_trust"],
+        "network": params["networks"] or params["cluster_address"],
+        "updates": params["stagger_updates"],
+        "iscsi": params["sessions"],
+    }
+    requested.update({name: [] for name, is_on in switches.items() if is_on})
+    names = {
+        "disks": [disk["wwid"] for disk in params["shared_disks"]],
+        "host_names": _list_host_names(query, params) if params["manage_hosts"] is None else [],
+        "packages": params["packages"],
+        "services": list(params["services"]),
+        "time_servers": params["time_servers"],
+        "member_files": [entry["files"] for entry in params["member_ports"].values()],
+    }
+    return {"requested": {**requested, **{name: entries for name, entries in names.items() if entries}}}
+
+
+def _list_host_names(query: StateQuery[Params], params: Params) -> list[str]:
+    """A name in the variables of one member has to resolve on all."""
+    of_members = query.get_variable(query.host, "__node_needed_names") or ()
+    return sorted({*params["own_names"], *params["needed_names"], *of_members})
+
+
+def _list_needed_names(all_needs: Iterable[Needs]) -> dict[str, list[str]]:
+    names: dict[str, list[str]] = {}
+    for needs in all_needs:
+        lists = {
+            "sysctl": list(needs.get("sysctl", {})),
+            "selinux": list(needs.get("selinux", {})),
+            "time": needs.get("time", []),
+            "watchdog": needs.get("watchdog", []),
+        }
+        names.update({name: [*names.get(name, []), *entries] for name, entries in lists.items() if entries})
+    return names
+
+
+def read_state(run: Run, requested: Mapping[str, Sequence[str]]) -> State:
+    """Return the state of this node, without its problems. Raises HostError if its record is damaged."""
+    record = apply.read_record()
+    names = {name: set(entries) for name, entries in requested.items()}
+    recorded_needs = _list_needed_names(record.get("needs", {}).get("wanted", {}).values())
+    for name, entries in [*((name, entry["before"]) for name, entry in record.items()), *recorded_needs.items()]:
+        names.setdefault(name, set()).update(entries)
+    parts = [part for name, part in _FILES_AND_UNITS.items() if name in ("always", *names)]
+    paths = [path for patterns, _units in parts for pattern in patterns for path in sorted(glob.glob(pattern))]
+    unit_names = [*(unit for _patterns, units in parts for unit in units), *names.get("services", ())]
+    units = systemd.read_units(run, unit_names, "ActiveState", "UnitFileState")
+    state: State = {
+        "running": False,
+        "problems": [],
+        "record": record,
+        "os_family": detect_os_family(),
+        "hostname": platform.node(),
+        "is_container": os.path.exists("/run/systemd/container"),
+        "machine_id": read_machine_id(),
+        "has_automatic_updates": bool(list_update_timers(run)),
+        "has_selinux": has_selinux(),
+        "programs": [program for program in _PROGRAMS if shutil.which(program, path=PATH)],
+        "files": {path: apply.read_file(path) for path in paths},
+        "connection": _read_connection(),
+        "units": [name for name, unit in units.items() if unit.get("UnitFileState")],
+        "active": _list_active(units),
+        # netplan enables networkd again at each boot, as enabled-runtime.
+        "enabled": [name for name, unit in units.items() if unit.get("UnitFileState", "").startswith("enabled")],
+        "daemons": _list_active(systemd.read_units(run, [f"{name}.service" for name in _DAEMONS], "ActiveState")),
+        "firewall": _check_firewall(run) if members.FIREWALL_TOOL in paths else [],
+        "host_firewall": host_firewall.read_firewall(run),
+        "filter_tables": packet_filter.read_tables(run),
+        "member_files": sorted(filter(glob.glob, names.get("member_files", ()))),
+        "listening_ports": [],
+        "is_nft_refused": False,
+        "missing_packages": find_missing(run, sorted(names.get("packages", ())), detect_os_family()),
+        "sysctl": _read_sysctl(run, names.get("sysctl", ())),
+        "selinux": _read_selinux(run, names.get("selinux", ()) if has_selinux() else ()),
+        "now": 0.0,
+    }
+    _add_requested(run, state, names)
+    state["now"] = time.time()
+    return state
+
+
+def _add_requested(run: Run, state: State, names: Mapping[str, Collection[str]]) -> None:
+    if "host_names" in names:
+        with ThreadPoolExecutor() as pool:
+            state["resolved_names"] = dict(zip(names["host_names"], pool.map(resolve_name, names["host_names"])))
+        entries = [entry for link in network.read_links(run) for entry in link.get("addr_info", ())]
+        state["local_addresses"] = [entry["local"] for entry in entries if entry.get("scope") != "host"]
+    if "member_files" in names:
+        sockets = listeners.read_tcp_listeners(run)
+        state["listening_ports"] = sorted({entry["port"] for entry in sockets if not _LOOPBACK.match(entry["address"])})
+        state["is_nft_refused"] = "nft" in state["programs"] and bool(run(["nft", "list", "tables"])[0])
+    if "network" in names:
+        state["links"] = read_links(run)
+        state["has_bonding"] = _has_module(run, "bonding")
+        state["used_by"] = {
+            unit: networks.find_named_links(read_text(path), state["links"])
+            for unit, path in networks.CONFIG_FILES.items()
+            if unit in state["daemons"]
+        }
+        state["is_guarded"] = any(os.path.exists(f"{GUARD_DIR}/{name}") for name in ("pending", "undoing"))
+    if "time" in names:
+        state["time"] = _read_clock(run, clock.find_daemon(state))
+        recorded = get_recorded(state).get("time", {}).get("servers", [])
+        # A lookup can take long, so those that are in use are looked up only if the clock has no source.
+        servers = set(names.get("time_servers", ()))
+        servers = servers.difference(recorded) if state["time"]["source"] else servers.union(recorded)
+        state["unknown_names"] = sorted(filter(_is_unknown_name, servers))
+    if "watchdog" in names:
+        state["watchdog"] = {
+            "has_device": os.path.exists("/dev/watchdog"),
+            "available": [name for name in names["watchdog"] if _has_module(run, name)],
+            "loaded": [name for name in names["watchdog"] if os.path.isdir(f"/sys/module/{name}")],
+        }
+    if "iscsi" in names or "disks" in names:
+        taken = get_recorded(state).get("disks", {}).get("names", {}).values()
+        state["iscsi"] = {"sessions": _read_iscsi(run, "session"), "records": _read_iscsi(run, "node")}
+        state["disks"] = _read_disks(run, set(names.get("disks", ())) - set(taken))
+        state["disk_names"] = [os.path.basename(path) for path in glob.glob(f"{disks.NAMES}/*") if os.path.exists(path)]
+
+
+def _is_unknown_name(name: str) -> bool:
+    try:
+        socket.getaddrinfo(name, "123")
+    except (OSError, UnicodeError):
+        return True
+    return False
+
+
+def _read_connection() -> Connection:
+    """Return source and port of the SSH session. Sudo removes SSH_CONNECTION, so parent processes are searched."""
+    pid = str(os.getpid())
+    with contextlib.suppress(OSError, IndexError):
+        while pid != "0":
+            environment = apply.read_file(f"/proc/{pid}/environ")
+            if match := re.search(r"\bSSH_CONNECTION=([0-9a-f.:]+)\S* \d+ \S+ (\d+)", environment):
+                return {"source": match[1], "port": int(match[2])}
+            pid = read_text(f"/proc/{pid}/stat").rpartition(")")[2].split()[1]
+    return {}
+
+
+def _list_active(units: Mapping[str, systemd.Unit]) -> list[str]:
+    return [name for name, unit in units.items() if unit.get("ActiveState") in ("active", "reloading")]
+
+
+def _check_firewall(run: Run) -> list[str]:
+    code, output, error_output = run([*members.FIREWALL_COMMAND, "check"])
+    return [f"firewall: {line}" for line in (output or error_output).splitlines()[-1:]] if code else []
+
+
+def _read_sysctl(run: Run, names: Collection[str]) -> dict[str, str]:
+    output = run(["sysctl", "--ignore", *sorted(names)])[1] if names else ""
+    return {name: " ".join(value.split()) for name, value in re.findall(r"(?m)^(\S+) =(.*)$", output)}
+
+
+def _has_module(run: Run, name: str) -> bool:
+    return os.path.isdir(f"/sys/module/{name}") or not run(["modprobe", "--dry-run", name])[0]
+
+
+def read_links(run: Run) -> dict[str, Link]:
+    """Return the interfaces by name."""
+    routes = list(network.read_default_routes(run))
+    output = run(["nmcli", "--terse", "--fields", "DEVICE,STATE,CON-UUID", "device"])[1]
+    profiles = dict(re.findall(r"(?m)^([^:\n]+):connect(?!.*externally).*:(.+)$", output))
+    links: dict[str, Link] = {}
+    for link in network.read_links(run):
+        name = link["ifname"]
+        addresses = {
+            f"{entry['local']}/{entry['prefixlen']}": entry
+            for entry in link.get("addr_info", ())
+            if entry.get("scope") == "global" and not entry.get("dadfailed")
+        }
+        static = [address for address, entry in addresses.items() if not entry.get("dynamic")]
+        links[name] = {
+            "addresses": list(addresses),
+            # The kernel lists the oldest IPv4 address first, and the oldest IPv6 address last.
+            "primary_addresses": [ip for ip in static if ":" not in ip][:1] + [ip for ip in static if ":" in ip][-1:],
+            "gateways": [route["gateway"] for route in routes if route.get("dev") == name and "gateway" in route],
+            "mac": link.get("address", ""),
+            "mtu": link["mtu"],
+            "master": link.get("master", ""),
+            "is_up": "UP" in link["flags"],
+            "has_carrier": "LOWER_UP" in link["flags"],
+            "profile": profiles.get(name, ""),
+        }
+    return links
+
+
+def _read_clock(run: Run, daemon: str) -> Clock:
+    if daemon in clock.OTHER_DAEMONS:
+        if run(["timedatectl", "show", "--value", "--property=NTPSynchronized"])[1].strip() != "yes":
+            return {"source": "", "offset": None}
+        output = run(["timedatectl", "timesync-status"])[1] if "timesyncd" in daemon else ""
+        match = re.search(r"(?s)Server: (\S+).*Offset: ([-+0-9.]+)(us|ms|s)\n", output)
+        if not match:
+            return {"source": daemon, "offset": None}
+        return {"source": match[1], "offset": -float(match[2]) / {"us": 1e6, "ms": 1e3, "s": 1}[match[3]]}
+    # chronyc(1), tracking: reference ID, address, stratum, time, correction, ..., leap status
+    fields = run(["chronyc", "-c", "tracking"])[1].strip().split(",")
+    if len(fields) < 5 or fields[-1] == "Not synchronised":
+        return {"source": "", "offset": None}
+    # chrony stays "synchronised" without sources. The last octal digit of reach stands for the last three polls.
+    if fields[1] and all(line.split(",")[5][-1] == "0" for line in run(["chronyc", "-c", "sources"])[1].splitlines()):
+        return {"source": "", "offset": None}
+    return {"source": fields[1] or "its own clock", "offset": -float(fields[4])}
+
+
+def _read_selinux(run: Run, settings: Collection[str]) -> Selinux:
+    policy: dict[str, str] = {}
+    local: dict[str, str] = {}
+    aliases = read_path_aliases() if settings else {}
+    names = {setting: selinux.resolve_alias(setting, aliases) for setting in settings}
+    for kind in {setting.split()[0] for setting in settings}:
+        if kind == "boolean":
+            booleans = re.findall(r"(\w+) --> (on|off)", run(["getsebool", "-a"])[1])
+            local.update({f"boolean {name}": value for name, value in booleans})
+            continue
+        if kind == "rule":
+            modules = run(["semodule", "--list-modules"])[1].split()
+            local.update({setting: "on" for setting in settings if selinux.name_module(setting) in modules})
+            continue
+        local.update(selinux.parse_labels(run(["semanage", kind, "--list", "--locallist"])[1]))
+        if any(setting.startswith(kind) and setting not in local for setting in names.values()):
+            policy.update(selinux.parse_labels(run(["semanage", kind, "--list"])[1]))
+    in_force = {**policy, **local}
+    return {
+        "now": {setting: in_force[name] for setting, name in names.items() if name in in_force},
+        "local": {setting: local[name] for setting, name in names.items() if name in local},
+        "aliases": aliases,
+    }
+
+
+def _read_iscsi(run: Run, mode: str) -> list[str]:
+    pairs = re.findall(r"(\S+:[0-9]+),\S+ (\S+)", run(["iscsiadm", f"--mode={mode}"])[1])
+    return [f"{target} {portal}" for portal, target in pairs]
+
+
+def _read_disks(run: Run, new_wwids: Collection[str]) -> dict[str, Disk]:
+    """Return the disks by WWID. Only those in ``new_wwids`` are read from."""
+    by_wwid: dict[str, Disk] = {}
+    maps = {read_text(path).strip(): path.split("/")[3] for path in glob.glob("/sys/block/*/dm/uuid")}
+    for name in sorted(set(os.listdir("/sys/block")) - set(maps.values())):
+        number = read_text(f"/sys/block/{name}/dev").strip()
+        udev = dict(re.findall(r"(?m)^E:(\w+)=(.*)$", read_text(f"/run/udev/data/b{number}")))
+        if "ID_SERIAL" in udev:
+            blank: Disk = {"paths": {}, "sessions": [], "is_multipath": False, "is_busy": False, "content": ""}
+            disk = by_wwid.setdefault(udev["ID_SERIAL"], blank)
+            disk["paths"][name] = read_text(f"/sys/block/{name}/device/state").strip() or "running"
+            sessions = re.findall(r"ip-(.+)-iscsi-(.+)-lun", udev.get("ID_PATH", ""))
+            disk["sessions"] += [f"{target} {portal}" for portal, target in sessions]
+    for wwid, disk in by_wwid.items():
+        disk["is_multipath"] = f"mpath-{wwid}" in maps
+        devices = [maps[f"mpath-{wwid}"]] if disk["is_multipath"] else list(disk["paths"])
+        disk["is_busy"] = any(map(_is_busy, devices))
+        disk["content"] = _describe_content(run, f"/dev/{devices[0]}") if wwid in new_wwids else ""
+    return by_wwid
+
+
+def _is_busy(name: str) -> bool:
+    """Return whether a disk or a partition is mounted or under LVM. An exclusive open could make a mount fail."""
+    directories = [f"/sys/block/{name}", *glob.glob(f"/sys/block/{name}/{name}*")]
+    sources = [line.split()[0] for line in read_text("/proc/mounts").splitlines() if line.startswith("/dev/")]
+    mounted = {os.path.basename(os.path.realpath(source)) for source in sources}
+    return any(os.path.basename(path) in mounted or os.listdir(f"{path}/holders") for path in directories)
+
+
+def _describe_content(run: Run, device: str) -> str:
+    """Return what a disk holds, in words; '' for a blank one."""
+    probed = dict(re.findall(r"(?m)^(\w+)=(.*)$", run(["blkid", "--probe", "--output=export", device])[1]))
+    if "TYPE" in probed or "PTTYPE" in probed:
+        return " ".join(filter(None, [probed.get("TYPE", "a partition table"), probed.get("LABEL")]))
+    if re.search(r"(?m)^ +0x", run(["sg_persist", "--in", "--read-keys", "--readonly", device])[1]):
+        return "SCSI reservation keys"
+    try:
+        with open(device, "rb") as file:
+            start = file.read(1 << 20)
+    except OSError as error:
+        return "a SCSI reservation" if error.errno == errno.EBADE else f"data that cannot be read ({error.strerror})"
+    return "an SBD header" if start.startswith(b"SBD_SBD_") else "unknown data" if start.strip(b"\0") else ""

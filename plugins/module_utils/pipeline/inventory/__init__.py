@@ -1,0 +1,3 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Which hosts of an inventory form which cluster."""

@@ -1,0 +1,168 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Collects the facts of a cluster from the steps of the pipeline, and applies the rules and the policy to them."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Any, Optional
+
+from ...catalogue.facts import NODE_PARTS, Clients, Facts, Machine, Member, Part
+from ...catalogue.finding import Finding
+from ...catalogue.peers import find_peer_hosts, index_hosts
+from ...catalogue.rule import Results, apply_rules
+from ..errors import ValidationError
+from ..plan import Plan
+from ..system import AnySystem
+from ..types import AnyCluster, CommonState
+from .policy import Verdict, judge_health, judge_plan, list_warnings
+from .refusal import RefusalError
+
+AnyFacts = Facts[Any, Any]
+
+
+@dataclass(frozen=True)
+class Decision:
+    """A plan that may be carried out."""
+
+    plan: Plan
+    #: of the plan; it has no errors
+    verdict: Verdict
+    #: what verify says about the cluster before the run, without the hosts that are new
+    health: Verdict
+    #: those hosts
+    new_hosts: Sequence[str] = ()
+    #: about variables and files, from ``System.check_configs``
+    warnings: Sequence[str] = field(default_factory=list)
+
+    def list_warnings(self) -> list[str]:
+        """Return the warnings of the rules. What makes the cluster unhealthy now is shown with the plan instead."""
+        others = [finding for finding in self.verdict.warnings if finding not in self.health.errors]
+        return list_warnings(replace(self.verdict, warnings=others))
+
+
+def collect_facts(
+    system: AnySystem,
+    states: Mapping[str, CommonState],
+    *,
+    absent: Sequence[str] = (),
+    clients: Optional[Clients] = None,
+    missing: Optional[Mapping[str, Sequence[str]]] = None,
+) -> AnyFacts:
+    """Return the facts of a cluster as it runs. A part is known if all states have it."""
+    parts: set[Part] = {
+        part for part in NODE_PARTS if all(part in state.get("parts", ["runtime"]) for state in states.values())
+    }
+    if clients is not None:
+        parts.add("clients")
+    if missing is not None:
+        parts.add("variables")
+    members = {host: system.list_members(state) for host, state in states.items()}
+    machines = {host: state["machine"] for host, state in states.items() if "machine" in state}
+    facts = _build_facts(system, parts, members, machines, absent)
+    return replace(facts, clients=clients or Clients(), missing=missing or {})
+
+
+def collect_planned_facts(system: AnySystem, cluster: AnyCluster) -> AnyFacts:
+    """Return the facts of a cluster with its rendered files."""
+    members = {
+        host: system.list_planned_members(cluster.params[host], cluster.configs[host], validation)
+        for host, validation in cluster.validations.items()
+    }
+    parts: list[Part] = ["files"]
+    if set(members) <= set(cluster.machines):
+        parts.append("machine")
+    machines = {host: _add_settings(machine, members.get(host, ())) for host, machine in cluster.machines.items()}
+    return _build_facts(system, parts if members else [], members, machines, list_absent(cluster))
+
+
+def list_absent(cluster: AnyCluster) -> list[str]:
+    """Return the members that were not read."""
+    return [host for host in cluster.members if host not in cluster.states]
+
+
+def verify_cluster(system: AnySystem, cluster: AnyCluster, clients: Optional[Clients], *, is_strict: bool) -> Verdict:
+    """Judge a running cluster. ``is_strict``: also compare it with its variables, as no run has just applied them."""
+    missing = None
+    if is_strict and system.list_missing:
+        running = {host: state for host, state in cluster.states.items() if state["running"]}
+        missing = {host: system.list_missing(cluster.params[host], state) for host, state in running.items()}
+    facts = collect_facts(system, cluster.states, absent=list_absent(cluster), clients=clients, missing=missing)
+    return judge_health(apply_rules(system.rules, facts), cluster.request.acceptance)
+
+
+def decide_plan(
+    system: AnySystem, cluster: AnyCluster, clients: Optional[Clients] = None, errors: Sequence[str] = ()
+) -> Decision:
+    """Plan the change or the verb. Raises ValidationError with every reason against it.
+
+    ``errors`` are those that the nodes have found in their validation. A verb that needs no validation has no
+    ``cluster.validations``; then no rule judges the rendered files.
+    """
+    acceptance = cluster.request.acceptance
+    planned = apply_rules(system.rules, collect_planned_facts(system, cluster))
+    gates = [Finding(**data) for entry in cluster.validations.values() for data in entry["findings"]]
+    messages: list[str] = list(errors)
+    warnings: list[str] = []
+    if cluster.validations:
+        warnings += _collect_errors(lambda: system.check_configs(cluster), messages, gates) or ()
+    plan = None
+    if not messages and all(finding.refusal != "always" for finding in (*planned.findings, *gates)):
+        plan_steps = system.verbs[cluster.request.verb].plan if cluster.request.verb else system.plan_change
+        plan = _collect_errors(lambda: plan_steps(cluster), messages, gates)
+    if cluster.is_check_mode or cluster.pending_prerequisites or (plan and plan.package_steps):
+        planned.findings = [replace(entry, refusal="never") if entry.may_come else entry for entry in planned.findings]
+    new_hosts = _list_new_hosts(cluster, plan)
+    running = _apply_before(system, cluster, new_hosts, clients)
+    verdict = judge_plan(planned, running, [*gates, *(plan.findings if plan else ())], acceptance)
+    if plan is None or messages or verdict.errors:
+        consents = [gate.name for gate in system.gates if gate.refusal == "consent"]
+        raise RefusalError(verdict.errors, acceptance, messages, consents, verdict)
+    return Decision(plan, verdict, judge_health(running, acceptance), new_hosts, warnings)
+
+
+def _collect_errors(step: Callable[[], Any], messages: list[str], gates: list[Finding]) -> Any:
+    """Return the result of a step. If it refuses, add its reasons to the lists, and return None."""
+    try:
+        return step()
+    except RefusalError as refusal:
+        messages += refusal.errors
+        gates += refusal.findings
+    except ValidationError as error:
+        messages += error.messages
+    return None
+
+
+def _list_new_hosts(cluster: AnyCluster, plan: Optional[Plan]) -> list[str]:
+    """That a new host does not run is no problem, and the default files of its packages say nothing."""
+    bare = {*plan.new_hosts, *(step.node for step in plan.package_steps)} if plan else set(cluster.states)
+    return [host for host, state in cluster.states.items() if host in bare and not state["running"]]
+
+
+def _apply_before(
+    system: AnySystem, cluster: AnyCluster, new_hosts: Collection[str], clients: Optional[Clients]
+) -> Results:
+    states = {host: state for host, state in cluster.states.items() if host not in new_hosts}
+    # A verb such as uninstall has read something else than the cluster.
+    if not states or (cluster.request.verb and not cluster.validations):
+        return Results()
+    absent = [*list_absent(cluster), *new_hosts]
+    return apply_rules(system.rules, collect_facts(system, states, absent=absent, clients=clients))
+
+
+def _build_facts(
+    system: AnySystem,
+    parts: Collection[Part],
+    members_by_host: Mapping[str, Sequence[Member[Any, Any]]],
+    machines: Mapping[str, Machine],
+    absent: Sequence[str],
+) -> AnyFacts:
+    members = [replace(member, host=host) for host, entries in members_by_host.items() for member in entries]
+    peer_hosts = find_peer_hosts(members, machines, index_hosts(machines)) if "machine" in parts else {}
+    return Facts(system.name, parts, members, machines, peer_hosts, absent=absent)
+
+
+def _add_settings(machine: Machine, members: Sequence[Member[Any, Any]]) -> Machine:
+    planned = {name: value for member in members for name, value in member.sysctl.items()}
+    return {**machine, "sysctl": {**machine["sysctl"], **planned}}

@@ -1,0 +1,104 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The one place that decides what a finding does: in a plan, and in verify. A check-up reports all."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field
+
+from ...catalogue.acceptance import Acceptance
+from ...catalogue.finding import Finding, NotChecked
+from ...catalogue.output import format_findings, format_not_checked
+from ...catalogue.rule import Results
+
+
+@dataclass
+class Verdict:
+    """The findings of a cluster, by what they do."""
+
+    #: They refuse the plan, or fail verify.
+    errors: list[Finding] = field(default_factory=list)
+    warnings: list[Finding] = field(default_factory=list)
+    #: those that ``ha_accept`` names
+    accepted: list[Finding] = field(default_factory=list)
+    not_checked: list[NotChecked] = field(default_factory=list)
+
+    @property
+    def findings(self) -> list[Finding]:
+        """All findings."""
+        return [*self.errors, *self.warnings, *self.accepted]
+
+    @property
+    def unverified(self) -> list[NotChecked]:
+        """What hides whether clients are served."""
+        return [gap for gap in self.not_checked if gap.hides_service]
+
+
+def judge_plan(planned: Results, running: Results, gates: Sequence[Finding], acceptance: Acceptance) -> Verdict:
+    """Refuse the dangers that a change adds, and the steps that a gate objects to. Warn of the rest.
+
+    ``planned`` is about the rendered files, ``running`` about the cluster as it is. A rule that has judged the rendered
+    files says nothing about the present ones, because the run replaces them.
+    """
+    present = {(finding.name, finding.level) for finding in running.findings}
+    verdict = Verdict()
+    for finding in planned.findings:
+        _add(verdict, finding, acceptance, is_error=_is_refused(finding, (finding.name, finding.level) not in present))
+    for finding in gates:
+        _add(verdict, finding, acceptance, is_error=_is_refused(finding, is_new=True))
+    for finding in running.findings:
+        if finding.rule not in planned.applied:
+            _add(verdict, finding, acceptance, is_error=False)
+    verdict.not_checked += planned.not_checked
+    verdict.not_checked += [gap for gap in running.not_checked if gap.rule not in planned.applied]
+    return verdict
+
+
+def judge_health(results: Results, acceptance: Acceptance) -> Verdict:
+    """Fail if clients are not served, now or after one loss. Warn of the rest, and of what was asked for."""
+    verdict = Verdict(not_checked=list(results.not_checked))
+    for finding in results.findings:
+        if acceptance.names_rule(finding):
+            verdict.accepted.append(finding)
+        elif finding.is_outage and not finding.is_intended:
+            verdict.errors.append(finding)
+        else:
+            verdict.warnings.append(finding)
+    return verdict
+
+
+def list_warnings(verdict: Verdict) -> list[str]:
+    """Return the messages for all but the errors. Advice, and gaps that are usual, share one with only their names."""
+    messages = format_findings(finding for finding in verdict.warnings if finding.level != "advice")
+    messages += format_not_checked(gap for gap in verdict.not_checked if not gap.is_usual)
+    if accepted := _join_names(finding.name for finding in verdict.accepted):
+        messages.append(f"Accepted by ha_accept: {accepted}")
+    advice = _join_names(finding.rule for finding in verdict.warnings if finding.level == "advice")
+    gaps = _join_names(gap.rule for gap in verdict.not_checked if gap.is_usual)
+    if advice or gaps:
+        parts = [advice and f"Advice: {advice}", gaps and f"Not checked: {gaps}", "See steadfast.ha.checkup"]
+        messages.append(". ".join(filter(None, parts)))
+    return messages
+
+
+def _is_refused(finding: Finding, is_new: bool) -> bool:
+    if finding.refusal == "always":
+        return True
+    if finding.refusal == "new-high":
+        return is_new and finding.level == "high"
+    return is_new and finding.refusal != "never"
+
+
+def _add(verdict: Verdict, finding: Finding, acceptance: Acceptance, *, is_error: bool) -> None:
+    is_accepted = acceptance.accepts(finding) if is_error else acceptance.names_rule(finding)
+    if is_accepted:
+        verdict.accepted.append(finding)
+    elif is_error:
+        verdict.errors.append(finding)
+    else:
+        verdict.warnings.append(finding)
+
+
+def _join_names(names: Iterable[str]) -> str:
+    return ", ".join(dict.fromkeys(names))

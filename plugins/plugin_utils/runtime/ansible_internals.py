@@ -1,0 +1,266 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""All that we use of Ansible beyond the ordinary interface of a plugin.
+
+Any release of ansible-core may change these. ``tests/unit/roles/test_ansible_internals.py`` tries each with the real
+Ansible, and ``tests/unit/project/test_private_interfaces.py`` refuses them in other files.
+"""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, field, replace
+from typing import Any, Optional
+
+from ansible import constants, context
+from ansible.errors import AnsibleActionFail, AnsibleError
+from ansible.playbook.block import Block
+from ansible.playbook.helpers import load_list_of_blocks
+from ansible.playbook.role_include import IncludeRole
+from ansible.playbook.task import Task
+from ansible.plugins.action import ActionBase
+from ansible.plugins.loader import callback_loader, connection_loader
+from ansible.release import __version__ as ansible_version
+from ansible.template import Templar
+from ansible.vars.clean import namespace_facts
+
+from ...module_utils.pipeline.types import Variables
+
+#: Before ansible-core 2.19, each string is a template unless it is marked, and output becomes a list or dictionary.
+TRUSTS_ALL_STRINGS = tuple(map(int, ansible_version.split(".")[:2])) < (2, 19)
+_COLLECTION = "steadfast.ha"
+
+
+class StopError(AnsibleActionFail):
+    """A failure that is printed once. Since 2.19, Ansible prints others again, with an excerpt of our task file."""
+
+    omit_exception_key = True
+
+
+@dataclass(frozen=True)
+class PlayEntry:
+    """A role of this collection in the play, or any other task."""
+
+    #: without the collection's name; '' for a task, and for a role with ``tasks_from``
+    role: str = ""
+    #: of a task, such as ``set_fact``
+    action: str = ""
+    #: what the play gives to this role alone, not templated
+    variables: Variables = field(default_factory=dict)
+    conditions: Sequence[object] = ()
+
+    def is_included(self, templar: Templar) -> bool:
+        """Return whether its ``when`` holds with the variables of the templar. Raises AnsibleError."""
+        if hasattr(templar, "evaluate_conditional"):
+            return all(map(templar.evaluate_conditional, self.conditions))
+        task = Task()  # before 2.19
+        task.when = list(self.conditions)
+        return bool(task.evaluate_conditional(templar, templar.available_variables))
+
+
+def list_entries(action: ActionBase) -> list[PlayEntry]:
+    """Return what the play runs, in order. Of the files that it includes, only the one that calls us is read."""
+    play = action._task.get_play()
+    caller = action._task
+    while caller and not (isinstance(caller, IncludeRole) and not _is_ours(caller._role)):
+        caller = caller._parent
+    includes = [task for task in _list_parents(caller) if isinstance(task, Task) and not task.statically_loaded]
+    entries: list[PlayEntry] = []
+    seen_roles: set[int] = set()
+    tasks = list(_flatten(play.compile()))
+    if includes:
+        data = load_yaml_file(action, caller.get_path().rpartition(":")[0])
+        manager = action._task.get_variable_manager()
+        blocks = load_list_of_blocks(data, play, None, caller._role, includes[0], False, manager, action._loader)
+        place = next((number for number, task in enumerate(tasks) if task._uuid == includes[-1]._uuid), len(tasks))
+        tasks[place : place + 1] = _flatten(blocks)
+    for task in tasks:
+        if isinstance(task, Block):
+            if id(task._role) not in seen_roles and False not in task.when:
+                entries.append(_describe_role(task, task._role.get_name(), task._role._from_files))
+            seen_roles.add(id(task._role))
+        elif isinstance(task, IncludeRole):
+            entries += _describe_include(task, action._templar)
+        elif not task.implicit:
+            entries.append(PlayEntry(action=task.action.rpartition(".")[2]))
+    return entries
+
+
+def _is_ours(role: Any) -> bool:
+    return bool(role and role.get_name().startswith(f"{_COLLECTION}."))
+
+
+def _list_parents(task: Any) -> list[Any]:
+    return [task._parent, *_list_parents(task._parent)] if task and task._parent else []
+
+
+def _flatten(tasks: Iterable[Any]) -> Iterator[Any]:
+    """Yield the tasks in all blocks. Of our own roles, yield the outermost blocks."""
+    for task in tasks:
+        if isinstance(task, Block) and not _is_ours(task._role):
+            yield from _flatten([*task.block, *task.always])
+        else:
+            yield task
+
+
+def _describe_role(task: Any, name: str, files: dict[str, str]) -> PlayEntry:
+    is_ours = name.startswith(f"{_COLLECTION}.") or ("." not in name and _COLLECTION in (task.collections or ()))
+    if not is_ours or files.get("tasks", "main") not in ("main", "main.yml"):
+        return PlayEntry(action="include_role")
+    roles = [*(task.get_dep_chain() or ()), *filter(None, [task._role])]
+    scopes = [*(role.vars for role in roles), task.get_vars(), *(role.get_role_params() for role in roles)]
+    variables = {variable: value for scope in scopes for variable, value in scope.items()}
+    return PlayEntry(name.rpartition(".")[2], variables=variables, conditions=task.when)
+
+
+def _describe_include(task: Any, templar: Templar) -> list[PlayEntry]:
+    """Return an entry for each item of the loop of an ``include_role``."""
+    task_variables = templar.available_variables
+    loop_variable = task.loop_control.loop_var if task.loop_control else "item"
+    entries = []
+    try:
+        templar.available_variables = {**task_variables, **task.get_vars()}
+        for scope in [{loop_variable: item} for item in templar.template(task.loop)] if task.loop else [{}]:
+            templar.available_variables = {**templar.available_variables, **scope}
+            entry = _describe_role(task, str(templar.template(task._role_name)), task._from_files)
+            entries.append(replace(entry, variables={**entry.variables, **scope}))
+    except (AnsibleError, TypeError):  # A later task may set the name or the list.
+        return [PlayEntry(action="include_role")]
+    finally:
+        templar.available_variables = task_variables
+    return entries
+
+
+def load_yaml_file(action: ActionBase, path: str) -> Any:
+    """Return the content of a file of tasks or variables, in which templates work."""
+    return action._loader.load_from_file(path, **({} if TRUSTS_ALL_STRINGS else {"trusted_as_template": True}))
+
+
+def get_strategy(action: ActionBase) -> str:
+    """Return the strategy of the play, without the name of its collection."""
+    return str(action._task.get_play().strategy).rpartition(".")[2]
+
+
+def get_task_id(action: ActionBase) -> str:
+    """Return a text that is the same for exactly the hosts that run this task together."""
+    return str(action._task._uuid)
+
+
+def get_play_id(action: ActionBase) -> str:
+    """Return a text that differs between plays, also if their names are equal."""
+    return str(action._task.get_play()._uuid)
+
+
+def has_rescue(action: ActionBase) -> bool:
+    """Return whether a block around this task has a ``rescue``."""
+    parent = action._task._parent
+    while parent is not None and not getattr(parent, "rescue", None):
+        parent = parent._parent
+    return parent is not None
+
+
+def prints_json() -> bool:
+    """Return whether Ansible's default callback prints each result as one line of JSON."""
+    name = constants.DEFAULT_STDOUT_CALLBACK
+    if name.rpartition(".")[2] != "default":
+        return False
+    callback = callback_loader.get(name)
+    callback.set_options()
+    return bool(callback.get_option("result_format") == "json")
+
+
+def list_extra_names(action: ActionBase) -> list[str]:
+    """Return the names of the variables that were given with ``-e``."""
+    return list(action._task.get_variable_manager().extra_vars)
+
+
+@contextmanager
+def hide_extra_variables(action: ActionBase, names: Iterable[str]) -> Iterator[None]:
+    """Let ``hostvars`` show these variables as the inventory has them, also if ``-e`` overrides them."""
+    extra_vars = action._task.get_variable_manager().extra_vars
+    hidden = {name: extra_vars.pop(name) for name in names if name in extra_vars}
+    try:
+        yield
+    finally:
+        extra_vars.update(hidden)
+
+
+def get_command_option(name: str) -> Any:
+    """Return an option of ansible-playbook by the name that its parser stores it under. None if there is none."""
+    return context.CLIARGS.get(name)
+
+
+def get_raw_variables(hostvars: Any, host: str) -> Any:
+    """Return the variables of a host, not templated. To search large results for templates takes long."""
+    return hostvars.raw_get(host)
+
+
+def add_facts(templar: Templar, facts: object) -> None:
+    """Let templates see the ``ansible_facts`` of a module at once. Ansible does so only from the next task on."""
+    variables = templar.available_variables
+    merged = {**variables.get("ansible_facts", {}), **namespace_facts(facts)["ansible_facts"]}
+    templar.available_variables = {**variables, "ansible_facts": merged}
+
+
+def mark_as_data(value: Any) -> Any:
+    """Return a value whose strings are never rendered: a password may contain ``{{``."""
+    if not TRUSTS_ALL_STRINGS:
+        return value
+    from ansible.utils.unsafe_proxy import wrap_var  # noqa: PLC0415 # deprecated since 2.19
+
+    return wrap_var(value)
+
+
+def encrypt_with_vault(action: ActionBase, text: str) -> Optional[str]:
+    """Return the text, encrypted with the vault password of this run. None if the run has none."""
+    vault = action._loader._vault
+    return str(vault.encrypt(text).decode()) if vault.secrets else None
+
+
+def connect_to_controller(action: ActionBase, task_vars: Any) -> dict[str, object]:
+    """Let an action run its modules on the controller, with the user and the Python of Ansible. Return their variables.
+
+    No keyword can do that: localhost inherits ``ansible_become`` and the like from ``all`` and ``-e``, and they win.
+    """
+    connection = connection_loader.get("ansible.builtin.local", action._play_context)
+    connection.set_options()
+    connection._shell.set_options()
+    action._connection = connection
+    python = {"ansible_python_interpreter": sys.executable}
+    delegated = {host: {**entry, **python} for host, entry in task_vars.get("ansible_delegated_vars", {}).items()}
+    return {**task_vars, **python, "ansible_delegated_vars": delegated}
+
+
+def forget_remote_directory(action: ActionBase) -> None:
+    """Make the next module of this task create a temporary directory. The last one is gone if the host has booted."""
+    action._connection._shell.tmpdir = None
+
+
+@contextmanager
+def hide_output(action: ActionBase) -> Iterator[None]:
+    """Keep the node from logging the arguments of a module, and ``-vvv`` from showing raw output.
+
+    ``no_log`` on the task would do the same, but it would also hide the reason of a failure.
+    """
+    task_no_log = action._task.no_log
+    context_no_log = action._play_context.no_log
+    action._task.no_log = True
+    action._play_context.no_log = True
+    try:
+        yield
+    finally:
+        action._task.no_log = task_no_log
+        action._play_context.no_log = context_no_log
+
+
+def get_crash_reason(exception: object) -> str:
+    """Return why a module has crashed, or nothing. Since ansible-core 2.19, its result has an ``exception`` only."""
+    event = getattr(exception, "event", None)
+    return str(getattr(event, "msg", ""))
+
+
+def get_result_part(result: object, name: str) -> Any:
+    """Return the task, host or result of what a callback gets. Before 2.19, their names begin with an underscore."""
+    return getattr(result, name if hasattr(result, name) else f"_{name}")

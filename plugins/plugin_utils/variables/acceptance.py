@@ -1,0 +1,53 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Reads ``ha_accept``, and checks it against the catalogue."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterable, Sequence
+
+from ...module_utils.catalogue.acceptance import VARIABLE, Acceptance
+from ...module_utils.checkup.report import SILENT_HOST
+from ...module_utils.drill.engine.gates import GATES as DRILL_GATES
+from ...module_utils.pipeline.errors import ValidationError
+from ...module_utils.pipeline.types import Variables
+from ...module_utils.pipeline.variables.acceptance import (
+    check_names,
+    check_removed_switch,
+    list_removed_switches,
+    parse_names,
+)
+from ..systems import SYSTEMS
+from .resolve import to_builtin
+
+Template = Callable[[object], object]
+
+
+def read_acceptance(variables: Variables, template: Template, extra_names: Collection[str] = ()) -> Acceptance:
+    """Return ``ha_accept``. ``extra_names`` were given by -e. Raises ValidationError."""
+    return Acceptance(parse_names(_resolve(VARIABLE, variables, template)), VARIABLE in extra_names)
+
+
+def check_accepted_names(names: Sequence[str]) -> list[str]:
+    """Return an error for each unknown name. One list may serve all systems of an inventory."""
+    known = {SILENT_HOST.name, *(gate.name for gate in DRILL_GATES)}
+    for system in SYSTEMS.values():
+        known.update(rule.name for rule in system.rules)
+        known.update(gate.name for gate in system.gates)
+    return check_names(names, known)
+
+
+def check_removed_switches(roles: Iterable[str], variables: Variables, template: Template) -> list[str]:
+    """Return an error for each switch of these roles that ``ha_accept`` has replaced, if it is on."""
+    return [
+        error
+        for name in list_removed_switches(list(roles))
+        for error in check_removed_switch(name, _resolve(name, variables, template))
+    ]
+
+
+def _resolve(name: str, variables: Variables, template: Template) -> object:
+    try:
+        return to_builtin(template(variables[name])) if name in variables else None
+    except Exception as error:  # A template can raise anything. The name of its variable is what helps.
+        raise ValidationError(f"{name}: {error}") from None

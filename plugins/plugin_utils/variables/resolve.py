@@ -1,0 +1,122 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Turns the variables of a role into plain data of the types that its argument spec declares."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Collection, Iterable, Mapping
+from pathlib import Path
+from typing import Any
+
+from ansible.module_utils.common.yaml import yaml_load
+from ansible.template import Templar
+
+from ...module_utils.pipeline.errors import ValidationError, check_unique_names, find_nearest, raise_errors
+from ...module_utils.pipeline.inventory.clusters import ROLES as ROLES_OF_SYSTEM
+from ...module_utils.pipeline.types import Variables
+from ...module_utils.pipeline.variables.addresses import strip_prefixes
+from ...module_utils.pipeline.variables.options import Option, convert_value
+from ...module_utils.pipeline.variables.other_roles import check_other_shape
+
+ROLES = Path(__file__).parents[3] / "roles"
+
+#: The variables of the role node that the systems read, if they are set.
+NODE_OPTIONS: dict[str, Option] = {
+    "node_cluster_address": {"type": "raw"},
+    "node_manage_firewall": {"type": "bool"},
+    "node_services": {"type": "dict"},
+    "__node_opens_for_first_start": {"type": "bool"},
+}
+#: What Ansible puts before the error of one of our filters, which names the user's variable itself.
+_OUR_FILTER = re.compile(r"^.*The filter plugin 'steadfast\.ha\.\w+' failed: ")
+
+
+def to_builtin(value: Any) -> Any:
+    """Return a value as dict, list, str, int, float, bool or None. Ansible's vaulted and tagged strings become str."""
+    if isinstance(value, str):
+        return str(value)
+    if value is None or isinstance(value, (bool, int, float)):
+        return value
+    if isinstance(value, Mapping):
+        return {str(key): to_builtin(entry) for key, entry in value.items()}
+    if isinstance(value, (list, tuple, set)):
+        return [to_builtin(entry) for entry in value]
+    return str(value)
+
+
+def load_options(roles: Iterable[str]) -> dict[str, Option]:
+    """Return the variables of these roles, from all entry points of their argument specs."""
+    options: dict[str, Option] = {}
+    for role in roles:
+        entry_points = yaml_load((ROLES / role / "meta" / "argument_specs.yml").read_bytes())["argument_specs"]
+        for entry_point in entry_points.values():
+            options = {**entry_point.get("options", {}), **options}
+    return options
+
+
+def find_misspelt(names: Iterable[str], known: Collection[str]) -> list[str]:
+    """Return a message for each name that is nearly a known variable. Other names may be the user's own variables."""
+    nearest = {name: find_nearest(name, known, cutoff=0.9) for name in names if name not in known}
+    return [f"{name} has no effect: did you mean {variable}?" for name, variable in nearest.items() if variable]
+
+
+def resolve_variables(options: Mapping[str, Option], task_vars: Variables, template: Callable[[Any], Any]) -> Variables:
+    """Return those variables of ``options`` that are set, templated and converted. Raises ValidationError.
+
+    The command line and templates deliver numbers and booleans as strings; here they get their declared type.
+    """
+    variables = {}
+    errors = []
+    template_errors = []
+    single_values = []
+    for name, option in options.items():
+        if name not in task_vars:
+            continue
+        if _is_final(option, task_vars[name]):
+            variables[name] = strip_prefixes(name, to_builtin(task_vars[name]))
+            continue
+        try:
+            value = to_builtin(template(task_vars[name]))
+        except Exception as error:  # A template can raise anything. The name of its variable is what helps.
+            template_errors.append(_OUR_FILTER.sub("", f"{name}: {error}"))
+            continue
+        raise_errors(check_other_shape(name, value))
+        errors += check_unique_names(name, value)
+        if option.get("type") == "list" and not isinstance(value, list):
+            single_values.append(f"{name}: must be a list, not a single value. Put it into [ ]")
+        if value is None and option.get("default") in (None, ""):
+            variables[name] = option.get("default")
+            continue
+        try:
+            variables[name] = convert_value(name, option, value)
+        except ValidationError as error:
+            errors += error.messages
+    # A default that reads a wrong variable fails, too, and in the words of Jinja.
+    if not errors and any("undefined" not in error for error in template_errors):
+        errors = single_values
+    raise_errors(errors or template_errors)
+    return variables
+
+
+def explain_failure(system: str, error: Exception, templar: Templar) -> list[str]:
+    """Return why the role node cannot evaluate the needs of a system. It does so before the system's own checks."""
+    if "undefined" not in str(error):
+        try:
+            resolve_variables(load_options(ROLES_OF_SYSTEM[system]), templar.available_variables, templar.template)
+        except ValidationError as invalid:
+            return invalid.messages
+    advice = "If another role sets the value, list that role before steadfast.ha.node"
+    return [f"a variable of the role {system} is invalid: {error}. {advice}"]
+
+
+def _is_final(option: Option, value: object) -> bool:
+    """Return whether Jinja, which is slow, and the conversion would leave a value as it is."""
+    kind = "" if "choices" in option else option.get("type")
+    if isinstance(value, str):
+        return kind in ("str", "path") and "{" not in value and not value.startswith("#jinja2:")
+    if isinstance(value, int):
+        return kind == ("bool" if isinstance(value, bool) else "int")
+    if isinstance(value, dict):
+        return kind == "dict" and not value and "options" not in option
+    return kind == "list" and isinstance(value, list) and not value
