@@ -16,7 +16,6 @@ plugin_routing:
     keepalived_step: {action_plugin: steadfast.ha.hide_arguments}
     node_apply: {action_plugin: steadfast.ha.hide_arguments}
     node_files: {action_plugin: steadfast.ha.hide_arguments}
-    node_step: {action_plugin: steadfast.ha.hide_arguments}
     pacemaker_step: {action_plugin: steadfast.ha.hide_arguments}
     redis_cluster_step: {action_plugin: steadfast.ha.hide_arguments}
     tomcat_step: {action_plugin: steadfast.ha.hide_arguments}

@@ -19,6 +19,9 @@
     elasticsearch_group: "{{ lookup('steadfast.ha.cluster_group', 'elasticsearch') }}"
   # Whether one node may be restarted depends on all of them, so no serial: the role changes one node at a time by itself. A member
   # that is down: -e '{"elasticsearch_absent_members": ["node3"]}'.
-  roles:
-    - role: steadfast.ha.node
-    - role: steadfast.ha.elasticsearch
+  tasks:
+    - name: Run the role node, if it has chores
+      ansible.builtin.import_tasks: tasks/chores.yml
+
+    - name: Run the role elasticsearch, which checks its variables itself
+      ansible.builtin.import_role: {name: steadfast.ha.elasticsearch, rolespec_validate: false}

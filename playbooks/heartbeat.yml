@@ -19,6 +19,9 @@
     heartbeat_group: "{{ lookup('steadfast.ha.cluster_group', 'heartbeat') }}"
   # What one node needs depends on all of them, so no serial: the role changes a running cluster one node at a time by
   # itself. A member that is down on purpose: -e '{"heartbeat_absent_members": ["web1"]}'.
-  roles:
-    - role: steadfast.ha.node
-    - role: steadfast.ha.heartbeat
+  tasks:
+    - name: Run the role node, if it has chores
+      ansible.builtin.import_tasks: tasks/chores.yml
+
+    - name: Run the role heartbeat, which checks its variables itself
+      ansible.builtin.import_role: {name: steadfast.ha.heartbeat, rolespec_validate: false}

@@ -17,6 +17,7 @@
   gather_facts: true
   vars:
     __cluster_is_own_playbook: true
+    __cluster_keeps_settings: true
     heartbeat_group: "{{ lookup('steadfast.ha.cluster_group', 'heartbeat') }}"
   pre_tasks:
     - name: Validate the direction of the migration (to our daemon, or back to Linux-HA)

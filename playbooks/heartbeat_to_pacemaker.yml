@@ -66,14 +66,16 @@
       ansible.builtin.include_tasks: tasks/heartbeat_to_pacemaker_step.yml
       vars:
         __migration_goal: build
-  roles:
-    - role: steadfast.ha.node
+  tasks:
+    - name: Run the role node, if it has chores
+      ansible.builtin.import_tasks: tasks/chores.yml
+
+    - name: Run the role pacemaker, which checks its variables itself
+      ansible.builtin.import_role: {name: steadfast.ha.pacemaker, rolespec_validate: false}
       vars:
-        node_members: "{{ pacemaker_members }}"
         # heartbeat is still needed, also for a rollback
         __node_openings_of_play:
           - {name: heartbeat, protocol: udp, port: "{{ heartbeat_udpport | default(694) }}", from: "{{ pacemaker_members }}"}
-    - role: steadfast.ha.pacemaker
 
 - name: Switch to Pacemaker, roll back, or remove heartbeat's files
   hosts: "{{ ((step | default('convert')) != 'convert') | ternary(query('steadfast.ha.cluster_hosts', 'pacemaker'), 'all:!all') }}"

@@ -19,6 +19,9 @@
     keepalived_group: "{{ lookup('steadfast.ha.cluster_group', 'keepalived') }}"
   # What one node needs depends on all of them, so no serial: the role changes a running group one node at a time by
   # itself. A member that is down on purpose: -e '{"keepalived_absent_members": ["web1"]}'.
-  roles:
-    - role: steadfast.ha.node
-    - role: steadfast.ha.keepalived
+  tasks:
+    - name: Run the role node, if it has chores
+      ansible.builtin.import_tasks: tasks/chores.yml
+
+    - name: Run the role keepalived, which checks its variables itself
+      ansible.builtin.import_role: {name: steadfast.ha.keepalived, rolespec_validate: false}

@@ -17,12 +17,12 @@
   vars:
     __cluster_is_own_playbook: true
     pacemaker_group: "{{ lookup('steadfast.ha.cluster_group', 'pacemaker') }}"
-    __node_is_checking: true
+    __cluster_is_trial: true
   become: true
   gather_facts: true
-  roles: &roles
-    - role: steadfast.ha.node
-    - role: steadfast.ha.pacemaker
+  tasks:
+    - name: Plan the cluster, and print only a refusal
+      ansible.builtin.import_role: {name: steadfast.ha.pacemaker, rolespec_validate: false}
 
 - name: Set up qnetd
   hosts: &qnetd >-
@@ -47,7 +47,12 @@
   gather_facts: true
   # No serial: the role plans all members together, and changes one at a time where that is needed.
   # For a member that is down on purpose: -e '{"pacemaker_absent_members": ["db3"]}'.
-  roles: *roles
+  tasks:
+    - name: Run the role node, if it has chores
+      ansible.builtin.import_tasks: tasks/chores.yml
+
+    - name: Run the role pacemaker, which checks its variables itself
+      ansible.builtin.import_role: {name: steadfast.ha.pacemaker, rolespec_validate: false}
 
 # The addresses of the members are known by now. A member that is down keeps its firewall rule.
 - name: Open the firewall of qnetd for the members
@@ -62,7 +67,7 @@
         node_members: "{{ ansible_play_hosts_all + __members }}"
         # Other clusters may use this qnetd, too. It tells them apart by their names.
         __node_cluster_names:
-          qnetd: "{{ __members | map('extract', hostvars) | map(attribute='__pacemaker_params.params.cluster_name', default='') | select | list }}"
+          qnetd: "{{ __members | map('extract', hostvars) | map(attribute='__cluster_host.params.cluster_name', default='') | select | list }}"
         __node_openings_of_play:
           - name: qnetd
             protocol: tcp

@@ -20,6 +20,9 @@
     redis_cluster_group: "{{ lookup('steadfast.ha.cluster_group', 'redis_cluster') }}"
   # Where masters and replicas belong depends on all hosts, so no serial: the role changes one instance at a time by
   # itself. A member that is down: -e '{"redis_cluster_absent_members": ["node3"]}'.
-  roles:
-    - role: steadfast.ha.node
-    - role: steadfast.ha.redis_cluster
+  tasks:
+    - name: Run the role node, if it has chores
+      ansible.builtin.import_tasks: tasks/chores.yml
+
+    - name: Run the role redis_cluster, which checks its variables itself
+      ansible.builtin.import_role: {name: steadfast.ha.redis_cluster, rolespec_validate: false}

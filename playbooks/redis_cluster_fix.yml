@@ -18,6 +18,7 @@
   gather_facts: true
   vars:
     __cluster_is_own_playbook: true
+    __cluster_keeps_settings: true
     redis_cluster_group: "{{ lookup('steadfast.ha.cluster_group', 'redis_cluster') }}"
   tasks:
     - name: Repair the cluster
@@ -26,5 +27,3 @@
         tasks_from: reconcile
       vars:
         redis_cluster_state: present
-        # The run that built the cluster has prepared the machines.
-        __redis_cluster_needs: {}

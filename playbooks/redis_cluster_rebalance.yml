@@ -16,6 +16,7 @@
   gather_facts: true
   vars:
     __cluster_is_own_playbook: true
+    __cluster_keeps_settings: true
     redis_cluster_group: "{{ lookup('steadfast.ha.cluster_group', 'redis_cluster') }}"
   tasks:
     - name: Balance the hash slots between the masters

@@ -42,3 +42,13 @@
 - name: Keepalived
   ansible.builtin.import_playbook: keepalived.yml
   vars: {__site_layer: any}
+
+- name: Summary
+  hosts: "{{ 'all' if ansible_limit is defined else 'localhost' }}"
+  gather_facts: false
+  tasks:
+    - name: Show the result of each cluster
+      steadfast.ha.site_verdict:
+        title: site
+      run_once: true
+      tags: [always]

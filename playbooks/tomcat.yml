@@ -19,6 +19,9 @@
     __cluster_is_own_playbook: true
     tomcat_group: "{{ lookup('steadfast.ha.cluster_group', 'tomcat') }}"
     mod_jk_group: "{{ lookup('steadfast.ha.cluster_group', 'mod_jk') }}"
-  roles:
-    - role: steadfast.ha.node
-    - role: steadfast.ha.tomcat
+  tasks:
+    - name: Run the role node, if it has chores
+      ansible.builtin.import_tasks: tasks/chores.yml
+
+    - name: Run the role tomcat, which checks its variables itself
+      ansible.builtin.import_role: {name: steadfast.ha.tomcat, rolespec_validate: false}

@@ -40,6 +40,7 @@
   tasks:
     - name: Show the result of each cluster
       steadfast.ha.site_verdict:
+        title: verify
       register: __site_verdict
       run_once: true
 

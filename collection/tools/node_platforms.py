@@ -20,7 +20,8 @@ import yaml
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "plugins"))
 
-from module_utils.node.system import NODE  # noqa: E402
+from module_utils.node import config, plan, scope, values  # noqa: E402
+from module_utils.node.params import parse_params  # noqa: E402
 from module_utils.node.types import Config, NodeCluster, Params  # noqa: E402
 from module_utils.pipeline.plan import Plan, format_steps  # noqa: E402
 from module_utils.pipeline.types import Cluster, Host, HostInput  # noqa: E402
@@ -74,21 +75,24 @@ def build_params(host: str, os_family: str = "Debian", **variables: Any) -> Para
     addresses = [f"192.0.2.{2 + 'abc'.index(host)}"]
     defaults = {name.removeprefix("node_"): value for name, value in DEFAULTS.items()}
     defaults.update(host=host, name=host, members=["a", "b"], addresses=addresses, firewall_addresses=addresses)
-    play = {"needs": {}, "openings": [], "is_limited": False, "client_ports": None, "errors": [], **variables}
+    play = {"needs": {}, "openings": [], "is_limited": False, "client_ports": None, **variables}
     play = {"clusters": {}, "owners": {}, "cluster_names": {}, "play_variables": [], **play}
+    play.setdefault("scope", [*scope.CHORES, *scope.SETTINGS])
     files = ROOT / "roles" / "node" / "files"
     defaults["__node_distribution"] = {"package_names": read_package_names(os_family)}
     merged = {**defaults, **variables, "play": play}
-    return NODE.parse_params(HostInput(merged, [], lambda _path: b"", lambda name: (files / name).read_bytes()))
+    return parse_params(HostInput(merged, [], lambda _path: b"", lambda name: (files / name).read_bytes()))
 
 
 def plan_hosts(hosts: list[str], params: dict[str, Params], states: dict[str, Any]) -> tuple[Plan, dict[str, Config]]:
     """Return the plan for these hosts, and the changes of each. Raises ValidationError."""
     cluster: NodeCluster = Cluster(hosts, params, states)
-    values = NODE.compute_values(cluster)
-    no_templates: Any = None
-    configs = {host: NODE.render_config(Host(params[host], states[host], values[host]), no_templates) for host in hosts}
-    return NODE.plan_change(dataclasses.replace(cluster, values=values, configs=configs)), configs
+    by_host = values.compute_values(cluster)
+    configs = {host: config.render_config(Host(params[host], states[host], by_host[host])) for host in hosts}
+    cluster = dataclasses.replace(cluster, values=by_host, configs=configs)
+    planned = plan.plan_change(cluster)
+    steps = [*planned.steps, *plan.list_last_steps(cluster)]
+    return dataclasses.replace(planned, steps=steps, details=plan.summarize_changes(cluster)), configs
 
 
 def render_plan(platform: str) -> str:
@@ -96,9 +100,9 @@ def render_plan(platform: str) -> str:
     state = build_state(platform)
     addresses = [address.partition("/")[0] for link in state["links"].values() for address in link["primary_addresses"]]
     params = build_params("a", state["os_family"], addresses=addresses, manage_hosts=True, **SPEC["variables"])
-    plan, configs = plan_hosts(["a"], {"a": params}, {"a": state})
+    planned, configs = plan_hosts(["a"], {"a": params}, {"a": state})
     node = configs["a"]
-    lines = [format_steps(plan.steps), f"packages: {' '.join(node['packages']) or 'none'}"]
+    lines = [format_steps(planned.steps), f"packages: {' '.join(node['packages']) or 'none'}"]
     for prerequisite, change in node["changes"].items():
         lines += [f"\n=== {prerequisite}", *(f"$ {shlex.join(command)}" for command in change["first"])]
         lines += [f"--- {path}\n{text.rstrip()}" for path, text in change["files"].items()]

@@ -24,12 +24,6 @@
           ansible.builtin.include_role:
             name: steadfast.ha.{{ __site_system }}
             tasks_from: verify
-
-        - name: Record that the cluster is healthy
-          ansible.builtin.set_fact:
-            __site_passed: "{{ __site_passed | default({}) | combine({__site_system: __cluster_result.verdicts[__site_stage.id][1:]}) }}"
-          vars:
-            __site_stage: "{{ __cluster_scopes.stages | selectattr('hosts', 'contains', inventory_hostname) | first }}"
       rescue:
         - name: Record why the cluster is not healthy
           ansible.builtin.set_fact:

@@ -6,11 +6,10 @@ from __future__ import annotations
 
 import time
 from collections.abc import Mapping
-from typing import ClassVar, Literal, TypedDict
+from typing import ClassVar
 
 from ansible.utils.display import Display
 
-from ..module_utils.catalogue.finding import FindingData
 from ..module_utils.catalogue.output import format_findings, format_not_checked
 from ..module_utils.catalogue.rules.members import MEMBER_DRAINED
 from ..module_utils.pipeline.errors import ValidationError, format_list
@@ -22,7 +21,8 @@ from ..module_utils.pipeline.types import AnyCluster
 from ..module_utils.pipeline.variables.options import Option
 from ..plugin_utils.runtime.output import INHERITED_OUTAGE
 from ..plugin_utils.steps.clients import collect_clients
-from ..plugin_utils.steps.results import collect_cluster
+from ..plugin_utils.steps.cluster import check_acceptance, collect_cluster
+from ..plugin_utils.steps.results import CLIENT, HEALTH, PLAN, STATE, HealthResult
 from ..plugin_utils.steps.step import StepAction
 
 #: Nodes are read one after the other, and an address may just be moving. So a disagreement is checked again.
@@ -32,45 +32,29 @@ PAUSE_S = 0.5
 STALE_S = 20
 
 
-class TaskResult(TypedDict, total=False):
-    """See RETURN in ``modules/cluster_health.py``."""
-
-    verdict: Literal["healthy", "unhealthy", "inherited", "again"]
-    msg: str
-    tries: int
-    #: for the next reading, in seconds
-    wait: float
-    #: The warnings. Ansible would take a key of that name out of the result.
-    notes: list[str]
-    findings: list[FindingData]
-
-
 class ActionModule(StepAction):
     _requires_connection = False
-    options: ClassVar[Mapping[str, Option]] = {
-        "state": {"type": "dict"},
-        "last": {"type": "dict", "default": {}},
-        "baseline": {"type": "dict", "default": HEALTHY},
-        "strict": {"type": "bool", "default": False},
-    }
+    #: Both are for a playbook that has read one node by itself.
+    options: ClassVar[Mapping[str, Option]] = {"system": {"type": "str"}, "state": {"type": "dict"}}
 
-    def run_step(self) -> TaskResult:
+    def run_step(self) -> HealthResult:
         try:
+            if self.is_verifying:
+                check_acceptance(self)
             if self.arguments["state"] is None:
-                cluster = collect_cluster(self, "__cluster_state")
-                clients = collect_clients(self, cluster.states, "__cluster_answers")
+                cluster = collect_cluster(self, STATE.collect(self.task_vars, self.hosts))
+                clients = collect_clients(self, cluster.states, CLIENT.collect(self.task_vars, self.hosts))
             else:
                 cluster = AnyCluster([self.host], {}, {self.host: self.arguments["state"]}, request=self.request)
                 clients = None
         except ValidationError as error:
             message = format_list("The health of the cluster could not be checked.", error.messages)
             return {"verdict": "unhealthy", "msg": message}
-        is_strict = self.arguments["strict"] and bool(cluster.params)
-        verdict = verify_cluster(self.system, cluster, clients, is_strict=is_strict)
+        verdict = verify_cluster(self.system, cluster, clients, is_strict=self.is_verifying)
         if verdict.errors:
             return self._report_errors(cluster, verdict)
         is_waived = clients is not None and clients.declared == []
-        if verdict.unverified and self.arguments["strict"] and not is_waived:
+        if verdict.unverified and self.is_verifying and not is_waived:
             message = format_list("It is not known whether clients are served.", format_not_checked(verdict.unverified))
             return {"verdict": "unhealthy", "msg": message}
         return self._report_health(cluster, verdict)
@@ -81,7 +65,7 @@ class ActionModule(StepAction):
             return self.request.node if self.request.verb == "drain" else ""
         return str(self.task_vars.get("__maintain_stage", {}).get("node", ""))
 
-    def _report_health(self, cluster: AnyCluster, verdict: Verdict) -> TaskResult:
+    def _report_health(self, cluster: AnyCluster, verdict: Verdict) -> HealthResult:
         summary = qualify_summary(self.system.describe_cluster(cluster.states), verdict.accepted)
         findings = [finding.to_data() for finding in verdict.findings]
         drained = (MEMBER_DRAINED.name, self._get_drained_node())
@@ -89,11 +73,11 @@ class ActionModule(StepAction):
         notes = [*list_warnings(verdict), *(f"{host} is absent, and was not checked" for host in list_absent(cluster))]
         for message in notes:
             Display().warning(message)
-        return {"verdict": "healthy", "msg": summary, "notes": notes, "findings": findings}
+        return {"verdict": "healthy", "msg": summary, "warned": notes, "notes": [], "findings": findings}
 
-    def _report_errors(self, cluster: AnyCluster, verdict: Verdict) -> TaskResult:
+    def _report_errors(self, cluster: AnyCluster, verdict: Verdict) -> HealthResult:
         problems = format_findings(verdict.errors)
-        last = self.arguments["last"]
+        last = HEALTH.get(self.task_vars)
         tries = 1 + (int(last["tries"]) if last.get("verdict") == "again" else 0)
         may_pass = {rule.name for rule in self.system.rules if "runtime" in rule.needs}
         # A node with problems of its own has already had its time to settle.
@@ -106,7 +90,8 @@ class ActionModule(StepAction):
         # A warning may name the cause, such as a member that was stopped by hand.
         for warning in list_warnings(verdict):
             Display().warning(warning)
-        if all(is_inherited(finding, self.arguments["baseline"]) for finding in verdict.errors):
+        baseline = PLAN.get(self.task_vars)["baseline"] if self.stage and not self.is_verifying else HEALTHY
+        if all(is_inherited(finding, baseline) for finding in verdict.errors):
             Display().warning(f"{self.title}: {INHERITED_OUTAGE}")
             return {"verdict": "inherited", "msg": format_list("The cluster is changed, but not healthy.", problems)}
         transient = {rule.name for rule in self.system.rules if rule.is_transient}

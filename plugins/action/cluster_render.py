@@ -1,56 +1,130 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Action cluster_render: render the templates of one host. Errors are returned, and the plan shows them.
+"""Action cluster_render: the steps render and validate of one host. Errors are returned, and the plan shows them.
 
 It must not run with ``run_once``: a template would then see the variables of the first host only.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import ClassVar
+import dataclasses
+from collections.abc import Sequence
+from typing import Any, Optional
 
 from ansible.utils.display import Display
 
+from ..module_utils.catalogue.facts import Machine
+from ..module_utils.catalogue.machine import build_query
+from ..module_utils.host.systemd import UnitReport
 from ..module_utils.pipeline.errors import ValidationError
 from ..module_utils.pipeline.planning.refusal import list_messages
-from ..module_utils.pipeline.render.templates import mask_secrets
-from ..module_utils.pipeline.types import Host
-from ..module_utils.pipeline.variables.options import Option
+from ..module_utils.pipeline.render.templates import RenderedFile, mask_diff, mask_secrets
+from ..module_utils.pipeline.types import CommonState, CommonValidation, Host
+from ..module_utils.trust.files import format_refusal
 from ..plugin_utils.steps import prerequisites
-from ..plugin_utils.steps.step import SKIPPED, StepAction, StepResult
+from ..plugin_utils.steps.checks import NodeChecker
+from ..plugin_utils.steps.clients import ask_services
+from ..plugin_utils.steps.cluster import collect_others
+from ..plugin_utils.steps.footprints import build_footprint
+from ..plugin_utils.steps.results import HOST, VALUES, FilesResult
+from ..plugin_utils.steps.step import StepAction
 from ..plugin_utils.variables.resolve import to_builtin
 from ..plugin_utils.variables.templates import Renderer
 
 
 class ActionModule(StepAction):
-    _requires_connection = False
-    options: ClassVar[Mapping[str, Option]] = {"always": {"type": "bool", "default": False}}
-
-    def run_step(self) -> StepResult:
-        values = self.get_result("values").get("by_host", {})
-        if (
-            not (self.may_change or self.arguments["always"])
-            or self.host not in values
-            or not self.needs_step("render")
-        ):
-            return SKIPPED
-        params = to_builtin(self.get_result("params"))
-        state = prerequisites.predict_state(self, self.host, to_builtin(self.get_result("state")))
-        host = Host(params["params"], state, to_builtin(values[self.host]))
-        variables = params["variables"]
-        secrets = self.system.list_secrets(host)
+    def run_step(self) -> FilesResult:
+        values = VALUES.get(self.task_vars).get("by_host", {})
+        if self.host not in values or not self.needs_step("render"):
+            return {"skipped": True}
+        checked = HOST.get(self.task_vars)
+        host = Host(to_builtin(checked["params"]), to_builtin(checked["state"]), to_builtin(values[self.host]))
+        prerequisites.add_node_defaults(self)
+        variables = to_builtin(checked["variables"])
         render = Renderer(self._loader, self._templar, self.task_vars, variables, self._task.get_search_path())
+        secrets = list(self.system.list_secrets(host))
         try:
             config = self.system.render_config(host, render)
+            secrets += render.secrets
+            checker = NodeChecker(self, secrets)
+            result = FilesResult(config=config, secrets=secrets, units=render.units, errors=[])
+            if "node" in checked:
+                result["node"] = prerequisites.render_node(self, checker)
         except ValidationError as error:
             return {"errors": [mask_secrets(message, [*secrets, *render.secrets]) for message in list_messages(error)]}
         for warning in render.warnings:
             Display().warning(warning)
+        if self.needs_step("validate") and not self.is_verifying:
+            result.update(self._validate(checker, host, result))
+        return {**result, "_ansible_no_log": self.is_hidden}
+
+    def _validate(self, checker: NodeChecker, host: Host[Any, Any, Any], rendered: FilesResult) -> FilesResult:
+        """Let the node test the files. The validation shows no secret."""
+        config = to_builtin(rendered["config"])
+        validation: CommonValidation = checker.run(f"{self.system.name}_step", config=config)["validation"]
+        missing_programs = _test_units(checker, rendered["units"], validation)
+        self._check_directories(checker, config, validation)
+        if self.system.list_packages:
+            checker.check_packages(self.system.list_packages(host.params, config, validation), validation)
+        _mask_validation(validation, rendered["secrets"])
         return {
-            "config": config,
-            "secrets": [*secrets, *render.secrets],
-            "units": render.units,
-            "errors": [],
-            "_ansible_no_log": self.is_hidden,
+            "validation": validation,
+            "machine": self._read_machine(checker, host, config, validation),
+            "missing_programs": missing_programs,
+            "available_packages": checker.granted,
+            "answers": ask_services(self, self._read_states),
         }
+
+    def _read_states(self, hosts: Sequence[str]) -> dict[str, CommonState]:
+        results = {**HOST.collect(self.task_vars, set(hosts).difference(self.others)), **collect_others(self)}
+        return {host: to_builtin(results[host]["state"]) for host in hosts if host in results}
+
+    def _read_machine(
+        self, checker: NodeChecker, host: Host[Any, Any, Any], config: object, validation: CommonValidation
+    ) -> Optional[Machine]:
+        """The state has the machine for the present files. New ones may have other names and ports."""
+        machine: Optional[Machine] = host.state.get("machine")
+        if machine is None or not validation["is_pending"]:
+            return None
+        members = self.system.list_planned_members(host.params, config, validation)
+        planned: Machine = checker.run("cluster_machine", members=build_query(members))["machine"]
+        return {**planned, "clock": machine["clock"], "machine_id": machine["machine_id"]}
+
+    def _check_directories(self, checker: NodeChecker, config: object, validation: CommonValidation) -> None:
+        """Add the directories that the change must not use to the validation."""
+        if not validation["is_pending"]:
+            return
+        footprint = build_footprint(self.system, HOST.get(self.task_vars), config)
+        if footprint.needs:
+            arguments = {"system": self.system.name, "footprint": to_builtin(dataclasses.asdict(footprint))}
+            validation["errors"] += checker.run("cluster_record", step="check", **arguments)["errors"]
+
+
+def _test_units(checker: NodeChecker, units: Sequence[RenderedFile], validation: CommonValidation) -> list[str]:
+    """Add what systemd says about the user's units to the validation. Return the programs that it misses."""
+    if not units or not validation["is_pending"]:
+        return []
+    texts = {unit["path"]: unit["text"] for unit in units}
+    reports: dict[str, UnitReport] = checker.run("cluster_units", units=texts)["reports"]
+    missing_programs = []
+    for unit in units:
+        if unit["path"] in reports:
+            report = reports[unit["path"]]
+            refusal = f"template {unit['template']}: systemd does not accept this"
+            validation["errors"] += [f"{refusal}: {line}" for line in report["errors"]]
+            validation["errors"] += [
+                format_refusal(f"{unit['path']} runs a command", line) for line in report["unsafe"]
+            ]
+            validation["warnings"] += report["warnings"]
+            missing_programs += [f"{refusal}: {line}" for line in report["missing_programs"]]
+    return missing_programs
+
+
+def _mask_validation(validation: CommonValidation, secrets: Sequence[str]) -> None:
+    validation["errors"] = [mask_secrets(text, secrets) for text in validation["errors"]]
+    validation["warnings"] = [mask_secrets(text, secrets) for text in validation["warnings"]]
+    validation["diffs"] = [mask_diff(diff, secrets) for diff in validation["diffs"]]
+    for finding in validation["findings"]:
+        finding["text"] = mask_secrets(finding["text"], secrets)
+    for unmet in validation["unmet"]:
+        unmet["message"] = mask_secrets(unmet["message"], secrets)

@@ -4,95 +4,71 @@
 
 from __future__ import annotations
 
-from typing import TypedDict
-
 from ..module_utils.pipeline.operations.site_health import ALL_PASSED
 from ..module_utils.pipeline.operations.verbs import VerbResult
 from ..plugin_utils.runtime.locks import release_locks
 from ..plugin_utils.runtime.output import CHECK_MODE_OUTCOME
-from ..plugin_utils.steps.prerequisites import is_dry_run
+from ..plugin_utils.steps.results import END, HEALTH, PLAN, SCOPES, ClusterVerdict, EndResult, HealthResult, PlanResult
 from ..plugin_utils.steps.step import StepAction
 from ..plugin_utils.variables.resolve import to_builtin
-
-
-class TaskResult(TypedDict):
-    """See RETURN in ``modules/cluster_result.py``."""
-
-    changed: bool
-    result: VerbResult
-    #: ``Stage.id`` -> title and text, of this cluster and those before it
-    verdicts: dict[str, list[str]]
-    #: the same for ``result``
-    by_cluster: dict[str, VerbResult]
-    #: ``ha_result``
-    statistic: object
 
 
 class ActionModule(StepAction):
     _requires_connection = False
 
-    def run_step(self) -> TaskResult:
-        if self.request.verb:
-            result = self._describe_verb()
-        elif self.task_vars.get("__cluster_is_verifying"):
-            result = self._describe_verify()
+    def run_step(self) -> EndResult:
+        plan: PlanResult = to_builtin(PLAN.get(self.task_vars))
+        health: HealthResult = to_builtin(HEALTH.get(self.task_vars))
+        if self.is_verifying:
+            result = self._describe_verify(health)
         else:
-            result = self._describe_run()
-        verdicts = to_builtin(self.task_vars.get("__cluster_result", {}).get("verdicts", {}))
-        results = to_builtin(self.task_vars.get("__cluster_result", {}).get("by_cluster", {}))
+            result = self._describe_change(plan, health["msg"] if plan["checks"] else "")
+        # The result replaces that of each host in the play. In a site, they come from different earlier plays.
+        hosts = self.task_vars["ansible_play_batch"] if "__site_layer" in self.task_vars else [self.host]
+        earlier = END.collect(self.task_vars, hosts).values()
+        verdicts = to_builtin({name: verdict for entry in earlier for name, verdict in entry["verdicts"].items()})
         statistic: object = result
-        # The roles maintain and node go on with this cluster.
-        if self.stage and "__maintain_stage" not in self.task_vars and not is_dry_run(self.task_vars):
+        # The role maintain goes on with this cluster.
+        if self.stage and {"__maintain_stage", "__cluster_is_trial"}.isdisjoint(self.task_vars):
             release_locks(self.stage["hosts"])
-            verdicts[self.stage["id"]] = [f"{self.title} {result['verb']}".strip(), result["health"], result["outcome"]]
-            results[self.stage["id"]] = result
-            titles = {stage["id"]: stage["title"] for stage in to_builtin(self.task_vars["__cluster_scopes"]["stages"])}
+            verdicts[self.stage["id"]] = ClusterVerdict(
+                system=self.system.name,
+                hosts=self.stage["hosts"],
+                title=f"{self.title} {result['verb']}".strip(),
+                notes=health["notes"] if self.is_verifying else [],
+                result=result,
+            )
+            titles = {stage["id"]: stage["title"] for stage in to_builtin(SCOPES.get(self.task_vars)["stages"])}
             if len(titles) > 1:
                 # A cluster that fails never gets here.
                 rows = [
-                    {"cluster": title, "failed": name not in results, **results.get(name, {})}
+                    {"cluster": title, "failed": name not in verdicts, **verdicts.get(name, {}).get("result", {})}
                     for name, title in titles.items()
                 ]
                 statistic = {"system": self.system.name, "verb": result["verb"], "clusters": rows}
-        changed = bool(self._task.check_mode and result["steps"])
-        return {
-            "changed": changed,
-            "result": result,
-            "verdicts": verdicts,
-            "by_cluster": results,
-            "statistic": statistic,
-        }
+        return {"changed": self.is_check_mode and bool(result["steps"]), "verdicts": verdicts, "statistic": statistic}
 
-    def _describe_run(self) -> VerbResult:
-        plan = self.get_result("plan")
-        if "health" in plan["tasks"] and "config" in self.selected_tags:
-            return {"verb": "", "steps": [], "health": str(self.task_vars["__cluster_health"]["msg"]), "outcome": ""}
-        return {"verb": "", "steps": [], "health": "", "outcome": str(plan.get("outcome", ""))}
-
-    def _describe_verify(self) -> VerbResult:
-        health = to_builtin(self.task_vars["__cluster_health"])
+    def _describe_verify(self, health: HealthResult) -> VerbResult:
         return {
             "system": self.system.name,
             "verb": "verify",
-            "check_mode": bool(self._task.check_mode),
+            "check_mode": self.is_check_mode,
             "steps": [],
-            "warnings": health["notes"],
+            "warnings": health["warned"],
             "findings": health["findings"],
             "health": health["msg"],
-            "outcome": "No check has failed, but read the warnings above." if health["notes"] else ALL_PASSED,
+            "outcome": "No check has failed, but read the warnings above." if health["warned"] else ALL_PASSED,
         }
 
-    def _describe_verb(self) -> VerbResult:
-        plan = to_builtin(self.get_result("plan"))
-        is_check = bool(self._task.check_mode)
-        would_change = is_check and bool(plan["all_steps"])
-        outcome = CHECK_MODE_OUTCOME if would_change else plan["outcome"]
+    def _describe_change(self, plan: PlanResult, health: str) -> VerbResult:
+        if not self.request.verb:
+            return {"verb": "", "steps": [], "health": health, "outcome": "" if health else plan.get("outcome", "")}
         return {
             "system": self.system.name,
             "verb": self.request.verb,
-            "check_mode": is_check,
+            "check_mode": self.is_check_mode,
             "steps": plan["all_steps"],
             "warnings": plan["notes"],
-            "health": str(self.task_vars["__cluster_health"]["msg"]) if "health" in plan["tasks"] else "",
-            "outcome": outcome,
+            "health": health,
+            "outcome": CHECK_MODE_OUTCOME if self.is_check_mode and plan["all_steps"] else plan["outcome"],
         }

@@ -4,8 +4,9 @@
 
 from __future__ import annotations
 
+import secrets
 from collections.abc import Mapping
-from typing import ClassVar, TypedDict
+from typing import ClassVar
 
 from ansible.utils.display import Display
 
@@ -15,19 +16,12 @@ from ..module_utils.pipeline.inventory.scopes import Membership, Scope, find_sco
 from ..module_utils.pipeline.variables.options import Option
 from ..plugin_utils.runtime.inventory import open_inventory
 from ..plugin_utils.runtime.output import NOTHING_CHANGED
-from ..plugin_utils.steps.prerequisites import is_dry_run
-from ..plugin_utils.steps.results import list_role_hosts, read_results
-from ..plugin_utils.steps.step import Stage, StepAction
-from ..plugin_utils.variables.resolve import load_options
+from ..plugin_utils.steps.results import MEMBER, MemberResult, ScopesResult, Stage
+from ..plugin_utils.steps.step import StepAction
+from ..plugin_utils.variables.resolve import load_options, to_builtin
 
 #: Without ha_node, these must not go from one cluster to the next.
 _VERBS_FOR_ONE = ("backup", "restore", "restore_drill", "uninstall")
-
-
-class TaskResult(TypedDict):
-    """The task files to run, each with its hosts."""
-
-    stages: list[Stage]
 
 
 class ActionModule(StepAction):
@@ -35,8 +29,8 @@ class ActionModule(StepAction):
 
     options: ClassVar[Mapping[str, Option]] = {"entry": {"type": "str", "required": True}}
 
-    def run_step(self) -> TaskResult:
-        results = read_results(self, f"__{self.system.name}_membership", list_role_hosts(self))
+    def run_step(self) -> ScopesResult:
+        results: dict[str, MemberResult] = to_builtin(MEMBER.collect(self.task_vars, self.hosts))
         running: dict[str, Membership] = {host: result["membership"] for host, result in results.items()}
         scopes = find_scopes(self.system.name, running, self._list_outside(running))
         members = {host for scope in scopes for host in scope["hosts"]}
@@ -54,7 +48,8 @@ class ActionModule(StepAction):
             scope["errors"] += group_by_message({host: results[host]["errors"] for host in scope["hosts"]})
         if self.arguments["entry"] == "verb":
             scopes = self._select_for_verb(scopes)
-        return {"stages": [stage for scope in scopes for stage in self._list_stages(scope, len(scopes) > 1)]}
+        stages = [stage for scope in scopes for stage in self._list_stages(scope, results, len(scopes) > 1)]
+        return {"stages": stages, "salt": secrets.token_hex(16), "_ansible_no_log": self.is_hidden}
 
     def _list_outside(self, running: Mapping[str, Membership]) -> list[Membership]:
         """Return the clusters of the other hosts. If the play overrides the inventory, they are not known."""
@@ -85,42 +80,28 @@ class ActionModule(StepAction):
         hosts = [host for scope in scopes for host in scope["hosts"]]
         return [Scope(name=names, hosts=hosts, others=[], errors=[error])]
 
-    def _list_stages(self, scope: Scope, has_siblings: bool) -> list[Stage]:
+    def _list_stages(self, scope: Scope, members: Mapping[str, MemberResult], has_siblings: bool) -> list[Stage]:
         name = self.system.name
         entry = self.arguments["entry"]
-        if entry == "main" and not self.may_change:
+        if entry == "main" and self.tags == ["verify"]:
             entry = "verify"
         lost = set(self.task_vars["ansible_play_hosts_all"]) - set(self.task_vars["ansible_play_hosts"])
         is_refused = self.is_own_playbook and not lost.isdisjoint(scope["others"])
         is_partial = entry == "main" and bool(scope["others"]) and not is_refused
-        if scope["errors"]:
-            files = ["cluster/tasks/refuse.yml"]
-        elif entry == "verify":
-            files = [f"{name}/tasks/check_cluster.yml"]
-        else:
-            files = [f"cluster/tasks/run_{entry}.yml"]
-            if is_partial:
-                files.insert(0, "cluster/tasks/read_others.yml")
-            elif not self._task.check_mode and "__maintain_stage" not in self.task_vars:
-                files.insert(0, "cluster/tasks/lock_cluster.yml")
-            if (
-                entry == "main"
-                and self.selected_tags == ["install", "verify"]
-                and not (is_partial or is_dry_run(self.task_vars))
-            ):
-                files.append(f"{name}/tasks/check_cluster.yml")
-        membership = self.task_vars[f"__{name}_membership"]
-        return [
-            Stage(
-                id=f"{membership['task']} {scope['hosts'][0]}",
-                system=name,
-                title=f"{name} ({scope['name']})" if has_siblings else name,
-                hosts=scope["hosts"],
-                others=[host for host in scope["others"] if is_partial],
-                tags=self.selected_tags,
-                is_fatal=membership["is_fatal"],
-                error=format_list(NOTHING_CHANGED, scope["errors"]) if scope["errors"] else "",
-                file=file,
-            )
-            for file in files
-        ]
+        stage = Stage(
+            id=f"{members[self.host]['task']} {scope['hosts'][0]}",
+            system=name,
+            title=f"{name} ({scope['name']})" if has_siblings else name,
+            hosts=scope["hosts"],
+            others=scope["others"] if is_partial else [],
+            is_fatal=members[self.host]["is_fatal"],
+            names=sorted({name for host in scope["hosts"] for name in members[host]["names"]}),
+            error=format_list(NOTHING_CHANGED, scope["errors"]) if scope["errors"] else "",
+            is_verifying=entry == "verify",
+            needs_lock=not (
+                entry == "verify" or is_partial or self.is_check_mode or "__maintain_stage" in self.task_vars
+            ),
+        )
+        if entry == "main" and self.tags == ["install", "verify"] and not (is_partial or scope["errors"]):
+            return [stage, {**stage, "is_verifying": True, "needs_lock": False}]
+        return [stage]

@@ -6,35 +6,33 @@ from __future__ import annotations
 
 import dataclasses
 
+from ..module_utils.node import values
 from ..module_utils.pipeline.errors import ValidationError
 from ..module_utils.pipeline.operations.verbs import check_node
 from ..module_utils.pipeline.planning.refusal import list_messages
-from ..plugin_utils.steps import prerequisites
-from ..plugin_utils.steps.results import collect_cluster, read_inventory
-from ..plugin_utils.steps.step import SKIPPED, StepAction, StepResult
+from ..plugin_utils.steps.cluster import check_acceptance, collect_cluster, read_inventory
+from ..plugin_utils.steps.lock import find_lock_error
+from ..plugin_utils.steps.prerequisites import collect_nodes
+from ..plugin_utils.steps.results import ValuesResult
+from ..plugin_utils.steps.step import StepAction
 
 
 class ActionModule(StepAction):
     _requires_connection = False
 
-    def run_step(self) -> StepResult:
-        if not self.selected_tags:
-            return SKIPPED
+    def run_step(self) -> ValuesResult:
+        if find_lock_error(self):
+            return {"skipped": True}
         try:
-            request = self.request  # First, so that its errors do not have the names of all hosts.
-            cluster = collect_cluster(self, f"__{self.system.name}_state")
-            check_node(self.system.name, request.node, cluster.members, cluster.params)
+            check_acceptance(self)  # First, so that its errors do not have the names of all hosts.
+            cluster = collect_cluster(self)
+            check_node(self.system.name, self.request.node, cluster.members, cluster.params)
             if not self.needs_step("values"):
                 return {"by_host": {}, "errors": []}
-            cluster = dataclasses.replace(
-                cluster,
-                states={host: prerequisites.predict_state(self, host, state) for host, state in cluster.states.items()},
-                inventory=read_inventory(self, excluded=cluster.params) if self.system.needs_all_members else {},
-                pending_prerequisites=prerequisites.list_pending(self),
-                request=request,
-            )
+            cluster = dataclasses.replace(cluster, inventory=read_inventory(self, excluded=cluster.params))
             return {
                 "by_host": dict(self.system.compute_values(cluster)),
+                "node": values.compute_values(collect_nodes(self)),
                 "errors": [],
                 "_ansible_no_log": self.is_hidden,
             }

@@ -11,7 +11,7 @@ from ansible.plugins.action import ActionBase
 from ..plugin_utils.runtime.ansible_internals import get_raw_variables
 from ..plugin_utils.runtime.locks import release_locks
 from ..plugin_utils.runtime.output import print_section, stop_with_reason
-from ..plugin_utils.steps.step import Stage
+from ..plugin_utils.steps.results import END, Stage
 from ..plugin_utils.variables.resolve import to_builtin
 
 
@@ -33,12 +33,13 @@ class ActionModule(ActionBase):
         print_section(f"Result: {arguments['title']}", arguments["msg"])
         if arguments["error"]:
             stop_with_reason(self, arguments["error"])
-        verdicts = task_vars.get("__cluster_result", {}).get("verdicts", {})
+        verdicts = to_builtin(END.get(task_vars).get("verdicts", {}))
         clusters: dict[str, Stage] = {stage["id"]: stage for stage in arguments["stages"]}
         for name, stage in clusters.items():
             if name in verdicts:
-                title, *paragraphs = map(str, verdicts[name])
-                print_section(f"Result: {title}", *paragraphs)
+                verdict = verdicts[name]
+                paragraphs = [*verdict["notes"], verdict["result"]["health"], verdict["result"]["outcome"]]
+                print_section(f"Result: {verdict['title']}", *paragraphs)
             else:
                 print_section(f"Stopped: {stage['title']}", _find_reason(task_vars["hostvars"], stage), color="red")
         return {"changed": False}

@@ -10,6 +10,7 @@ from typing import ClassVar, TypedDict
 
 from ansible.utils.display import Display
 
+from ..module_utils.pipeline.types import Variables
 from ..module_utils.pipeline.variables.options import Option
 from ..module_utils.systems.keepalived.change.synchronized import (
     Clock,
@@ -19,8 +20,9 @@ from ..module_utils.systems.keepalived.change.synchronized import (
     choose_reload_time,
     judge_cancellation,
 )
-from ..plugin_utils.steps.results import read_results
+from ..plugin_utils.steps.results import PLAN, Registered
 from ..plugin_utils.steps.step import StepAction
+from ..plugin_utils.variables.resolve import to_builtin
 
 
 class Schedule(TypedDict, total=False):
@@ -30,6 +32,13 @@ class Schedule(TypedDict, total=False):
     error: str
 
 
+#: in tasks/synchronized_reload.yml
+_CLOCK = Registered[Variables]("__keepalived_clock")
+_SCHEDULE = Registered[Schedule]("__keepalived_schedule")
+_TIMER = Registered[Variables]("__keepalived_timer_set")
+_CANCELLED = Registered[Variables]("__keepalived_cancelled")
+
+
 class ActionModule(StepAction):
     _requires_connection = False
     options: ClassVar[Mapping[str, Option]] = {
@@ -37,23 +46,23 @@ class ActionModule(StepAction):
     }
 
     def run_step(self) -> Schedule:
-        hosts = [str(host) for host in self.get_result("plan")["details"]["reloading"]]
+        hosts = [str(host) for host in to_builtin(PLAN.get(self.task_vars)["details"])["reloading"]]
         present = [host for host in hosts if host in self.task_vars["ansible_play_hosts"]]
         if self.arguments["step"] == "clocks":
             now = int(time.time())
-            readings = read_results(self, "__keepalived_clock", present)
+            readings = _CLOCK.collect(self.task_vars, present)
             clocks = {host: Clock(*map(int, result["stdout"].split())) for host, result in readings.items()}
             return {"moment": choose_reload_time(clocks, now), "error": check_clocks(clocks, now)}
-        moment = int(self.get_result("schedule")["moment"])
+        moment = int(_SCHEDULE.get(self.task_vars)["moment"])
         timers: Timers = {
             host: int(result["stdout"])
             if result.get("rc") == 0
             else str(result.get("stderr") or result.get("msg")).rstrip(".")
-            for host, result in read_results(self, "__keepalived_timer_set", present).items()
+            for host, result in _TIMER.collect(self.task_vars, present).items()
         }
         if self.arguments["step"] == "timers":
             return {"error": check_timers(hosts, timers, moment)}
-        answers = read_results(self, "__keepalived_cancelled", present)
+        answers = _CANCELLED.collect(self.task_vars, present)
         cancelled = {host: result["stdout"] == "cancelled" for host, result in answers.items() if result.get("stdout")}
         must_load, message = judge_cancellation(hosts, timers, moment, cancelled)
         if must_load:

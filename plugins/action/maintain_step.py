@@ -23,6 +23,7 @@ from ..module_utils.pipeline.variables.options import Option
 from ..plugin_utils.runtime.ansible_internals import list_extra_names
 from ..plugin_utils.runtime.locks import release_locks
 from ..plugin_utils.runtime.output import print_section
+from ..plugin_utils.steps.results import STATE
 from ..plugin_utils.systems import SYSTEMS
 from ..plugin_utils.variables.request import check_extra_names
 from ..plugin_utils.variables.resolve import load_options, resolve_variables, to_builtin
@@ -134,7 +135,7 @@ class ActionModule(ActionBase):
         stage = to_builtin(self._variables["__maintain_stage"])
         host = self._variables["inventory_hostname"]
         system = SYSTEMS[stage["system"]]
-        states = {name: to_builtin(self._variables["hostvars"][name]["__cluster_state"]) for name in stage["hosts"]}
+        states = to_builtin(STATE.collect(self._variables, stage["hosts"]))
         status: maintenance.Status = {
             "served": system.count_served(states[host])
             if system.count_served

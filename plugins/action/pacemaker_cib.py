@@ -12,6 +12,7 @@ from ..module_utils.pipeline.errors import ValidationError
 from ..module_utils.pipeline.render.templates import mask_secrets
 from ..module_utils.pipeline.types import Variables
 from ..plugin_utils.runtime.no_log import Result, run_hidden
+from ..plugin_utils.steps.results import FILES
 from ..plugin_utils.variables.pacemaker import convert_configuration
 
 
@@ -25,7 +26,7 @@ class ActionModule(ActionBase):
         arguments = {**self._task.args, "configuration": configuration}
         result.update(run_hidden(self, "steadfast.ha.pacemaker_cib", arguments, task_vars or {}))
         # The module knows only the argument secrets. The role also knows the parameters that come from Ansible Vault.
-        secrets = (task_vars or {}).get("__pacemaker_render", {}).get("secrets", [])
+        secrets = FILES.get(task_vars or {}).get("secrets", [])
         result.update({key: mask_secrets(result[key], secrets) for key in ("msg", "patch") if key in result})
         if "changes" in result:
             result["changes"] = [mask_secrets(change, secrets) for change in result["changes"]]

@@ -40,7 +40,8 @@ _CLUSTER_ACTIONS = tuple(
 #: If these fail, their message is all that the operator needs.
 _REFUSING_ACTIONS = (
     *_CLUSTER_ACTIONS,
-    *(f"steadfast.ha.cluster_{step}" for step in ("params", "state", "validate")),
+    *(f"steadfast.ha.cluster_{step}" for step in ("read", "render", "state", "wait")),
+    "steadfast.ha.node_step",
     *(f"steadfast.ha.elasticsearch_{name}" for name in ("step", "info", "node", "snapshot")),
     "steadfast.ha.redis_cluster_step",
     "steadfast.ha.redis_restore",

@@ -25,9 +25,4 @@ attributes:
   action:
     description: Runs on the controller.
     support: full
-options:
-  system:
-    description: Name of the system, which is that of its role.
-    type: str
-    required: true
 """

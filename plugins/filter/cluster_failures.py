@@ -14,7 +14,9 @@ version_added: 1.0.0
 author: the steadfast.ha authors (@steadfast-ha)
 description:
   - Internal. A rescue of the role C(cluster) records the failure of a host. An unreachable host leaves the play.
-positional: play_hosts, hostvars, system
+  - A task can also register C(__cluster_turn_result) with C(failure) or C(msg), and not fail.
+    Then the reason is printed once.
+positional: play_hosts, hostvars
 options:
   _input:
     description: The hosts that take part.
@@ -30,12 +32,6 @@ options:
     description: The variable C(hostvars).
     type: dict
     required: true
-  system:
-    description:
-      - For a turn, the name of the system. The last task of a turn can register C(__SYSTEM_turn_result) with
-        C(failure) or C(msg), and not fail. Then Ansible prints the reason only once.
-    type: str
-    default: ""
 """
 
 EXAMPLES = r"""
@@ -63,14 +59,13 @@ def list_failures(
     hosts: Iterable[str],
     play_hosts: Collection[str],
     hostvars: Mapping[str, Mapping[str, str | TurnResult]],
-    system: str = "",
 ) -> list[str]:
     """Return the reasons, each once."""
 
     def find_reason(host: str) -> str:
         if host not in play_hosts:
             return f"because {host} is unreachable or has failed"
-        result = hostvars[host].get(f"__{system}_turn_result")
+        result = hostvars[host].get("__cluster_turn_result")
         reason = isinstance(result, Mapping) and (result.get("failure") or result.get("msg"))
         # Since ansible-core 2.19, a module that has crashed has no msg.
         if not reason and isinstance(result, Mapping) and "failed_when_suppressed_exception" in result:

@@ -12,7 +12,8 @@ from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
     from ..module_utils.systems.tomcat.config.catalina.types import Attributes, InstanceEntry
-    from ..module_utils.systems.tomcat.types import Params, State
+    from ..module_utils.systems.tomcat.types import Params
+    from ..plugin_utils.steps.results import HostResult
 
 _XML_ESCAPES = str.maketrans(
     {"&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;", "\n": "&#10;", "\r": "&#13;", "\t": "&#9;"}
@@ -54,11 +55,11 @@ def tomcat_balancer_addresses(names: Sequence[str], hostvars: Mapping[str, Mappi
 
 
 def tomcat_discovery(
-    hosts: Sequence[str], hostvars: Mapping[str, Mapping[str, State]], params: Params | None
+    hosts: Sequence[str], hostvars: Mapping[str, Mapping[str, HostResult]], params: Params | None
 ) -> dict[str, bool | list[str]]:
     """Return how tomcat_info has to read a cluster that the roles have not built; empty if the variables count."""
-    states = [hostvars[host]["__tomcat_state"] for host in hosts]
-    # A host whose variables are invalid has no params, and an empty state.
+    # A host whose variables are invalid has no params and no state.
+    states = [hostvars[host]["__cluster_host"].get("state", {}) for host in hosts]
     has_members = not params or params["tomcats"] or params["balancers"]
     if has_members and not all(state.get("is_discovered") for state in states):
         return {}

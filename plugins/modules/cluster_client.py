@@ -13,13 +13,10 @@ version_added: 1.0.0
 description:
   - Internal. Connects to each port, sends nothing, and waits until the program answers or closes the connection.
   - With a C(url), it then asks for that page. An HTTP status of 500 or more is an error.
-  - A task gives O(system). Its action takes the ports from the states that are registered as C(__cluster_state).
+  - Its action takes the ports from the states of the health check.
 author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: steadfast.ha.reading
 options:
-  system:
-    description: Name of the system, which is that of its role.
-    type: str
   endpoints:
     description: Set by the action. Each has C(address) and C(port), and may have a C(url).
     type: list
@@ -30,7 +27,6 @@ options:
 EXAMPLES = r"""
 - name: Connect to the services as a client
   steadfast.ha.cluster_client:
-    system: keepalived
 """
 
 RETURN = r"""
@@ -47,10 +43,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.host.module import No
 
 def main() -> None:
     """Run the module."""
-    spec = {
-        "system": {"type": "str"},
-        "endpoints": {"type": "list", "elements": "dict", "default": []},
-    }
+    spec = {"endpoints": {"type": "list", "elements": "dict", "default": []}}
     module = NodeModule(argument_spec=spec, supports_check_mode=True)
     module.exit_json(changed=False, answers=ask_services(module.params["endpoints"]))
 

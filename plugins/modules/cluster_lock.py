@@ -15,6 +15,10 @@ description:
 author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.reading.step]
 options:
+  system:
+    description: Name of the system, which is that of its role.
+    type: str
+    required: true
   hosts:
     description: All members, for the message.
     type: list

@@ -8,10 +8,10 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: cluster_scopes
-short_description: Sort the hosts of a play into their clusters
-version_added: 2.0.0
+short_description: Sort the hosts into their clusters
+version_added: 1.0.0
 description:
-  - Internal. It returns the task files that each cluster runs.
+  - Internal. It runs once.
 author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.reading.step]
 options:
@@ -22,9 +22,7 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Sort the hosts of a play into their clusters
+- name: Sort the hosts into their clusters
   steadfast.ha.cluster_scopes:
-    system: keepalived
     entry: main
-  run_once: true
 """

@@ -8,26 +8,17 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: cluster_state
-short_description: Read the state of a node of any system
-version_added: 0.1.0
+short_description: Read a node for the health check
+version_added: 1.0.0
 description:
-  - Runs the module C(SYSTEM_info) on the node, and returns all that it returns.
+  - Internal. It runs the module C(SYSTEM_info).
 author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.reading.step]
 options:
   wait:
-    description: Seconds to wait until the node has no problems.
+    description: For verify, the seconds to wait until the node has no problems.
     type: float
-    default: 0.0
-  absent:
-    description: Inventory names of members that are down on purpose. The default is C(SYSTEM_absent_members).
-    type: list
-    elements: str
-  parts:
-    description: The parts of the facts to read. A gate between two nodes needs only V(runtime).
-    type: list
-    elements: str
-    default: [files, runtime, machine]
+    default: 10.0
   expected:
     description: More arguments for C(SYSTEM_info).
     type: dict
@@ -35,17 +26,6 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Wait until this node is healthy
+- name: Read a node for the health check
   steadfast.ha.cluster_state:
-    system: keepalived
-    wait: 30
-"""
-
-RETURN = r"""
-problems:
-  description: What is wrong with this node, one sentence each.
-  type: list
-  elements: str
-  returned: always
-  sample: []
 """

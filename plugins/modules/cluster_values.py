@@ -11,8 +11,7 @@ module: cluster_values
 short_description: Compute the values that depend on several hosts
 version_added: 1.0.0
 description:
-  - Internal. The roles of this collection use it.
-  - Needs all members in the play. Refuses C(serial) and C(strategy=free). The result is not printed.
+  - Internal. It runs once. The result is not printed.
 author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.reading.step]
 """
@@ -20,19 +19,4 @@ extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.reading.step
 EXAMPLES = r"""
 - name: Compute the values that depend on several hosts
   steadfast.ha.cluster_values:
-    system: keepalived
-  register: __keepalived_values
-  run_once: true
-"""
-
-RETURN = r"""
-by_host:
-  description: The values of each host.
-  type: dict
-  returned: success
-errors:
-  description: Why the run cannot go on. M(steadfast.ha.cluster_plan) shows the errors of all hosts.
-  type: list
-  elements: str
-  returned: always
 """

@@ -30,7 +30,7 @@ EXAMPLES = r"""
 - name: Start a test node
   steadfast.ha.elasticsearch_step:
     step: test
-    config: "{{ __elasticsearch_render.config }}"
+    config: "{{ __cluster_files.config }}"
 """
 
 RETURN = r"""

@@ -46,7 +46,7 @@ notes:
 EXAMPLES = r"""
 - name: Validate the rendered files on the node
   steadfast.ha.heartbeat_step:
-    config: "{{ __heartbeat_render.config }}"
+    config: "{{ __cluster_files.config }}"
 """
 
 RETURN = r"""

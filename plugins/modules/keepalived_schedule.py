@@ -28,7 +28,6 @@ options:
 EXAMPLES = r"""
 - name: Choose the moment of the reload
   steadfast.ha.keepalived_schedule:
-    system: keepalived
     step: clocks
   register: __keepalived_schedule
   run_once: true

@@ -28,7 +28,7 @@ notes:
 EXAMPLES = r"""
 - name: Validate the rendered files on the node
   steadfast.ha.keepalived_step:
-    config: "{{ __keepalived_render.config }}"
+    config: "{{ __cluster_files.config }}"
 """
 
 RETURN = r"""

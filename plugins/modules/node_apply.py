@@ -37,7 +37,7 @@ options:
 EXAMPLES = r"""
 - name: Set the kernel settings
   steadfast.ha.node_apply:
-    change: "{{ __node_config.changes.sysctl }}"
+    change: "{{ __cluster_files.node.config.changes.sysctl }}"
 """
 
 RETURN = r"""

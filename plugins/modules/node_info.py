@@ -11,7 +11,7 @@ module: node_info
 short_description: Read network, time, disks and kernel settings of a node
 version_added: 0.1.0
 description:
-  - Reads the prerequisites that the role node has recorded in C(/etc/steadfast/node.json). Changes nothing.
+  - Reads the prerequisites that the roles have recorded in C(/etc/steadfast/node.json). Changes nothing.
 author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: steadfast.ha.reading
 options:
@@ -19,10 +19,6 @@ options:
     description: More prerequisites to read, each with the names to look up, such as kernel settings.
     type: dict
     default: {}
-  wait:
-    description: Seconds to wait until there are no problems.
-    type: float
-    default: 0
 notes:
   - Needs root.
 """
@@ -45,43 +41,26 @@ time:
   type: dict
   returned: if the time is requested or recorded
   sample: {source: 192.0.2.1, offset: 0.0002}
-problems:
-  description: What is wrong with the recorded prerequisites, one sentence each.
-  type: list
-  elements: str
-  returned: success
-  sample: [eth2 has no carrier. Check its cable]
 """
 
 import os
 
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
-from ansible_collections.steadfast.ha.plugins.module_utils.host.process import ENV, HostError, poll
-from ansible_collections.steadfast.ha.plugins.module_utils.node import health, state
-from ansible_collections.steadfast.ha.plugins.module_utils.node.types import State
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import ENV, HostError
+from ansible_collections.steadfast.ha.plugins.module_utils.node.state import read_state
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
 
 
 def main() -> None:
     """Run the module."""
-    module = NodeModule(
-        argument_spec={"requested": {"type": "dict", "default": {}}, "wait": {"type": "float", "default": 0}},
-        supports_check_mode=True,
-    )
+    module = NodeModule(argument_spec={"requested": {"type": "dict", "default": {}}}, supports_check_mode=True)
     if os.geteuid():
         module.fail_json(msg=NEEDS_ROOT)
-
-    def read() -> State:
-        node = state.read_state(
-            lambda command: module.run_command([*ENV, *command]),
-            module.params["requested"],
-        )
-        return {**node, "problems": health.find_node_problems(node)}
-
     try:
-        module.exit_json(changed=False, **poll(read, lambda node: not node["problems"], module.params["wait"], 1))
+        node = read_state(lambda command: module.run_command([*ENV, *command]), module.params["requested"])
     except (HostError, OSError) as error:
         module.fail_json(msg=str(error))
+    module.exit_json(changed=False, **node)
 
 
 if __name__ == "__main__":

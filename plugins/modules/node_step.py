@@ -2,55 +2,32 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Module node_step: tests whether the firewalls of the other members let this node in."""
+"""Documentation of the action plugin node_step."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: node_step
-short_description: Test whether the firewalls of the other members let this node in
+short_description: Run a step for the prerequisites of a node
 version_added: 1.0.0
 description:
-  - Internal. M(steadfast.ha.cluster_validate) runs it for the role C(node),
-    if another member has a firewall that may block the cluster.
+  - Internal. It changes nothing.
 author: the steadfast.ha authors (@steadfast-ha)
-extends_documentation_fragment: steadfast.ha.reading
+extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.reading.step]
 options:
-  config:
-    description: The result of M(steadfast.ha.cluster_render) for this node.
-    type: dict
+  step:
+    description: The step. V(values), V(plan) and V(health) run once.
+    type: str
     required: true
-notes:
-  - Needs root.
+    choices: [chores, member, read, values, render, plan, wait, health]
+  strict:
+    description: For V(wait) and V(health), whether all prerequisites count, as in verify.
+    type: bool
+    default: false
 """
 
 EXAMPLES = r"""
-- name: Send the probes of this node
+- name: Run a step for the prerequisites of a node
   steadfast.ha.node_step:
-    config: "{{ __node_render.config }}"
+    step: read
 """
-
-RETURN = r"""
-validation:
-  description: See C(CommonValidation) in C(plugins/module_utils/pipeline/types.py).
-  type: dict
-  returned: success
-"""
-
-import os
-
-from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
-from ansible_collections.steadfast.ha.plugins.module_utils.node.validate import validate_node
-from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
-
-
-def main() -> None:
-    """Run the module."""
-    module = NodeModule(argument_spec={"config": {"type": "dict", "required": True}}, supports_check_mode=True)
-    if os.geteuid():
-        module.fail_json(msg=NEEDS_ROOT)
-    module.exit_json(changed=False, validation=validate_node(module.params["config"]))
-
-
-if __name__ == "__main__":
-    main()

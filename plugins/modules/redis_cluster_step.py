@@ -32,7 +32,7 @@ EXAMPLES = r"""
   steadfast.ha.redis_cluster_step:
     step: restart
     ports: [7000]
-    config: "{{ __redis_cluster_render.config }}"
+    config: "{{ __cluster_files.config }}"
 """
 
 RETURN = r"""

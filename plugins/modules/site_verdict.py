@@ -11,17 +11,23 @@ module: site_verdict
 short_description: Show the health of all clusters
 version_added: 2.0.0
 description:
-  - Internal. The last step of the playbook C(verify).
+  - Internal. The last step of the playbooks C(verify) and C(site).
 author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: steadfast.ha.reading
 attributes:
   action:
     description: Runs on the controller.
     support: full
+options:
+  title:
+    description: The name of the playbook, for the heading.
+    type: str
+    required: true
 """
 
 EXAMPLES = r"""
 - name: Show the health of all clusters
   steadfast.ha.site_verdict:
+    title: verify
   run_once: true
 """

@@ -1,12 +1,11 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The table of all systems. To add one, write its System object and its role, and list it here."""
+"""All systems, for what serves a whole inventory: check-up, drills and maintain. A role loads only its own."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 
-from ..module_utils.node.system import NODE
 from ..module_utils.pipeline.system import AnySystem
 from ..module_utils.systems.elasticsearch.system import ELASTICSEARCH
 from ..module_utils.systems.heartbeat.system import HEARTBEAT
@@ -19,7 +18,6 @@ SYSTEMS: Mapping[str, AnySystem] = {
     "elasticsearch": ELASTICSEARCH,
     "heartbeat": HEARTBEAT,
     "keepalived": KEEPALIVED,
-    "node": NODE,
     "pacemaker": PACEMAKER,
     "redis_cluster": REDIS_CLUSTER,
     "tomcat": TOMCAT,

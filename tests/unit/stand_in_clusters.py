@@ -18,6 +18,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple
 
+import node_platforms
 import stand_in_hosts
 import tomcat_cluster
 from first_examples import make_facts
@@ -33,8 +34,10 @@ from rule_examples import heartbeat, pacemaker
 from tomcat_nodes import Nodes
 
 _RELOAD = {"action": "reload", "reasons": ["a change"]}
-_UNPREPARED_NODE = {
-    "running": True, "problems": [], "record": {}, "files": {}, "firewall": [], "daemons": [], "has_selinux": False,
+#: Its clock is that of its host, and it cannot close ports.
+_NODE = {
+    **node_platforms.build_state("Debian 12"), "files": {}, "has_selinux": False, "is_container": True,
+    "is_nft_refused": True,
 }  # fmt: skip
 
 
@@ -176,7 +179,7 @@ def build_cluster(
             "cluster_record": {"errors": []},
             "elasticsearch_node": {"is_done": True},
             "stat": {"stat": {"exists": False}},
-            "node_info": _UNPREPARED_NODE,
+            "node_info": _NODE,
             "client_error": "connection refused" if is_down else "",
             "files": {
                 "/etc/corosync/authkey": "k" * 256,
@@ -187,6 +190,8 @@ def build_cluster(
         }
         prefix = "" if system == "tomcat" else f"{system}_"
         variables = {prefix + key: value for key, value in node.variables.items()}
+        # The answers are fixed, so a setting would never be in force.
+        variables["node_ignored_systems"] = [system]
         hosts[name] = StandIn("mod_jk" if node.state.get("balancer") else system, variables, results)
     if system == "pacemaker":
         _update_corosync_files(hosts)

@@ -12,7 +12,6 @@ import ipaddress
 
 from ..host.files import diff_texts
 from ..pipeline.errors import ValidationError, raise_errors
-from ..pipeline.render.templates import Render
 from .change import Change
 from .prerequisites import clock, disks, members, networks
 from .prerequisites.table import PREREQUISITES, UNRECORDED, compute_change, list_recorded
@@ -21,7 +20,7 @@ from .types import Config, Guard, NodeHost, PlannedChange, State
 _SECRET_KEYWORDS = (r"[\w-]*(?:psk|password|passphrase|-key\d?)",)
 
 
-def render_config(host: NodeHost, _render: Render) -> Config:
+def render_config(host: NodeHost) -> Config:
     """Return the changes of one node. Raises ValidationError."""
     changes = _find_changes(host)
     ordinary = [name for name in changes if name not in ("network", "last")]
@@ -51,7 +50,7 @@ def _find_changes(host: NodeHost) -> dict[str, Change]:
     params = host.params
     wanted = host.values["wanted"]
     state: State = {**host.state, "package_names": params["package_names"]}
-    errors = disks.check_shared_disks(params, state, host.values["own_disks"])
+    errors = disks.check_shared_disks(params, state, host.values["own_disks"]) if "disks" in params["scope"] else []
     changes = {}
     for name in PREREQUISITES:
         if name not in wanted and (name in host.values["kept"] or name not in list_recorded(state)):

@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from typing import Optional
 
 from ..pipeline.errors import ValidationError
@@ -12,10 +12,20 @@ from ..pipeline.types import Variables
 from .blocks import BEGIN, END, split_block
 from .change import Observation, get_recorded
 from .prerequisites import clock, disks, members, networks, updates
-from .prerequisites.table import VARIABLES, compute_change, list_recorded
+from .prerequisites.table import compute_change, list_recorded
+from .scope import VARIABLES, is_on
 from .types import Params, State
 
 States = Mapping[str, State]
+
+
+def restrict(state: State, scope: Collection[str]) -> State:
+    """Return a state without the prerequisites that another role answers for."""
+    record = {name: entry for name, entry in state["record"].items() if name in scope}
+    files = {
+        path: text for path, text in state["files"].items() if "firewall" in scope or path != members.FIREWALL_TOOL
+    }
+    return {**state, "record": record, "files": files}
 
 
 def describe_status(state: State) -> dict[str, Observation]:
@@ -84,8 +94,7 @@ def find_never_applied(inventory_variables: Variables, state: State) -> list[str
         f"{variable} is set, but was never applied. Run the playbook"
         for name, variables in VARIABLES.items()
         for variable in variables
-        if name not in finished
-        and str(inventory_variables.get(variable) or "no").lower() not in ("no", "false", "off", "0")
+        if name not in finished and is_on(inventory_variables.get(variable))
     ]
 
 

@@ -108,21 +108,36 @@ def _list_closed_names(state: State) -> set[str]:
 
 def judge_exposure(exposure: Exposure, state: State, config: Config) -> Verdict:
     """Return whether a stranger reaches a port when the role has made its changes."""
+    content = _read_planned_openings(state, config)
+    return choose_worst(_judge_port(exposure["port"], version, content, state) for version in exposure["versions"])
+
+
+def is_opened(port: str, state: State, config: Config) -> bool:
+    """Return whether the role has an opening for a port such as ``udp/694`` when it has made its changes."""
+    content = _read_planned_openings(state, config)
+    return not content.get("is_closing_only") and bool(_list_covering(port, content))
+
+
+def _read_planned_openings(state: State, config: Config) -> openings.OpeningsFile:
     text = state["files"].get(members.OPENINGS)
     for name in ("firewall", "last"):
         if name in config["changes"]:
             text = config["changes"][name]["files"].get(members.OPENINGS, text)
     content: openings.OpeningsFile = json.loads(text or "{}")
-    return choose_worst(_judge_port(exposure["port"], version, content, state) for version in exposure["versions"])
+    return content
 
 
-def _judge_port(port: str, version: int, content: openings.OpeningsFile, state: State) -> Verdict:
+def _list_covering(port: str, content: openings.OpeningsFile) -> list[openings.ResolvedOpening]:
     protocol, _slash, number = port.partition("/")
-    covering = [
+    return [
         opening
         for opening in content.get("openings", ())
         if opening["protocol"] == protocol and (not number or is_in_ranges(int(number), opening["ports"]))
     ]
+
+
+def _judge_port(port: str, version: int, content: openings.OpeningsFile, state: State) -> Verdict:
+    covering = _list_covering(port, content)
     if any(_ANY_SOURCE[version] in opening["sources"] for opening in covering):
         if content.get("is_exclusive", True) or state["host_firewall"]["name"] in MANAGERS:
             return "open"

@@ -52,13 +52,15 @@ _FORMATS = {
 
 
 class PlayInput(TypedDict):
-    """What the action node_needs has collected from the systems of the play. It arrives as the variable ``play``."""
+    """What the role that runs says beside the variables. It arrives as the variable ``play``."""
 
+    #: see ``Params``
+    scope: list[str]
     #: system -> its ``__SYSTEM_needs``: sysctl, selinux_booleans, selinux_ports, selinux_contexts, selinux_rules, time,
     #: watchdog, the addresses that it sends from, firewall (see ``_FirewallNeeds``), the names (or addresses) by which
     #: it finds members, and own_name if it looks up the name of its host
     needs: dict[str, Variables]
-    #: system -> the members of this host's cluster
+    #: system -> the members, for each cluster of this host
     clusters: dict[str, list[str]]
     openings: list[Opening]
     #: the name of an opening -> its system
@@ -66,12 +68,11 @@ class PlayInput(TypedDict):
     #: see ``FirewallParams``
     cluster_names: dict[str, list[str]]
     #: Those of sysctl and firewall_openings that the inventory does not set. If the play does, they belong to its
-    #: systems, so that the play of another system leaves them alone.
+    #: system, so that the play of another system leaves them alone.
     play_variables: list[str]
     is_limited: bool
     #: ``ha_client_ports``
     client_ports: object
-    errors: list[str]
 
 
 class _FirewallNeeds(TypedDict, total=False):
@@ -90,7 +91,6 @@ class _FirewallNeeds(TypedDict, total=False):
 
 def parse_params(host_input: HostInput) -> Params:
     """Return the checked variables, each in one spelling. Raises ValidationError with the first error of each topic."""
-    raise_errors(host_input.variables["play"]["errors"])
     params = {**host_input.variables, "absent_members": []}
     errors = []
     for parse_topic in (_parse_identity, _parse_firewall, _parse_networks, _parse_disks, _parse_needs, _parse_services):
@@ -167,8 +167,9 @@ def _parse_identity(host_input: HostInput) -> IdentityParams:
         "name": _check_format("node_name", "host name", name) if variables["manage_hostname"] else name,
         "addresses": addresses,
         "aliases": [_check_format("node_aliases", "name", alias) for alias in variables["aliases"]],
-        "systems": sorted(variables["play"]["needs"]),
-        "clusters": play["clusters"] if is_default else {name: list(variables["members"]) for name in play["needs"]},
+        "scope": play["scope"],
+        "systems": sorted(play["needs"]),
+        "clusters": play["clusters"] if is_default else {name: list(variables["members"]) for name in play["clusters"]},
         "needed_names": list_needed_names(play["needs"])
         + _list_member_names(variables["time_servers"], variables["members"]),
         "own_names": [name] if variables["manage_hostname"] else own_names,
@@ -214,7 +215,7 @@ def _parse_firewall(host_input: HostInput) -> FirewallParams:
             entry["port"] for entry in declared if entry["port"] in ports or (has_services and not entry["address"])
         ]
     owners = {**play["owners"], **{f"{system} igmp": system for system in multicast_systems}}
-    is_of_play = bool(needs) and "firewall_openings" in play["play_variables"]
+    is_of_play = "firewall_openings" in play["play_variables"]
     return {
         "opening_owners": owners,
         "cluster_names": {system: " ".join(sorted(set(names))) for system, names in play["cluster_names"].items()},

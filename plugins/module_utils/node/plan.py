@@ -1,87 +1,93 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Step plan: the task files that the nodes go through, in their order."""
+"""Step plan: what changes on the nodes, in the order in which it is done."""
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable
 from typing import TypedDict
 
 from ..host.availability import PackageRequest, build_request
 from ..pipeline.plan import Plan, Step, shorten_reasons
-from ..pipeline.types import CommonValidation
 from . import health
 from .prerequisites.clock import compare_clocks
 from .prerequisites.table import UNRECORDED
 from .risks import find_risks
-from .types import Config, Network, NodeCluster, Params, PlannedChange
+from .types import Config, NodeCluster, Params, PlannedChange
 
 #: A change of these needs no health check afterwards.
-_WITHOUT_HEALTH_CHECK = (*UNRECORDED, "hostname", "hosts", "ssh")
+_WITHOUT_HEALTH_CHECK = (*UNRECORDED, "hostname", "hosts", "ssh", "needs")
 
 
 class Details(TypedDict):
-    """What the task files and the pipelines of the systems read from the plan."""
+    """What the task files read as ``__cluster_plan.node``."""
 
     #: the prerequisites that change on any host
     pending: list[str]
-    #: each host whose network changes -> its new networks
-    new_networks: dict[str, list[Network]]
-    #: whether one of ``node_packages`` is not installed yet
-    lacks_user_packages: bool
+    #: the hosts whose network changes
+    new_networks: list[str]
+    #: whether any host needs a package. That can bring files which other steps change, so the nodes are read again.
+    installs: bool
+    #: whether other steps need the result of an early one
+    has_early_steps: bool
+    #: whether the facts of Ansible are out of date afterwards
+    changes_facts: bool
+    checks_health: bool
+
+
+def summarize_changes(cluster: NodeCluster) -> Details:
+    """Return which kinds of work the nodes need."""
+    configs = cluster.configs
+    pending = sorted({name for config in configs.values() for name in config["changes"]})
+    is_unhealthy = not pending and health.find_fatal_problems(_select_states(cluster))
+    return Details(
+        pending=pending,
+        new_networks=[host for host, config in configs.items() if "network" in config["changes"]],
+        installs=any(config["packages"] for config in configs.values()),
+        has_early_steps=any(config["early"] for config in configs.values()),
+        changes_facts="network" in pending or "hostname" in pending,
+        checks_health=bool(set(pending) - set(_WITHOUT_HEALTH_CHECK) or is_unhealthy),
+    )
 
 
 def plan_change(cluster: NodeCluster) -> Plan:
-    """Return what the run does on the hosts of this play."""
-    configs = cluster.configs
-    pending = sorted({name for config in configs.values() for name in config["changes"]})
+    """Return what the run does on these hosts, but for ``list_last_steps``."""
+    details = summarize_changes(cluster)
     install_steps = [
         Step(host, f"install {', '.join(config['packages'])}", _explain_packages(config))
-        for host, config in configs.items()
+        for host, config in cluster.configs.items()
         if config["packages"]
     ]
-    # A package can bring files that the other steps change, so the nodes are read again.
-    install_tasks = ["install", "replan"] if install_steps else []
-    tasks = []
-    steps_before_replan = install_steps or _list_steps(cluster, lambda change: change["is_early"])
-    if "network" in pending:
-        steps_before_replan = [*_list_steps(cluster, lambda change: bool(change["guard"])), *steps_before_replan]
-        # The package archive may be reached by the new network only.
-        tasks = ["network", *install_tasks]
+    steps = _list_steps(cluster, lambda change: change["prerequisite"] != "last")
+    # The package archive may be reached by the new network only. Then the packages come after it.
+    if details["new_networks"]:
         install_steps = []
-        install_tasks = []
-    if any(config["early"] for config in configs.values()):
-        tasks += ["early", "replan"]
-    if any(config["apply"] for config in configs.values()):
-        tasks.append("apply")
-    if "network" in pending or "hostname" in pending:
-        tasks.append("facts")
-    if "last" in pending:
-        tasks.append("last")
-    states = {host: cluster.states[host] for host in configs}
-    if set(pending) - set(_WITHOUT_HEALTH_CHECK) or (not pending and health.find_fatal_problems(states)):
-        tasks.append("check_health")
-    changes = {host: config["changes"]["network"] for host, config in configs.items() if "network" in config["changes"]}
+    warnings = []
+    if not details["checks_health"]:
+        states = _select_states(cluster)
+        warnings = compare_clocks(states) if details["pending"] else health.find_problems(states, cluster.params)
     return Plan(
         install_steps=install_steps,
-        install_tasks=install_tasks,
-        package_steps=steps_before_replan,
-        steps=_drop_repeated(cluster, _list_steps(cluster, lambda _change: True), bool(install_steps)),
-        tasks=tasks,
-        details=Details(
-            pending=pending + (["repositories"] if _installs_repository(cluster) else []),
-            new_networks={host: change["guard"]["coming"] for host, change in changes.items()},
-            lacks_user_packages=any("packages" in config["install"] for config in configs.values()),
-        ),
-        warnings=[]
-        if "check_health" in tasks
-        else compare_clocks(states)
-        if tasks
-        else health.find_problems(states, cluster.params),
+        steps=_drop_repeated(cluster, steps, bool(install_steps)),
+        warnings=warnings,
         findings=find_risks(cluster),
         ends_with_health=False,
     )
+
+
+def list_first_steps(cluster: NodeCluster) -> list[Step]:
+    """Return the steps beside the packages after which the nodes are read again."""
+    installs = any(config["packages"] for config in cluster.configs.values())
+    return _list_steps(cluster, lambda change: bool(change["guard"]) or (change["is_early"] and not installs))
+
+
+def list_last_steps(cluster: NodeCluster) -> list[Step]:
+    """Return the steps that wait until the daemons have changed."""
+    return _list_steps(cluster, lambda change: change["prerequisite"] == "last")
+
+
+def _select_states(cluster: NodeCluster) -> health.States:
+    return {host: health.restrict(cluster.states[host], cluster.params[host]["scope"]) for host in cluster.configs}
 
 
 def _drop_repeated(cluster: NodeCluster, steps: list[Step], has_install_steps: bool) -> list[Step]:
@@ -100,12 +106,6 @@ def _explain_packages(config: Config) -> str:
     return ", or ".join(dict.fromkeys(reasons))
 
 
-def _installs_repository(cluster: NodeCluster) -> bool:
-    """Return whether a package such as epel-release is installed. It may bring the packages of the systems."""
-    names = [name for config in cluster.configs.values() for name in config["packages"]]
-    return any(re.search(r"\b(release|repos?|repository|keyring)\b", name) for name in names)
-
-
 def _list_steps(cluster: NodeCluster, is_included: Callable[[PlannedChange], bool]) -> list[Step]:
     return [
         Step(host, change["action"], shorten_reasons(change["reasons"]), change["clients"])
@@ -117,7 +117,7 @@ def _list_steps(cluster: NodeCluster, is_included: Callable[[PlannedChange], boo
     ]
 
 
-def list_packages(params: Params, config: Config, _validation: CommonValidation) -> list[PackageRequest]:
+def list_packages(params: Params, config: Config) -> list[PackageRequest]:
     """Return what the run installs on a node."""
     declared = [name for name in config["packages"] if name in params["packages"]]
     return [build_request((config["packages"], "node_package_names"), (declared, "node_packages"))]

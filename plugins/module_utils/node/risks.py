@@ -20,7 +20,10 @@ from .types import NodeCluster
 
 def find_risks(cluster: NodeCluster) -> list[Finding]:
     """Return findings that a plan only warns of."""
-    groups = {frozenset(params["members"]) for params in cluster.params.values()}
+    # The rules of a system name the faults that its members share.
+    groups = {
+        frozenset(cluster.params[host]["members"]) for host in cluster.members if not cluster.params[host]["clusters"]
+    }
     largest = sorted(sorted(group) for group in groups if not any(group < other for other in groups))
     shared = [finding for members in largest for finding in _check_members(cluster, members)]
     return [*shared, *_check_client_sources(cluster), *_check_qnetd(cluster)]

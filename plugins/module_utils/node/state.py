@@ -15,7 +15,6 @@ import socket
 import time
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from typing import TypedDict
 
 from ..host import listeners, network, packet_filter, systemd
 from ..host.files import read_text
@@ -24,12 +23,11 @@ from ..host.machine import list_update_timers, read_machine_id
 from ..host.packages import detect_os_family, find_missing
 from ..host.process import Run
 from ..host.selinux import has_selinux, read_path_aliases
-from ..pipeline.types import StateQuery
 from ..trust.commands import PATH
 from . import apply, host_firewall
 from .change import get_recorded
 from .prerequisites import clock, disks, kernel, managers, members, networks, selinux, updates
-from .types import Clock, Connection, Disk, Link, Needs, Params, Selinux, State
+from .types import Clock, Connection, Disk, Link, Needs, Selinux, State
 
 #: has the scripts of a network change that is not confirmed yet
 GUARD_DIR = "/var/lib/steadfast-network"
@@ -51,44 +49,8 @@ _FILES_AND_UNITS: dict[str, tuple[Iterable[str], Iterable[str]]] = {
 }
 
 
-class StateArguments(TypedDict):
-    """The arguments of the module node_info."""
-
-    #: prerequisite -> the names to look up for it
-    requested: dict[str, list[str]]
-
-
-def build_state_arguments(query: StateQuery[Params]) -> StateArguments:
-    """Name the prerequisites that the variables ask for. The node adds those of its record."""
-    params = query.params
-    if params is None:
-        return {"requested": {}}
-    requested = _list_needed_names([*params["needs"].values(), params["own_needs"]])
-    switches = {
-        "ssh": params["manage_ssh_trust"],
-        "network": params["networks"] or params["cluster_address"],
-        "updates": params["stagger_updates"],
-        "iscsi": params["sessions"],
-    }
-    requested.update({name: [] for name, is_on in switches.items() if is_on})
-    names = {
-        "disks": [disk["wwid"] for disk in params["shared_disks"]],
-        "host_names": _list_host_names(query, params) if params["manage_hosts"] is None else [],
-        "packages": params["packages"],
-        "services": list(params["services"]),
-        "time_servers": params["time_servers"],
-        "member_files": [entry["files"] for entry in params["member_ports"].values()],
-    }
-    return {"requested": {**requested, **{name: entries for name, entries in names.items() if entries}}}
-
-
-def _list_host_names(query: StateQuery[Params], params: Params) -> list[str]:
-    """A name in the variables of one member has to resolve on all."""
-    of_members = query.get_variable(query.host, "__node_needed_names") or ()
-    return sorted({*params["own_names"], *params["needed_names"], *of_members})
-
-
-def _list_needed_names(all_needs: Iterable[Needs]) -> dict[str, list[str]]:
+def list_needed_names(all_needs: Iterable[Needs]) -> dict[str, list[str]]:
+    """Return prerequisite -> the settings, programs or drivers that these needs name."""
     names: dict[str, list[str]] = {}
     for needs in all_needs:
         lists = {
@@ -102,10 +64,10 @@ def _list_needed_names(all_needs: Iterable[Needs]) -> dict[str, list[str]]:
 
 
 def read_state(run: Run, requested: Mapping[str, Sequence[str]]) -> State:
-    """Return the state of this node, without its problems. Raises HostError if its record is damaged."""
+    """Return the state of this node. Raises HostError if its record is damaged."""
     record = apply.read_record()
     names = {name: set(entries) for name, entries in requested.items()}
-    recorded_needs = _list_needed_names(record.get("needs", {}).get("wanted", {}).values())
+    recorded_needs = list_needed_names(record.get("needs", {}).get("wanted", {}).values())
     for name, entries in [*((name, entry["before"]) for name, entry in record.items()), *recorded_needs.items()]:
         names.setdefault(name, set()).update(entries)
     parts = [part for name, part in _FILES_AND_UNITS.items() if name in ("always", *names)]

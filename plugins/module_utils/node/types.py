@@ -59,7 +59,9 @@ class IdentityParams(TypedDict):
     name: str
     addresses: list[str]
     aliases: list[str]
-    #: the systems of this play
+    #: the prerequisites that this run may change; see scope.py
+    scope: list[str]
+    #: the system whose role runs; none for the role node
     systems: list[str]
     #: system -> its members
     clusters: dict[str, list[str]]
@@ -127,7 +129,7 @@ class PlainParams(CommonParams):
 
 
 class Params(PlainParams, IdentityParams, FirewallParams, NetworkParams, DiskParams, ServiceParams, NeedsParams):
-    """The checked variables of one host, and what the systems of the play need."""
+    """The checked variables of one host, and what its system needs."""
 
 
 class Link(TypedDict):
@@ -380,7 +382,7 @@ class Values(TypedDict):
     """What depends on other members."""
 
     wanted: Wanted
-    #: the prerequisites that are off in this play, and stay for another system
+    #: the prerequisites that this run leaves as they are
     kept: list[str]
     #: the addresses that this role gives to the other members
     peer_addresses: list[str]
@@ -425,7 +427,7 @@ class PlannedChange(TypedDict):
 class Config(TypedDict):
     """What has to change on a node."""
 
-    #: by prerequisite, in their order. ``last`` is the change of the firewall at the end of the play.
+    #: by prerequisite, in their order. ``last`` is the change of the firewall when the daemons have changed.
     changes: dict[str, PlannedChange]
     packages: list[str]
     #: the prerequisites of the task files install, early and apply

@@ -18,6 +18,7 @@ from .former_members import check_lost_access, has_former_trust
 from .outgoing import check_outgoing
 from .prerequisites import disks, hosts, members, networks, trust, updates
 from .prerequisites.managers import list_devices
+from .scope import CHORES, SETTINGS, does_chores
 from .types import Needs, Network, NodeCluster, Params, SshWanted, State, UpdatesWanted, Values, Wanted
 
 
@@ -30,9 +31,12 @@ def compute_values(cluster: NodeCluster) -> dict[str, Values]:
     errors: dict[str, list[str]] = {}
     for host in cluster.members:
         peers = _get_members(cluster, host)
-        errors[host] = _check_members_agree(cluster, host)
+        scope = cluster.params[host]["scope"]
+        errors[host] = _check_members_agree(cluster, host) if does_chores(scope) else []
         try:
-            wanted = _compute_wanted(cluster, host)
+            wanted = _compute_settings(cluster, host)
+            if does_chores(scope):
+                wanted.update(_compute_chores(cluster, host))
             host_probes, blocked = _list_probes(cluster, host)
         except ValidationError as error:
             errors[host] += error.messages
@@ -40,7 +44,10 @@ def compute_values(cluster: NodeCluster) -> dict[str, Values]:
         recorded_disks = [get_recorded(cluster.states[peer]).get("disks", {}).get("names", {}) for peer in peers]
         values[host] = {
             "wanted": wanted,
-            "kept": _list_kept(cluster.params[host], cluster.states[host]),
+            "kept": [
+                *(name for name in (*CHORES, *SETTINGS) if name not in scope),
+                *_list_kept(cluster.params[host], cluster.states[host]),
+            ],
             "peer_addresses": [
                 ip for peer, params in peers.items() if peer != host for ip in _list_declared_addresses(params)
             ],
@@ -52,25 +59,34 @@ def compute_values(cluster: NodeCluster) -> dict[str, Values]:
     return values
 
 
-def _compute_wanted(cluster: NodeCluster, host: str) -> Wanted:
+def _compute_settings(cluster: NodeCluster, host: str) -> Wanted:
     params = cluster.params[host]
     state = cluster.states[host]
-    wanted = _merge_needs(params, state)
-    if params["networks"]:
-        manager = networks.choose_manager(params["network_manager"], state)
-        wanted["network"] = {"manager": manager, "networks": params["networks"]}
-    if params["manage_hostname"]:
-        wanted["hostname"] = {"name": params["name"]}
-    if params["manage_hosts"] or (params["manage_hosts"] is None and _needs_hosts_file(cluster, host)):
+    wanted = _merge_needs(params, state) if "needs" in params["scope"] else {}
+    if "hosts" in params["scope"] and (
+        params["manage_hosts"] or (params["manage_hosts"] is None and _needs_hosts_file(cluster, host))
+    ):
         if not params["addresses"]:
             raise ValidationError(f"node_addresses: no address is known for {params['name']}. Set it for this host")
         peers = list(_get_members(cluster, host).values())
         wanted["hosts"] = {"rows": hosts.build_rows(state["files"].get(members.HOSTS, ""), peers)}
+    if "firewall" in params["scope"]:
+        closed = member_ports.choose_closed(cluster, host)
+        if closed or members.is_firewall_opened(params, state) or member_ports.keeps_closed_ports(params, state):
+            wanted["firewall"] = _compute_firewall(cluster, host, closed)
+    return wanted
+
+
+def _compute_chores(cluster: NodeCluster, host: str) -> Wanted:
+    params = cluster.params[host]
+    wanted: Wanted = {}
+    if params["networks"]:
+        manager = networks.choose_manager(params["network_manager"], cluster.states[host])
+        wanted["network"] = {"manager": manager, "networks": params["networks"]}
+    if params["manage_hostname"]:
+        wanted["hostname"] = {"name": params["name"]}
     if params["manage_ssh_trust"]:
         wanted["ssh"] = _compute_ssh_trust(cluster, host)
-    closed = member_ports.choose_closed(cluster, host)
-    if closed or members.is_firewall_opened(params, state) or member_ports.keeps_closed_ports(params, state):
-        wanted["firewall"] = _compute_firewall(cluster, host, closed)
     if params["sessions"]:
         wanted["iscsi"] = {"sessions": params["sessions"], "initiator": params["iscsi_initiator"]}
     if params["shared_disks"]:
@@ -136,10 +152,11 @@ def _list_sources(cluster: NodeCluster, host: str) -> list[str]:
     """Return the addresses that a node's packets come from. The list is the same before and after a network change."""
     declared = _list_declared_addresses(cluster.params[host])
     earlier = _list_ips(get_recorded(cluster.states[host]).get("network", {}).get("networks", []))
-    needs = _merge_needs(cluster.params[host], cluster.states[host]).get("needs", {})
+    needs = {**get_recorded(cluster.states[host]).get("needs", {}), **cluster.params[host]["needs"]}
+    needs = {system: entry for system, entry in needs.items() if system not in cluster.params[host]["ignored_systems"]}
     candidates = [
         *cluster.params[host]["firewall_addresses"],
-        *(ip for entry in needs.values() for ip in entry.get("addresses", ())),
+        *(ip for system in sorted(needs) for ip in needs[system].get("addresses", ())),
     ]
     return list(dict.fromkeys([address for address in candidates if address not in declared + earlier] + declared))
 
@@ -207,10 +224,18 @@ def _compute_ssh_trust(cluster: NodeCluster, host: str) -> SshWanted:
 
 def _compute_firewall(cluster: NodeCluster, host: str, closed: list[str]) -> FirewallWanted:
     params = cluster.params[host]
+    sources = _find_sources(cluster, host)
+    # A member of another cluster of this host is admitted by the run of that cluster.
+    others = {name for system, names in params["clusters"].items() if system not in params["systems"] for name in names}
+    others -= {name for system in params["systems"] for name in params["clusters"].get(system, ())}
+    others -= {*sources, *members.read_openings(cluster.states[host]).get("hosts", {})}
     return {
         "files": params["firewall_files"],
-        "openings": params["firewall_openings"],
-        "sources": _find_sources(cluster, host),
+        "openings": [
+            {**opening, "from": [source for source in opening["from"] if source not in others]}
+            for opening in params["firewall_openings"]
+        ],
+        "sources": sources,
         "systems": params["systems"],
         "owners": _find_owners(params, cluster.states[host]),
         "ignored": params["ignored_systems"],

@@ -33,31 +33,27 @@ class Turn:
     name: str
     #: Each host that takes part -> its arguments, which the task files read as ``cluster_turn``.
     hosts: Mapping[str, Arguments]
-    #: names of task files without ``.yml``
-    tasks: Sequence[str]
+    #: For a change with several kinds of turns. The task files read it as ``cluster_turn_kind``.
+    kind: str = ""
 
 
 @dataclass(frozen=True)
 class Plan:
-    """What a run does with a cluster.
-
-    Task files are named without ``.yml``. They are in the system's role, except for the shared ones that
-    ``docs/systems/cluster.md`` lists. All hosts go through ``install_tasks`` and then through ``tasks``, together.
-    """
+    """What a run does with a cluster. It is data: ``tasks/cluster.yml`` of the role chooses its tasks by it."""
 
     #: Tag install: what a running daemon does not notice. A later refusal names these steps as already done.
     install_steps: Sequence[Step] = ()
-    install_tasks: Sequence[str] = ()
-    #: What it takes to let the program test the new files: mostly its installation, and then a replan. It comes before
-    #: all other changes, also before those of the role node. A refusal in a replan names these steps as done.
+    #: Those of them that the program needs to test the new files, mostly its installation. They come first.
     package_steps: Sequence[Step] = ()
-    package_tasks: Sequence[str] = ()
     #: Tag config: all other steps, in their order.
     steps: Sequence[Step] = ()
-    tasks: Sequence[str] = ()
-    #: for the shared task file ``rolling``
+    #: for the shared task file rolling.yml
     turns: Sequence[Turn] = ()
-    #: for the system's own task files, which read it as ``__SYSTEM_plan.details``
+    #: whether there is work that no step names, such as a repair that is planned when its turn has come
+    has_unlisted_work: bool = False
+    #: whether a check had to wait for ports or names that this run sets. The cluster is read again after them.
+    awaits_settings: bool = False
+    #: for the system's own task files, which read it as ``__cluster_plan.details``
     details: Arguments = field(default_factory=dict)
     #: What gates object to. The steps are those for the case that the operator accepts all of it.
     findings: Sequence[Finding] = ()
@@ -77,10 +73,15 @@ class Plan:
 
     #: Only for a verb: what the operator has to agree to. Without ``ha_confirm`` the run prints the plan, and stops.
     consent: str = ""
-    #: Only for a verb: after ``tasks``, the nodes are read again, and the next plan gets this as ``Request.phase``.
+    #: Only for a verb: after its steps, the nodes are read again, and the next plan gets this as ``Request.phase``.
     next_phase: str = ""
     #: Only for a verb: printed at the end of the run. What is true now, and the command that comes next.
     outcome: str = ""
+
+    @property
+    def changes(self) -> bool:
+        """Whether there is something to do beside the installation."""
+        return bool(self.steps or self.turns or self.has_unlisted_work)
 
 
 def merge_steps(steps: Sequence[Step]) -> list[Step]:

@@ -115,10 +115,7 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     #: subsets of facts that the role's defaults use; they are gathered if the play has not done so
     facts: Sequence[str] = ()
     #: what a variable is that looks like a misspelt variable of the role
-    misspelt: Literal["error", "warning", "ignore"] = "warning"
-    #: Whether the plan needs all members. If not, ``Cluster.members`` are the hosts of the current batch, and
-    #: ``params`` and ``states`` also have their members from earlier plays.
-    needs_all_members: bool = True
+    misspelt: Literal["error", "warning"] = "warning"
 
     def __post_init__(self) -> None:
         """Add the verb that is the same for all systems."""

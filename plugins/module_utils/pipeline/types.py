@@ -24,7 +24,7 @@ Arguments = Mapping[str, object]
 
 #: What the daemon of a node needs in order to run the new files. ``write``: the daemon is left as it is.
 Action = Literal["none", "write", "reload", "restart", "start"]
-#: What the role node can provide.
+#: What may still come before a daemon is changed: a setting of this run, or a chore of the role node.
 Prerequisite = Literal[
     "network",
     "watchdog",
@@ -67,7 +67,7 @@ class DaemonState(CommonState):
 
 
 class Unmet(TypedDict):
-    """An error that the role node may still remove in this run, for example a missing interface."""
+    """An error that a pending prerequisite may still remove, for example a missing interface."""
 
     #: While one of these is pending, the error does not stop the run. It is checked again afterwards.
     prerequisites: list[Prerequisite]
@@ -186,7 +186,7 @@ class Cluster(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     #: Only for the step values: the system's inventory variables of all hosts outside of this run, without the prefix.
     #: Also ``group_names``, ``ansible_host`` and ``node_cluster_address``. Role defaults are not included.
     inventory: Mapping[str, Variables] = field(default_factory=dict)
-    #: What the role node has yet to do. Not empty in check mode, and when the plan is tried before that role's changes.
+    #: The settings that this run has yet to make. In check mode, also the chores that the role node has yet to do.
     pending_prerequisites: Sequence[str] = ()
     #: In check mode, earlier tasks of the play have not installed what they would.
     is_check_mode: bool = False

@@ -9,128 +9,26 @@ Ansible, and ``tests/unit/project/test_private_interfaces.py`` refuses them in o
 from __future__ import annotations
 
 import sys
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass, field, replace
 from typing import Any, Optional
 
 from ansible import constants, context
-from ansible.errors import AnsibleActionFail, AnsibleError
-from ansible.playbook.block import Block
-from ansible.playbook.helpers import load_list_of_blocks
-from ansible.playbook.role_include import IncludeRole
-from ansible.playbook.task import Task
+from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 from ansible.plugins.loader import callback_loader, connection_loader
 from ansible.release import __version__ as ansible_version
 from ansible.template import Templar
 from ansible.vars.clean import namespace_facts
 
-from ...module_utils.pipeline.types import Variables
-
 #: Before ansible-core 2.19, each string is a template unless it is marked, and output becomes a list or dictionary.
 TRUSTS_ALL_STRINGS = tuple(map(int, ansible_version.split(".")[:2])) < (2, 19)
-_COLLECTION = "steadfast.ha"
 
 
 class StopError(AnsibleActionFail):
     """A failure that is printed once. Since 2.19, Ansible prints others again, with an excerpt of our task file."""
 
     omit_exception_key = True
-
-
-@dataclass(frozen=True)
-class PlayEntry:
-    """A role of this collection in the play, or any other task."""
-
-    #: without the collection's name; '' for a task, and for a role with ``tasks_from``
-    role: str = ""
-    #: of a task, such as ``set_fact``
-    action: str = ""
-    #: what the play gives to this role alone, not templated
-    variables: Variables = field(default_factory=dict)
-    conditions: Sequence[object] = ()
-
-    def is_included(self, templar: Templar) -> bool:
-        """Return whether its ``when`` holds with the variables of the templar. Raises AnsibleError."""
-        if hasattr(templar, "evaluate_conditional"):
-            return all(map(templar.evaluate_conditional, self.conditions))
-        task = Task()  # before 2.19
-        task.when = list(self.conditions)
-        return bool(task.evaluate_conditional(templar, templar.available_variables))
-
-
-def list_entries(action: ActionBase) -> list[PlayEntry]:
-    """Return what the play runs, in order. Of the files that it includes, only the one that calls us is read."""
-    play = action._task.get_play()
-    caller = action._task
-    while caller and not (isinstance(caller, IncludeRole) and not _is_ours(caller._role)):
-        caller = caller._parent
-    includes = [task for task in _list_parents(caller) if isinstance(task, Task) and not task.statically_loaded]
-    entries: list[PlayEntry] = []
-    seen_roles: set[int] = set()
-    tasks = list(_flatten(play.compile()))
-    if includes:
-        data = load_yaml_file(action, caller.get_path().rpartition(":")[0])
-        manager = action._task.get_variable_manager()
-        blocks = load_list_of_blocks(data, play, None, caller._role, includes[0], False, manager, action._loader)
-        place = next((number for number, task in enumerate(tasks) if task._uuid == includes[-1]._uuid), len(tasks))
-        tasks[place : place + 1] = _flatten(blocks)
-    for task in tasks:
-        if isinstance(task, Block):
-            if id(task._role) not in seen_roles and False not in task.when:
-                entries.append(_describe_role(task, task._role.get_name(), task._role._from_files))
-            seen_roles.add(id(task._role))
-        elif isinstance(task, IncludeRole):
-            entries += _describe_include(task, action._templar)
-        elif not task.implicit:
-            entries.append(PlayEntry(action=task.action.rpartition(".")[2]))
-    return entries
-
-
-def _is_ours(role: Any) -> bool:
-    return bool(role and role.get_name().startswith(f"{_COLLECTION}."))
-
-
-def _list_parents(task: Any) -> list[Any]:
-    return [task._parent, *_list_parents(task._parent)] if task and task._parent else []
-
-
-def _flatten(tasks: Iterable[Any]) -> Iterator[Any]:
-    """Yield the tasks in all blocks. Of our own roles, yield the outermost blocks."""
-    for task in tasks:
-        if isinstance(task, Block) and not _is_ours(task._role):
-            yield from _flatten([*task.block, *task.always])
-        else:
-            yield task
-
-
-def _describe_role(task: Any, name: str, files: dict[str, str]) -> PlayEntry:
-    is_ours = name.startswith(f"{_COLLECTION}.") or ("." not in name and _COLLECTION in (task.collections or ()))
-    if not is_ours or files.get("tasks", "main") not in ("main", "main.yml"):
-        return PlayEntry(action="include_role")
-    roles = [*(task.get_dep_chain() or ()), *filter(None, [task._role])]
-    scopes = [*(role.vars for role in roles), task.get_vars(), *(role.get_role_params() for role in roles)]
-    variables = {variable: value for scope in scopes for variable, value in scope.items()}
-    return PlayEntry(name.rpartition(".")[2], variables=variables, conditions=task.when)
-
-
-def _describe_include(task: Any, templar: Templar) -> list[PlayEntry]:
-    """Return an entry for each item of the loop of an ``include_role``."""
-    task_variables = templar.available_variables
-    loop_variable = task.loop_control.loop_var if task.loop_control else "item"
-    entries = []
-    try:
-        templar.available_variables = {**task_variables, **task.get_vars()}
-        for scope in [{loop_variable: item} for item in templar.template(task.loop)] if task.loop else [{}]:
-            templar.available_variables = {**templar.available_variables, **scope}
-            entry = _describe_role(task, str(templar.template(task._role_name)), task._from_files)
-            entries.append(replace(entry, variables={**entry.variables, **scope}))
-    except (AnsibleError, TypeError):  # A later task may set the name or the list.
-        return [PlayEntry(action="include_role")]
-    finally:
-        templar.available_variables = task_variables
-    return entries
 
 
 def load_yaml_file(action: ActionBase, path: str) -> Any:

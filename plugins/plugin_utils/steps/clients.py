@@ -4,8 +4,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Optional
+from collections.abc import Callable, Mapping, Sequence
+from typing import Optional, Union
 
 from ansible.errors import AnsibleActionFail
 
@@ -16,34 +16,34 @@ from ...module_utils.pipeline.errors import ValidationError
 from ...module_utils.pipeline.types import CommonState
 from ...module_utils.pipeline.variables.clients import parse_client_ports
 from ..variables.resolve import to_builtin
-from .results import list_hosts, read_results
+from .cluster import collect_others
+from .results import ClientResult, FilesResult
 from .step import StepAction
 
+#: Returns the states of those of these hosts that have one.
+ReadStates = Callable[[Sequence[str]], Mapping[str, CommonState]]
 
-def list_endpoints(action: StepAction, state_variable: str, client: str) -> list[Endpoint]:
+
+def _list_endpoints(action: StepAction, read_states: ReadStates, client: str) -> list[Endpoint]:
     """Return what a host has to ask as a client."""
-    if not (action.system.list_offers or action.system.list_client_ports):
-        return []
     try:
         declared = _read_client_ports(action)
     except ValidationError:
         return []  # The step that judges the answers reports it, once.
+    hosts = [*action.hosts, *collect_others(action)]
     if action.system.list_offers:
-        states = to_builtin(read_results(action, state_variable))
-        return clients.list_endpoints(client, _list_offers(action, states), declared)
-    ports = node_ports.read_preceding_ports(
-        client,
-        list_hosts(action),
-        lambda host: _list_ports(action, to_builtin(read_results(action, state_variable, [host]))),
-    )
+        return clients.list_endpoints(client, _list_offers(action, read_states(hosts)), declared)
+    ports = node_ports.read_preceding_ports(client, hosts, lambda host: _list_ports(action, read_states([host])))
     return node_ports.list_endpoints(client, ports, declared)
 
 
-def ask_services(action: StepAction, state_variable: str) -> list[Answer]:
+def ask_services(action: StepAction, read_states: ReadStates) -> list[Answer]:
     """Return what this host gets as a client. No module runs if it has nothing to ask."""
+    if not (action.system.list_offers or action.system.list_client_ports):
+        return []
     # The first host asks for the members that are not in the batch.
-    hosts = [action.host, *action.others] if action.others and action.host == list_hosts(action)[0] else [action.host]
-    endpoints = [endpoint for host in hosts for endpoint in list_endpoints(action, state_variable, host)]
+    hosts = [action.host, *action.others] if action.host == action.hosts[0] else [action.host]
+    endpoints = [endpoint for host in hosts for endpoint in _list_endpoints(action, read_states, host)]
     if not endpoints:
         return []
     result = action.run_module("steadfast.ha.cluster_client", {"endpoints": endpoints})
@@ -53,18 +53,20 @@ def ask_services(action: StepAction, state_variable: str) -> list[Answer]:
     return answers
 
 
-def collect_clients(action: StepAction, states: Mapping[str, CommonState], answers_variable: str) -> Optional[Clients]:
-    """Return the ``answers`` that the hosts have registered. Raises ValidationError if ``ha_client_ports`` is wrong."""
+def collect_clients(
+    action: StepAction, states: Mapping[str, CommonState], results: Mapping[str, Union[ClientResult, FilesResult]]
+) -> Optional[Clients]:
+    """Return the answers in the results of the hosts. Raises ValidationError if ``ha_client_ports`` is wrong."""
     if not (action.system.list_offers or action.system.list_client_ports):
         return None
-    answers = {host: result["answers"] for host, result in read_results(action, answers_variable).items()}
+    answers = {host: to_builtin(result["answers"]) for host, result in results.items() if "answers" in result}
     answers.update(dict.fromkeys(action.others, next(iter(answers.values()), [])))
     return Clients(_read_client_ports(action), answers, _list_offers(action, states), _list_ports(action, states))
 
 
 def _read_client_ports(action: StepAction) -> clients.Declared:
     """Return the entries of ``ha_client_ports``. Raises ValidationError."""
-    return parse_client_ports(to_builtin(action._templar.template(action.task_vars.get(clients.VARIABLE))))
+    return parse_client_ports(action.read_variable(clients.VARIABLE))
 
 
 def _list_offers(action: StepAction, states: Mapping[str, CommonState]) -> clients.Offers:

@@ -11,7 +11,7 @@ from ...module_utils.pipeline.inventory.clusters import ROLES
 from ...module_utils.pipeline.inventory.other_clusters import OtherCluster, find_other_clusters
 from ..runtime.ansible_internals import hide_extra_variables
 from ..runtime.inventory import open_inventory
-from .results import read_results
+from .cluster import collect_hosts
 from .step import StepAction
 
 
@@ -21,8 +21,8 @@ def read_other_clusters(action: StepAction, members: Sequence[str], former: Sequ
         return {}
     system = action.system.name
     _check_not_left_out(action, former)
-    variables = [result["variables"] for result in read_results(action, f"__{system}_params").values()]
-    own_groups = [entry[f"{role}_group"] for role in ROLES[system] for entry in variables]
+    variables = [result["variables"] for result in collect_hosts(action).values()]
+    own_groups = [str(entry[f"{role}_group"]) for role in ROLES[system] for entry in variables]
     # With -e, all hosts of the inventory would seem to name this cluster.
     with hide_extra_variables(action, [f"{role}_{name}" for role in ROLES[system] for name in ("group", "members")]):
         return find_other_clusters(open_inventory(action.task_vars), system, own_groups, members, former)

@@ -10,38 +10,34 @@ from ...module_utils.catalogue.output import format_findings
 from ...module_utils.pipeline.errors import ValidationError, format_list, group_by_message, raise_errors
 from ...module_utils.pipeline.inventory.members import format_whole_cluster_advice
 from ...module_utils.pipeline.planning.assessment import verify_cluster
-from . import prerequisites
 from .clients import collect_clients
-from .results import collect_cluster, read_results
+from .cluster import collect_cluster
+from .results import FILES, VALUES
 from .step import StepAction
 
 
 def check_batch(action: StepAction) -> str:
     """Return the outcome of the run. Raises ValidationError if a host of the batch needs a change."""
     name = action.system.name
-    cluster = collect_cluster(action, f"__{name}_state")
+    cluster = collect_cluster(action)
     hosts = [host for host in cluster.states if host not in action.others]
     unread = [host for host in action.others if host not in cluster.states]
     left_out = f"--limit, serial, a condition or a failure leaves out {', '.join(action.others)}"
     notice = f"The whole {name} cluster was not checked: {left_out}."
-    pending = []
-    if prerequisites.is_dry_run(action.task_vars):
-        results = read_results(action, "__node_validation", hosts)
-        pending += [host for host, result in results.items() if result["validation"]["is_pending"]]
-    errors = list(action.task_vars[f"__{name}_values"]["errors"])
-    errors += group_by_message(
-        {host: entry["errors"] for host, entry in read_results(action, f"__{name}_render").items()}
-    )
+    files = FILES.collect(action.task_vars, hosts)
+    errors = list(VALUES.get(action.task_vars)["errors"])
+    errors += group_by_message({host: result["errors"] for host, result in files.items()})
     is_built = all(cluster.states[host]["running"] for host in hosts)
-    if errors and unread and is_built and not (pending or action.is_own_playbook):
+    if errors and unread and is_built and not action.is_own_playbook:
         outcome = f"Nothing was changed or compared, because {', '.join(unread)} cannot be read. {notice}"
         outcome += f" It may have no standby now: run steadfast.ha.{name}_verify."
         Display().warning(outcome)
         return outcome
     if errors:
         raise ValidationError(*errors, f"{left_out}. {format_whole_cluster_advice(name)}")
-    validations = {host: result["validation"] for host, result in read_results(action, f"__{name}_validation").items()}
-    pending += [host for host, validation in validations.items() if validation["is_pending"] and host not in pending]
+    validations = {host: result["validation"] for host, result in files.items()}
+    settings = {host: result["node"]["validation"] for host, result in files.items() if "node" in result}
+    pending = [host for host in files if validations[host]["is_pending"] or settings.get(host, {}).get("is_pending")]
     if pending:
         reason = f"{', '.join(pending)}: a change is needed, and that takes all members. But {left_out}"
         raise ValidationError(
@@ -51,7 +47,7 @@ def check_batch(action: StepAction) -> str:
             format_whole_cluster_advice(name),
         )
     raise_errors(group_by_message({host: validation["errors"] for host, validation in validations.items()}))
-    clients = collect_clients(action, cluster.states, f"__{name}_validation")
+    clients = collect_clients(action, cluster.states, files)
     problems = format_findings(verify_cluster(action.system, cluster, clients, is_strict=False).errors)
     if problems and action.is_own_playbook:
         raise ValidationError(f"The {name} cluster is not healthy", *problems)

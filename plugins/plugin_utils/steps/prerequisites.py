@@ -1,145 +1,141 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the pipeline of a system has to know about the role node in the same play."""
+"""The steps for the prerequisites of a node. The role of a system runs them for its settings, and node for chores."""
 
 from __future__ import annotations
 
-import math
-from collections.abc import Sequence
-from typing import Any, get_args
+import dataclasses
+import time
+from collections.abc import Mapping, Sequence
+from pathlib import Path
 
-from ...module_utils.catalogue.facts import Machine, Member
-from ...module_utils.node.member_ports import judge_exposure
-from ...module_utils.node.plan import Details
-from ...module_utils.node.prerequisites.networks import predict_interfaces
-from ...module_utils.pipeline.inventory.clusters import list_clusters
-from ...module_utils.pipeline.operations.maintenance import Members
-from ...module_utils.pipeline.types import AnyCluster, Prerequisite, Variables
-from ..runtime.ansible_internals import get_play_id
-from ..runtime.inventory import open_inventory
-from ..variables.resolve import to_builtin
-from .results import read_results
-from .step import StepAction
+from ansible.errors import AnsibleActionFail
 
+from ...module_utils.catalogue.finding import Finding
+from ...module_utils.node.config import render_config
+from ...module_utils.node.params import PlayInput, parse_params
+from ...module_utils.node.plan import list_packages
+from ...module_utils.node.request import list_requested
+from ...module_utils.node.types import NodeCluster, State
+from ...module_utils.pipeline.errors import raise_errors
+from ...module_utils.pipeline.types import Cluster, CommonValidation, Host, HostInput, Variables
+from ..runtime.ansible_internals import get_raw_variables, load_yaml_file
+from ..variables.acceptance import check_removed_switches
+from ..variables.distributions import check_family, list_distribution_options
+from ..variables.resolve import ROLES, load_options, resolve_variables, to_builtin
+from .checks import NodeChecker
+from .results import FILES, HOST, MEMBER, VALUES, NodeFiles, NodeResult
+from .step import StepAction, explain_failure
 
-def is_dry_run(task_vars: Variables) -> bool:
-    """Return whether the role node runs the system up to its plan, to find refusals before the first change."""
-    return bool(task_vars.get("__node_is_checking"))
-
-
-def _get_node_plan(action: StepAction) -> Variables:
-    return {} if action.system.name == "node" else action.task_vars.get("__node_plan") or {}
-
-
-def _is_applied(action: StepAction) -> bool:
-    """Return whether the role node has carried out its plan."""
-    return not is_dry_run(action.task_vars) and not action._task.check_mode and "config" in action.selected_tags
+#: the subsets of facts that the defaults of the ``node_*`` variables use
+FACTS = ("distribution", "network", "platform")
+_ROLE = ROLES / "node"
 
 
-def _get_pending(action: StepAction) -> Details:
-    nothing: Details = {"pending": [], "new_networks": {}, "lacks_user_packages": False}
-    return nothing if _is_applied(action) else to_builtin(_get_node_plan(action).get("details", nothing))
+def add_node_defaults(action: StepAction) -> None:
+    """Let the ``node_*`` variables work without the role node."""
+    defaults, variables = (load_yaml_file(action, str(_ROLE / name / "main.yml")) for name in ("defaults", "vars"))
+    action.add_defaults({**defaults, **variables})
 
 
-def list_pending(action: StepAction) -> list[str]:
-    """Return the prerequisites that may still be provided before the system is changed."""
-    if action.system.name == "node":
-        # It installs its own packages after a change of the network.
-        configs = [result["config"] for result in read_results(action, "__node_render").values()]
-        return ["network"] if any("network" in config["changes"] for config in configs) else []
-    if is_dry_run(action.task_vars) and _has_tasks_between(action):
-        return list(get_args(Prerequisite))
-    return _get_pending(action)["pending"]
+def resolve_node_variables(action: StepAction) -> Variables:
+    """Return the ``node_*`` variables by their full names. Raises ValidationError."""
+    check_family(action.task_vars["ansible_facts"])
+    raise_errors(check_removed_switches(["node"], action.task_vars, action._templar.template))
+    options = {**list_distribution_options(["node"]), **load_options(["node"])}
+    return resolve_variables(options, action.task_vars, action._templar.template)
 
 
-def can_install_first(action: StepAction) -> bool:
-    """Return whether a dry run may install the system's packages, so that the program tests the files before a change.
-
-    The program may need ``node_packages``, such as a repository or Java, or what other roles do before.
-    """
-    return not (action._task.check_mode or _get_pending(action)["lacks_user_packages"] or _has_tasks_between(action))
-
-
-def _has_tasks_between(action: StepAction) -> bool:
-    """Return whether other tasks run between node and this system. They may provide anything that is missing now."""
-    return bool(action.task_vars.get("__node_has_tasks_between"))
-
-
-def list_touched_clusters(action: StepAction, nodes: AnyCluster) -> list[Members]:
-    """Return the clusters of the hosts that the role node is going to change, each with its hosts in this run."""
-    changing = {host for host, validation in nodes.validations.items() if validation["is_pending"]}
-    return [
-        Members(system=cluster.system, hosts=[host for host in cluster.nodes if host in nodes.members])
-        for cluster in list_clusters(open_inventory(action.task_vars))
-        if not changing.isdisjoint(cluster.nodes)
-    ]
+def describe_play(action: StepAction, scope: Sequence[str]) -> PlayInput:
+    """Return the input of a role that has no needs of its own."""
+    inventory = get_raw_variables(action.task_vars["hostvars"], action.host)
+    return PlayInput(
+        scope=list(scope),
+        needs={},
+        clusters=to_builtin(MEMBER.get(action.task_vars)["clusters"]),
+        # A playbook of the collection may need more ports, as for qnetd.
+        openings=action.read_variable("__node_openings_of_play", []),
+        owners={},
+        cluster_names=action.read_variable("__node_cluster_names", {}),
+        play_variables=[name for name in ("sysctl", "firewall_openings") if f"node_{name}" not in inventory],
+        is_limited=bool(action.task_vars.get("ansible_limit")),
+        client_ports=action.read_variable("ha_client_ports"),
+    )
 
 
-def writes_hosts_file(action: StepAction) -> bool:
-    """Return whether the role node keeps the members in /etc/hosts on any host."""
-    values = action.task_vars.get("__node_values", {}).get("by_host", {})
-    return any("hosts" in entry["wanted"] for entry in values.values())
+def read_node(action: StepAction, variables: Variables, play: PlayInput) -> NodeResult:
+    """Check the variables, and read the node. Raises ValidationError and AnsibleActionFail."""
+    unprefixed = {name.removeprefix("node_"): value for name, value in variables.items()}
+    host_input = HostInput(
+        variables={**unprefixed, "host": action.host, "play": play},
+        group_names=[],
+        read_node_file=lambda _path: b"",
+        read_local_file=lambda name: Path(_ROLE, "files", name).read_bytes(),
+    )
+    params = parse_params(host_input)
+    requested = list_requested(params, action.stage["names"] if action.stage else ())
+    return NodeResult(variables=variables, params=params, state=read_node_state(action, requested))
 
 
-def predict_state(action: StepAction, host: str, state: Any) -> Any:
-    """Return a system's state with the interfaces that the role node is going to configure."""
-    networks = _get_pending(action)["new_networks"].get(host)
-    if networks is None:
-        return state
-    interfaces, default_interface = predict_interfaces(state.get("interfaces") or {}, networks)
-    return {
-        **state,
-        "interfaces": interfaces,
-        **({"default_interface": default_interface} if default_interface else {}),
-    }
+def read_node_state(action: StepAction, requested: Mapping[str, Sequence[str]]) -> State:
+    """Run the module node_info. Raises AnsibleActionFail."""
+    started = time.time()
+    result = action.run_module("steadfast.ha.node_info", {"requested": requested})
+    if result.get("failed"):
+        raise AnsibleActionFail(explain_failure(result))
+    state: State = to_builtin(result)
+    # With this, the clocks of the nodes can be compared.
+    state["read_between"] = [started, time.time()]
+    return state
 
 
-def check_role_in_play(action: StepAction) -> list[str]:
-    """Return a warning if the system needs settings from the role node, and that role does not see the system."""
-    name = action.system.name
-    results = read_results(action, "__node_needs").values()
-    if name == "node" or any(name in result["play"]["needs"] for result in results):
-        return []
-    if action.task_vars.get("__node_membership", {}).get("play") == get_play_id(action):
-        return [
-            f"steadfast.ha.node could not see that {name} follows, so it has not opened its ports or made its "
-            "settings. Name both roles in one file, after the tasks that set their variables and conditions"
-        ]
-    needs = to_builtin(action._templar.template(action.task_vars.get(f"__{name}_needs", {})))
-    settings = [
-        setting
-        for setting, value in needs.items()
-        if value and setting not in ("addresses", "firewall", "names", "own_name")
-    ]
-    if not settings:
-        return []
-    return [
-        f"{name} needs settings that this play does not make: {', '.join(settings)}. "
-        f"List steadfast.ha.node and then steadfast.ha.{name} in this play, or make these settings yourself"
-    ]
+def collect_nodes(action: StepAction) -> NodeCluster:
+    """Return the hosts of this task. Params and states also have their members that earlier plays have read."""
+    results = HOST.collect(action.own_vars, action.hosts)
+    batch = {host: result["node"] for host, result in results.items() if "node" in result}
+    others = {member for node in batch.values() for member in node["params"]["members"]} - set(batch)
+    earlier = HOST.collect(action.own_vars, sorted(others))
+    nodes = {**{host: result["node"] for host, result in earlier.items() if "node" in result}, **batch}
+    params = {host: to_builtin(node["params"]) for host, node in nodes.items()}
+    return Cluster(list(batch), params, {host: to_builtin(node["state"]) for host, node in nodes.items()})
 
 
-def predict_machine(action: StepAction, host: str, machine: Machine, members: Sequence[Member[Any, Any]]) -> Machine:
-    """Return a machine as the role node is going to leave it. What cannot be predicted is left out, as not known."""
-    pending = set(list_pending(action))
-    predicted = machine.copy()
-    predicted["interfaces"] = predict_state(action, host, machine)["interfaces"]
-    if not pending.isdisjoint(["network", "hostname", "hosts"]):
-        predicted["addresses"] = {}
-    if not pending.isdisjoint(["network", "firewall", "last"]):
-        predicted["closed_ports"] = {}
-    if "sysctl" in pending:
-        predicted["sysctl"] = {}
-    if "updates" in pending:
-        predicted["update_time"] = ""
-    if "time" in pending:
-        predicted["clock"] = [math.inf, -math.inf]
-    state = read_results(action, "__node_state", [host]).get(host)
-    config = read_results(action, "__node_render", [host]).get(host, {}).get("config")
-    if state and config:
-        predicted["exposures"] = {
-            f"{exposure['rule']} {exposure['port']}": judge_exposure(exposure, to_builtin(state), config)
-            for member in members
-            for exposure in member.exposures
-        }
-    return predicted
+def render_node(action: StepAction, checker: NodeChecker) -> NodeFiles:
+    """Return the changes of this node, and what its tests say about them. Raises ValidationError."""
+    node: NodeResult = to_builtin(HOST.get(action.task_vars)["node"])
+    values = to_builtin(VALUES.get(action.task_vars)["node"][action.host])
+    config = render_config(Host(node["params"], node["state"], values))
+    validation = CommonValidation(
+        errors=[],
+        findings=list(config["findings"]),
+        unmet=[],
+        warnings=[],
+        is_pending=bool(config["changes"]),
+        diffs=config["diffs"],
+    )
+    installs_tool = "firewall" in config["changes"]
+    if config["probes"] or installs_tool:
+        tested = checker.run("node_probe", host=action.host, probes=config["probes"], installs_tool=installs_tool)
+        validation["errors"] += tested["errors"]
+        validation["findings"] += tested["findings"]
+    checker.check_packages(list_packages(node["params"], config), validation)
+    return NodeFiles(config=config, validation=validation)
+
+
+def collect_node_changes(action: StepAction) -> NodeCluster:
+    """Return ``collect_nodes`` with the results of all steps before the plan."""
+    results = FILES.collect(action.own_vars, action.hosts)
+    files = {host: to_builtin(result["node"]) for host, result in results.items() if "node" in result}
+    nodes = collect_nodes(action)
+    return dataclasses.replace(
+        nodes,
+        members=[host for host in nodes.members if host in files],
+        values=to_builtin(VALUES.get(action.own_vars).get("node", {})),
+        configs={host: entry["config"] for host, entry in files.items()},
+        validations={host: entry["validation"] for host, entry in files.items()},
+    )
+
+
+def list_gate_findings(nodes: NodeCluster) -> list[Finding]:
+    """Return what the gates have found in the changes of single nodes."""
+    return [Finding(**data) for validation in nodes.validations.values() for data in validation["findings"]]

@@ -1,115 +1,264 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Collects what the hosts of a play have registered, for the steps that see the whole cluster."""
+"""What the steps hand on, and the variables under which the task files register it."""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping
-from typing import Optional
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any, Generic, Literal, Optional, TypedDict, TypeVar, cast
 
-from ...module_utils.pipeline.errors import group_by_message, raise_errors
-from ...module_utils.pipeline.inventory.members import check_all_present
-from ...module_utils.pipeline.types import AnyCluster, Cluster, Variables
-from ...module_utils.pipeline.variables.addresses import strip_prefixes
+from ...module_utils.catalogue.facts import Machine
+from ...module_utils.catalogue.finding import FindingData
+from ...module_utils.host.availability import PackageRequest
+from ...module_utils.host.client import Answer
+from ...module_utils.node import plan as node_plan
+from ...module_utils.node import types as node_types
+from ...module_utils.pipeline.inventory.scopes import Membership
+from ...module_utils.pipeline.operations.verbs import VerbResult
+from ...module_utils.pipeline.planning.baseline import Baseline
+from ...module_utils.pipeline.render.templates import RenderedFile
+from ...module_utils.pipeline.types import Arguments, CommonValidation, Variables
 from ..runtime.ansible_internals import get_raw_variables
-from ..runtime.no_log import Result
-from ..variables.resolve import to_builtin
-from .step import StepAction
 
-#: What the inventory may say about the address of a host that is down.
-_ADDRESS_VARIABLES = ("ansible_host", "node_cluster_address")
+_ResultT = TypeVar("_ResultT")
 
 
-def list_role_hosts(action: StepAction) -> list[str]:
-    """Return the hosts that have entered the role together. A condition may have left some of the batch out."""
-    variable = f"__{action.system.name}_membership"
-    task = action.task_vars[variable]["task"]
-    hostvars = action.task_vars["hostvars"]
-    batch = map(str, action.task_vars["ansible_play_batch"])
-    return [host for host in batch if get_raw_variables(hostvars, host).get(variable, {}).get("task") == task]
+class TaskResult(TypedDict, total=False):
+    """What any step may return. In the types below, ``Any`` stands for a type of the system."""
+
+    skipped: bool
+    changed: bool
+    #: why the step has no result; the plan shows the errors of all steps
+    errors: list[str]
+    ansible_facts: object
+    _ansible_no_log: bool
 
 
-def list_hosts(action: StepAction) -> list[str]:
-    """Return the hosts that run this task together, and then the other members that were read for them."""
-    if not action.stage:
-        return list_role_hosts(action)
-    batch = set(action.task_vars["ansible_play_batch"])
-    return [*(host for host in action.stage["hosts"] if host in batch), *action.read_others("state")]
+class MemberResult(TaskResult, total=False):
+    """The first task of a role, on each host."""
+
+    system: str
+    #: equal on the hosts that run the role together
+    task: str
+    play: str
+    #: those of install, config and verify that the run includes
+    tags: list[str]
+    #: whether the user has asked for any_errors_fatal
+    is_fatal: bool
+    #: why the keywords of the play would give a wrong plan, or ''
+    keyword_error: str
+    membership: Membership
+    #: system -> the last membership of this host in this play
+    earlier: dict[str, Membership]
+    #: system -> the members, for each cluster of this host
+    clusters: dict[str, list[str]]
+    #: the default of ``node_members``
+    node_members: list[str]
+    #: the host names by which the system finds members
+    names: list[str]
 
 
-def read_results(action: StepAction, variable: str, hosts: Optional[Iterable[str]] = None) -> dict[str, Result]:
-    """Return host -> registered result, for the hosts on which that task has succeeded. The default is the batch."""
-    hostvars = action.task_vars["hostvars"]
-    hosts = list_hosts(action) if hosts is None else hosts
-    # A result has no templates. Searching it for them takes long in a large cluster.
-    results = {str(host): get_raw_variables(hostvars, host).get(variable) for host in hosts if host in hostvars}
-    # What an earlier batch has registered for the other members is out of date.
-    of_others = action.read_others(variable.removeprefix(f"__{action.system.name}_"))
-    results.update({host: of_others.get(host) for host in action.others if host in results})
-    return {
-        host: to_builtin(result)
-        for host, result in results.items()
-        if result and not any(result.get(key) for key in ("failed", "skipped", "unreachable"))
-    }
+class Stage(TypedDict):
+    """``__cluster_stage``: the work on one cluster."""
+
+    #: equal for the stages of one cluster in one run of a role
+    id: str
+    system: str
+    #: for headings: the system, and the group if the play has several
+    title: str
+    hosts: list[str]
+    #: The members that --limit, serial or a condition leaves out. If there are any, the run only compares.
+    others: list[str]
+    #: see ``MemberResult``
+    is_fatal: bool
+    names: list[str]
+    #: why the role cannot work with these hosts, or ''
+    error: str
+    is_verifying: bool
+    needs_lock: bool
 
 
-def raise_host_errors(results: Mapping[str, Result]) -> None:
-    """Raise ValidationError if a result has ``errors``. Equal messages of several hosts are shown once."""
-    raise_errors(group_by_message({host: result["errors"] for host, result in results.items()}))
+class ScopesResult(TaskResult, total=False):
+    """Once for a run of a role."""
+
+    stages: list[Stage]
+    #: random. With it, the nodes make digests of secrets that can be compared within this run only.
+    salt: str
 
 
-def collect_cluster(action: StepAction, state_variable: str) -> AnyCluster:
-    """Return the cluster with params and states.
+class NodeResult(TypedDict):
+    """The ``node_*`` variables of a host, and the state of its prerequisites."""
 
-    Raises ValidationError if a host has invalid variables, or if a member is missing without being declared absent.
-    """
-    name = action.system.name
-    if not action.system.needs_all_members:
-        return _collect_batch(action, state_variable)
-    results = read_results(action, f"__{name}_params")
-    raise_host_errors(results)
-    states = read_results(action, state_variable)
-    params = {host: result["params"] for host, result in results.items() if host in states}
-    members = results[action.host]["params"]["members"]
-    if action.others:
-        unread = [host for host in action.others if host not in params]
-        # In the order of a run with all members, which may decide who coordinates.
-        params = {host: params[host] for host in dict.fromkeys([*members, *params]) if host in params}
-        for host_params in params.values():
-            host_params["absent_members"] += unread
-    # If the members are in several inventory groups, each group may name its own absent ones.
-    absent = [member for host_params in params.values() for member in host_params["absent_members"]]
-    if not action.request.verb or action.system.verbs[action.request.verb].needs_all_members:
-        raise_errors(check_all_present(name, members, absent, list(params)))
-    return Cluster(members, params, {host: states[host] for host in params}, request=action.request)
+    variables: Variables
+    params: node_types.Params
+    state: node_types.State
 
 
-def _collect_batch(action: StepAction, state_variable: str) -> AnyCluster:
-    """Return the hosts of this batch, and those of their members that earlier plays or batches have read."""
-    variable = f"__{action.system.name}_params"
-    batch = read_results(action, variable)
-    raise_host_errors(batch)
-    others = {member for result in batch.values() for member in result["params"]["members"]} - set(batch)
-    results = {**read_results(action, variable, sorted(others)), **batch}
-    states = read_results(action, state_variable, results)
-    params = {host: result["params"] for host, result in results.items() if host in states and not result["errors"]}
-    return Cluster([host for host in batch if host in params], params, {host: states[host] for host in params})
+class HostResult(TaskResult, total=False):
+    """The steps params and state, on each host."""
+
+    #: by their full names
+    variables: Variables
+    params: Any
+    state: Any
+    #: only in a run that makes settings or does chores
+    node: NodeResult
 
 
-def read_inventory(action: StepAction, excluded: Collection[str]) -> dict[str, Variables]:
-    """Return ``Cluster.inventory``: the system's variables of all hosts except those ``excluded``."""
-    hostvars = action.task_vars["hostvars"]
-    prefix = f"{action.system.name}_"
-    inventory: dict[str, Variables] = {}
-    for host in hostvars:
-        if host in excluded:
-            continue
-        host_variables = hostvars[host]
-        variables = {"group_names": to_builtin(host_variables.get("group_names", []))}
-        for name in [name for name in host_variables if name.startswith(prefix) or name in _ADDRESS_VARIABLES]:
-            try:
-                variables[name.removeprefix(prefix)] = strip_prefixes(name, to_builtin(host_variables[name]))
-            except Exception:  # noqa: S112 - it may need facts or results that this host lacks
-                continue
-        inventory[str(host)] = variables
-    return inventory
+class ValuesResult(TaskResult, total=False):
+    """The step values, once."""
+
+    by_host: Mapping[str, Any]
+    node: Mapping[str, node_types.Values]
+
+
+class NodeFiles(TypedDict):
+    """What changes on a node beside its system."""
+
+    config: node_types.Config
+    validation: CommonValidation
+
+
+class FilesResult(TaskResult, total=False):
+    """The steps render and validate, on each host."""
+
+    config: Any
+    secrets: list[str]
+    #: those from a template of the user
+    units: Sequence[RenderedFile]
+    validation: Any
+    #: programs that a user's unit names and the node lacks; an error unless the run may still install them
+    missing_programs: list[str]
+    #: the requests that the package manager has granted with fresh lists
+    available_packages: list[PackageRequest]
+    #: the host as its rendered files would find it, or None if they are those that it has
+    machine: Optional[Machine]
+    #: what the node gets as a client. So a run with nothing to do needs no further task to see that it is served.
+    answers: list[Answer]
+    node: NodeFiles
+
+
+class PlanResult(TaskResult, total=False):
+    """The step plan, once. The task files choose their tasks by it."""
+
+    #: the refusal, or ''
+    error: str
+    hosts: list[str]
+    #: The variable ansible_check_mode does not show the keyword check_mode.
+    is_check_mode: bool
+    #: whether a change begins that the nodes have not recorded yet. In check mode: whether one would.
+    has_steps: bool
+    installs: bool
+    #: whether the files are tested again after the packages, and after the settings
+    retests_after_packages: bool
+    retests_after_settings: bool
+    #: whether ports, kernel settings or the like change
+    prepares: bool
+    changes: bool
+    #: whether the firewall has a last change, when the daemons have changed
+    closes_firewall: bool
+    #: whether the run ends with the health check
+    checks: bool
+    #: see ``Plan``
+    details: Arguments
+    turns: Sequence[Arguments]
+    expected: Mapping[str, Arguments]
+    next_phase: str
+    outcome: str
+    node: node_plan.Details
+    #: only for the role node: the clusters to lock
+    clusters: Sequence[object]
+    baseline: Baseline
+    #: host -> what the system brings to it, for an uninstall
+    footprints: Mapping[str, object]
+    #: the steps that this run has printed
+    shown: list[str]
+    #: packages, install or settings -> the steps that the run will have done when that part ends
+    done_after: dict[str, list[str]]
+    #: the headline of a failure before the first daemon is changed
+    changes_so_far: str
+    #: only for a verb: the steps and the warnings of all its phases
+    all_steps: list[dict[str, str]]
+    notes: list[str]
+
+
+class ClientResult(TaskResult, total=False):
+    """What a node gets as a client, in the health check."""
+
+    answers: list[Answer]
+
+
+class HealthResult(TaskResult, total=False):
+    """The health check, once."""
+
+    verdict: Literal["healthy", "unhealthy", "inherited", "again"]
+    msg: str
+    tries: int
+    #: for the next reading, in seconds
+    wait: float
+    #: The warnings. Ansible would take a key of that name out of the result.
+    warned: list[str]
+    #: advice, and what was not checked
+    notes: list[str]
+    findings: list[FindingData]
+
+
+class ClusterVerdict(TypedDict):
+    """How the work on one cluster has ended."""
+
+    system: str
+    hosts: list[str]
+    title: str
+    #: see ``HealthResult``
+    notes: list[str]
+    result: VerbResult
+
+
+class EndResult(TaskResult, total=False):
+    """The last task for a cluster, once."""
+
+    #: ``Stage.id`` -> verdict, of this cluster and those before it
+    verdicts: dict[str, ClusterVerdict]
+    #: ``ha_result``
+    statistic: object
+
+
+@dataclass(frozen=True)
+class Registered(Generic[_ResultT]):
+    """The variable of a step. A result is as Ansible has stored it: convert its parts with ``to_builtin``."""
+
+    name: str
+
+    def get(self, task_vars: Variables) -> _ResultT:
+        """Return the result of this host; it is empty if the task has not succeeded."""
+        return cast("_ResultT", _keep_success(task_vars.get(self.name)))
+
+    def collect(self, task_vars: Variables, hosts: Iterable[str]) -> dict[str, _ResultT]:
+        """Return host -> result, for those hosts on which the task has succeeded."""
+        hostvars = task_vars["hostvars"]
+        # A result has no templates. Searching it for them takes long in a large cluster.
+        results = {str(host): get_raw_variables(hostvars, host).get(self.name) for host in hosts if host in hostvars}
+        return {host: result for host, result in results.items() if _keep_success(result)}
+
+
+def _keep_success(result: Optional[Variables]) -> Variables:
+    return result if result and not any(result.get(key) for key in ("failed", "skipped", "unreachable")) else {}
+
+
+MEMBER = Registered[MemberResult]("__cluster_member")
+SCOPES = Registered[ScopesResult]("__cluster_scopes")
+#: a loop over the members
+LOCK = Registered[Variables]("__cluster_lock")
+HOST = Registered[HostResult]("__cluster_host")
+#: a loop over ``Stage.others``, with a ``HostResult`` for each
+OTHER_HOSTS = Registered[Variables]("__cluster_other_hosts")
+VALUES = Registered[ValuesResult]("__cluster_values")
+FILES = Registered[FilesResult]("__cluster_files")
+PLAN = Registered[PlanResult]("__cluster_plan")
+#: what SYSTEM_info and node_info return in a health check
+STATE = Registered[Variables]("__cluster_state")
+NODE_STATE = Registered[node_types.State]("__cluster_node_state")
+CLIENT = Registered[ClientResult]("__cluster_client")
+HEALTH = Registered[HealthResult]("__cluster_health")
+END = Registered[EndResult]("__cluster_result")

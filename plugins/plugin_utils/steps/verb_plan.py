@@ -12,16 +12,16 @@ from ansible.utils.display import Display
 from ...module_utils.pipeline.errors import ValidationError
 from ...module_utils.pipeline.plan import Plan, Step, format_steps, merge_steps
 from ...module_utils.pipeline.render.templates import mask_secrets
-from ..runtime.no_log import Result
 from ..runtime.output import print_section
 from ..variables.resolve import to_builtin
+from .results import PLAN, PlanResult
 from .step import StepAction
 
 
-def print_verb_plan(action: StepAction, plan: Plan, warnings: Sequence[str], secrets: Sequence[str]) -> Result:
-    """Print the plan, and return it for the role cluster. Raises ValidationError, also if consent is missing."""
+def print_verb_plan(action: StepAction, plan: Plan, warnings: Sequence[str], secrets: Sequence[str]) -> PlanResult:
+    """Print the plan, and return it for the task files. Raises ValidationError, also if consent is missing."""
     request = action.request
-    is_check = action._task.check_mode
+    is_check = action.is_check_mode
     earlier_steps = _list_earlier_steps(action)
     steps = [dataclasses.replace(step, reason=mask_secrets(step.reason, secrets)) for step in plan.steps]
     warnings = [mask_secrets(warning, secrets) for warning in (*warnings, *plan.warnings)]
@@ -36,17 +36,21 @@ def print_verb_plan(action: StepAction, plan: Plan, warnings: Sequence[str], sec
             raise ValidationError(message)
         Display().warning(message)
     return {
-        **to_builtin(dataclasses.asdict(plan)),
-        "tasks": [] if is_check else [*plan.tasks, *(["health"] if plan.ends_with_health else [])],
+        **describe_plan(plan),
+        "changes": plan.changes and not is_check,
+        "checks": plan.ends_with_health and not is_check,
         "next_phase": "" if is_check else plan.next_phase,
+        "outcome": plan.outcome,
         "all_steps": [dataclasses.asdict(step) for step in dict.fromkeys([*earlier_steps, *steps])],
-        # Ansible would print a key "warnings" again, and take it out of the result.
-        "warnings": [],
         "notes": warnings,
-        "logs": action.system.logs,
         "changes_so_far": describe_earlier_steps(action),
-        "_ansible_no_log": action.is_hidden,
     }
+
+
+def describe_plan(plan: Plan) -> PlanResult:
+    """Return what the task files of a system read of any plan."""
+    turns = [dataclasses.asdict(turn) for turn in plan.turns]
+    return {"details": to_builtin(plan.details), "turns": to_builtin(turns), "expected": to_builtin(plan.expected)}
 
 
 def describe_earlier_steps(action: StepAction) -> str:
@@ -60,4 +64,4 @@ def _list_earlier_steps(action: StepAction) -> list[Step]:
     """Return the steps that the earlier phases of this verb have planned."""
     if not action.task_vars.get("__cluster_phase"):
         return []
-    return [Step(**step) for step in to_builtin(action.get_result("plan")["all_steps"])]
+    return [Step(**step) for step in to_builtin(PLAN.get(action.task_vars)["all_steps"])]

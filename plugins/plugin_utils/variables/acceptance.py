@@ -7,8 +7,6 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Sequence
 
 from ...module_utils.catalogue.acceptance import VARIABLE, Acceptance
-from ...module_utils.checkup.report import SILENT_HOST
-from ...module_utils.drill.engine.gates import GATES as DRILL_GATES
 from ...module_utils.pipeline.errors import ValidationError
 from ...module_utils.pipeline.types import Variables
 from ...module_utils.pipeline.variables.acceptance import (
@@ -17,7 +15,6 @@ from ...module_utils.pipeline.variables.acceptance import (
     list_removed_switches,
     parse_names,
 )
-from ..systems import SYSTEMS
 from .resolve import to_builtin
 
 Template = Callable[[object], object]
@@ -28,13 +25,16 @@ def read_acceptance(variables: Variables, template: Template, extra_names: Colle
     return Acceptance(parse_names(_resolve(VARIABLE, variables, template)), VARIABLE in extra_names)
 
 
-def check_accepted_names(names: Sequence[str]) -> list[str]:
-    """Return an error for each unknown name. One list may serve all systems of an inventory."""
-    known = {SILENT_HOST.name, *(gate.name for gate in DRILL_GATES)}
-    for system in SYSTEMS.values():
-        known.update(rule.name for rule in system.rules)
-        known.update(gate.name for gate in system.gates)
-    return check_names(names, known)
+def check_accepted_names(names: Sequence[str], usual_names: Collection[str] = ()) -> list[str]:
+    """Return an error for each unknown name. One list may serve all systems of an inventory.
+
+    All systems are loaded only if a name is not one of ``usual_names``, the rules and gates of the role that runs.
+    """
+    if not check_names(names, usual_names):
+        return []
+    from .catalogue import list_names  # noqa: PLC0415 # A run loads only its own system.
+
+    return check_names(names, list_names())
 
 
 def check_removed_switches(roles: Iterable[str], variables: Variables, template: Template) -> list[str]:

@@ -8,10 +8,10 @@ import dataclasses
 from collections.abc import Callable, Collection, Iterable
 
 from ...module_utils.pipeline.errors import ValidationError, find_nearest, raise_errors, suggest
+from ...module_utils.pipeline.inventory.clusters import ROLES
 from ...module_utils.pipeline.operations.verbs import parse_request
 from ...module_utils.pipeline.system import AnySystem
 from ...module_utils.pipeline.types import Request, Variables
-from ..systems import SYSTEMS
 from .acceptance import read_acceptance
 from .resolve import load_options, resolve_variables
 
@@ -29,8 +29,7 @@ def read_request(
     ``extra_names`` were given by -e.
     """
     acceptance = read_acceptance(task_vars, template, extra_names)
-    # A verb of a system may run the steps of the role node, which has no verbs.
-    if "__cluster_verb" not in task_vars or not system.verbs:
+    if "__cluster_verb" not in task_vars:
         return Request(acceptance)
     verb = str(template(task_vars["__cluster_verb"]))
     if verb not in system.verbs:
@@ -50,7 +49,7 @@ def check_extra_names(names: Iterable[str], known: Collection[str]) -> list[str]
     # pacemaker_secrets is a variable of that role.
     for name in names:
         if name not in (*known, "pacemaker_secrets"):
-            prefix = next((f"{prefix}_" for prefix in ("ha", *SYSTEMS) if name.startswith(f"{prefix}_")), "")
+            prefix = next((f"{prefix}_" for prefix in ("ha", "node", *ROLES) if name.startswith(f"{prefix}_")), "")
             if nearest := find_nearest(f"ha_{name.removeprefix(prefix)}", known, cutoff=_CUTOFFS.get(prefix, 1)):
                 errors.append(f"-e {name} has no effect: did you mean {nearest}?")
     return errors

@@ -10,10 +10,8 @@ from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.common.yaml import yaml_load
-from ansible.template import Templar
 
 from ...module_utils.pipeline.errors import ValidationError, check_unique_names, find_nearest, raise_errors
-from ...module_utils.pipeline.inventory.clusters import ROLES as ROLES_OF_SYSTEM
 from ...module_utils.pipeline.types import Variables
 from ...module_utils.pipeline.variables.addresses import strip_prefixes
 from ...module_utils.pipeline.variables.options import Option, convert_value
@@ -26,7 +24,6 @@ NODE_OPTIONS: dict[str, Option] = {
     "node_cluster_address": {"type": "raw"},
     "node_manage_firewall": {"type": "bool"},
     "node_services": {"type": "dict"},
-    "__node_opens_for_first_start": {"type": "bool"},
 }
 #: What Ansible puts before the error of one of our filters, which names the user's variable itself.
 _OUR_FILTER = re.compile(r"^.*The filter plugin 'steadfast\.ha\.\w+' failed: ")
@@ -97,17 +94,6 @@ def resolve_variables(options: Mapping[str, Option], task_vars: Variables, templ
         errors = single_values
     raise_errors(errors or template_errors)
     return variables
-
-
-def explain_failure(system: str, error: Exception, templar: Templar) -> list[str]:
-    """Return why the role node cannot evaluate the needs of a system. It does so before the system's own checks."""
-    if "undefined" not in str(error):
-        try:
-            resolve_variables(load_options(ROLES_OF_SYSTEM[system]), templar.available_variables, templar.template)
-        except ValidationError as invalid:
-            return invalid.messages
-    advice = "If another role sets the value, list that role before steadfast.ha.node"
-    return [f"a variable of the role {system} is invalid: {error}. {advice}"]
 
 
 def _is_final(option: Option, value: object) -> bool:

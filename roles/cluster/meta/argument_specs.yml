@@ -4,20 +4,14 @@
 
 argument_specs:
   main:
-    short_description: Carry out the plan of a system
+    short_description: Run a system for each cluster of the play
     description:
-      - The roles of the systems call this role. Do not put it into a play.
-      - Runs the task files that the plan names, and stops all hosts when one fails.
+      - The roles of the systems import the task files of this role. Do not put it into a play.
     options:
-      cluster_system:
+      cluster_file:
         type: str
         required: true
-        description: Name of the system. Its role and its modules C(SYSTEM_info) and C(SYSTEM_step) have this name.
-      cluster_tasks:
-        type: list
-        elements: str
-        required: true
-        description: The task files to run, from the plan.
+        description: The task file of the system that shows the run of one cluster.
   verb:
     short_description: Drain, undrain, move, restart, rotate, back up, restore or uninstall
     description:

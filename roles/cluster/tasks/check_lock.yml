@@ -8,7 +8,7 @@
   run_once: true
 
 - name: Stop if the lock is lost
-  ansible.builtin.include_tasks: "{{ role_path | dirname }}/cluster/tasks/fail.yml"
+  ansible.builtin.include_tasks: ../../cluster/tasks/fail.yml
   vars:
     cluster_error: "STOPPED: {{ __cluster_lock_check.error }}"
   when: __cluster_lock_check.error | default('') | length > 0

@@ -2,14 +2,21 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Check the lock
-  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/check_lock.yml"
+# For main.yml of a system, after its first task.
+- name: Stop if the first task was left out
+  steadfast.ha.cluster_stop:
+    msg: The checks of the role cannot be skipped. {{ __cluster_advice }}
+  vars:
+    __cluster_advice: "{{ 'Remove always from --skip-tags.' if 'always' in ansible_skip_tags else 'Start at the task: Find the cluster of the host' }}"
+  when: __cluster_member is undefined
+  tags: [install, config, verify]
 
-- name: Run the task files of the plan, and end the play if one host fails
-  any_errors_fatal: true
-  block:
-    - name: Run the task files of the plan
-      ansible.builtin.include_tasks: "{{ __cluster_shared_tasks if __cluster_step in __cluster_shared else __cluster_system_tasks }}/{{ __cluster_step }}.yml"
-      loop: "{{ cluster_tasks | default(__cluster_plan.tasks) }}"
-      loop_control:
-        loop_var: __cluster_step
+- name: Plan, apply and verify, for one cluster after the other
+  ansible.builtin.include_tasks:
+    file: ../../cluster/tasks/{{ 'refuse_keyword.yml' if __cluster_member.keyword_error else 'each_cluster.yml' }}
+    # A change must not go on after a refusal, or after a node has failed.
+    apply: {tags: [always], ignore_errors: false, ignore_unreachable: false}
+  vars:
+    cluster_entry: main
+  when: __cluster_member | default(undef('a task is missing. Start at the task Find the cluster of the host')) is not skipped
+  tags: [always]

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Stop, because a keyword of the play would give a wrong plan
-  ansible.builtin.include_tasks: "{{ role_path | dirname }}/cluster/tasks/fail.yml"
+  ansible.builtin.include_tasks: ../../cluster/tasks/fail.yml
   vars:
-    cluster_error: "{{ lookup('ansible.builtin.vars', '__' ~ role_path | basename ~ '_membership').errors | join(' ') }}"
+    cluster_error: "{{ __cluster_member.keyword_error }}"
     cluster_stopping_hosts: ["{{ inventory_hostname }}"]

@@ -5,7 +5,7 @@
 # See STOP_MARK in host/systemd.py. If the node becomes a member again, that run starts it.
 - name: Record that this run stops former members
   ansible.builtin.file:
-    path: /run/steadfast-stopped-{{ __cluster_params.service_name }}.service
+    path: /run/steadfast-stopped-{{ __cluster_host.params.service_name }}.service
     state: touch
     mode: "0644"
   delegate_to: "{{ item.host }}"
@@ -20,7 +20,7 @@
 # Each member runs the task, because with run_once an unreachable node would end the play without a message.
 - name: Stop the daemon on former members
   ansible.builtin.systemd_service:
-    name: "{{ __cluster_params.service_name }}"
+    name: "{{ __cluster_host.params.service_name }}"
     state: stopped
     enabled: false
   delegate_to: "{{ item.host }}"
@@ -37,25 +37,25 @@
   vars:
     __cluster_not_stopped: "{{ __cluster_stopped.results | rejectattr('state', 'defined') | map(attribute='item') | list }}"
     __cluster_running: "{{ __cluster_not_stopped | selectattr('state', 'equalto', 'active') | map(attribute='name') | list }}"
-    __cluster_stop_command: systemctl disable --now {{ __cluster_params.service_name }}
+    __cluster_stop_command: systemctl disable --now {{ __cluster_host.params.service_name }}
   when: __cluster_not_stopped | length > 0
   block:
     - name: Fail if a former member still runs
       ansible.builtin.fail:
         msg: >-
-          {{ __cluster_running | join(', ') }}: no longer a member, but {{ cluster_system }} runs there and could not be stopped from here. It would
+          {{ __cluster_running | join(', ') }}: no longer a member, but {{ __cluster_stage.system }} runs there and could not be stopped from here. It would
           take the addresses, too. The configuration of the members was not changed. Run '{{ __cluster_stop_command }}' there, then run this again.
       when: __cluster_running | length > 0
 
     - name: Warn about former members that were not reached
       ansible.builtin.debug:
         msg: >-
-          {{ __cluster_not_stopped | map(attribute='name') | join(', ') }}: no longer a member, and {{ cluster_system }} could not be stopped there.
+          {{ __cluster_not_stopped | map(attribute='name') | join(', ') }}: no longer a member, and {{ __cluster_stage.system }} could not be stopped there.
           If it runs or starts again, it takes the addresses, too. Run '{{ __cluster_stop_command }}' there.
       run_once: true
 
 - name: Remove the secrets from former members
-  ansible.builtin.include_tasks: "{{ __cluster_shared_tasks }}/remove_secrets.yml"
+  ansible.builtin.include_tasks: ../../cluster/tasks/remove_secrets.yml
   vars:
     cluster_hosts: "{{ __cluster_plan.details.former_members | map(attribute='host') | list }}"
   when: inventory_hostname == __cluster_plan.hosts[0]

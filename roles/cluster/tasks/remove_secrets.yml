@@ -5,7 +5,7 @@
 # For cluster_hosts: hosts that have left the cluster, and are stopped.
 - name: Remove the secrets from nodes that have left the cluster
   steadfast.ha.cluster_uninstall:
-    system: "{{ cluster_system }}"
+    system: "{{ __cluster_stage.system }}"
     step: secrets
     footprint: "{{ __cluster_plan.footprints[inventory_hostname] }}"
   delegate_to: "{{ item }}"
@@ -20,7 +20,7 @@
   ansible.builtin.debug:
     msg: >-
       WARNING: {{ item.item }} has left the cluster, and still has its secrets ({{ item.msg | default('the module has failed') | trim }}).
-      Replace them with steadfast.ha.{{ cluster_system }}_rotate{{ ' -e ha_secrets=ca' if cluster_system == 'elasticsearch' else '' }}.
+      Replace them with steadfast.ha.{{ __cluster_stage.system }}_rotate{{ ' -e ha_secrets=ca' if __cluster_stage.system == 'elasticsearch' else '' }}.
   loop: "{{ __cluster_secrets.results | default([]) | rejectattr('paths', 'defined') | list }}"
   loop_control:
     label: "{{ item.item }}"

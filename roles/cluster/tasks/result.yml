@@ -1,11 +1,10 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Record the result, and release the lock
-  steadfast.ha.cluster_result:
-    system: "{{ cluster_system }}"
-  register: __cluster_result
-  run_once: true
+
+# For verify and the verbs.
+- name: End the work on this cluster
+  ansible.builtin.import_tasks: ../../cluster/tasks/end.yml
 
 - name: Save the result for AWX and for the JSON output
   ansible.builtin.set_stats:

@@ -3,20 +3,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Check the lock
-  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/check_lock.yml"
+  ansible.builtin.import_tasks: ../../cluster/tasks/check_lock.yml
 
 - name: Apply the rolling change to the next node
-  when: inventory_hostname in __cluster_turn.hosts
+  when: inventory_hostname in __cluster_plan.turns[__cluster_turn_number].hosts
   # The next task stops the hosts of this cluster, and no others.
   any_errors_fatal: false
   vars:
-    cluster_turn: "{{ __cluster_turn.hosts[inventory_hostname] }}"
+    cluster_turn: "{{ __cluster_plan.turns[__cluster_turn_number].hosts[inventory_hostname] }}"
+    cluster_turn_kind: "{{ __cluster_plan.turns[__cluster_turn_number].kind }}"
   block:
-    - name: Change {{ __cluster_turn.name }}
-      ansible.builtin.include_tasks: "{{ __cluster_shared_tasks if __cluster_task in __cluster_shared else __cluster_system_tasks }}/{{ __cluster_task }}.yml"
-      loop: "{{ __cluster_turn.tasks }}"
-      loop_control:
-        loop_var: __cluster_task
+    - name: Change {{ __cluster_plan.turns[__cluster_turn_number].name }}
+      ansible.builtin.include_tasks: "{{ cluster_turn_file }}"
   rescue:
     - name: Record why the change of this node has failed
       ansible.builtin.set_fact:
@@ -25,8 +23,19 @@
 
 # Every host fails. If only one did, and the caller rescued it, the others would go on to the next turn.
 - name: Stop the rolling change
-  ansible.builtin.include_tasks: "{{ role_path | dirname }}/cluster/tasks/fail.yml"
+  ansible.builtin.include_tasks: ../../cluster/tasks/fail.yml
   vars:
     cluster_error: "STOPPED: the change of {{ __cluster_turn.name }} failed {{ __cluster_failures | join('; ') }} -- {{ __cluster_progress }}"
-    __cluster_failures: "{{ __cluster_turn.hosts | steadfast.ha.cluster_failures(ansible_play_hosts, hostvars, cluster_system) }}"
+    __cluster_turn: "{{ __cluster_plan.turns[__cluster_turn_number] }}"
+    __cluster_failures: "{{ __cluster_turn.hosts | steadfast.ha.cluster_failures(ansible_play_hosts, hostvars) }}"
+    __cluster_names: "{{ __cluster_plan.turns | map(attribute='name') | list }}"
+    __cluster_before: "{{ __cluster_names[:__cluster_turn_number] | reject('eq', __cluster_turn.name) | unique | list }}"
+    __cluster_after: "{{ __cluster_names[__cluster_turn_number:] | reject('eq', __cluster_turn.name) | unique | list }}"
+    __cluster_begun: "{{ __cluster_before | select('in', __cluster_after) | list }}"
+    __cluster_progress: >-
+      Done: {{ __cluster_before | reject('in', __cluster_begun) | join(', ') | default('none', true) }}.
+      {{ 'Begun: ' ~ __cluster_begun | join(', ') ~ '. ' if __cluster_begun else '' -}}
+      Not touched: {{ __cluster_after | reject('in', __cluster_begun) | join(', ') | default('none', true) }}.
+      Fix the cause and run this again.
+      {{ 'To restart one node only, add -e ha_node=NAME.' if __cluster_verb | default('') == 'restart' else 'It goes on where it has stopped.' }}
   when: __cluster_failures | length > 0

@@ -5,21 +5,21 @@
 # All nodes finish a task before the next begins. So no node is fenced, and no former daemon starts beside one of ours.
 - name: Disable the start at boot, and prepare the cluster for its stop
   steadfast.ha.cluster_uninstall:
-    system: "{{ cluster_system }}"
+    system: "{{ __cluster_stage.system }}"
     step: prepare
-    footprint: &footprint "{{ lookup('ansible.builtin.vars', '__' ~ cluster_system ~ '_state').footprint }}"
+    footprint: &footprint "{{ __cluster_host.state.footprint }}"
     delete_data: &delete_data "{{ __cluster_plan.details.delete_data }}"
 
 - name: Stop the units and remove the VIPs that the plan names, if any
   steadfast.ha.cluster_uninstall:
-    system: "{{ cluster_system }}"
+    system: "{{ __cluster_stage.system }}"
     step: stop
     footprint: *footprint
     delete_data: *delete_data
 
 - name: Remove what the roles have brought, and restore what they have replaced
   steadfast.ha.cluster_uninstall:
-    system: "{{ cluster_system }}"
+    system: "{{ __cluster_stage.system }}"
     step: remove
     footprint: *footprint
     delete_data: *delete_data

@@ -4,7 +4,7 @@
 
 # The plan may have seen a node that was still starting, or an election.
 - name: Check that the nodes that restart together have not joined the cluster meanwhile
-  when: inventory_hostname in __elasticsearch_plan.details.outside
+  when: inventory_hostname in __cluster_plan.details.outside
   steadfast.ha.elasticsearch_info:
     user: "{{ elasticsearch_user }}"
     password: "{{ elasticsearch_password }}"
@@ -14,10 +14,8 @@
     fail_on_problems: true
 
 - name: Apply the new configuration on several nodes at once
-  ansible.builtin.include_role:
-    name: steadfast.ha.cluster
-    tasks_from: together
+  ansible.builtin.include_tasks: ../../cluster/tasks/together.yml
   vars:
-    cluster_file: "{{ __cluster_system_tasks }}/apply.yml"
-    cluster_hosts: "{{ __elasticsearch_plan.details.together }}"
+    cluster_together_file: apply.yml
+    cluster_hosts: "{{ __cluster_plan.details.together }}"
     cluster_note: Fix the cause and run this again.

@@ -9,4 +9,4 @@
     service_name: "{{ elasticsearch_service_name }}"
     service_user: "{{ elasticsearch_service_user }}"
     state: open
-  when: inventory_hostname == __elasticsearch_plan.details.first
+  when: inventory_hostname == __cluster_plan.details.first

@@ -12,15 +12,15 @@
         step: stop
 
     - name: Install the Elasticsearch package
-      ansible.builtin.include_tasks: "{{ __cluster_system_tasks }}/package.yml"
+      ansible.builtin.include_tasks: package.yml
       when: elasticsearch_install != 'archive'
 
     - name: Write the files of the node, and move its data if needed
       steadfast.ha.elasticsearch_step:
         config: "{{ __elasticsearch_config }}"
         step: install
-        arguments: "{{ __elasticsearch_plan.details.arguments }}"
-        is_wiped: "{{ inventory_hostname == __elasticsearch_plan.details.wiped }}"
+        arguments: "{{ __cluster_plan.details.arguments }}"
+        is_wiped: "{{ inventory_hostname == __cluster_plan.details.wiped }}"
 
     - name: Start the node
       ansible.builtin.systemd_service:
@@ -29,7 +29,7 @@
         enabled: "{{ elasticsearch_enabled }}"
       # the next task has the reason
       failed_when: false
-      when: &may_start inventory_hostname not in __elasticsearch_plan.details.stopped
+      when: &may_start inventory_hostname not in __cluster_plan.details.stopped
 
     - name: Wait until the node has joined the cluster
       steadfast.ha.elasticsearch_info:
@@ -53,10 +53,10 @@
       steadfast.ha.elasticsearch_node:
         user: "{{ elasticsearch_user }}"
         password: "{{ elasticsearch_password }}"
-        service_name: "{{ hostvars[__elasticsearch_plan.details.via[inventory_hostname]].__elasticsearch_state.service_name }}"
-        service_user: "{{ hostvars[__elasticsearch_plan.details.via[inventory_hostname]].__elasticsearch_params.params.service_user }}"
+        service_name: "{{ hostvars[__cluster_plan.details.via[inventory_hostname]].__cluster_host.state.service_name }}"
+        service_user: "{{ hostvars[__cluster_plan.details.via[inventory_hostname]].__cluster_host.params.service_user }}"
         state: open
-      delegate_to: "{{ __elasticsearch_plan.details.via[inventory_hostname] }}"
+      delegate_to: "{{ __cluster_plan.details.via[inventory_hostname] }}"
       register: __elasticsearch_allocation
       ignore_unreachable: true
       any_errors_fatal: false

@@ -3,16 +3,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Check the variables of elasticsearch
-  steadfast.ha.cluster_params:
-    system: elasticsearch
-    # The name of the group may be known only to the play that built the cluster.
-    members: "{{ ansible_play_hosts_all }}"
-  register: __elasticsearch_params
+  steadfast.ha.cluster_read:
+    parts: []
+  register: __cluster_host
 
-- name: Verify the cluster
-  ansible.builtin.include_role:
-    name: steadfast.ha.cluster
-    tasks_from: verify
-  vars:
-    cluster_system: elasticsearch
-    cluster_checks: [test_write]
+- name: Verify the cluster and its nodes
+  ansible.builtin.import_tasks: ../../cluster/tasks/verify.yml
+
+- name: Write a document through each node
+  ansible.builtin.import_tasks: test_write.yml
+
+- name: Report the result
+  ansible.builtin.import_tasks: ../../cluster/tasks/result.yml

@@ -7,20 +7,20 @@
   steadfast.ha.elasticsearch_info:
     user: "{{ elasticsearch_user }}"
     password: "{{ elasticsearch_password }}"
-    service_name: "{{ hostvars[__elasticsearch_plan.details.via[inventory_hostname]].__elasticsearch_state.service_name }}"
-    service_user: "{{ hostvars[__elasticsearch_plan.details.via[inventory_hostname]].__elasticsearch_params.params.service_user }}"
+    service_name: "{{ hostvars[__cluster_plan.details.via[inventory_hostname]].__cluster_host.state.service_name }}"
+    service_user: "{{ hostvars[__cluster_plan.details.via[inventory_hostname]].__cluster_host.params.service_user }}"
     expect: stoppable
-    gate: "{{ cluster_turn.gate | combine({'needs_copy': __elasticsearch_plan.details.needs_copy}) }}"
+    gate: "{{ cluster_turn.gate | combine({'needs_copy': __cluster_plan.details.needs_copy}) }}"
     wait: "{{ elasticsearch_settle_timeout }}"
     fail_on_problems: true
-  delegate_to: "{{ __elasticsearch_plan.details.via[inventory_hostname] }}"
+  delegate_to: "{{ __cluster_plan.details.via[inventory_hostname] }}"
   register: __elasticsearch_before
 
 - name: Limit shard allocation to primaries, and flush the indices
   steadfast.ha.elasticsearch_node:
     user: "{{ elasticsearch_user }}"
     password: "{{ elasticsearch_password }}"
-    service_name: "{{ hostvars[__elasticsearch_plan.details.via[inventory_hostname]].__elasticsearch_state.service_name }}"
-    service_user: "{{ hostvars[__elasticsearch_plan.details.via[inventory_hostname]].__elasticsearch_params.params.service_user }}"
+    service_name: "{{ hostvars[__cluster_plan.details.via[inventory_hostname]].__cluster_host.state.service_name }}"
+    service_user: "{{ hostvars[__cluster_plan.details.via[inventory_hostname]].__cluster_host.params.service_user }}"
     state: limited
-  delegate_to: "{{ __elasticsearch_plan.details.via[inventory_hostname] }}"
+  delegate_to: "{{ __cluster_plan.details.via[inventory_hostname] }}"

@@ -2,8 +2,12 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
+- name: Test the new files again
+  ansible.builtin.include_tasks: ../../cluster/tasks/retest.yml
+  when: __cluster_plan.retests_after_packages
+
 - name: Install user, directories, Java, downloads and certificates
-  when: inventory_hostname in __elasticsearch_plan.details.installing
+  when: inventory_hostname in __cluster_plan.details.installing
   block:
     - name: Create the system group of Elasticsearch
       ansible.builtin.group:
@@ -17,8 +21,8 @@
         system: true
         create_home: false
         # The user of an adopted node may be one that people log in with.
-        home: "{{ omit if elasticsearch_replace_config | bool and __elasticsearch_state.version else '/nonexistent' }}"
-        shell: "{{ omit if elasticsearch_replace_config | bool and __elasticsearch_state.version else '/usr/sbin/nologin' }}"
+        home: "{{ omit if elasticsearch_replace_config | bool and __cluster_host.state.version else '/nonexistent' }}"
+        shell: "{{ omit if elasticsearch_replace_config | bool and __cluster_host.state.version else '/usr/sbin/nologin' }}"
 
     - name: Create the directories of Elasticsearch
       steadfast.ha.node_files:
@@ -29,16 +33,14 @@
           - {path: "{{ __elasticsearch_config.certificates[:1] | map(attribute='dest') | map('dirname') | list }}", state: directory}
 
     - name: Install Java, and the tools that download and unpack Elasticsearch
-      ansible.builtin.include_role:
-        name: steadfast.ha.cluster
-        tasks_from: install
+      ansible.builtin.include_tasks: ../../cluster/tasks/install_packages.yml
       vars:
         cluster_packages: "{{ __elasticsearch_config.packages }}"
       when: __elasticsearch_config.packages | length > 0
 
     - name: Add the package repository of Elastic
-      ansible.builtin.include_tasks: "{{ __cluster_system_tasks }}/repository.yml"
-      when: elasticsearch_install == 'repository' and not __elasticsearch_validation.validation.is_installed
+      ansible.builtin.include_tasks: repository.yml
+      when: elasticsearch_install == 'repository' and not __cluster_files.validation.is_installed
 
     - name: Download Elasticsearch and its plugins
       ansible.builtin.get_url:
@@ -46,7 +48,7 @@
         dest: "{{ item.dest }}"
         checksum: "{{ item.checksum }}"
         mode: "0644"
-      loop: "{{ __elasticsearch_validation.validation.downloads | selectattr('url', 'defined') | list }}"
+      loop: "{{ __cluster_files.validation.downloads | selectattr('url', 'defined') | list }}"
       loop_control: &file
         label: "{{ item.dest | basename }}"
 
@@ -56,7 +58,7 @@
         dest: "{{ item.dest }}"
         mode: "0644"
       diff: false
-      loop: "{{ __elasticsearch_validation.validation.downloads | selectattr('file', 'defined') | list }}"
+      loop: "{{ __cluster_files.validation.downloads | selectattr('file', 'defined') | list }}"
       loop_control: *file
 
     - name: Issue the TLS certificate of the node
@@ -66,7 +68,7 @@
           directory: "{{ elasticsearch_ca_dir }}"
           cluster: "{{ elasticsearch_cluster_name }}"
           name: "{{ inventory_hostname }}"
-          names: "{{ __elasticsearch_values.by_host[inventory_hostname].names }}"
+          names: "{{ __cluster_values.by_host[inventory_hostname].names }}"
           days: "{{ elasticsearch_certificate_days }}"
       # the first one creates the CA
       throttle: 1

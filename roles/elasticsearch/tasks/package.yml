@@ -15,7 +15,7 @@
     get_mime: false
     get_attributes: false
   register: __elasticsearch_yml
-  when: not __elasticsearch_validation.validation.is_installed
+  when: not __cluster_files.validation.is_installed
 
 # From version 8 on, a first installation configures security by itself: it moves the directory certs away, puts its own
 # certificates there, and adds passwords to the keystore. The role replaces this file before the node starts.
@@ -26,10 +26,10 @@
         content: "xpack.security.autoconfiguration.enabled: false\n"
         group: "{{ elasticsearch_service_group }}"
         mode: "0640"
-  when: not __elasticsearch_validation.validation.is_installed and not __elasticsearch_yml.stat.exists
+  when: not __cluster_files.validation.is_installed and not __elasticsearch_yml.stat.exists
 
 - name: Install the package on Debian
-  when: __elasticsearch_state.os_family == 'Debian'
+  when: __cluster_host.state.os_family == 'Debian'
   block:
     # Only in the turn of the node: an update of the machine must not upgrade it earlier.
     - name: Pin the Elasticsearch version in apt
@@ -42,7 +42,7 @@
       ansible.builtin.apt:
         deb: "{{ __elasticsearch_config.download }}"
         policy_rc_d: 101
-      when: not __elasticsearch_validation.validation.is_installed
+      when: not __cluster_files.validation.is_installed
 
 - name: Install the package on EL
   ansible.builtin.dnf:
@@ -50,4 +50,4 @@
     enablerepo: "{{ ['steadfast-elasticsearch'] if elasticsearch_install == 'repository' else [] }}"
     # The role has compared that file with its checksum, and has not imported a key for it.
     disable_gpg_check: "{{ elasticsearch_install == 'package' }}"
-  when: __elasticsearch_state.os_family == 'RedHat' and not __elasticsearch_validation.validation.is_installed
+  when: __cluster_host.state.os_family == 'RedHat' and not __cluster_files.validation.is_installed

@@ -9,14 +9,14 @@
     service_name: "{{ elasticsearch_service_name }}"
     service_user: "{{ elasticsearch_service_user }}"
     state: drained
-    names: "{{ __elasticsearch_plan.details.leaving }}"
-    voters: "{{ __elasticsearch_plan.details.leaving_voters }}"
-    check_disks: "{{ __elasticsearch_plan.details.check_disks }}"
+    names: "{{ __cluster_plan.details.leaving }}"
+    voters: "{{ __cluster_plan.details.leaving_voters }}"
+    check_disks: "{{ __cluster_plan.details.check_disks }}"
     wait: "{{ elasticsearch_drain_timeout }}"
-  when: inventory_hostname == __elasticsearch_plan.details.first
+  when: inventory_hostname == __cluster_plan.details.first
 
 - name: Stop the nodes that leave, and keep their directories
-  when: __elasticsearch_config.is_leaving and __elasticsearch_state.version | length > 0
+  when: __elasticsearch_config.is_leaving and __cluster_host.state.version | length > 0
   block:
     - name: Stop the node
       steadfast.ha.elasticsearch_step:
@@ -35,14 +35,12 @@
     service_name: "{{ elasticsearch_service_name }}"
     service_user: "{{ elasticsearch_service_user }}"
     state: gone
-    names: "{{ __elasticsearch_plan.details.leaving }}"
-    voters: "{{ __elasticsearch_plan.details.leaving_voters }}"
-  when: inventory_hostname == __elasticsearch_plan.details.first
+    names: "{{ __cluster_plan.details.leaving }}"
+    voters: "{{ __cluster_plan.details.leaving_voters }}"
+  when: inventory_hostname == __cluster_plan.details.first
 
 - name: Remove keystore and certificates from the nodes that have left
-  ansible.builtin.include_role:
-    name: steadfast.ha.cluster
-    tasks_from: remove_secrets
+  ansible.builtin.include_tasks: ../../cluster/tasks/remove_secrets.yml
   vars:
-    cluster_hosts: "{{ __elasticsearch_params.params.leaving }}"
-  when: inventory_hostname == __elasticsearch_plan.details.first
+    cluster_hosts: "{{ __cluster_host.params.leaving }}"
+  when: inventory_hostname == __cluster_plan.details.first

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Add the repository on Debian
-  when: __elasticsearch_state.os_family == 'Debian'
+  when: __cluster_host.state.os_family == 'Debian'
   block:
     - name: Download the signing key of the repository
       ansible.builtin.get_url:
@@ -47,7 +47,7 @@
   ansible.builtin.rpm_key:
     key: "{{ elasticsearch_repository_url }}/GPG-KEY-elasticsearch"
     fingerprint: "{{ elasticsearch_repository_key_fingerprint }}"
-  when: __elasticsearch_state.os_family == 'RedHat'
+  when: __cluster_host.state.os_family == 'RedHat'
 
 # Not enabled, so that an update of the machine does not change the version. Without gpgkey, so that dnf imports no other key.
 - name: Add the repository on EL
@@ -58,4 +58,4 @@
     gpgcheck: true
     enabled: false
     mode: "0644"
-  when: __elasticsearch_state.os_family == 'RedHat'
+  when: __cluster_host.state.os_family == 'RedHat'

@@ -9,4 +9,4 @@
     former_password: "{{ elasticsearch_former_password }}"
   # The first node sets it for the cluster.
   throttle: 1
-  when: inventory_hostname in __elasticsearch_plan.details.hosts
+  when: inventory_hostname in __cluster_plan.details.hosts

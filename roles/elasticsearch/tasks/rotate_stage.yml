@@ -9,7 +9,7 @@
       directory: "{{ elasticsearch_ca_dir }}"
       cluster: "{{ elasticsearch_cluster_name }}"
       name: "{{ inventory_hostname }}"
-      names: "{{ __elasticsearch_values.by_host[inventory_hostname].names }}"
+      names: "{{ __cluster_values.by_host[inventory_hostname].names }}"
       days: "{{ elasticsearch_certificate_days }}"
       stage: "{{ __elasticsearch_stage }}"
   # The first one changes the CA.

@@ -2,22 +2,22 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Wait until the snapshot is {{ __elasticsearch_plan.details.state }}
+- name: Wait until the snapshot is {{ __cluster_plan.details.state }}
   steadfast.ha.elasticsearch_snapshot:
     user: "{{ elasticsearch_user }}"
     password: "{{ elasticsearch_password }}"
     service_name: "{{ elasticsearch_service_name }}"
     service_user: "{{ elasticsearch_service_user }}"
-    state: "{{ __elasticsearch_plan.details.state }}"
-    repository: "{{ __elasticsearch_plan.details.repository }}"
-    name: "{{ __elasticsearch_plan.details.name }}"
-    indices: "{{ __elasticsearch_plan.details.indices }}"
-    check_disks: "{{ __elasticsearch_plan.details.check_disks }}"
+    state: "{{ __cluster_plan.details.state }}"
+    repository: "{{ __cluster_plan.details.repository }}"
+    name: "{{ __cluster_plan.details.name }}"
+    indices: "{{ __cluster_plan.details.indices }}"
+    check_disks: "{{ __cluster_plan.details.check_disks }}"
     wait: "{{ elasticsearch_snapshot_timeout }}"
   register: __elasticsearch_snapshot
-  when: inventory_hostname == __elasticsearch_plan.details.first
+  when: inventory_hostname == __cluster_plan.details.first
 
 - name: Show the name of the snapshot
   ansible.builtin.debug:
     msg: "{{ __elasticsearch_snapshot.msg }}"
-  when: inventory_hostname == __elasticsearch_plan.details.first
+  when: inventory_hostname == __cluster_plan.details.first

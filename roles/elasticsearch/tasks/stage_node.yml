@@ -11,4 +11,4 @@
   steadfast.ha.elasticsearch_step:
     config: "{{ __elasticsearch_config }}"
     step: test
-  when: inventory_hostname in __elasticsearch_plan.details.tested
+  when: inventory_hostname in __cluster_plan.details.tested

@@ -6,7 +6,7 @@
     state: tested
   module_defaults:
     group/steadfast.ha.elasticsearch: "{{ __elasticsearch_login }}"
-  when: inventory_hostname not in __elasticsearch_params.params.leaving and __cluster_state.running
+  when: inventory_hostname not in __cluster_host.params.leaving and __cluster_state.running
   # The next task prints the reasons of all nodes once.
   register: __elasticsearch_write
   failed_when: false
@@ -14,11 +14,11 @@
 - name: Collect the failed test writes
   ansible.builtin.set_fact:
     __elasticsearch_failed: >-
-      {{ ansible_play_hosts | select('in', __elasticsearch_params.params.members) | map('extract', hostvars, '__elasticsearch_write')
+      {{ ansible_play_hosts | select('in', __cluster_host.params.members) | map('extract', hostvars, '__elasticsearch_write')
          | reject('skipped') | rejectattr('is_done', 'defined') | list }}
 
 - name: Stop if the test write has failed on a node
-  ansible.builtin.include_tasks: "{{ role_path | dirname }}/cluster/tasks/fail.yml"
+  ansible.builtin.include_tasks: ../../cluster/tasks/fail.yml
   vars:
     cluster_error: >-
       Clients are not served: {{ __elasticsearch_failed | map(attribute='msg', default='a module has crashed') | unique | join('; ') }}.

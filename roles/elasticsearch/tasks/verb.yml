@@ -3,15 +3,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Find the cluster of the host
-  steadfast.ha.cluster_membership:
-    system: elasticsearch
-  register: __elasticsearch_membership
+  steadfast.ha.elasticsearch_member:
+  register: __cluster_member
 
-- name: Run the verb in ha_verb
-  ansible.builtin.include_tasks:
-    file: "{{ role_path | dirname }}/{{ __elasticsearch_membership.file }}"
-    # A change must not go on after a refusal, or after a node has failed.
-    apply: {tags: [always], ignore_errors: false, ignore_unreachable: false}
+- name: Plan the verb in ha_verb, and run operate.yml
+  ansible.builtin.import_tasks: ../../cluster/tasks/enter.yml
   vars:
     cluster_entry: verb
-  when: __elasticsearch_membership is not skipped
+    cluster_file: ../../cluster/tasks/verb.yml

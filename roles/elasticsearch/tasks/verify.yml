@@ -3,14 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Find the cluster of the host
-  steadfast.ha.cluster_membership:
-    system: elasticsearch
-  register: __elasticsearch_membership
+  steadfast.ha.elasticsearch_member:
+  register: __cluster_member
 
-- name: Verify one cluster after the other
-  ansible.builtin.include_tasks:
-    file: "{{ role_path | dirname }}/{{ __elasticsearch_membership.file }}"
-    apply: {tags: [always]}
+- name: Run check_cluster.yml for each cluster of the play
+  ansible.builtin.import_tasks: ../../cluster/tasks/enter.yml
   vars:
     cluster_entry: verify
-  when: __elasticsearch_membership is not skipped

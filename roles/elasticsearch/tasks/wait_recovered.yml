@@ -20,4 +20,4 @@
     gate:
       known: "{{ __elasticsearch_before.unassigned | map(attribute='shard') | list }}"
     wait: "{{ elasticsearch_settle_timeout }}"
-    fail_on_problems: "{{ __elasticsearch_plan.details.needs_copy }}"
+    fail_on_problems: "{{ __cluster_plan.details.needs_copy }}"

@@ -5,12 +5,12 @@
 # From the other files of this directory. See docs/distributions.md.
 __elasticsearch_distribution: "{{ ansible_facts | steadfast.ha.distribution_vars('elasticsearch') }}"
 
-# for the role node
+# What the system needs of its machine. See PlayInput in plugins/module_utils/node/params.py.
+__elasticsearch_names: ["{{ elasticsearch_address }}", "{{ elasticsearch_transport_address }}"]
 __elasticsearch_needs:
   sysctl: "{{ elasticsearch_sysctl }}"
   selinux_rules: "{{ __elasticsearch_distribution.selinux_rules }}"
   addresses: "{{ ansible_facts | steadfast.ha.node_other_sources([elasticsearch_transport_address]) }}"
-  names: ["{{ elasticsearch_address }}", "{{ elasticsearch_transport_address }}"]
   # Java looks it up at its start.
   own_name: "{{ ansible_facts.nodename | default('') }}"
   firewall:
@@ -29,4 +29,4 @@ __elasticsearch_login:
   password: "{{ elasticsearch_password }}"
   service_name: "{{ elasticsearch_service_name }}"
   service_user: "{{ elasticsearch_service_user }}"
-__elasticsearch_config: "{{ __elasticsearch_render.config }}"
+__elasticsearch_config: "{{ __cluster_files.config }}"

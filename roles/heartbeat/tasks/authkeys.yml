@@ -15,7 +15,7 @@
     step: hbctl
     config:
       argv: ["{{ heartbeat_python }}", "{{ heartbeat_zipapp_path }}", reload]
-  when: __heartbeat_state.running
+  when: __cluster_host.state.running
 
 # A daemon signs with another key only after it has heard that its peers have that key.
 - name: Wait for two heartbeats

@@ -4,8 +4,8 @@
 
 - name: Move the groups to this node
   steadfast.ha.heartbeat_switch:
-    node: "{{ __heartbeat_state.node }}"
+    node: "{{ __cluster_host.state.node }}"
     group: "{{ cluster_turn.group }}"
     timeout: "{{ heartbeat_settle_timeout }}"
-  register: __heartbeat_turn_result
+  register: __cluster_turn_result
   failed_when: false

@@ -3,14 +3,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # The results of the steps in plan.yml. Their keys are in plugins/module_utils/systems/heartbeat/types.py.
-__heartbeat_config: "{{ __heartbeat_render.config }}"
-__heartbeat_node: "{{ __heartbeat_validation.validation }}"
+__heartbeat_config: "{{ __cluster_files.config }}"
+__heartbeat_node: "{{ __cluster_files.validation }}"
 
-# What the role node prepares.
+# What the system needs of its machine. See PlayInput in plugins/module_utils/node/params.py.
+__heartbeat_names: "{{ (heartbeat_link_addresses.values() | list + heartbeat_links | map(attribute='peer_addresses', default=[]) | list) | flatten }}"
 __heartbeat_needs:
   watchdog: "{{ heartbeat_watchdog in ['/dev/watchdog', '/dev/watchdog0'] }}"
   addresses: "{{ heartbeat_link_addresses.values() | flatten }}"
-  names: "{{ (heartbeat_link_addresses.values() | list + heartbeat_links | map(attribute='peer_addresses', default=[]) | list) | flatten }}"
   firewall:
     multicast: "{{ 'mcast' in heartbeat_links | map(attribute='type', default='') }}"
     has_services: "{{ heartbeat_vip_groups | map(attribute='services', default=[]) | select | list | length > 0 }}"

@@ -3,15 +3,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Check the variables of keepalived
-  steadfast.ha.cluster_params:
-    system: keepalived
-    # The name of the group may be known only to the play that built the cluster.
-    members: "{{ ansible_play_hosts_all }}"
-  register: __keepalived_params
+  steadfast.ha.cluster_read:
+    parts: []
+  register: __cluster_host
 
-- name: Verify the cluster
-  ansible.builtin.include_role:
-    name: steadfast.ha.cluster
-    tasks_from: verify
-  vars:
-    cluster_system: keepalived
+- name: Verify the cluster and its nodes
+  ansible.builtin.import_tasks: ../../cluster/tasks/verify.yml
+
+- name: Report the result
+  ansible.builtin.import_tasks: ../../cluster/tasks/result.yml

@@ -3,13 +3,21 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # A running daemon notices nothing of this, and each task may be repeated.
+- name: Install keepalived
+  ansible.builtin.include_tasks: ../../cluster/tasks/install_packages.yml
+  vars:
+    cluster_packages: "{{ __keepalived_config.packages + __keepalived_node.check_packages }}"
+  when: not __keepalived_node.is_installed
+
+- name: Test the new files again
+  ansible.builtin.include_tasks: ../../cluster/tasks/retest.yml
+  when: __cluster_plan.retests_after_packages
+
 - name: Install the user and support files
   when: __keepalived_node.missing | length > 0
   block:
     - name: Install the packages that the checks need
-      ansible.builtin.include_role:
-        name: steadfast.ha.cluster
-        tasks_from: install
+      ansible.builtin.include_tasks: ../../cluster/tasks/install_packages.yml
       vars:
         cluster_packages: "{{ __keepalived_node.check_packages }}"
       when: __keepalived_node.check_packages | length > 0

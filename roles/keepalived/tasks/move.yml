@@ -6,27 +6,25 @@
 - name: Drain the other backups, so that they do not take over
   steadfast.ha.node_files: &drain
     files:
-      - {path: ["{{ __keepalived_state.maintenance_file }}"], content: "2\n"}
-  when: inventory_hostname in __keepalived_plan.details.drained and __keepalived_state.held_here | length == 0
+      - {path: ["{{ __cluster_host.state.maintenance_file }}"], content: "2\n"}
+  when: inventory_hostname in __cluster_plan.details.drained and __cluster_host.state.held_here | length == 0
 
 - name: Drain the masters
   steadfast.ha.node_files: *drain
-  when: inventory_hostname in __keepalived_plan.details.drained and __keepalived_state.held_here | length > 0
+  when: inventory_hostname in __cluster_plan.details.drained and __cluster_host.state.held_here | length > 0
 
 # If the target fails now, the others have to come back. The health check reports it.
 - name: Wait until the target is master
-  steadfast.ha.cluster_state:
-    system: keepalived
-    wait: 10
-    parts: [runtime]
-    expected: "{{ __keepalived_plan.expected[inventory_hostname] }}"
+  steadfast.ha.cluster_wait:
+    seconds: 10
+    expected: "{{ __cluster_plan.expected[inventory_hostname] }}"
   ignore_unreachable: true
   any_errors_fatal: false
   failed_when: false
-  when: inventory_hostname == __keepalived_plan.details.node
+  when: inventory_hostname == __cluster_plan.details.node
 
 - name: Undrain the other nodes
   steadfast.ha.node_files:
     files:
-      - {path: ["{{ __keepalived_state.maintenance_file }}"], state: absent}
-  when: inventory_hostname in __keepalived_plan.details.undrained
+      - {path: ["{{ __cluster_host.state.maintenance_file }}"], state: absent}
+  when: inventory_hostname in __cluster_plan.details.undrained

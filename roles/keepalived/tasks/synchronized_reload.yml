@@ -30,7 +30,6 @@
 
     - name: Check the clocks, and choose the moment of the reload
       steadfast.ha.keepalived_schedule:
-        system: keepalived
         step: clocks
       register: __keepalived_schedule
       run_once: true
@@ -51,7 +50,6 @@
 
         - name: Check that all nodes have set their timers in time
           steadfast.ha.keepalived_schedule:
-            system: keepalived
             step: timers
           register: __keepalived_timers
           run_once: true
@@ -72,7 +70,6 @@
 
             - name: Check whether a node loads the change anyway
               steadfast.ha.keepalived_schedule:
-                system: keepalived
                 step: cancellation
               register: __keepalived_cancellation
               run_once: true
@@ -111,7 +108,7 @@
         argv: [systemctl, show, --property=LoadState, --value, "{{ __keepalived_timer }}.timer"]
       register: __keepalived_timer_state
       until: __keepalived_timer_state.stdout == 'not-found'
-      retries: "{{ 30 + __keepalived_plan.details.reloading | length }}"
+      retries: "{{ 30 + __cluster_plan.details.reloading | length }}"
       delay: 1
       changed_when: false
 

@@ -5,11 +5,11 @@
 # From the other files of this directory. See docs/distributions.md.
 __keepalived_distribution: "{{ ansible_facts | steadfast.ha.distribution_vars('keepalived') }}"
 
-# The results of the steps in plan.yml. Their keys are in plugins/module_utils/systems/keepalived/types.py.
-__keepalived_config: "{{ __keepalived_render.config }}"
-__keepalived_node: "{{ __keepalived_validation.validation }}"
+# The results of the steps render and validate. Their keys are in plugins/module_utils/systems/keepalived/types.py.
+__keepalived_config: "{{ __cluster_files.config }}"
+__keepalived_node: "{{ __cluster_files.validation }}"
 
-# For the role node.
+# What keepalived needs of its machine. See PlayInput in plugins/module_utils/node/params.py.
 __keepalived_vip_entries: >-
   {{ (keepalived_instances | map(attribute='addresses', default=[]) | list + keepalived_instances | map(attribute='excluded_addresses', default=[]) | list)
      | flatten }}

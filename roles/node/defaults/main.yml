@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-node_members: "{{ __node_needs.members | default(ansible_play_hosts_all) }}"
+node_members: "{{ __cluster_member.node_members | default(ansible_play_hosts_all) }}"
 node_name: "{{ inventory_hostname }}"
 node_addresses: "{{ (ansible_facts | steadfast.ha.node_own_addresses(node_cluster_address))[:1] }}"
 node_firewall_addresses: >-

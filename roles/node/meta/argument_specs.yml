@@ -18,7 +18,7 @@ argument_specs:
       node_members:
         type: list
         elements: str
-        default: "{{ __node_needs.members | default(ansible_play_hosts_all) }}"
+        default: "{{ __cluster_member.node_members | default(ansible_play_hosts_all) }}"
         description:
           - Inventory names of all nodes of the cluster. By default the members of this host's clusters, for the systems of the play.
           - In a play without a system, those of its clusters in the inventory. If it has none, the hosts of the play.

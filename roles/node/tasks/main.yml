@@ -2,11 +2,10 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# This file and plan.yml are alike in the roles of all systems. See docs/systems/cluster.md.
 - name: Find the cluster of the host
-  steadfast.ha.cluster_membership:
-    system: node
-  register: __node_membership
+  steadfast.ha.node_step:
+    step: member
+  register: __cluster_member
   tags: [always]
 
 - name: Stop if the first task was left out
@@ -14,15 +13,13 @@
     msg: The checks of the role cannot be skipped. {{ __node_advice }}
   vars:
     __node_advice: "{{ 'Remove always from --skip-tags.' if 'always' in ansible_skip_tags else 'Start at the task: Find the cluster of the host' }}"
-  when: __node_membership is undefined
+  when: __cluster_member is undefined
   tags: [install, config, verify]
 
 - name: Plan, apply and verify the prerequisites
   ansible.builtin.include_tasks:
-    file: "{{ role_path | dirname }}/{{ __node_membership.file }}"
+    file: "{{ '../../cluster/tasks/refuse_keyword.yml' if __cluster_member.keyword_error else 'run.yml' }}"
     # A change must not go on after a refusal, or after a node has failed.
     apply: {tags: [always], ignore_errors: false, ignore_unreachable: false}
-  vars:
-    cluster_entry: main
-  when: __node_membership | default(undef('a task is missing. Start at the task Find the cluster of the host')) is not skipped
+  when: __cluster_member | default(undef('a task is missing. Start at the task Find the cluster of the host')) is not skipped
   tags: [always]

@@ -4,13 +4,13 @@
 
 # All nodes change together, because each needs the others for its test. If the run ends here, their timers roll them back.
 - name: Change the network
-  when: "'network' in __node_config.changes"
+  when: "'network' in __cluster_files.node.config.changes"
   vars:
-    __node_problems: "{{ __node_plan.details.new_networks | map('extract', hostvars, ['__node_network_test', 'problems']) | flatten }}"
+    __node_problems: "{{ __cluster_plan.node.new_networks | map('extract', hostvars, ['__node_network_test', 'problems']) | flatten }}"
   block:
     - name: Set the rollback timer, and change the network
       steadfast.ha.node_apply:
-        change: "{{ __node_config.changes.network }}"
+        change: "{{ __cluster_files.node.config.changes.network }}"
         step: start
 
     - name: Connect again; a node that is cut off returns after its rollback
@@ -20,13 +20,13 @@
 
     - name: Test the new network
       steadfast.ha.node_apply:
-        change: "{{ __node_config.changes.network }}"
+        change: "{{ __cluster_files.node.config.changes.network }}"
         step: test
       register: __node_network_test
 
     - name: Keep the network change if it works on all nodes, or roll it back
       steadfast.ha.node_apply:
-        change: "{{ __node_config.changes.network }}"
+        change: "{{ __cluster_files.node.config.changes.network }}"
         step: "{{ (__node_problems | length > 0) | ternary('undo', 'keep') }}"
       register: __node_kept
 
@@ -36,6 +36,6 @@
           The network change was rolled back:
           {{ (__node_network_test.problems + __node_kept.problems) | join('; ') or 'it failed on another node' }}.
           {{ 'Only this node is known to be back on its former network: the others may have kept the change.' if not __node_problems else '' }}
-          The step was: {{ __node_config.changes.network.action }}.
+          The step was: {{ __cluster_files.node.config.changes.network.action }}.
           Check addresses, interfaces and cables. If the network only needs more time, raise node_rollback_seconds.
       when: (__node_problems + __node_kept.problems) | length > 0

@@ -3,14 +3,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Find the cluster of the host
-  steadfast.ha.cluster_membership:
-    system: node
-  register: __node_membership
+  steadfast.ha.node_step:
+    step: member
+  register: __cluster_member
 
 - name: Verify the nodes
   ansible.builtin.include_tasks:
-    file: "{{ role_path | dirname }}/{{ __node_membership.file }}"
+    file: "{{ '../../cluster/tasks/refuse_keyword.yml' if __cluster_member.keyword_error else 'check_nodes.yml' }}"
     apply: {tags: [always]}
-  vars:
-    cluster_entry: verify
-  when: __node_membership is not skipped
+  when: __cluster_member is not skipped

@@ -4,10 +4,10 @@
 
 - name: Push the changes of the CIB
   steadfast.ha.pacemaker_cib:
-    configuration: "{{ __pacemaker_render.config.configuration }}"
+    configuration: "{{ __cluster_files.config.configuration }}"
     secrets: "{{ pacemaker_secrets }}"
     scope: "{{ pacemaker_scope }}"
-    nodes: "{{ __pacemaker_render.config.node_names.values() | list }}"
+    nodes: "{{ __cluster_files.config.node_names.values() | list }}"
     wait_timeout: "{{ pacemaker_operation_timeout }}"
   register: __pacemaker_cib
   # The plan has shown the diff.
@@ -15,12 +15,12 @@
   when: inventory_hostname == __pacemaker_coordinator
 
 - name: Stop if a declared resource could not be started
-  ansible.builtin.include_tasks: "{{ role_path | dirname }}/cluster/tasks/fail.yml"
+  ansible.builtin.include_tasks: ../../cluster/tasks/fail.yml
   vars:
     cluster_error: "The cluster has the new configuration. {{ __pacemaker_not_started | join('. ') }}"
     __pacemaker_not_started: "{{ hostvars[__pacemaker_coordinator]['__pacemaker_cib'].not_started | default([]) }}"
   # Otherwise the health check tells whether the failure is new.
-  when: __pacemaker_not_started | length > 0 and not __pacemaker_plan.baseline.is_down
+  when: __pacemaker_not_started | length > 0 and not __cluster_plan.baseline.is_down
 
 - name: Remove former members from the CIB
   steadfast.ha.pacemaker_node:

@@ -18,8 +18,8 @@
 - name: Write corosync.conf and the key
   steadfast.ha.pacemaker_step:
     step: write
-    content: "{{ __pacemaker_render.config.corosync_conf.content }}"
-    authkey: "{{ __pacemaker_values.by_host[inventory_hostname].authkey }}"
+    content: "{{ __cluster_files.config.corosync_conf.content }}"
+    authkey: "{{ __cluster_values.by_host[inventory_hostname].authkey }}"
     layout: "{{ __pacemaker_layout }}"
 
 - name: Reload corosync everywhere

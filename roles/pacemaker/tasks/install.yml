@@ -4,18 +4,20 @@
 
 - name: Enable the repository of the cluster software on EL
   steadfast.ha.cluster_packages:
-    packages: "{{ dict(__pacemaker_validation.validation.missing_packages | product(['pacemaker_packages or pacemaker_agent_packages'])) }}"
+    packages: "{{ dict(__cluster_files.validation.missing_packages | product(['pacemaker_packages or pacemaker_agent_packages'])) }}"
     repositories: "{{ __pacemaker_chosen_packages.repositories }}"
     repository_variable: pacemaker_repository
     prepare: true
   when:
-    - __pacemaker_validation.validation.missing_packages | length > 0
+    - __cluster_files.validation.missing_packages | length > 0
     - ansible_facts['os_family'] == 'RedHat'
 
 - name: Install corosync, Pacemaker and the agents
-  ansible.builtin.include_role:
-    name: steadfast.ha.cluster
-    tasks_from: install
+  ansible.builtin.include_tasks: ../../cluster/tasks/install_packages.yml
   vars:
     cluster_packages: "{{ __pacemaker_chosen_packages.cluster + __pacemaker_chosen_packages.agents }}"
-  when: __pacemaker_validation.validation.missing_packages | length > 0
+  when: __cluster_files.validation.missing_packages | length > 0
+
+- name: Test the new files again
+  ansible.builtin.include_tasks: ../../cluster/tasks/retest.yml
+  when: __cluster_plan.retests_after_packages

@@ -8,5 +8,5 @@
     node: "{{ cluster_turn.node }}"
     resource: "{{ cluster_turn.resource }}"
     wait_timeout: "{{ pacemaker_operation_timeout }}"
-  register: __pacemaker_turn_result
+  register: __cluster_turn_result
   failed_when: false

@@ -32,9 +32,8 @@
   tags: [install]
 
 - name: Install qnetd
-  ansible.builtin.include_role:
-    name: steadfast.ha.cluster
-    tasks_from: install
+  ansible.builtin.include_tasks:
+    file: ../../cluster/tasks/install_packages.yml
     apply: {tags: [always]}
   vars:
     cluster_packages: "{{ pacemaker_qnetd_packages }}"

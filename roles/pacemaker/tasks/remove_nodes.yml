@@ -17,9 +17,7 @@
       failed_when: false
 
     - name: Remove the secrets from former members
-      ansible.builtin.include_role:
-        name: steadfast.ha.cluster
-        tasks_from: remove_secrets
+      ansible.builtin.include_tasks: ../../cluster/tasks/remove_secrets.yml
       vars:
         cluster_hosts: "{{ __pacemaker_hosts.remove }}"
 
@@ -30,4 +28,4 @@
         node: "{{ item }}"
         wait_timeout: 30
       loop: "{{ __pacemaker_change.removed_nodes | map(attribute='name') | list }}"
-      when: __pacemaker_state.running
+      when: __cluster_host.state.running

@@ -4,6 +4,6 @@
 
 - name: Stop Pacemaker and corosync on nodes that have to rejoin the cluster
   steadfast.ha.pacemaker_step:
-    step: "{{ 'reset' if __pacemaker_values.by_host[inventory_hostname].reset_reason else 'stop' }}"
+    step: "{{ 'reset' if __cluster_values.by_host[inventory_hostname].reset_reason else 'stop' }}"
     layout: "{{ __pacemaker_layout }}"
   when: inventory_hostname in __pacemaker_hosts.reset

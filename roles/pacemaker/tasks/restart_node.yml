@@ -16,3 +16,6 @@
     name: "{{ __pacemaker_layout.services[item] }}"
     state: "{{ (item == 'corosync') | ternary('restarted', 'started') }}"
   loop: "{{ __pacemaker_change.services }}"
+
+- name: Wait until the node is healthy
+  ansible.builtin.import_tasks: ../../cluster/tasks/wait_healthy.yml

@@ -4,14 +4,14 @@
 
 - name: Write the environment of Pacemaker
   ansible.builtin.blockinfile:
-    path: "{{ __pacemaker_params.params.environment_file }}"
+    path: "{{ __cluster_host.params.environment_file }}"
     marker: "# {mark} steadfast.ha.pacemaker"
-    block: "{{ __pacemaker_render.config.environment.text }}"
+    block: "{{ __cluster_files.config.environment.text }}"
     create: true
     mode: "0644"
   # The plan has shown the diff.
   diff: false
-  when: __pacemaker_validation.validation.environment_differs
+  when: __cluster_files.validation.environment_differs
 
 # See STOP_MARK in host/systemd.py. If the device is declared again, that run starts the client.
 - name: Record that the role stops corosync-qdevice, and not an operator

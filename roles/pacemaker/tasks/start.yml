@@ -7,10 +7,8 @@
   when: inventory_hostname in __pacemaker_hosts.start
 
 - name: Wait until all nodes have joined the cluster
-  ansible.builtin.include_role:
-    name: steadfast.ha.cluster
-    tasks_from: wait_healthy
-  vars:
-    cluster_turn:
-      expected: "{{ __pacemaker_plan.details.joined }}"
-  when: not __pacemaker_values.by_host[inventory_hostname].stays_stopped
+  steadfast.ha.cluster_wait:
+    expected: "{{ __cluster_plan.details.joined }}"
+  register: __pacemaker_joined
+  failed_when: __pacemaker_joined.msg is defined
+  when: not __cluster_values.by_host[inventory_hostname].stays_stopped

@@ -17,7 +17,7 @@
 - name: Uninstall qnetd
   when: __pacemaker_qnetd.is_set_up
   vars:
-    __pacemaker_removed: "{{ groups.all | map('extract', hostvars) | map(attribute='__pacemaker_params.params.cluster_name', default='') | list }}"
+    __pacemaker_removed: "{{ groups.all | map('extract', hostvars) | map(attribute='__cluster_host.params.cluster_name', default='') | list }}"
     __pacemaker_others: >-
       {{ __pacemaker_qnetd_clients.stdout | regex_findall('(?m)^(?:cluster-|Cluster ")(.*)(?:[.]crt|":)$') | reject('in', __pacemaker_removed) | list }}
   block:

@@ -5,19 +5,19 @@
 # From the other files of this directory. See docs/distributions.md.
 __pacemaker_distribution: "{{ ansible_facts | steadfast.ha.distribution_vars('pacemaker') }}"
 
-# Results of the steps in plan.yml.
-__pacemaker_layout: "{{ __pacemaker_params.params.layout }}"
-__pacemaker_coordinator: "{{ __pacemaker_values.by_host[inventory_hostname].coordinator }}"
-__pacemaker_change: "{{ __pacemaker_render.config.change }}"
-__pacemaker_chosen_packages: "{{ __pacemaker_render.config.packages }}"
-__pacemaker_hosts: "{{ __pacemaker_plan.details.hosts }}"
+# Results of the steps up to the plan.
+__pacemaker_layout: "{{ __cluster_host.params.layout }}"
+__pacemaker_coordinator: "{{ __cluster_values.by_host[inventory_hostname].coordinator }}"
+__pacemaker_change: "{{ __cluster_files.config.change }}"
+__pacemaker_chosen_packages: "{{ __cluster_files.config.packages }}"
+__pacemaker_hosts: "{{ __cluster_plan.details.hosts }}"
 
-# For the role node.
+# What the system needs of its machine. See PlayInput in plugins/module_utils/node/params.py.
+__pacemaker_names: "{{ [pacemaker_addresses] | flatten }}"
 __pacemaker_needs:
   # Without it, stopping a VIP removes all later addresses of its subnet.
   sysctl: {net.ipv4.conf.all.promote_secondaries: 1}
   addresses: "{{ pacemaker_addresses }}"
-  names: "{{ [pacemaker_addresses] | flatten }}"
   firewall:
     optional_openings: [pcsd]
     has_services: "{{ pacemaker_web_servers | length > 0 }}"

@@ -27,12 +27,12 @@
         binary: "{{ redis_cluster_binary }}"
         user: "{{ redis_cluster_service_user }}"
         replace: "{{ redis_cluster_restore_replaces | default(false) }}"
-        config_file: "{{ __redis_cluster_plan.details.config_file }}"
+        config_file: "{{ __cluster_plan.details.config_file }}"
         check_memory: "{{ __redis_cluster_config.goal.check_memory }}"
-        spaces: "{{ __redis_cluster_plan.details.spaces }}"
+        spaces: "{{ __cluster_plan.details.spaces }}"
         reserved: >-
           {{ __redis_cluster_restored.reserved
-          if __redis_cluster_is_checking | bool and __redis_cluster_snapshot != __redis_cluster_plan.details.files[0] else {} }}
+          if __redis_cluster_is_checking | bool and __redis_cluster_snapshot != __cluster_plan.details.files[0] else {} }}
       check_mode: "{{ __redis_cluster_is_checking }}"
       register: __redis_cluster_restored
 

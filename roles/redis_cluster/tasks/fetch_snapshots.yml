@@ -7,7 +7,7 @@
   steadfast.ha.on_controller:
     module: ansible.builtin.file
     arguments:
-      path: "{{ __redis_cluster_plan.details.directory }}/.steadfast-incomplete"
+      path: "{{ __cluster_plan.details.directory }}/.steadfast-incomplete"
       state: directory
       mode: "0700"
   run_once: true
@@ -18,13 +18,13 @@
       steadfast.ha.redis_cluster_step:
         step: snapshot
         config: "{{ __redis_cluster_config }}"
-        ports: "{{ __redis_cluster_plan.details.snapshots[inventory_hostname] }}"
+        ports: "{{ __cluster_plan.details.snapshots[inventory_hostname] }}"
       register: __redis_cluster_saved
 
     - name: Fetch the RDB snapshots to the controller
       steadfast.ha.fetch_large_file:
         src: "{{ __redis_cluster_saved.snapshots[item] }}"
-        dest: "{{ __redis_cluster_plan.details.directory }}/.steadfast-incomplete/{{ inventory_hostname }}-{{ item }}.rdb"
+        dest: "{{ __cluster_plan.details.directory }}/.steadfast-incomplete/{{ inventory_hostname }}-{{ item }}.rdb"
       loop: "{{ __redis_cluster_saved.snapshots | list }}"
   always:
     - name: Remove the temporary copies
@@ -38,8 +38,8 @@
   steadfast.ha.on_controller:
     module: ansible.builtin.copy
     arguments:
-      content: "{{ {'shards': __redis_cluster_plan.details.shards} | to_nice_json }}\n"
-      dest: "{{ __redis_cluster_plan.details.directory }}/.steadfast-incomplete/shards.json"
+      content: "{{ {'shards': __cluster_plan.details.shards} | to_nice_json }}\n"
+      dest: "{{ __cluster_plan.details.directory }}/.steadfast-incomplete/shards.json"
       mode: "0600"
   run_once: true
 
@@ -47,8 +47,8 @@
   steadfast.ha.on_controller:
     module: ansible.builtin.command
     arguments:
-      argv: "{{ ['mv', '-f', '--'] + __redis_cluster_plan.details.files + ['shards.json', '..'] }}"
-      chdir: "{{ __redis_cluster_plan.details.directory }}/.steadfast-incomplete"
+      argv: "{{ ['mv', '-f', '--'] + __cluster_plan.details.files + ['shards.json', '..'] }}"
+      chdir: "{{ __cluster_plan.details.directory }}/.steadfast-incomplete"
   changed_when: true
   run_once: true
 
@@ -57,5 +57,5 @@
     module: steadfast.ha.node_files
     arguments:
       files:
-        - {path: ["{{ __redis_cluster_plan.details.directory }}/.steadfast-incomplete"], state: absent, is_recursive: true}
+        - {path: ["{{ __cluster_plan.details.directory }}/.steadfast-incomplete"], state: absent, is_recursive: true}
   run_once: true

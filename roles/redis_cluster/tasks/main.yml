@@ -2,27 +2,12 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# This file and plan.yml are alike in the roles of all systems. See docs/systems/cluster.md.
 - name: Find the cluster of the host
-  steadfast.ha.cluster_membership:
-    system: redis_cluster
-  register: __redis_cluster_membership
+  steadfast.ha.redis_cluster_member:
+  register: __cluster_member
   tags: [always]
 
-- name: Stop if the first task was left out
-  steadfast.ha.cluster_stop:
-    msg: The checks of the role cannot be skipped. {{ __redis_cluster_advice }}
+- name: Run cluster.yml for each cluster of the play
+  ansible.builtin.import_tasks: ../../cluster/tasks/main.yml
   vars:
-    __redis_cluster_advice: "{{ 'Remove always from --skip-tags.' if 'always' in ansible_skip_tags else 'Start at the task: Find the cluster of the host' }}"
-  when: __redis_cluster_membership is undefined
-  tags: [install, config, verify]
-
-- name: Plan, apply and verify, for one cluster after the other
-  ansible.builtin.include_tasks:
-    file: "{{ role_path | dirname }}/{{ __redis_cluster_membership.file }}"
-    # A change must not go on after a refusal, or after a node has failed.
-    apply: {tags: [always], ignore_errors: false, ignore_unreachable: false}
-  vars:
-    cluster_entry: main
-  when: __redis_cluster_membership | default(undef('a task is missing. Start at the task Find the cluster of the host')) is not skipped
-  tags: [always]
+    cluster_file: cluster.yml

@@ -9,4 +9,4 @@
   tags: [always]
 
 - name: Run the operation that redis_cluster_state names
-  ansible.builtin.import_tasks: "{{ role_path }}/tasks/main.yml"
+  ansible.builtin.import_tasks: main.yml

@@ -6,10 +6,10 @@
   steadfast.ha.redis_cluster_step:
     step: snapshot
     config: "{{ __redis_cluster_config }}"
-    ports: "{{ __redis_cluster_plan.details.snapshots[inventory_hostname] }}"
-    rollback_dir: "{{ __redis_cluster_values.by_host[inventory_hostname].rollback_dir }}"
+    ports: "{{ __cluster_plan.details.snapshots[inventory_hostname] }}"
+    rollback_dir: "{{ __cluster_values.by_host[inventory_hostname].rollback_dir }}"
 
 - name: Show how to roll back
   ansible.builtin.debug:
-    msg: "{{ __redis_cluster_plan.details.rollback }}"
+    msg: "{{ __cluster_plan.details.rollback }}"
   run_once: true

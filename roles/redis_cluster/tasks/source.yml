@@ -16,9 +16,7 @@
     mode: "0644"
 
 - name: Install the build dependencies
-  ansible.builtin.include_role:
-    name: steadfast.ha.cluster
-    tasks_from: install
+  ansible.builtin.include_tasks: ../../cluster/tasks/install_packages.yml
   vars:
     cluster_packages: "{{ __redis_cluster_config.server.packages }}"
 

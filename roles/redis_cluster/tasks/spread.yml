@@ -7,5 +7,5 @@
     group/steadfast.ha.redis_cluster: "{{ __redis_cluster_connection }}"
   steadfast.ha.redis_cluster:
     state: spread
-    targets: "{{ __redis_cluster_plan.details.new }}"
+    targets: "{{ __cluster_plan.details.new }}"
   when: __redis_cluster_config.is_coordinator

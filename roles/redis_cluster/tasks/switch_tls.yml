@@ -6,6 +6,6 @@
   steadfast.ha.redis_cluster_step:
     step: switch_tls
     config: "{{ __redis_cluster_config }}"
-    tls_switches: "{{ __redis_cluster_plan.details.tls_switches }}"
-    ports: ["{{ __redis_cluster_plan.details.tls_port }}"]
-  when: inventory_hostname == __redis_cluster_plan.details.tls_host
+    tls_switches: "{{ __cluster_plan.details.tls_switches }}"
+    ports: ["{{ __cluster_plan.details.tls_port }}"]
+  when: inventory_hostname == __cluster_plan.details.tls_host

@@ -9,11 +9,11 @@ __redis_cluster_name: "{{ redis_cluster_flavour }}-{{ redis_cluster_source.versi
 __redis_cluster_build: /usr/local/src/steadfast-{{ __redis_cluster_name }}
 __redis_cluster_prefix: "{{ redis_cluster_source_prefix }}/{{ __redis_cluster_name }}"
 
-# What the role node has to set up.
+# What the system needs of its machine. See PlayInput in plugins/module_utils/node/params.py.
+__redis_cluster_names: ["{{ redis_cluster_address }}"]
 __redis_cluster_needs:
   sysctl: "{{ redis_cluster_sysctl }}"
   addresses: "{{ ansible_facts | steadfast.ha.node_other_sources([redis_cluster_address]) }}"
-  names: ["{{ redis_cluster_address }}"]
   firewall:
     member_ports:
       openings: [redis bus]
@@ -32,12 +32,12 @@ __redis_cluster_labels: >-
   {{ {redis_cluster_data_dir: 'redis_var_lib_t', redis_cluster_config_dir: 'redis_var_lib_t', redis_cluster_runtime_dir: 'redis_var_run_t'} }}
 
 # The rendered files of this node, and the other arguments of its modules.
-__redis_cluster_config: "{{ __redis_cluster_render.config }}"
+__redis_cluster_config: "{{ __cluster_files.config }}"
 # Only the values of the coordinator list all instances.
-__redis_cluster_coordinator: "{{ __redis_cluster_values.by_host[inventory_hostname].coordinator }}"
-__redis_cluster_nodes: "{{ __redis_cluster_values.by_host[__redis_cluster_coordinator].connection.nodes }}"
+__redis_cluster_coordinator: "{{ __cluster_values.by_host[inventory_hostname].coordinator }}"
+__redis_cluster_nodes: "{{ __cluster_values.by_host[__redis_cluster_coordinator].connection.nodes }}"
 __redis_cluster_connection: "{{ __redis_cluster_config.connection | combine({'nodes': __redis_cluster_nodes}) }}"
 # The health checks compare each node with all instances. In the plan, a list for each host would fill the memory.
-__redis_cluster_expected: "{{ {'nodes': __redis_cluster_nodes} if __redis_cluster_values.by_host is defined else {} }}"
+__redis_cluster_expected: "{{ {'nodes': __redis_cluster_nodes} if __cluster_values.by_host is defined else {} }}"
 # For the time of a restart, an instance with "role: replica" may take over, too.
 __redis_cluster_nodes_in_turn: "{{ __redis_cluster_nodes | map('combine', {'role': 'any'}) | list }}"

@@ -3,51 +3,42 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # The pages to request follow from the rendered files, so this runs the first steps of the pipeline too.
-- name: Check the variables of tomcat
-  steadfast.ha.cluster_params:
-    system: tomcat
+- name: Check the variables of tomcat, and read the node
+  steadfast.ha.cluster_read:
     extra: {play_hosts: "{{ ansible_play_hosts_all }}"}
-  register: __tomcat_params
-
-- name: Read the state of the node
-  steadfast.ha.cluster_state:
-    system: tomcat
     expected: {discovers: true}
-  register: __tomcat_state
+  register: __cluster_host
 
 - name: Compute the values that depend on several hosts
   steadfast.ha.cluster_values:
-    system: tomcat
-  register: __tomcat_values
+  register: __cluster_values
   run_once: true
   when: not __tomcat_discovery
 
 - name: Render the templates
   steadfast.ha.cluster_render:
-    system: tomcat
-    always: true
-  register: __tomcat_render
+  register: __cluster_files
   when: not __tomcat_discovery
 
 - name: Stop if the variables are invalid
-  ansible.builtin.include_tasks: "{{ role_path | dirname }}/cluster/tasks/fail.yml"
+  ansible.builtin.include_tasks: ../../cluster/tasks/fail.yml
   vars:
-    cluster_error: "{{ __tomcat_values.errors | join('; ') }}"
-  when: __tomcat_values.errors | default([]) | length > 0
+    cluster_error: "{{ __cluster_values.errors | join('; ') }}"
+  when: __cluster_values.errors | default([]) | length > 0
 
 - name: Fail if a template of this host is invalid
   ansible.builtin.fail:
-    msg: "{{ __tomcat_render.errors | default([]) | join('; ') }}"
-  when: not __tomcat_discovery and __tomcat_render.config is not defined
+    msg: "{{ __cluster_files.errors | default([]) | join('; ') }}"
+  when: not __tomcat_discovery and __cluster_files.config is not defined
 
 - name: Verify the cluster
-  ansible.builtin.include_role:
-    name: steadfast.ha.cluster
-    tasks_from: verify
+  ansible.builtin.import_tasks: ../../cluster/tasks/verify.yml
   vars:
-    cluster_system: tomcat
     cluster_expected: >-
-      {{ {'expected': __tomcat_config.expected, 'absent': __tomcat_values.by_host[inventory_hostname].absent} if __tomcat_render.config is defined
+      {{ {'expected': __tomcat_config.expected, 'absent': __cluster_values.by_host[inventory_hostname].absent} if __cluster_files.config is defined
          else __tomcat_discovery }}
     # Longer than a balancer needs to try a failed worker again. With the defaults of mod_jk, that is two minutes.
-    cluster_wait: "{{ 130 if __tomcat_state.is_discovered | default(false) or __tomcat_params.params.former_units | default([]) else 30 }}"
+    cluster_wait: "{{ 130 if __cluster_host.state.is_discovered | default(false) or __cluster_host.params.former_units | default([]) else 30 }}"
+
+- name: Report the result
+  ansible.builtin.import_tasks: ../../cluster/tasks/result.yml

@@ -12,6 +12,6 @@
     drain_seconds: "{{ cluster_turn.drain_seconds }}"
     quiet_seconds: "{{ cluster_turn.quiet_seconds }}"
     url: "{{ cluster_turn.url }}"
-  # The role cluster stops the run with the reason.
-  register: __tomcat_turn_result
+  # The rolling change stops the run with the reason.
+  register: __cluster_turn_result
   failed_when: false

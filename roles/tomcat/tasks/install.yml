@@ -3,6 +3,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # Nothing here affects a running Tomcat or Apache.
+- name: Install the programs and the applications
+  ansible.builtin.include_tasks: packages.yml
+  when: __cluster_plan.details.installs_packages
+
+- name: Test the new files again
+  ansible.builtin.include_tasks: ../../cluster/tasks/retest.yml
+  when: __cluster_plan.retests_after_packages
+
 - name: Create the group of Tomcat
   ansible.builtin.group:
     name: "{{ tomcat_user }}"
@@ -28,4 +36,10 @@
   ansible.builtin.systemd_service:
     name: "{{ item }}"
     enabled: true
-  loop: "{{ __tomcat_validation.validation.units }}"
+  loop: "{{ __cluster_files.validation.units }}"
+
+- name: Test the files that need the user and the directories
+  ansible.builtin.include_tasks: ../../cluster/tasks/make_plan.yml
+  vars:
+    cluster_done: install
+  when: __cluster_plan.details.needs_second_test

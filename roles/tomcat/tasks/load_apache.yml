@@ -7,6 +7,6 @@
     step: load_apache
     config: "{{ __tomcat_config.balancer }}"
     files_index: "{{ cluster_turn.step }}"
-  # The role cluster stops the run with the reason.
-  register: __tomcat_turn_result
+  # The rolling change stops the run with the reason.
+  register: __cluster_turn_result
   failed_when: false

@@ -4,12 +4,10 @@
 
 # What the checks of the files need. Nothing here affects a running Tomcat or Apache.
 - name: Install packages
-  ansible.builtin.include_role:
-    name: steadfast.ha.cluster
-    tasks_from: install
+  ansible.builtin.include_tasks: ../../cluster/tasks/install_packages.yml
   vars:
-    cluster_packages: "{{ __tomcat_validation.validation.packages }}"
-  when: __tomcat_validation.validation.packages | length > 0
+    cluster_packages: "{{ __cluster_files.validation.packages }}"
+  when: __cluster_files.validation.packages | length > 0
 
 # On EL, conf.d/ssl.conf names a certificate that only the first start of Apache creates. The checks come before that.
 - name: Create the default certificate of mod_ssl
@@ -17,11 +15,11 @@
     name: httpd-init.service
     state: started
   when:
-    - "'mod_ssl' in __tomcat_validation.validation.packages"
+    - "'mod_ssl' in __cluster_files.validation.packages"
     - not ansible_check_mode
 
 - name: Install Tomcat from its archive
-  ansible.builtin.include_tasks: "{{ __cluster_system_tasks }}/install_archive.yml"
+  ansible.builtin.include_tasks: install_archive.yml
   when: "'Tomcat' in __tomcat_missing and tomcat_archive | length > 0"
 
 - name: Build mod_jk
@@ -49,7 +47,7 @@
         src: "{{ __tomcat_archive.file }}"
         dest: "{{ __tomcat_archive.path }}"
         mode: "0644"
-      loop: "{{ __tomcat_validation.validation.applications }}"
+      loop: "{{ __cluster_files.validation.applications }}"
       when: __tomcat_archive.file | length > 0
 
     - name: Download applications
@@ -58,14 +56,14 @@
         dest: "{{ __tomcat_archive.path }}"
         checksum: sha256:{{ __tomcat_archive.sha256 }}
         mode: "0644"
-      loop: "{{ __tomcat_validation.validation.applications }}"
+      loop: "{{ __cluster_files.validation.applications }}"
       when: __tomcat_archive.url | length > 0 and __tomcat_archive.url is not match('file:')
 
     - name: Copy applications that are on the node
       steadfast.ha.tomcat_step:
         step: store
         config: "{{ __tomcat_archive }}"
-      loop: "{{ __tomcat_validation.validation.applications }}"
+      loop: "{{ __cluster_files.validation.applications }}"
       when: __tomcat_archive.url is match('file:')
 
     - name: Convert applications from javax to jakarta
@@ -78,5 +76,5 @@
           - "{{ __tomcat_archive.path }}"
           - "{{ __tomcat_archive.deployed }}"
       changed_when: true
-      loop: "{{ __tomcat_validation.validation.applications }}"
+      loop: "{{ __cluster_files.validation.applications }}"
       when: __tomcat_archive.deployed != __tomcat_archive.path

@@ -6,6 +6,6 @@
   steadfast.ha.tomcat_step:
     step: reload_apache
     config: "{{ __tomcat_config.balancer }}"
-  # The role cluster stops the run with the reason.
-  register: __tomcat_turn_result
+  # The rolling change stops the run with the reason.
+  register: __cluster_turn_result
   failed_when: false

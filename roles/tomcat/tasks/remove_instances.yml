@@ -30,9 +30,8 @@
   when: __tomcat_removal.failure is not defined
 
 - name: Remove the secrets from a host that has left the inventory
-  ansible.builtin.include_role:
-    name: steadfast.ha.cluster
-    tasks_from: remove_secrets
+  ansible.builtin.include_tasks:
+    file: ../../cluster/tasks/remove_secrets.yml
     apply:
       remote_user: "{{ hostvars[inventory_hostname].ansible_user | default(omit) }}"
   vars:

@@ -2,14 +2,14 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# All hosts go through this file together. After a rollback, the role cluster stops the run with the reason.
+# All hosts go through this file together. After a rollback, the rolling change stops the run with the reason.
 - name: Start Tomcat with its new files, and wait until it is healthy
   steadfast.ha.tomcat_step:
     step: restart
     config: "{{ __tomcat_config.tomcat }}"
     restart: "{{ cluster_turn.restart }}"
     timeout: "{{ tomcat_settle_timeout }}"
-  register: __tomcat_turn_result
+  register: __cluster_turn_result
   when: cluster_turn.restart is defined
 
 # A Tomcat that has failed runs with its former files again, and gets users again too.

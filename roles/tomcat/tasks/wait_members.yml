@@ -9,6 +9,6 @@
     copy_check: "{{ cluster_turn.copy_check | default(omit, true) }}"
     service_name: "{{ tomcat_service_name }}"
     timeout: "{{ tomcat_settle_timeout }}"
-  # The role cluster stops the run with the reason.
-  register: __tomcat_turn_result
+  # The rolling change stops the run with the reason.
+  register: __cluster_turn_result
   failed_when: false

@@ -5,20 +5,21 @@
 # From the other files of this directory. See docs/distributions.md.
 __tomcat_distribution: "{{ ansible_facts | steadfast.ha.distribution_vars('tomcat') }}"
 
-__tomcat_config: "{{ __tomcat_render.config }}"
+__tomcat_config: "{{ __cluster_files.config }}"
 __tomcat_installation: "{{ __tomcat_config.tomcat.installation }}"
-__tomcat_missing: "{{ __tomcat_validation.validation.missing }}"
+__tomcat_missing: "{{ __cluster_files.validation.missing }}"
 # All hosts need the result of the hosts that have restarted instances in this turn.
-__tomcat_restart_results: "{{ cluster_turn.tomcat_hosts | map('extract', hostvars, '__tomcat_turn_result') | list }}"
+__tomcat_restart_results: "{{ cluster_turn.tomcat_hosts | map('extract', hostvars, '__cluster_turn_result') | list }}"
 __tomcat_restart_failure: "{{ __tomcat_restart_results | map(attribute='failure', default='The restart did not finish.') | select | join(' ') }}"
 __tomcat_discovery: >-
-  {{ ansible_play_hosts | select('in', __cluster_stage.hosts) | list | steadfast.ha.tomcat_discovery(hostvars, __tomcat_params.params | default(none)) }}
+  {{ ansible_play_hosts | select('in', __cluster_stage.hosts) | list | steadfast.ha.tomcat_discovery(hostvars, __cluster_host.params | default(none)) }}
 
+# What the system needs of its machine. See PlayInput in plugins/module_utils/node/params.py.
+__tomcat_names: ["{{ tomcat_address | default('') }}", "{{ tomcat_cluster_address | default('') }}"]
 __tomcat_needs: >-
   {{ __mod_jk_needs | combine(__tomcat_sources, __tomcat_own_needs if inventory_hostname in tomcat_members else {}, recursive=true, list_merge='append') }}
 __tomcat_sources:
   addresses: "{{ ansible_facts | steadfast.ha.node_other_sources(__tomcat_targets) }}"
-  names: ["{{ tomcat_address | default('') }}", "{{ tomcat_cluster_address | default('') }}"]
   # Java and Apache look it up at their start.
   own_name: "{{ ansible_facts.nodename | default('') }}"
 __tomcat_targets: >-

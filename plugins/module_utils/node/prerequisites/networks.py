@@ -10,7 +10,6 @@ import re
 from collections.abc import Mapping, Sequence
 
 from ...catalogue.finding import Finding
-from ...host.network import InterfaceAddress, Interfaces
 from ...pipeline.errors import ValidationError, suggest
 from ..change import (
     MAY_FAIL,
@@ -259,17 +258,3 @@ def describe_status(wanted: NetworkWanted, state: State) -> Observation:
     unit = managers.UNITS[wanted["manager"]]
     problems += [f"{reason}. Run 'systemctl enable --now {unit}'" for reason in check_running(state, unit)]
     return Observation(list(map(_describe_network, wanted["networks"])), problems)
-
-
-def predict_interfaces(interfaces: Interfaces, networks: Sequence[Network]) -> tuple[Interfaces, str]:
-    """Return the interfaces that a node will have with these new networks, and its new default interface or ''."""
-    predicted = dict(interfaces)
-    default_interface = ""
-    for network in networks:
-        entries: list[InterfaceAddress] = [
-            {"address": ip, "prefix": int(prefix), "scope": "global", "label": ""}
-            for ip, prefix in (address.split("/") for address in network["addresses"])
-        ]
-        predicted.update({**{port: [] for port in network["ports"]}, network["name"]: entries})
-        default_interface = network["name"] if network["gateway"] else default_interface
-    return predicted, default_interface

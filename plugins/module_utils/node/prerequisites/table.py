@@ -34,23 +34,6 @@ PREREQUISITES: dict[str, Callable[[Any, State], Change]] = {
 }
 #: The firewall has a file of its own in place of a record.
 UNRECORDED = ("firewall", "last")
-#: prerequisite -> the variables that turn it on
-VARIABLES = {
-    "network": ("node_cluster_interfaces", "node_networks"),
-    "hostname": ("node_manage_hostname",),
-    "hosts": ("node_manage_hosts",),
-    "ssh": ("node_manage_ssh_trust",),
-    "firewall": ("node_manage_firewall",),
-    "time": ("node_manage_time", "node_time_servers"),
-    "sysctl": ("node_sysctl", "node_promote_secondaries"),
-    "watchdog": ("node_watchdog_module",),
-    "selinux": ("node_selinux_booleans", "node_selinux_ports", "node_selinux_contexts"),
-    "disks": ("node_shared_disks",),
-    "iscsi": ("node_iscsi_targets",),
-    "packages": ("node_packages",),
-    "services": ("node_services",),
-    "updates": ("node_stagger_updates",),
-}
 
 
 def list_recorded(state: State) -> list[str]:

@@ -38,7 +38,6 @@ def plan_uninstall(system: str, cluster: Cluster[Any, Any, Any, Any, Any]) -> Pl
     consent = f"This removes {system} from {hosts}{', and DELETES its data' if deletes else ''}"
     return Plan(
         steps=steps,
-        tasks=["uninstall"] if steps else [],
         report="\n".join(group_by_message({host: _list_names(state) for host, state in states.items()})),
         details={"delete_data": cluster.request.delete_data},
         warnings=warnings,

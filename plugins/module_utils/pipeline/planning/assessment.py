@@ -93,16 +93,24 @@ def verify_cluster(system: AnySystem, cluster: AnyCluster, clients: Optional[Cli
 
 
 def decide_plan(
-    system: AnySystem, cluster: AnyCluster, clients: Optional[Clients] = None, errors: Sequence[str] = ()
+    system: AnySystem,
+    cluster: AnyCluster,
+    clients: Optional[Clients] = None,
+    errors: Sequence[str] = (),
+    *,
+    findings: Sequence[Finding] = (),
+    consents: Sequence[str] = (),
 ) -> Decision:
     """Plan the change or the verb. Raises ValidationError with every reason against it.
 
     ``errors`` are those that the nodes have found in their validation. A verb that needs no validation has no
-    ``cluster.validations``; then no rule judges the rendered files.
+    ``cluster.validations``; then no rule judges the rendered files. ``findings`` are those about ports and settings,
+    and ``consents`` the gates among them that ask for one.
     """
     acceptance = cluster.request.acceptance
     planned = apply_rules(system.rules, collect_planned_facts(system, cluster))
     gates = [Finding(**data) for entry in cluster.validations.values() for data in entry["findings"]]
+    gates += findings
     messages: list[str] = list(errors)
     warnings: list[str] = []
     if cluster.validations:
@@ -111,13 +119,13 @@ def decide_plan(
     if not messages and all(finding.refusal != "always" for finding in (*planned.findings, *gates)):
         plan_steps = system.verbs[cluster.request.verb].plan if cluster.request.verb else system.plan_change
         plan = _collect_errors(lambda: plan_steps(cluster), messages, gates)
-    if cluster.is_check_mode or cluster.pending_prerequisites or (plan and plan.package_steps):
+    if cluster.is_check_mode or (plan and plan.package_steps):
         planned.findings = [replace(entry, refusal="never") if entry.may_come else entry for entry in planned.findings]
     new_hosts = _list_new_hosts(cluster, plan)
     running = _apply_before(system, cluster, new_hosts, clients)
     verdict = judge_plan(planned, running, [*gates, *(plan.findings if plan else ())], acceptance)
     if plan is None or messages or verdict.errors:
-        consents = [gate.name for gate in system.gates if gate.refusal == "consent"]
+        consents = [*consents, *(gate.name for gate in system.gates if gate.refusal == "consent")]
         raise RefusalError(verdict.errors, acceptance, messages, consents, verdict)
     return Decision(plan, verdict, judge_health(running, acceptance), new_hosts, warnings)
 

@@ -400,3 +400,13 @@ HeartbeatHost = Host[Params, State, Values]
 HeartbeatCluster = Cluster[Params, State, Values, Config, Validation]
 HeartbeatFacts = Facts[Files, State]
 HeartbeatRule = Rule[Files, State]
+
+
+class Details(TypedDict):
+    """What the task files read from the plan of a run."""
+
+    former_members: list[FormerMember]
+    is_all_at_once: bool
+    changes_metrics: bool
+    #: forward, back, or ''
+    migration: str

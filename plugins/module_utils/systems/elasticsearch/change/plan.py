@@ -72,8 +72,11 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
         drained = to_list(view["cluster_settings"].get(EXCLUDED))
         unusable = [host for host in staying if host in stopped or names[host] in drained]
         errors += _check_enough_data_nodes(view, [members[host] for host in staying if host not in unusable], unusable)
-    if (rolling_hosts or leaving) and "firewall" not in cluster.pending_prerequisites:
-        errors += gates.check_connections(states)
+    lost_connections = list(gates.check_connections(states)) if rolling_hosts or leaving else []
+    # This run may be about to open the ports between them.
+    awaits_firewall = bool(lost_connections) and "firewall" in cluster.pending_prerequisites
+    if not awaits_firewall:
+        errors += lost_connections
     for host in leaving:
         text = "this run would move all its shards away, and stop it"
         findings.append(gates.REMOVES_NODE.refuse(host, text, "Check elasticsearch_leaving", subject=host))
@@ -112,29 +115,12 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
         Step(host, "move its shards away, and stop", "it is in elasticsearch_leaving", "they have to use other nodes")
         for host in leaving
     ]
-    tasks = {
-        "stage": changing,
-        "all_at_once": together,
-        "allow_allocation": starting or is_limited,
-        "rolling": rolling_hosts,
-        "finish": changing or finishing or objects,
-        "remove_nodes": leaving,
-    }
     tested = [host for host in changing if host in (*running, *stopped) and validations[host]["is_different"]]
-    # A test node may need a new address, or what the task file install brings.
-    tested_first = [
-        host for host in tested if host not in installing and "network" not in cluster.pending_prerequisites
-    ]
     return Plan(
         install_steps=[_describe_preparation(cluster, host) for host in installing],
-        install_tasks=["install"] if installing else [],
-        package_tasks=["test_first"] if tested_first else [],
         steps=steps,
-        tasks=[name for name, is_needed in tasks.items() if is_needed],
-        turns=[
-            Turn(host, {host: {"gate": {"name": names[host], "size": size}}}, ["drain", "apply", "wait_recovered"])
-            for host in rolling_hosts
-        ],
+        awaits_settings=awaits_firewall,
+        turns=[Turn(host, {host: {"gate": {"name": names[host], "size": size}}}) for host in rolling_hosts],
         details={
             **checks,
             "installing": installing,
@@ -142,7 +128,8 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
             "finishing": finishing,
             "together": together,
             "tested": tested,
-            "tested_first": tested_first,
+            "allows_allocation": bool(starting or is_limited),
+            "finishes": bool(changing or finishing or objects),
             "outside": [] if is_at_once else [host for host in running if host in together],
             "wiped": wiped,
             "stopped": stopped,
@@ -180,7 +167,7 @@ def _format_arguments(cluster: ElasticsearchCluster, initial_masters: Sequence[s
 
 
 def _describe_preparation(cluster: ElasticsearchCluster, host: str) -> Step:
-    """Return the row of the plan for the install tasks of a host. A running node loads a new certificate at once."""
+    """Return the row of the plan for the installation on a host. A running node loads a new certificate at once."""
     lost_names = cluster.values[host]["lost_names"]
     clients = f"its certificate is no longer valid for {', '.join(lost_names)}" if lost_names else "nothing"
     # Not shortened: no other row names the packages and the account.

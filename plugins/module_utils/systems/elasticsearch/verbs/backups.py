@@ -23,7 +23,6 @@ def plan_backup(cluster: ElasticsearchCluster) -> Plan:
     indices = cluster.shared_params["snapshot_indices"]
     return Plan(
         steps=[Step("cluster", f"take a snapshot into {repository}", f"of the indices {', '.join(indices)}")],
-        tasks=["snapshot"],
         details={
             **select_checks(cluster),
             "first": master,
@@ -44,7 +43,6 @@ def plan_restore_drill(cluster: ElasticsearchCluster) -> Plan:
     indices = cluster.shared_params["snapshot_indices"]
     return Plan(
         steps=[Step("cluster", f"restore {repository}/{name} under other names, and remove it", "a test")],
-        tasks=["snapshot"],
         details={
             **select_checks(cluster),
             "first": master,
@@ -85,7 +83,6 @@ def plan_restore(cluster: ElasticsearchCluster) -> Plan:
             else Step("cluster", f"restore {index}", "it does not exist")
             for index in indices
         ],
-        tasks=["snapshot"] if indices else [],
         details={
             **select_checks(cluster),
             "first": master,

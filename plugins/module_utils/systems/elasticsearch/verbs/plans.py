@@ -127,13 +127,11 @@ def plan_restart(cluster: ElasticsearchCluster) -> Plan:
     is_limited = view["cluster_settings"].get(ALLOCATION) == LIMIT
     return Plan(
         steps=[Step(host, "restart", "you have asked for it", effects[host]) for host in hosts],
-        tasks=["allow_allocation", "rolling"] if is_limited else ["rolling"],
-        turns=[
-            Turn(host, {host: {"gate": {"name": names[host], "size": size}}}, ["drain", "restart", "wait_recovered"])
-            for host in hosts
-        ],
+        has_unlisted_work=is_limited,
+        turns=[Turn(host, {host: {"gate": {"name": names[host], "size": size}}}) for host in hosts],
         details={
             **checks,
+            "allows_allocation": is_limited,
             "first": master,
             "via": {host: next((via for via in joined if via != host), host) for host in hosts},
         },
@@ -164,7 +162,7 @@ def _plan_node_state(
     """Return a plan that runs the module elasticsearch_node with these arguments."""
     return Plan(
         steps=steps,
-        tasks=["set_node_state"],
+        has_unlisted_work=True,
         details={
             **select_checks(cluster),
             "first": find_master(cluster),

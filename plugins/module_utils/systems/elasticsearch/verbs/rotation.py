@@ -49,7 +49,6 @@ def plan_rotate(cluster: ElasticsearchCluster) -> Plan:
     effects = {"switch_ca": f"those without the new {params['ca_dir']}/ca.crt cannot connect"} if has_clients else {}
     return Plan(
         steps=[Step(", ".join(hosts), _STAGES[stage], "rotation", effects.get(stage, "nothing")) for stage in stages],
-        tasks=["rotate_certificates"],
         details={"hosts": hosts, "stages": stages},
         warnings=[
             f"{host} is absent. When it is back, run steadfast.ha.elasticsearch" for host in params["absent_members"]
@@ -111,7 +110,6 @@ def _plan_password(cluster: ElasticsearchCluster, master: str, hosts: list[str])
     consent = f"Elasticsearch has only one password for {user}. Its clients fail until they have the new one"
     return Plan(
         steps=steps,
-        tasks=["rotate_password"],
         details={"hosts": [master, *stale]},
         consent=consent if is_pending else "",
         outcome=f"{user} has the new password. Remove elasticsearch_former_password from the inventory.",

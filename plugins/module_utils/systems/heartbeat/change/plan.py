@@ -14,14 +14,8 @@ from ....pipeline.planning import endings, vips
 from ....pipeline.planning.refusal import RefusalError
 from ..config.render import HARESOURCES, describe_foreign_files
 from ..read.members import describe_group, list_drained, list_replicas
-from ..types import FormerMember, HeartbeatCluster
+from ..types import Details, FormerMember, HeartbeatCluster
 from .migration.plan import is_migration, plan_migration
-
-
-class Details(TypedDict):
-    """What the task files read from the plan."""
-
-    former_members: list[FormerMember]
 
 
 class ExpectedArguments(TypedDict):
@@ -35,6 +29,8 @@ class ExpectedArguments(TypedDict):
 class TurnArguments(TypedDict):
     """What the task files of a turn read."""
 
+    hands_over: bool
+    has_failed_groups: bool
     expected: ExpectedArguments
 
 
@@ -79,18 +75,16 @@ def plan_change(cluster: HeartbeatCluster) -> Plan:
         if validation["metrics_reasons"]
     ]
     stopped = [state["node"] for state in cluster.states.values() if state["manual_stop"]]
-    tasks = ["remove_members"] if former_members else []
-    if order:
-        tasks += ["apply", "load"] if is_all_at_once else ["rolling"]
-    if metrics_steps:
-        tasks.append("metrics")
     return Plan(
         install_steps=install_steps,
-        install_tasks=["install"] if install_steps else [],
         steps=[*removal_steps, *(_describe_step(cluster, host, is_all_at_once) for host in order), *metrics_steps],
-        tasks=tasks,
         turns=[] if is_all_at_once else [_build_turn(cluster, host) for host in order],
-        details=Details(former_members=former_members),
+        details=Details(
+            former_members=former_members,
+            is_all_at_once=bool(order) and is_all_at_once,
+            changes_metrics=bool(metrics_steps),
+            migration="",
+        ),
         findings=findings,
         expected={host: {"absent": [*_list_absent(cluster, host), *stopped]} for host in validations if stopped},
         new_hosts=[host for host, validation in validations.items() if validation["is_new"]],
@@ -208,7 +202,7 @@ def _build_turn(cluster: HeartbeatCluster, host: str) -> Turn:
     """Return the turn of one host. It does not wait for new nodes and groups: they start when all nodes know them."""
     validation = cluster.validations[host]
     if validation["action"] == "write":
-        return Turn(host, {host: {}}, ["apply", "load"])
+        return Turn(host, {host: {}})
     not_running = [
         cluster.params[other]["node_name"] for other, entry in cluster.validations.items() if not entry["is_running"]
     ]
@@ -220,10 +214,13 @@ def _build_turn(cluster: HeartbeatCluster, host: str) -> Turn:
     )
     # A reload moves nothing, and needs no hand-over.
     restarts = validation["action"] == "restart" and cluster.states[host]["running"]
-    hand_over = ["hand_over"] if restarts and not _is_alone(cluster, host) else []
     groups = cluster.states[host]["status"]["groups"] if validation["action"] == "reload" else []
-    forget = ["forget_failures"] if any(group["state"] == "failed" for group in groups) else []
-    return Turn(host, {host: TurnArguments(expected=expected)}, [*hand_over, "apply", "load", *forget, "wait_healthy"])
+    arguments = TurnArguments(
+        hands_over=restarts and not _is_alone(cluster, host),
+        has_failed_groups=any(group["state"] == "failed" for group in groups),
+        expected=expected,
+    )
+    return Turn(host, {host: arguments})
 
 
 def _is_alone(cluster: HeartbeatCluster, host: str) -> bool:

@@ -159,7 +159,7 @@ def _build_hook(directory: str, hook: dict[str, str], host_input: HostInput) -> 
 
 
 def _list_open_ports(variables: Variables) -> Optional[list[str]]:
-    if not (variables.get("node_manage_firewall") or variables.get("__node_opens_for_first_start")):
+    if not (variables.get("node_manage_firewall") or variables.get("opens_ports_for_first_start")):
         return None
     ports = [opening["port"] for opening in variables["firewall_openings"] if opening.get("protocol") == "udp"]
     return [str(port) for entry in ports for port in (entry if isinstance(entry, list) else [entry])]

@@ -38,7 +38,7 @@ def plan_drain(cluster: HeartbeatCluster) -> Plan:
     )
     nodes.require_successor(host)
     step = Step(host, "drain", REQUESTED, describe_move(nodes.held[host]))
-    return _build_plan(cluster, [step], [Turn(host, {host: {"is_drained": True}}, ["hand_over", "drain"])], outcome)
+    return _build_plan(cluster, [step], [Turn(host, {host: {"is_drained": True}})], outcome)
 
 
 def plan_undrain(cluster: HeartbeatCluster) -> Plan:
@@ -50,7 +50,7 @@ def plan_undrain(cluster: HeartbeatCluster) -> Plan:
     if host not in nodes.drained:
         return _build_plan(cluster, [], [], outcome)
     step = Step(host, "undrain", REQUESTED, describe_move(_list_returning(cluster.states[host]), host))
-    return _build_plan(cluster, [step], [Turn(host, {host: {"is_drained": False}}, ["drain"])], outcome)
+    return _build_plan(cluster, [step], [Turn(host, {host: {"is_drained": False}})], outcome)
 
 
 def plan_move(cluster: HeartbeatCluster) -> Plan:
@@ -71,7 +71,7 @@ def plan_move(cluster: HeartbeatCluster) -> Plan:
     if not moving:
         return _build_plan(cluster, [], [], outcome)
     nodes.require_ready(host)
-    turn = Turn(host, {host: {"group": groups[0]["key"] if cluster.request.resource else "all"}}, ["take_over"])
+    turn = Turn(host, {host: {"group": groups[0]["key"] if cluster.request.resource else "all"}})
     return _build_plan(cluster, [Step(host, "take over", REQUESTED, describe_move(moving, host))], [turn], outcome)
 
 
@@ -84,11 +84,9 @@ def plan_restart(cluster: HeartbeatCluster) -> Plan:
     steps = nodes.describe_restarts({host: _list_returning(cluster.states[host]) for host in order})
     turns = []
     for host in order:
-        turns.append(Turn(host, {host: {}}, ["hand_over", "restart"]))
+        turns.append(Turn(host, {host: {}}))
         # On all nodes, because only the holder knows that a failback is still to come.
-        turns.append(
-            Turn(host, {other: {"expected": arguments} for other, arguments in expected.items()}, ["wait_healthy"])
-        )
+        turns.append(Turn(host, {other: {"expected": arguments} for other, arguments in expected.items()}))
     return _build_plan(cluster, steps, turns, f"heartbeat was restarted on {', '.join(order)}.")
 
 
@@ -113,9 +111,7 @@ def plan_rotate(cluster: HeartbeatCluster) -> Plan:
     keepalive_ms = max(state["timers_ms"].get("keepalive", 1) for state in cluster.states.values())
     wait_s = math.ceil(2 * keepalive_ms / 1000)
     turns = [
-        Turn(
-            f"the step '{title}'", {host: {"text": text, "wait": wait_s} for host, text in files.items()}, ["authkeys"]
-        )
+        Turn(f"the step '{title}'", {host: {"text": text, "wait": wait_s} for host, text in files.items()})
         for title, files in stages.items()
     ]
     steps = [Step(", ".join(wanted), title, "the key changes") for title in stages]
@@ -145,8 +141,7 @@ def _can_serve(state: State) -> bool:
 
 
 def _build_plan(cluster: HeartbeatCluster, steps: list[Step], turns: list[Turn], outcome: str) -> Plan:
-    tasks = ["rolling"] if turns else []
-    return Plan(steps=steps, tasks=tasks, turns=turns, expected=_build_expected(cluster), outcome=outcome)
+    return Plan(steps=steps, turns=turns, expected=_build_expected(cluster), outcome=outcome)
 
 
 def _build_expected(cluster: HeartbeatCluster) -> dict[str, dict[str, list[str]]]:

@@ -46,6 +46,7 @@ class Details(TypedDict):
     """The values that the task files read from the plan."""
 
     former_members: list[FormerMember]
+    is_all_at_once: bool
     #: the hosts that reload at the same moment
     reloading: list[str]
     #: so that the first member becomes master, not the fastest
@@ -93,28 +94,22 @@ def plan_change(cluster: KeepalivedCluster) -> Plan:
         for host, validation in validations.items()
         if not validation["is_installed"]
     ]
-    package_tasks = ["packages", "replan"] if package_steps else []
     install_steps = package_steps + [
         Step(host, "install support files", shorten_reasons(validation["missing"]))
         for host, validation in validations.items()
         if validation["missing"]
     ]
-    tasks = ["remove_members"] if former_members else []
-    if order:
-        tasks.append("load_together" if is_all_at_once else "rolling")
     return Plan(
         install_steps=install_steps,
-        install_tasks=[*package_tasks, "install"] if install_steps else [],
         package_steps=package_steps,
-        package_tasks=package_tasks,
         steps=[
             *(Step(name, "stop keepalived", vips.FORMER_MEMBER, _describe_removal(cluster)) for name in former_members),
             *(_describe_step(cluster, host, is_all_at_once) for host in order),
         ],
-        tasks=tasks,
         turns=[] if is_all_at_once else [_build_turn(cluster, host) for host in order],
         details=Details(
             former_members=[{"name": name, "host": name, "state": "unknown"} for name in former_members],
+            is_all_at_once=bool(order) and is_all_at_once,
             reloading=[host for host in order if actions[host] == "reload"],
             starts_in_order=True,
         ),
@@ -318,7 +313,7 @@ def _describe_removal(cluster: KeepalivedCluster) -> str:
 def _build_turn(cluster: KeepalivedCluster, host: str) -> Turn:
     """Return one node's part of a rolling change. A reload must not move an address, unless that is planned."""
     if cluster.validations[host]["action"] == "write":
-        return Turn(host, {host: {}}, ["apply", "load"])
+        return Turn(host, {host: {}})
     remaining_instances = (
         _list_remaining_instances(cluster, host) if cluster.validations[host]["action"] == "reload" else []
     )
@@ -327,7 +322,7 @@ def _build_turn(cluster: KeepalivedCluster, host: str) -> Turn:
         for name in remaining_instances
         if name not in (*_list_preempted_instances(cluster, host), *_list_briefly_preempted_instances(cluster, host))
     ]
-    return Turn(host, {host: TurnArguments(expected={"holds": holds})}, ["apply", "load", "wait_healthy"])
+    return Turn(host, {host: TurnArguments(expected={"holds": holds})})
 
 
 def _describe_step(cluster: KeepalivedCluster, host: str, is_all_at_once: bool) -> Step:

@@ -29,7 +29,7 @@ def plan_drain(cluster: KeepalivedCluster) -> Plan:
     _require_maintenance_file(cluster, host)
     nodes.require_successor(host)
     step = Step(host, "drain", REQUESTED, describe_move(nodes.held[host]))
-    return Plan(steps=[step], tasks=["drain"], details={"node": host}, outcome=outcome)
+    return Plan(steps=[step], details={"node": host}, outcome=outcome)
 
 
 def plan_undrain(cluster: KeepalivedCluster) -> Plan:
@@ -39,7 +39,7 @@ def plan_undrain(cluster: KeepalivedCluster) -> Plan:
     if host not in _read_nodes(cluster).drained:
         return Plan(outcome=outcome)
     step = Step(host, "undrain", REQUESTED, describe_move(_list_returning(cluster, host), host))
-    return Plan(steps=[step], tasks=["undrain"], details={"node": host}, outcome=outcome)
+    return Plan(steps=[step], details={"node": host}, outcome=outcome)
 
 
 def plan_move(cluster: KeepalivedCluster) -> Plan:
@@ -73,7 +73,6 @@ def plan_move(cluster: KeepalivedCluster) -> Plan:
         steps.append(Step(host, "undrain", "the move is done", describe_move(returning, host)))
     return Plan(
         steps=steps,
-        tasks=["move"] if steps else [],
         details={"node": target, "drained": yielding, "undrained": undrained},
         expected={target: {"holds": wanted}},
         outcome=f"{target} serves {', '.join(wanted)}.",
@@ -87,8 +86,7 @@ def plan_restart(cluster: KeepalivedCluster) -> Plan:
     vip_verbs.require_no_pending_changes(_SYSTEM, {host: cluster.validations[host]["reasons"] for host in order})
     return Plan(
         steps=nodes.describe_restarts({host: _list_returning(cluster, host) for host in order}),
-        tasks=["rolling"],
-        turns=[Turn(host, {host: {}}, ["restart", "wait_healthy"]) for host in order],
+        turns=[Turn(host, {host: {}}) for host in order],
         outcome=f"keepalived was restarted on {', '.join(order)}.",
     )
 

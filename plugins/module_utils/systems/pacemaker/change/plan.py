@@ -36,8 +36,6 @@ class Phase(enum.Enum):
     PCS = "pcs"
 
 
-#: the phases whose task file has another name
-_TASK_FILES = {Phase.REMOVE: "remove_nodes", Phase.STOP: "corosync", Phase.WRITE: "corosync", Phase.RELOAD: "corosync"}
 _PhaseStep = tuple[Phase, Step]
 
 
@@ -55,6 +53,8 @@ class Details(TypedDict):
     hosts: dict[str, list[str]]
     #: true when all nodes of this run have joined
     joined: Expected
+    waits_for_join: bool
+    pushes_cib: bool
 
 
 def plan_change(cluster: PacemakerCluster) -> Plan:
@@ -84,7 +84,9 @@ def plan_change(cluster: PacemakerCluster) -> Plan:
     if not is_cluster_stopped:
         steps += _plan_cib(change)
     hosts = {phase: [step.node for other, step in steps if other is phase] for phase in Phase}
-    tasks = [name for name in _list_task_files(hosts) if name != Phase.CIB.value or not is_cluster_stopped]
+    waits_for_join = any(hosts[phase] for phase in (Phase.START, Phase.RELOAD, Phase.MAINTENANCE_OFF))
+    # A node that has joined gets its attributes.
+    pushes_cib = bool(hosts[Phase.CIB] or hosts[Phase.START]) and not is_cluster_stopped
     has_stopped_node = any(values["stays_stopped"] for values in cluster.values.values())
     install_steps = [
         Step(host, f"install {', '.join(validation['missing_packages'])}", "not installed")
@@ -92,19 +94,17 @@ def plan_change(cluster: PacemakerCluster) -> Plan:
         if validation["missing_packages"]
     ]
     joined = Expected(expected_nodes=change.config["values"]["present_nodes"], tolerates=list(KINDS))
-    install_tasks = ["install", "replan"] if install_steps else []
     return Plan(
         install_steps=install_steps,
-        install_tasks=install_tasks,
         package_steps=install_steps,
-        package_tasks=install_tasks,
         steps=[step for phase in Phase for other, step in steps if other is phase],
-        tasks=tasks,
-        turns=[
-            Turn(host, {host: {"services": services, "expected": joined}}, ["restart", "wait_healthy"])
-            for host, services in restarts.items()
-        ],
-        details=Details(hosts={phase.value: names for phase, names in hosts.items()}, joined=joined),
+        turns=[Turn(host, {host: {"services": services, "expected": joined}}) for host, services in restarts.items()],
+        details=Details(
+            hosts={phase.value: names for phase, names in hosts.items()},
+            joined=joined,
+            waits_for_join=waits_for_join,
+            pushes_cib=pushes_cib,
+        ),
         expected={host: {"expected_nodes": joined["expected_nodes"]} for host in cluster.configs if has_stopped_node},
         findings=new_addresses,
         warnings=list(_list_warnings(change)),
@@ -113,7 +113,7 @@ def plan_change(cluster: PacemakerCluster) -> Plan:
             for host, state in cluster.states.items()
             if not state["cib"]["exists"] or cluster.values[host]["reset_reason"]
         ],
-        report=_report_undeclared(change, has_work=bool(tasks or install_steps)),
+        report=_report_undeclared(change, has_work=bool(steps or install_steps)),
     )
 
 
@@ -123,18 +123,6 @@ def _is_cold_start(cluster: PacemakerCluster, restarts: Mapping[str, list[str]])
     if not running:
         return any(config["change"]["action"] == "start" for config in cluster.configs.values())
     return len(running) == 1 and "pacemaker" in restarts.get(running[0], ())
-
-
-def _list_task_files(hosts: Mapping[Phase, list[str]]) -> list[str]:
-    """Return the task files of the role for the phases that have hosts, in their order."""
-    phases = {phase for phase in Phase if hosts[phase]}
-    # start.yml also waits until all nodes have joined
-    if phases & {Phase.RELOAD, Phase.MAINTENANCE_OFF}:
-        phases.add(Phase.START)
-    # a node that has joined gets its attributes
-    if hosts[Phase.START]:
-        phases.add(Phase.CIB)
-    return list(dict.fromkeys(_TASK_FILES.get(phase, phase.value) for phase in Phase if phase in phases))
 
 
 def _plan_rolling_restarts(cluster: PacemakerCluster, restarts_all: bool) -> dict[str, list[str]]:

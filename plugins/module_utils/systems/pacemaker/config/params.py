@@ -164,9 +164,9 @@ def _check_blanks(variable: str, value: object) -> Iterator[str]:
 def _list_open_ports(variables: Variables) -> Optional[dict[str, list[list[int]]]]:
     """Return protocol -> the port ranges that the firewall opens, or None if the firewall is not managed.
 
-    The role node reports a malformed opening.
+    The check of the firewall's variables reports a malformed opening.
     """
-    if not (variables.get("node_manage_firewall") or variables.get("__node_opens_for_first_start")):
+    if not (variables.get("node_manage_firewall") or variables.get("opens_ports_for_first_start")):
         return None
     ranges: dict[str, list[list[int]]] = {}
     for opening in variables["firewall_openings"]:

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import dataclasses
-from typing import TypedDict
+from typing import TypedDict, cast
 
 from ....catalogue.finding import Finding
 from ....catalogue.output import format_problem
@@ -15,7 +15,7 @@ from ....pipeline.operations.vip_verbs import REQUESTED, Nodes
 from ....pipeline.plan import Plan, Step, Turn, shorten_reasons
 from ....pipeline.planning.refusal import require_acceptance
 from ..change import gates
-from ..change.plan import plan_change
+from ..change.plan import Details, plan_change
 from ..change.preconditions import ClusterChange
 from ..config.corosync.parser import index_nodes
 from ..config.databases import list_promoted
@@ -74,8 +74,7 @@ def plan_restart(cluster: PacemakerCluster) -> Plan:
     turn = {"expected": expected, "needs_replica": has_primary and gates.is_replica_needed(cluster.request.acceptance)}
     return Plan(
         steps=[_build_step(cluster, host) for host in order],
-        tasks=["rolling"],
-        turns=[Turn(host, {host: turn}, ["restart_node", "wait_healthy"]) for host in order],
+        turns=[Turn(host, {host: turn}) for host in order],
         expected=dict.fromkeys(cluster.states, expected),
         outcome=f"corosync and Pacemaker were restarted on {', '.join(order)}.",
     )
@@ -91,15 +90,16 @@ def plan_rotate(cluster: PacemakerCluster) -> Plan:
     )
     plan = plan_change(cluster)
     params = cluster.shared_params
+    hosts = cast("Details", plan.details)["hosts"]
     changed = {
         "key": any(
             entry["current_authkey"] != cluster.values[host]["authkey"] for host, entry in cluster.params.items()
         ),
-        "tokens of pcs": "pcs" in plan.tasks,
+        "tokens of pcs": bool(hosts["pcs"]),
         f"password of {params['layout']['user']}": any(
             validation["new_password"] for validation in cluster.validations.values()
         ),
-        "certificate": "certificate" in plan.tasks,
+        "certificate": bool(hosts["certificate"]),
     }
     outcome = f"Replaced: {', '.join(name for name, is_new in changed.items() if is_new) or 'nothing'}."
     if "key" in params["rotates"] and not changed["key"]:
@@ -134,10 +134,10 @@ def _plan_operation(cluster: PacemakerCluster, action: str, resources: list[str]
     step = _build_step(cluster, host)
     plan = Plan(expected=dict.fromkeys(cluster.states, _build_expected(state)), outcome=outcome)
     turns = [
-        Turn(name or host, {host: {"action": action, "node": get_own_name(state), "resource": name}}, ["operation"])
+        Turn(name or host, {host: {"action": action, "node": get_own_name(state), "resource": name}})
         for name in resources
     ]
-    return dataclasses.replace(plan, steps=[step], tasks=["rolling"], turns=turns) if turns else plan
+    return dataclasses.replace(plan, steps=[step], turns=turns) if turns else plan
 
 
 def _build_step(cluster: PacemakerCluster, host: str) -> Step:

@@ -9,7 +9,7 @@ No gate stands before starts and repairs, so that a run can end an outage.
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
 from typing import TypedDict
 
 from ....catalogue.finding import Finding
@@ -67,20 +67,15 @@ class Details(TypedDict, total=False):
     tolerates_failed_repair: bool
     #: the instances for which the plan shows a loss of keys. The change of the topology makes no other
     planned_losses: list[str]
-
-
-@dataclass
-class _TaskList:
-    """Task files with their rows of the plan, in order."""
-
-    steps: list[Step] = field(default_factory=list)
-    tasks: list[str] = field(default_factory=list)
-
-    def add(self, task: str, steps: Sequence[Step]) -> None:
-        """Add a task file, unless it has no steps."""
-        self.steps += steps
-        if steps:
-            self.tasks.append(task)
+    #: whether any host has such a step
+    writes_support_files: bool
+    writes_password: bool
+    copies_data: bool
+    applies: bool
+    promotes: bool
+    changes_topology: bool
+    retires: bool
+    spreads: bool
 
 
 def plan_change(cluster: RedisCluster) -> Plan:
@@ -91,16 +86,15 @@ def plan_change(cluster: RedisCluster) -> Plan:
     preview = cluster.validations[coordinator]["preview"]
     starts = check_starts(cluster, instances)
     findings = check_change(cluster, instances, preview, starts)
-    install, package_steps = _plan_install(cluster)
-    change = _TaskList()
-    details = Details(coordinator=coordinator)
-    report = _plan_snapshots(cluster, instances, change, details)
+    package_steps, support_steps = _plan_install(cluster)
+    steps: list[Step] = []
+    details = Details(coordinator=coordinator, writes_support_files=bool(support_steps), changes_topology=False)
+    report = _plan_snapshots(cluster, instances, steps, details)
     writers = [host for host, validation in cluster.validations.items() if validation["writes_password"]]
-    change.add(
-        "write_password", [Step(host, "write the password file", "it is missing, or differs") for host in writers]
-    )
-    _plan_tls_switch(instances, change, details)
-    _plan_starts_and_reloads(cluster, instances, starts, change, details)
+    details["writes_password"] = bool(writers)
+    steps += [Step(host, "write the password file", "it is missing, or differs") for host in writers]
+    _plan_tls_switch(instances, steps, details)
+    _plan_starts_and_reloads(cluster, instances, starts, steps, details)
 
     # Replicas first: an old server cannot follow a new one.
     restarts = [instance for instance in instances if instance.action == "restart"]
@@ -119,26 +113,24 @@ def plan_change(cluster: RedisCluster) -> Plan:
         # The preview takes an instance that does not listen on its wanted port for a new one.
         is_known = not any(instance.validation["tls_switch"] or instance.starts_with_data for instance in instances)
         details["planned_losses"] = preview["losses"] if is_known else []
-        change.steps += (
-            _describe_preview(preview) if is_known else [Step("cluster", "repair", "if that is needed then")]
-        )
-        if change.steps or restarts or retired or preview["errors"] or not is_healthy:
-            change.tasks.append("change_topology")
-    change.add("rolling", [step for instance in restarts for step in _describe_turn(cluster, instance)])
-    change.add("retire", [Step(name, "stop", "it leaves", "its connections end") for name in retired])
+        steps += _describe_preview(preview) if is_known else [Step("cluster", "repair", "if that is needed then")]
+        details["changes_topology"] = bool(steps or restarts or retired or preview["errors"] or not is_healthy)
+    steps += [step for instance in restarts for step in _describe_turn(cluster, instance)]
+    steps += [Step(name, "stop", "it leaves", "its connections end") for name in retired]
+    details["retires"] = bool(retired)
     details["new"] = [
         instance.name for instance in instances if instance.action == "start" and not instance.starts_with_data
     ]
-    change.add("spread", _plan_spread(cluster, instances, details["new"]))
-    if change.tasks:
+    spread_steps = _plan_spread(cluster, instances, details["new"])
+    steps += spread_steps
+    details["spreads"] = bool(spread_steps)
+    if steps or details["changes_topology"]:
         findings += ask_for_repairs(params)
     return Plan(
-        install_steps=install.steps,
-        install_tasks=install.tasks,
+        install_steps=[*package_steps, *support_steps],
         package_steps=package_steps,
-        package_tasks=[task for task in install.tasks if task != "prepare"],
-        steps=change.steps,
-        tasks=change.tasks,
+        steps=steps,
+        has_unlisted_work=details["changes_topology"],
         turns=[_plan_turn(cluster, instance, is_forced=is_forced) for instance in restarts],
         details=details,
         findings=[*findings, *_check_endings(cluster)],
@@ -190,8 +182,8 @@ def build_expected(cluster: RedisCluster) -> dict[str, Arguments]:
     return {host: values["connection"] for host, values in cluster.values.items()}
 
 
-def _plan_install(cluster: RedisCluster) -> tuple[_TaskList, list[Step]]:
-    """Return the tasks that install the server and write the support files, and the steps of the former."""
+def _plan_install(cluster: RedisCluster) -> tuple[list[Step], list[Step]]:
+    """Return the steps that install the server, and those that write the support files."""
     installs = []
     preparations = []
     for host, validation in cluster.validations.items():
@@ -203,16 +195,11 @@ def _plan_install(cluster: RedisCluster) -> tuple[_TaskList, list[Step]]:
         if validation["disables_package_unit"]:
             unit = cluster.configs[host]["server"]["package_unit"]
             preparations.append(Step(host, f"disable {unit}", "it would start at boot"))
-    sequence = _TaskList()
-    sequence.add("install", installs)
-    if installs:
-        sequence.tasks.append("replan")
-    sequence.add("prepare", preparations)
-    return sequence, installs
+    return installs, preparations
 
 
 def _plan_snapshots(
-    cluster: RedisCluster, instances: Sequence[PlannedInstance], change: _TaskList, details: Details
+    cluster: RedisCluster, instances: Sequence[PlannedInstance], steps: list[Step], details: Details
 ) -> str:
     """Add snapshots before a change that is hard to undo. Return the reason for the operator, or ''."""
     running = [instance for instance in instances if instance.state["server"]]
@@ -243,7 +230,7 @@ def _plan_snapshots(
     details["snapshots"] = {
         host: [instance.port for instance in running if instance.host == host] for host in cluster.params
     }
-    change.add("snapshot", [Step("all", "take snapshots", "for a rollback")])
+    steps.append(Step("all", "take snapshots", "for a rollback"))
     return f"Snapshots are taken first, because {reason}. After them, the run prints how to roll back."
 
 
@@ -252,7 +239,7 @@ def _get_flavour_and_format(server: str) -> tuple[str, int]:
     return server.split(maxsplit=1)[0], get_server_format(server)
 
 
-def _plan_tls_switch(instances: Sequence[PlannedInstance], change: _TaskList, details: Details) -> None:
+def _plan_tls_switch(instances: Sequence[PlannedInstance], steps: list[Step], details: Details) -> None:
     """Add the step that switches TLS in all instances at once, if any instance needs it."""
     switches = {instance.name: switch for instance in instances if (switch := instance.validation["tls_switch"])}
     if not switches:
@@ -263,11 +250,11 @@ def _plan_tls_switch(instances: Sequence[PlannedInstance], change: _TaskList, de
     details["tls_port"] = first.port
     closed = ", ".join(sorted({port for switch in switches.values() for port in switch["closed_ports"]}))
     notice = f"port {closed} stops accepting its present protocol" if closed else "nothing"
-    change.add("switch_tls", [Step("all", "switch TLS, all at once", "the cluster bus has one protocol", notice)])
+    steps.append(Step("all", "switch TLS, all at once", "the cluster bus has one protocol", notice))
 
 
 def _plan_starts_and_reloads(
-    cluster: RedisCluster, instances: Sequence[PlannedInstance], starts: StartPlan, change: _TaskList, details: Details
+    cluster: RedisCluster, instances: Sequence[PlannedInstance], starts: StartPlan, steps: list[Step], details: Details
 ) -> None:
     """Add the data copies, starts, reloads and takeovers that come before the rolling restart."""
 
@@ -292,19 +279,18 @@ def _plan_starts_and_reloads(
     directory = cluster.values[cluster.shared_params["host"]]["rollback_dir"]
     copy_steps = [Step(name, "copy its data", f"to {directory}-discarded") for name in sorted(starts.backed_up)]
     copy_steps += [_describe_snapshot(instance, f"{directory}-discarded") for instance in volatile]
-    change.add("copy_data", copy_steps)
-    change.steps += starts.steps
-    change.steps += [Step(name, "set its data aside", f"it is a copy of {other}") for name, other in clones.items()]
-    change.steps += [
+    details["copies_data"] = bool(copy_steps)
+    steps += copy_steps
+    steps += starts.steps
+    steps += [Step(name, "set its data aside", f"it is a copy of {other}") for name, other in clones.items()]
+    steps += [
         Step(instance.name, instance.action, instance.reason, _describe_effects(instance))
         for instance in changed
         if instance.action != "restart"
     ]
     # An instance that restarts later gets its new settings now, such as the password for its master.
-    if changed:
-        change.tasks.append("apply")
-    if starts.promoted:
-        change.tasks.append("take_over")
+    details["applies"] = bool(changed)
+    details["promotes"] = bool(starts.promoted)
 
 
 def _describe_preview(preview: Preview) -> list[Step]:
@@ -348,20 +334,21 @@ def _describe_restart(cluster: RedisCluster, instance: PlannedInstance) -> Step:
 
 
 def _plan_turn(cluster: RedisCluster, instance: PlannedInstance, *, is_forced: bool) -> Turn:
-    """Return the tasks for one instance in the rolling restart: fail over, restart, wait, fail back."""
+    """Return the turn of one instance in the rolling restart: fail over, restart, wait, fail back."""
     params = cluster.shared_params
     values = cluster.values[instance.host]
     expected = {**values["connection"], "ports": [instance.port], "write_test": False}
-    # Also a replica fails over: it may have become a master since the plan.
-    tasks = ["fail_over"] if has_failover(params) else []
-    if needs_snapshot(cluster, instance):
-        tasks.append("snapshot_before_restart")
-    tasks += ["restart", "wait_unchecked" if is_forced else "wait_healthy"]
-    if has_failover(params):
-        tasks.append("fail_back")
-    needs_failover = not (is_forced or explain_missing_successor(cluster, instance))
-    arguments = {"name": instance.name, "port": instance.port, "expected": expected, "needs_failover": needs_failover}
-    return Turn(instance.name, {instance.host: arguments}, tasks)
+    arguments = {
+        "name": instance.name,
+        "port": instance.port,
+        "expected": expected,
+        # Also a replica: it may have become a master since the plan.
+        "fails_over": has_failover(params),
+        "needs_failover": not (is_forced or explain_missing_successor(cluster, instance)),
+        "takes_snapshot": needs_snapshot(cluster, instance),
+        "is_forced": is_forced,
+    }
+    return Turn(instance.name, {instance.host: arguments})
 
 
 def _find_retired_ports(cluster: RedisCluster) -> dict[str, list[int]]:

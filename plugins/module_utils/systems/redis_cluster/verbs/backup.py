@@ -36,7 +36,6 @@ def plan_backup(cluster: RedisCluster) -> Plan:
     files = [f"{host}-{port}.rdb" for host, ports in snapshots.items() for port in ports]
     return Plan(
         steps=[Step(shard["master"], "take a snapshot", f"backup to {directory}") for shard in shards],
-        tasks=["fetch_snapshots"],
         details={"directory": directory, "shards": shards, "snapshots": snapshots, "files": files},
         expected=build_expected(cluster),
         outcome=f"Backup complete. To restore it, run steadfast.ha.redis_cluster_restore -e ha_backup={directory}",
@@ -64,7 +63,6 @@ def plan_restore(cluster: RedisCluster) -> Plan:
             warnings.append("not checked: whether the keys fit. A run without --check tests that before it copies any")
     return Plan(
         steps=steps,
-        tasks=["copy_snapshots"],
         details={
             "coordinator": coordinator,
             "files": params["backup_files"],

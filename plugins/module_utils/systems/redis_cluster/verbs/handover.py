@@ -45,8 +45,7 @@ def plan_drain(cluster: RedisCluster) -> Plan:
     return replace(
         plan,
         steps=[*plan.steps, *steps],
-        tasks=[*plan.tasks, "rolling"] if ports else plan.tasks,
-        turns=[Turn(node, {node: {"actions": dict.fromkeys(ports, "drain")}}, ["set_drain"])],
+        turns=[Turn(node, {node: {"actions": dict.fromkeys(ports, "drain")}})] if ports else [],
         outcome=f"{node} {result}. {advise_undrain(node)}",
     )
 
@@ -70,8 +69,8 @@ def plan_undrain(cluster: RedisCluster) -> Plan:
             *(Step(f"{node}:{port}", "allow a takeover", "undrain") for port in ports),
             Step(node, "take masters back", "if another machine has more than its share", "they reconnect"),
         ],
-        tasks=["rolling", "change_topology"],
-        turns=[Turn(node, {node: arguments}, ["set_drain", "wait_healthy"])],
+        details={**plan.details, "changes_topology": True},
+        turns=[Turn(node, {node: arguments})],
     )
 
 
@@ -87,8 +86,7 @@ def plan_move(cluster: RedisCluster) -> Plan:
     return replace(
         plan,
         steps=[*(Step(name, "exempt from failback", "move") for name in kept), *plan.steps],
-        tasks=["rolling", *plan.tasks] if kept else plan.tasks,
-        turns=[Turn(node, {node: {"actions": actions}}, ["mark_moved"])],
+        turns=[Turn(node, {node: {"actions": actions}})] if kept else [],
         outcome=f"Master now: {', '.join(targets)}. To spread the masters, run steadfast.ha.redis_cluster_spread",
     )
 
@@ -108,8 +106,12 @@ def _plan_failovers(cluster: RedisCluster, *, is_needed: bool, risk: str = "") -
         require_acceptance(findings, cluster.request.acceptance)
     return Plan(
         steps=[Step("cluster", "fail over", description, "they reconnect") for description in preview["steps"]],
-        tasks=["change_topology"] if preview["steps"] else [],
         warnings=preview["warnings"] if preview["steps"] and cluster.request.verb != "undrain" else [],
-        details=Details(coordinator=coordinator, planned_losses=[], tolerates_failed_repair=False),
+        details=Details(
+            coordinator=coordinator,
+            planned_losses=[],
+            tolerates_failed_repair=False,
+            changes_topology=bool(preview["steps"]),
+        ),
         expected=build_expected(cluster),
     )

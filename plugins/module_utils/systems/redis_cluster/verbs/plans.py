@@ -69,7 +69,7 @@ def plan_rotate(cluster: RedisCluster) -> Plan:
         step = Step(
             ", ".join(writers), "save the valid passwords" if rotation else "delete the former password", "rotate"
         )
-        plan = replace(plan, steps=[step, *plan.steps], tasks=["write_rotation", *plan.tasks])
+        plan = replace(plan, steps=[step, *plan.steps], details={**plan.details, "writes_rotation": True})
     return _plan_revoke(cluster, plan) if cluster.request.revoke else _plan_new_password(cluster, plan)
 
 
@@ -132,7 +132,7 @@ def _is_rotated(change: str, secrets: Collection[str]) -> bool:
 
 def _plan_without_removals(cluster: RedisCluster) -> Plan:
     plan = plan_change(cluster)
-    if "retire" in plan.tasks or plan.package_steps:
+    if plan.details["retires"] or plan.package_steps:
         finding = refusals.CHANGE_PENDING.refuse(
             "", "the inventory has other instances or another server than the nodes", _ADVICE
         )

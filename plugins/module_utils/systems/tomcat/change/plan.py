@@ -16,6 +16,16 @@ from .rolling import RollingChange
 _PACKAGES = ("Tomcat", "Apache", "mod_jk", "applications")
 
 
+class Details(TypedDict):
+    """What the task files read from the plan."""
+
+    installs_packages: bool
+    #: whether the test of the files needs the user and the directories
+    needs_second_test: bool
+    #: whether a host has to save what health checks expect
+    records: bool
+
+
 def plan_change(cluster: TomcatCluster) -> Plan:
     """Return what the run does, and what the gates object to."""
     change = RollingChange(cluster)
@@ -24,21 +34,18 @@ def plan_change(cluster: TomcatCluster) -> Plan:
         change = RollingChange(cluster)
         change.plan_all_at_once()
     package_steps, other_steps = (_list_install_steps(cluster, is_package) for is_package in (True, False))
-    package_tasks = ["packages", "replan_both_roles"] if package_steps else []
-    install_tasks = [*package_tasks, "install"] if package_steps or other_steps else []
-    # Until Tomcat is installed, it is not known whether its test needs the user and the directories.
-    if any(entry["needs_second_test"] or "Tomcat" in entry["missing"] for entry in cluster.validations.values()):
-        install_tasks.append("replan_both_roles")
-    tasks = ["rolling"] if change.turns else []
-    if not all(validation["is_recorded"] for validation in cluster.validations.values()):
-        tasks.append("record")
+    validations = cluster.validations.values()
+    details = Details(
+        installs_packages=bool(package_steps),
+        needs_second_test=any(validation["needs_second_test"] for validation in validations),
+        records=not all(validation["is_recorded"] for validation in validations),
+    )
     return Plan(
         install_steps=[*package_steps, *other_steps],
-        install_tasks=install_tasks,
         package_steps=package_steps,
-        package_tasks=package_tasks,
         steps=change.steps,
-        tasks=tasks,
+        has_unlisted_work=details["records"],
+        details=details,
         turns=change.turns,
         findings=list({repr(finding): finding for finding in (*obstacles, *change.findings)}.values()),
         new_hosts=[host for host, state in cluster.states.items() if not state["daemons"]],

@@ -187,7 +187,7 @@ class RollingChange:
             if names := validation["stopped_instances"]:
                 ids = ", ".join(f"{host}/{name}" for name in names)
                 restart: Restart = {**self._build_restart_arguments(Batch(host, [], []), []), "write": names}
-                self.turns.append(Turn(ids, {host: RestartTurn(tomcat_hosts=[host], restart=restart)}, ["restart"]))
+                self.turns.append(Turn(ids, {host: RestartTurn(tomcat_hosts=[host], restart=restart)}, kind="instance"))
                 self.steps.append(Step(ids, "write files, leave stopped", "stopped by hand"))
 
     def _find_leaving_instances(self) -> dict[str, str]:
@@ -233,7 +233,7 @@ class RollingChange:
         ]
         for hosts in filter(None, [starting, *running]):
             arguments = {host: LoadTurn(step=self._get_files_index(host)) for host in hosts}
-            self.turns.append(Turn(", ".join(hosts), arguments, ["load_apache"]))
+            self.turns.append(Turn(", ".join(hosts), arguments, kind="balancer"))
             for host in hosts:
                 if actions[host] != "none":
                     action = "activate workers" if actions[host] == "activate" else f"{actions[host]} Apache"
@@ -268,7 +268,7 @@ class RollingChange:
             if balancer and names:
                 drains[host] = self._build_drain_arguments(names, balancer["status_url"], needs_spare=False)
         if drains:
-            self.turns.append(Turn(", ".join(leaving), drains, ["drain"]))
+            self.turns.append(Turn(", ".join(leaving), drains, kind="drain"))
 
     def _plan_removals(self, leaving: Mapping[str, str], drain_seconds: Optional[int]) -> None:
         """Add a turn for each host that stops its instances that have left the inventory. None: without a drain."""
@@ -285,7 +285,7 @@ class RollingChange:
                 drain_seconds=drain_seconds or 0,
             )
             acting_host = host if host in cluster.params else cluster.shared_params["host"]
-            self.turns.append(Turn(", ".join(ids), {acting_host: arguments}, ["remove_instances"]))
+            self.turns.append(Turn(", ".join(ids), {acting_host: arguments}, kind="removal"))
             if drain_seconds is None:
                 action = "stop"
                 clients = "its sessions may end" if has_spare else _INTERRUPTION
@@ -390,7 +390,7 @@ class RollingChange:
             if peers or copy_check:
                 arguments.setdefault(host, MembersTurn(peers={}, copy_check=copy_check))["peers"][own_name] = peers
         if arguments:
-            self.turns.append(Turn(turn_name, arguments, ["wait_members"]))
+            self.turns.append(Turn(turn_name, arguments, kind="copies"))
 
     def _add_step(self, batch: Batch, action: str, clients: str) -> Step:
         """Add the row for a batch of instances to the printed plan, and return it."""
@@ -413,7 +413,7 @@ class RollingChange:
         for host, batch in by_host.items():
             arguments[host]["restart"] = self._build_restart_arguments(batch, [])
         if by_host:
-            self.turns.append(Turn("all Tomcats", arguments, ["restart"]))
+            self.turns.append(Turn("all Tomcats", arguments, kind="instance"))
         self.rollout.batches.clear()
 
     def _plan_restart(self, batch: Batch) -> None:
@@ -450,7 +450,7 @@ class RollingChange:
                 )
                 for host, balancer in balancers.items()
             }
-            self.turns.append(Turn(name, drains, ["drain"]))
+            self.turns.append(Turn(name, drains, kind="drain"))
         entries = {host: self._get_schedule_entry(host) for host in self._balancers}
         stops = {
             host: LoadTurn(step=entry["during"])
@@ -459,7 +459,7 @@ class RollingChange:
             if self._balancers[host]["steps"][entry["during"]] != self._balancers[host]["steps"][entry["before"]]
         }
         if stops:
-            self.turns.append(Turn(name, stops, ["load_apache"]))
+            self.turns.append(Turn(name, stops, kind="balancer"))
         peers = [other for other in rollout.list_clustered_instances() if other not in batch.ids]
         arguments = {host: RestartTurn(tomcat_hosts=[batch.host]) for host in self._cluster.params}
         arguments[batch.host]["restart"] = self._build_restart_arguments(batch, peers)
@@ -467,4 +467,4 @@ class RollingChange:
         self._finished.update(batch.ids)
         for host, entry in entries.items():
             arguments[host].update({"step_on_success": self._get_files_index(host), "step_on_failure": entry["before"]})
-        self.turns.append(Turn(name, arguments, ["restart"]))
+        self.turns.append(Turn(name, arguments, kind="instance"))

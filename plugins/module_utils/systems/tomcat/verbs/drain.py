@@ -103,7 +103,7 @@ class _WorkerChange(RollingChange):
                 for host, state in states.items()
                 if (balancer := state["balancer"]) and balancer["running"]
             }
-            self.turns.append(Turn(self._node, drains, ["drain"]))
+            self.turns.append(Turn(self._node, drains, kind="drain"))
             clients = join_effects([*losses, self._describe_session_loss(self._ids)])
             self.steps.append(Step(", ".join(self._ids), "send its users to the others", "drain", clients))
             if peers := {peer for name in self._ids for peer in list_peers_lacking_writes(states, name)} - {*self._ids}:
@@ -151,14 +151,13 @@ class _WorkerChange(RollingChange):
         if hosts := [
             host for host, state in cluster.states.items() if state["drained"] != cluster.values[host]["drained"]
         ]:
-            self.turns.append(Turn(self._node, {host: {} for host in hosts}, ["record_drained"]))
+            self.turns.append(Turn(self._node, {host: {} for host in hosts}, kind="drained"))
             self.steps.append(Step("all", "save which hosts are drained", "for later runs"))
         self._plan_apache_loads(is_forced=self._is_pending)
         if hosts := [host for host in self._balancers if not cluster.validations[host]["is_recorded"]]:
-            self.turns.append(Turn(self._node, {host: {} for host in hosts}, ["record"]))
+            self.turns.append(Turn(self._node, {host: {} for host in hosts}, kind="expected"))
         return Plan(
             steps=self.steps,
-            tasks=["rolling"] if self.turns else [],
             turns=self.turns,
             warnings=[f"{host}: not changed. Run this again when it is back" for host in list_down_balancers(cluster)],
             expected=build_expected(cluster),

@@ -51,8 +51,7 @@ def plan_restart(cluster: TomcatCluster) -> Plan:
     return replace(
         plan,
         steps=steps,
-        tasks=["rolling", *plan.tasks] if balancers and not plan.turns else plan.tasks,
-        turns=[*plan.turns, *(Turn(host, {host: {}}, ["reload_apache"]) for host in balancers)],
+        turns=[*plan.turns, *(Turn(host, {host: {}}, kind="graceful") for host in balancers)],
         outcome=f"Restarted: {', '.join([*restarted, *balancers]) or 'nothing'}.",
     )
 

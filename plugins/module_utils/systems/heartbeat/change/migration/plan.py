@@ -15,7 +15,7 @@ from .....catalogue.rule import Gate
 from .....pipeline.errors import raise_errors
 from .....pipeline.plan import Plan, Step, Turn, format_table
 from .....pipeline.planning.vips import describe_holders
-from ...types import HeartbeatCluster, MigrationNode
+from ...types import Details, HeartbeatCluster, MigrationNode
 from .node import LINUX_HA, OURS
 
 Nodes = Mapping[str, MigrationNode]
@@ -60,17 +60,13 @@ def plan_migration(cluster: HeartbeatCluster) -> Plan:
     order = sorted(pending, key=lambda host: (bool(nodes[host]["daemon"]), len(nodes[host]["held"])))
     peers = dict(zip(nodes, reversed(list(nodes))))
     held = sorted({key for node in nodes.values() for key in node["held"]})
-    # Not before the node's turn: 'heartbeat -s' and '-k' do not find a running C daemon whose program has been moved.
-    replace = ["migrate_back"] if is_back else ["install", "apply", "load"]
-    turns = [
-        Turn(host, {host: TurnArguments(peer=peers[host], held=held)}, ["migrate_drain", *replace, "migrate_wait"])
-        for host in order
-    ]
+    turns = [Turn(host, {host: TurnArguments(peer=peers[host], held=held)}) for host in order]
+    details = Details(former_members=[], is_all_at_once=False, changes_metrics=False, migration="back")
     if is_back:
         steps = _list_steps(nodes, order, peers, LINUX_HA) + cleanup
         return Plan(
             steps=steps,
-            tasks=["rolling", "migrate_clean"],
+            details=details,
             turns=turns,
             report=summary,
             ends_with_health=False,
@@ -79,7 +75,7 @@ def plan_migration(cluster: HeartbeatCluster) -> Plan:
     has_metrics = any(validation["metrics_reasons"] for validation in cluster.validations.values())
     return Plan(
         steps=_list_steps(nodes, order, peers, OURS),
-        tasks=["rolling", "metrics"] if has_metrics else ["rolling"],
+        details={**details, "changes_metrics": has_metrics, "migration": "forward"},
         turns=turns,
         report=f"{_format_conversion(nodes)}\n\n{summary}",
         findings=findings,

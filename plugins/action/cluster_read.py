@@ -1,0 +1,184 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Action cluster_read: the steps params and state of one host. Errors are returned, and the plan shows them."""
+
+from __future__ import annotations
+
+import dataclasses
+from collections.abc import Mapping
+from typing import Any, ClassVar
+
+from ansible.errors import AnsibleError
+from ansible.utils.display import Display
+
+from ..module_utils.node.host_firewall import MANAGERS
+from ..module_utils.node.params import PlayInput
+from ..module_utils.node.scope import SETTINGS
+from ..module_utils.pipeline.errors import ValidationError, raise_errors
+from ..module_utils.pipeline.planning.refusal import list_messages
+from ..module_utils.pipeline.types import Arguments, HostInput, Variables
+from ..module_utils.pipeline.variables.options import Option
+from ..module_utils.pipeline.variables.other_roles import find_other_variables
+from ..plugin_utils.runtime.ansible_internals import list_extra_names
+from ..plugin_utils.runtime.local_files import check_local_files
+from ..plugin_utils.runtime.no_log import Result
+from ..plugin_utils.runtime.node_files import read_node_file
+from ..plugin_utils.steps import prerequisites
+from ..plugin_utils.steps.footprints import build_footprint
+from ..plugin_utils.steps.lock import find_lock_error
+from ..plugin_utils.steps.results import HostResult, NodeResult
+from ..plugin_utils.steps.state import USUAL_PARTS, read_state
+from ..plugin_utils.steps.step import StepAction
+from ..plugin_utils.variables.acceptance import check_removed_switches
+from ..plugin_utils.variables.distributions import check_family, list_distribution_options
+from ..plugin_utils.variables.resolve import NODE_OPTIONS, find_misspelt, load_options, resolve_variables, to_builtin
+
+
+class ActionModule(StepAction):
+    options: ClassVar[Mapping[str, Option]] = {
+        "extra": {"type": "dict", "default": {}},
+        "parts": {"type": "list", "elements": "str", "default": list(USUAL_PARTS)},
+        "expected": {"type": "dict", "default": {}},
+    }
+
+    def run_step(self) -> Arguments:
+        if self._task.delegate_to in self.others:
+            return self._read_other(str(self._task.delegate_to))
+        if find_lock_error(self):
+            return {"skipped": True}
+        # A verb and verify change no settings, and neither does a repair or a migration.
+        is_run = not self.is_verifying and {"__cluster_verb", "__cluster_keeps_settings"}.isdisjoint(self.task_vars)
+        return self._read_host(has_settings=is_run)
+
+    def _read_other(self, host: str) -> Arguments:
+        """Read a member that is not in the batch, with its own variables. It may be down, so this never fails."""
+        self.task_vars = {
+            **self.own_vars["ansible_delegated_vars"][host],
+            "inventory_hostname": host,
+            "hostvars": self.own_vars["hostvars"],
+        }
+        self._templar = self._templar.copy_with_new_env(available_variables=self.task_vars)
+        try:
+            result = dict(self._read_host(has_settings=False))
+        except AnsibleError as error:
+            return {"skipped": True, "msg": str(error)}
+        result.pop("ansible_facts", None)
+        return {"skipped": True} if result.get("failed") or result.get("errors") else result
+
+    def _read_host(self, *, has_settings: bool) -> Arguments:
+        facts = self.gather_missing_facts(prerequisites.FACTS if has_settings else self.system.facts)
+        prerequisites.add_node_defaults(self)
+        result: HostResult = {"errors": [], "_ansible_no_log": self.is_hidden}
+        try:
+            variables = result["variables"] = self._resolve_variables()
+            if has_settings:
+                result["node"] = self._read_settings(variables)
+            result["params"] = self._parse_params(variables, _opens_ports_for_first_start(result))
+        except ValidationError as error:
+            return {**facts, "errors": list_messages(error)}
+        if self.arguments["parts"]:
+            result["state"] = self._read_state(result)
+            if result["state"].get("failed"):
+                return {**facts, **result["state"]}
+        return {**facts, **result}
+
+    def _resolve_variables(self) -> Variables:
+        """Return the variables of the system's roles by their full names. Raises ValidationError."""
+        if "distribution" in self.system.facts:
+            check_family(self.task_vars["ansible_facts"])
+        roles = [self.system.name, *self.system.other_roles]
+        raise_errors(check_removed_switches(roles, self.task_vars, self._templar.template))
+        options = load_options(roles)
+        for message in find_other_variables(self.system.name, self.task_vars.get, options):
+            Display().warning(message)
+        names = [name for name in self.task_vars if name.startswith(tuple(f"{role}_" for role in roles))]
+        # What is given with -e is meant for this run.
+        refused = names if self.system.misspelt == "error" else list_extra_names(self)
+        errors = find_misspelt([name for name in names if name in refused], options)
+        raise_errors(f"{error} A variable of your own needs another name" for error in errors)
+        for message in find_misspelt(names, options):
+            Display().warning(message)
+        options = {**NODE_OPTIONS, **list_distribution_options(roles), **options}
+        return resolve_variables(options, self.task_vars, self._templar.template)
+
+    def _parse_params(self, variables: Variables, opens_ports: bool) -> Any:
+        """Raises ValidationError."""
+        unprefixed = {name.removeprefix(f"{self.system.name}_"): value for name, value in variables.items()}
+        host_input = HostInput(
+            variables={
+                **unprefixed,
+                **self.arguments["extra"],
+                "host": self.host,
+                "members": unprefixed["members"] or self._assume_members(),
+                "opens_ports_for_first_start": opens_ports,
+            },
+            group_names=to_builtin(self.task_vars["group_names"]),
+            read_node_file=lambda path: read_node_file(self, path),
+            read_local_file=self._read_local_file,
+            request=self.request,
+        )
+        return self.system.parse_params(host_input)
+
+    def _assume_members(self) -> list[str]:
+        """Without its group, verify and backup take the hosts of the play. Raises ValidationError with --limit."""
+        # Tomcat asks its nodes instead.
+        is_verifying = self.is_verifying and "play_hosts" not in self.arguments["extra"]
+        if not (is_verifying or self.request.verb == "backup"):
+            return []
+        if self.task_vars.get("ansible_limit"):
+            name = self.system.name
+            raise ValidationError(
+                f"{name}_group: this inventory group has no hosts, so it is unknown which members --limit leaves out. "
+                f"Run without --limit, or set {name}_group"
+            )
+        return list(map(str, self.task_vars["ansible_play_hosts_all"]))
+
+    def _read_settings(self, variables: Variables) -> NodeResult:
+        """Raises ValidationError. The system's own checks have the better words for its variables."""
+        try:
+            node_variables = prerequisites.resolve_node_variables(self)
+            return prerequisites.read_node(self, node_variables, self._describe_needs(variables))
+        except ValidationError:
+            self._parse_params(variables, opens_ports=False)
+            raise
+
+    def _describe_needs(self, variables: Variables) -> PlayInput:
+        """Return what the system needs of this host. Raises ValidationError."""
+        name = self.system.name
+        play = prerequisites.describe_play(self, SETTINGS)
+        try:
+            needs = self.read_variable(f"__{name}_needs")
+            play["needs"][name] = {**needs, "names": self.read_variable(f"__{name}_names", [])}
+        except Exception as error:  # A template can raise anything.
+            raise ValidationError(f"a variable of the role {name} is invalid: {error}") from None
+        if self.host in variables[f"{name}_members"]:
+            openings = self.read_variable(f"{name}_firewall_openings") or []
+            play["openings"] += openings
+            play["owners"] = {opening["name"]: name for opening in openings}
+            if service_name := variables.get(f"{name}_service_name"):
+                play["cluster_names"] = {name: [service_name]}
+        return play
+
+    def _read_state(self, checked: HostResult) -> Result:
+        if self.request.verb != "uninstall":
+            return read_state(self, checked["params"], self.arguments["parts"], self.arguments["expected"], wait=0)
+        # Ask the record of the node, and not the cluster: that may be broken, or half removed.
+        footprint = to_builtin(dataclasses.asdict(build_footprint(self.system, checked)))
+        arguments = {"system": self.system.name, "footprint": footprint, "delete_data": self.request.delete_data}
+        state = self.run_module("steadfast.ha.cluster_uninstall", {**arguments, "step": "read"})
+        return {**state, "footprint": footprint}
+
+    def _read_local_file(self, name: str) -> bytes:
+        raise_errors(check_local_files(self, [name]))
+        path = self._loader.get_real_file(self._find_needle("files", name))
+        with open(path, "rb") as file:
+            return file.read()
+
+
+def _opens_ports_for_first_start(result: HostResult) -> bool:
+    """Then a system refuses a port in its files that its openings lack. A running daemon has shown that it is open."""
+    if "node" not in result:
+        return False
+    state = result["node"]["state"]
+    is_default = result["node"]["params"]["manage_firewall"] is None
+    return is_default and state["host_firewall"]["name"] in MANAGERS and not state["daemons"]

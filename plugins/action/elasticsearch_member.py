@@ -1,0 +1,12 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Action elasticsearch_member: read which cluster a host is in."""
+
+from __future__ import annotations
+
+from ..module_utils.systems.elasticsearch.system import ELASTICSEARCH
+from ..plugin_utils.steps.member import MemberAction
+
+
+class ActionModule(MemberAction):
+    system = ELASTICSEARCH

@@ -1,0 +1,68 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Runs the modules that test a change on a node."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+
+from ansible.errors import AnsibleActionFail
+
+from ...module_utils.host.availability import Availability, PackageRequest
+from ...module_utils.pipeline.errors import group_by_message
+from ...module_utils.pipeline.render.templates import mask_secrets
+from ...module_utils.pipeline.types import AnyCluster, CommonValidation, Prerequisite
+from ..runtime.no_log import Result
+from ..variables.resolve import to_builtin
+from .results import FILES
+from .step import StepAction
+
+
+class NodeChecker:
+    """The tests of one task on one node."""
+
+    def __init__(self, action: StepAction, secrets: Sequence[str] = ()) -> None:
+        self._action = action
+        self._secrets = secrets
+        #: The package manager is not asked again when the files are tested a second time.
+        self.granted: list[PackageRequest] = []
+        if "cluster_done" in action.task_vars:
+            self.granted = to_builtin(FILES.get(action.task_vars).get("available_packages", []))
+
+    def run(self, module: str, **arguments: object) -> Result:
+        """Return the result of a module of this collection. If it fails, fail the task with a masked message."""
+        result = self._action.run_module(f"steadfast.ha.{module}", arguments)
+        if result.get("failed"):
+            message = " ".join(str(result[key]).strip() for key in ("msg", "module_stderr") if result.get(key))
+            raise AnsibleActionFail(mask_secrets(message, self._secrets))
+        checked: Result = to_builtin(result)
+        return checked
+
+    def check_packages(self, requests: Iterable[PackageRequest], validation: CommonValidation) -> None:
+        """Add the packages that cannot be installed to the validation, and the other requests to the granted ones."""
+        for request in requests:
+            if not request["packages"] or request in self.granted:
+                continue
+            availability: Availability = self.run("cluster_packages", **request)["availability"]
+            errors = availability["errors"]
+            refresh_error = availability["refresh_error"]
+            remedies: list[Prerequisite] = ["repositories", "network"] if refresh_error else ["repositories"]
+            validation["unmet"] += [{"prerequisites": remedies, "message": message} for message in errors]
+            if refresh_error and not errors:
+                validation["warnings"].append(f"the packages were checked with lists that may be old: {refresh_error}")
+            elif not errors:
+                self.granted.append(request)
+
+
+def read_validations(cluster: AnyCluster) -> tuple[list[str], list[str], list[str]]:
+    """Return the errors of the nodes, their warnings, and the errors that a pending prerequisite may still remove."""
+    errors = {}
+    postponed: dict[str, list[str]] = {}
+    for host, validation in cluster.validations.items():
+        errors[host] = list(validation["errors"])
+        postponed[host] = []
+        for unmet in validation["unmet"]:
+            is_final = set(unmet["prerequisites"]).isdisjoint(cluster.pending_prerequisites)
+            (errors if is_final else postponed)[host].append(unmet["message"])
+    warnings = {host: validation["warnings"] for host, validation in cluster.validations.items()}
+    return group_by_message(errors), group_by_message(warnings), group_by_message(postponed)

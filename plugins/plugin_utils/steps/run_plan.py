@@ -1,0 +1,146 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The part of the action cluster_plan that prints the plan of a run, and returns it for the task files."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+
+from ansible.utils.display import Display
+
+from ...module_utils.catalogue.output import format_findings
+from ...module_utils.pipeline.errors import format_list
+from ...module_utils.pipeline.plan import Step, format_steps, merge_steps
+from ...module_utils.pipeline.planning.assessment import Decision
+from ...module_utils.pipeline.planning.baseline import HEALTHY, Baseline, take_baseline
+from ...module_utils.pipeline.planning.vips import qualify_summary
+from ...module_utils.pipeline.render.diffs import format_diffs
+from ...module_utils.pipeline.render.templates import mask_secrets
+from ...module_utils.pipeline.types import AnyCluster
+from ..runtime.output import CHECK_MODE_OUTCOME, INHERITED_OUTAGE, print_section
+from .footprints import list_footprints
+from .history import History
+from .results import FilesResult, PlanResult
+from .settings import Settings
+from .step import StepAction
+from .verb_plan import describe_plan
+
+
+class RunPlan:
+    """The steps of a system and of its settings, in the order of ``tasks/cluster.yml``."""
+
+    def __init__(
+        self, action: StepAction, cluster: AnyCluster, decision: Decision, settings: Settings, history: History
+    ) -> None:
+        self._action = action
+        self._cluster = cluster
+        self._decision = decision
+        self._settings = settings
+        self._history = history
+        plan = decision.plan
+        self._package_steps = [*plan.package_steps, *settings.plan.install_steps]
+        self.install_steps = [
+            *self._package_steps,
+            *(step for step in plan.install_steps if step not in plan.package_steps),
+        ]
+        self._prepares = bool(settings.plan.steps or settings.details["checks_health"])
+        self._changes = bool(plan.changes or settings.last_steps)
+        self._has_work = bool(self.install_steps or self._prepares or self._changes)
+
+    def print(self, warnings: Sequence[str], files: Mapping[str, FilesResult], secrets: Sequence[str]) -> None:
+        """Print warnings, diffs, the health before the run, and the table of steps."""
+        for warning in (*warnings, *self._decision.list_warnings(), *self._decision.plan.warnings):
+            Display().warning(mask_secrets(warning, secrets))
+        title = f"Plan: {self._action.title}{', further steps' if self._history.last_plan else ''}"
+        paragraphs = [] if self._history.last_plan else self._list_paragraphs(files)
+        rows = merge_steps(self._history.select_new(self.install_steps))
+        if "config" in self._action.tags:
+            steps = self._history.select_new(self._decision.plan.steps)
+            rows += merge_steps(self._history.select_new(self._settings.plan.steps))
+            rows += steps if self._decision.plan.turns else merge_steps(steps)
+            rows += merge_steps(self._history.select_new(self._settings.last_steps))
+        elif paragraphs and (steps := self._list_config_steps()):
+            paragraphs.append(f"{len(steps)} more steps are left out. They need the tag config.")
+        paragraphs.append(format_steps(rows) if rows else "")
+        print_section(title, *(mask_secrets(text, secrets) for text in paragraphs))
+
+    def _list_config_steps(self) -> list[Step]:
+        return [*self._settings.plan.steps, *self._decision.plan.steps, *self._settings.last_steps]
+
+    def _list_paragraphs(self, files: Mapping[str, FilesResult]) -> list[str]:
+        paragraphs = []
+        if self._action._task.diff:
+            diffs = {host: list(validation["diffs"]) for host, validation in self._cluster.validations.items()}
+            for host, validation in self._settings.nodes.validations.items():
+                diffs[host] += validation["diffs"]
+            user_units = [unit["path"] for result in files.values() for unit in result["units"]]
+            paragraphs.append(format_diffs(diffs, user_units, is_verbose=Display().verbosity > 0))
+        paragraphs.append(self._decision.plan.report)
+        if not any(self._cluster.states[host]["running"] for host in self._cluster.configs):
+            return paragraphs
+        if not self._decision.plan.report:
+            paragraphs += [f"{host} is new." for host in self._decision.new_hosts]
+        if self._decision.health.errors and self._has_work:
+            headline = f"Before this run, the {self._action.system.name} cluster is not healthy."
+            paragraphs.append(format_list(headline, format_findings(self._decision.health.errors)))
+        return paragraphs
+
+    def describe(self, *, has_postponed_checks: bool) -> PlanResult:
+        """Return the plan for the task files. In check mode they have nothing to do."""
+        action = self._action
+        plan = self._decision.plan
+        is_unhealthy = bool(self._decision.health.errors)
+        is_busy = self._has_work or bool(self._history.last_plan)
+        if is_unhealthy and not (is_busy or action.is_own_playbook):
+            Display().warning(f"{action.title}: {INHERITED_OUTAGE}")
+        is_configuring = "config" in action.tags
+        must_fail = plan.ends_with_health and is_unhealthy and action.is_own_playbook
+        result: PlanResult = {
+            **describe_plan(plan),
+            "baseline": self._take_baseline(),
+            "outcome": self._describe_outcome(),
+        }
+        if action.is_check_mode:
+            validations = [*self._cluster.validations.values(), *self._settings.nodes.validations.values()]
+            is_pending = any(validation["is_pending"] for validation in validations)
+            would_change = self._has_work or is_pending or self._settings.chores
+            return {**result, "has_steps": is_pending, "checks": is_configuring and must_fail and not would_change}
+        parts = {"packages": self._package_steps, "install": self.install_steps, "settings": self._settings.plan.steps}
+        footprints = list_footprints(action, self._cluster) if is_busy else {}
+        has_steps = bool(self.install_steps) or (is_configuring and self._has_work)
+        return {
+            **result,
+            **self._history.add_plan([*self.install_steps, *self._list_config_steps()], parts),
+            "has_steps": has_steps and footprints != self._history.last_plan.get("footprints"),
+            "footprints": footprints,
+            "node": self._settings.details,
+            "installs": bool(self.install_steps),
+            "retests_after_packages": bool(self._package_steps),
+            "prepares": is_configuring and self._prepares,
+            "retests_after_settings": has_postponed_checks
+            or plan.awaits_settings
+            or "hosts" in self._settings.details["pending"],
+            "changes": is_configuring and self._changes,
+            "closes_firewall": bool(self._settings.last_steps),
+            "checks": is_configuring and (must_fail or (plan.ends_with_health and is_busy)),
+        }
+
+    def _take_baseline(self) -> Baseline:
+        if self._action.is_own_playbook:
+            return HEALTHY
+        baseline = take_baseline(self._action.system, self._cluster.states, self._decision.health.errors)
+        return self._history.last_plan.get("baseline", baseline)
+
+    def _describe_outcome(self) -> str:
+        """Return the verdict of a run that does not end with the health check."""
+        health = self._decision.health
+        if self._action.is_check_mode and (self.install_steps or self._list_config_steps() or self._settings.chores):
+            return CHECK_MODE_OUTCOME
+        if self._has_work or self._history.last_plan:
+            return "The plan was carried out." if "config" in self._action.tags else "The tag config was left out."
+        if health.errors:
+            return format_list("Nothing to change, but the cluster is not healthy.", format_findings(health.errors))
+        summary = self._action.system.describe_cluster(
+            {host: self._cluster.states[host] for host in self._cluster.configs}
+        )
+        return f"Nothing to do. {qualify_summary(summary, health.accepted)}".strip()

@@ -1,0 +1,18 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Report the nodes that would change
+  ansible.builtin.debug:
+    msg: Without --check, the steps of the plan would change this node.
+  changed_when: true
+  when:
+    - __cluster_plan.is_check_mode
+    - __cluster_files.validation.is_pending or __cluster_files.node.validation.is_pending | default(false)
+
+- name: Record what the node has now, for an uninstall
+  steadfast.ha.cluster_record:
+    system: "{{ __cluster_stage.system }}"
+    footprint: "{{ __cluster_plan.footprints[inventory_hostname] }}"
+  any_errors_fatal: true
+  when: not __cluster_plan.is_check_mode

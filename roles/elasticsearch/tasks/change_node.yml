@@ -1,0 +1,12 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Wait until the cluster can do without the node
+  ansible.builtin.import_tasks: drain.yml
+
+- name: Stop the node, write its files, and start it
+  ansible.builtin.import_tasks: apply.yml
+
+- name: Wait until the shards have their copies again
+  ansible.builtin.import_tasks: wait_recovered.yml

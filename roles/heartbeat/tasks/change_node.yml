@@ -1,0 +1,25 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Hand the groups over, if a running daemon has to restart
+  ansible.builtin.import_tasks: hand_over.yml
+  when: cluster_turn.hands_over | default(false)
+
+- name: Write the daemon and its files
+  ansible.builtin.import_tasks: write.yml
+
+- name: Let heartbeat load them
+  ansible.builtin.import_tasks: ../../cluster/tasks/load.yml
+
+# The new files may have removed the cause. If not, the service fails again.
+- name: Clear the failures of groups on this node
+  steadfast.ha.heartbeat_step:
+    step: hbctl
+    config:
+      argv: ["{{ heartbeat_python }}", "{{ heartbeat_zipapp_path }}", cleanup]
+  when: cluster_turn.has_failed_groups | default(false)
+
+- name: Wait until the node is healthy, unless it was stopped by hand
+  ansible.builtin.import_tasks: ../../cluster/tasks/wait_healthy.yml
+  when: cluster_turn.expected is defined

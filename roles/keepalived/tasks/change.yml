@@ -1,0 +1,20 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Stop keepalived on former members
+  ansible.builtin.include_tasks: ../../cluster/tasks/remove_members.yml
+  when: __cluster_plan.details.former_members | length > 0
+
+- name: Change all nodes at once, if none runs yet or they have to agree
+  ansible.builtin.include_tasks: change_all.yml
+  when: __cluster_plan.details.is_all_at_once
+
+- name: Change one node at a time
+  ansible.builtin.include_tasks: ../../cluster/tasks/rolling.yml
+  vars:
+    cluster_turn_file: change_node.yml
+  when: __cluster_plan.turns | length > 0
+
+- name: Finish the change of the firewall
+  ansible.builtin.import_tasks: ../../cluster/tasks/close_firewall.yml

@@ -1,0 +1,19 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Check the lock
+  ansible.builtin.import_tasks: ../../cluster/tasks/check_lock.yml
+
+- name: Reload on all nodes at the same moment
+  ansible.builtin.include_tasks: synchronized_reload.yml
+  when: __keepalived_node.action == 'reload'
+
+- name: Start or restart the daemon
+  when: __keepalived_node.action in ['start', 'restart', 'write']
+  block:
+    - name: Write the configuration
+      ansible.builtin.import_tasks: write.yml
+
+    - name: Let keepalived load the new configuration
+      ansible.builtin.import_tasks: ../../cluster/tasks/load.yml

@@ -1,0 +1,13 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Write the configuration
+  ansible.builtin.import_tasks: write.yml
+
+- name: Let keepalived load the new configuration
+  ansible.builtin.import_tasks: ../../cluster/tasks/load.yml
+
+- name: Wait until the node is healthy, unless it was stopped by hand
+  ansible.builtin.import_tasks: ../../cluster/tasks/wait_healthy.yml
+  when: cluster_turn.expected is defined

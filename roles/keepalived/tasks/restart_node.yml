@@ -1,0 +1,11 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Restart keepalived
+  ansible.builtin.systemd_service:
+    name: "{{ keepalived_service_name }}"
+    state: restarted
+
+- name: Wait until the node is healthy
+  ansible.builtin.import_tasks: ../../cluster/tasks/wait_healthy.yml

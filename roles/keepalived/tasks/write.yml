@@ -1,0 +1,22 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Install the version in keepalived_version
+  ansible.builtin.package:
+    name: "{{ __keepalived_config.packages[0] }}"
+  when: keepalived_version | length > 0
+
+- name: Keep a dated copy of a file that this role did not write
+  ansible.builtin.command:
+    argv: [cp, --preserve, "{{ __keepalived_config.conf.path }}", "{{ __keepalived_config.conf.path }}.{{ now(fmt='%Y-%m-%d@%H:%M:%S') }}~"]
+  changed_when: true
+  when: __keepalived_node.needs_backup
+
+- name: Write keepalived.conf and the drop-in of the unit
+  steadfast.ha.node_files:
+    files:
+      - {path: ["{{ __keepalived_config.conf.path }}"], content: "{{ __keepalived_config.conf.content }}", mode: "0600"}
+      - "{{ __keepalived_config.drop_in }}"
+  # The plan shows the differences, without secrets.
+  diff: false

@@ -1,0 +1,55 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Check the lock
+  ansible.builtin.import_tasks: ../../cluster/tasks/check_lock.yml
+
+- name: Install the agents of the role, and set what starts at boot
+  ansible.builtin.include_tasks: agents.yml
+  when: __cluster_plan.details.hosts.prepare | length > 0
+
+- name: Get certificates for the quorum device
+  ansible.builtin.include_tasks: certificate.yml
+  when: __cluster_plan.details.hosts.certificate | length > 0
+
+- name: Remove former members
+  ansible.builtin.include_tasks: remove_nodes.yml
+  when: __cluster_plan.details.hosts.remove | length > 0
+
+- name: Stop the nodes that have to join again
+  ansible.builtin.include_tasks: reset.yml
+  when: __cluster_plan.details.hosts.reset | length > 0
+
+- name: Enable maintenance mode, before daemons restart under running resources
+  ansible.builtin.include_tasks: maintenance_on.yml
+  when: __cluster_plan.details.hosts.maintenance_on | length > 0
+
+- name: Stop corosync, write its files, or reload it
+  ansible.builtin.include_tasks: corosync.yml
+  when: (__cluster_plan.details.hosts.stop + __cluster_plan.details.hosts.write + __cluster_plan.details.hosts.reload) | length > 0
+
+- name: Start the nodes, and wait until all have joined
+  ansible.builtin.include_tasks: start.yml
+  when: __cluster_plan.details.waits_for_join
+
+- name: Restart one node at a time
+  ansible.builtin.include_tasks: ../../cluster/tasks/rolling.yml
+  vars:
+    cluster_turn_file: change_node.yml
+  when: __cluster_plan.turns | length > 0
+
+- name: Disable maintenance mode
+  ansible.builtin.include_tasks: maintenance_off.yml
+  when: __cluster_plan.details.hosts.maintenance_off | length > 0
+
+- name: Push the CIB
+  ansible.builtin.include_tasks: cib.yml
+  when: __cluster_plan.details.pushes_cib
+
+- name: Set up pcsd
+  ansible.builtin.include_tasks: pcs.yml
+  when: __cluster_plan.details.hosts.pcs | length > 0
+
+- name: Finish the change of the firewall
+  ansible.builtin.import_tasks: ../../cluster/tasks/close_firewall.yml

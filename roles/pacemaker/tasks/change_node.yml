@@ -1,0 +1,23 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# One turn of the rolling change. The cluster is in maintenance mode.
+- name: Stop the daemons of this node, and leave the resources running
+  ansible.builtin.systemd_service:
+    name: "{{ __pacemaker_layout.services[item] }}"
+    state: stopped
+  loop: "{{ cluster_turn.services | reverse | list }}"
+
+- name: Upgrade the packages of corosync and Pacemaker
+  ansible.builtin.include_tasks: ../../cluster/tasks/install_packages.yml
+  vars:
+    cluster_packages: "{{ __pacemaker_chosen_packages.cluster }}"
+    cluster_package_state: latest
+  when: __cluster_files.validation.upgrades | length > 0
+
+- name: Configure and start the cluster services
+  ansible.builtin.import_tasks: services.yml
+
+- name: Wait until the node is healthy
+  ansible.builtin.import_tasks: ../../cluster/tasks/wait_healthy.yml

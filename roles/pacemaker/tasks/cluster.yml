@@ -1,0 +1,32 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# The run of one cluster, from top to bottom.
+- name: Read what the plan needs of qnetd
+  ansible.builtin.import_tasks: read_qnetd.yml
+
+- name: Lock the cluster, read the nodes, and plan the change
+  ansible.builtin.import_tasks: ../../cluster/tasks/plan.yml
+
+- name: Carry out the plan, and end the play if one host fails
+  any_errors_fatal: true
+  block:
+    - name: Install the packages, and test the new files with them
+      ansible.builtin.include_tasks: install.yml
+      when: __cluster_plan.installs
+
+    - name: Open the ports, and make the settings of the machine
+      ansible.builtin.include_tasks: ../../cluster/tasks/prepare.yml
+      when: __cluster_plan.prepares
+
+    - name: Start the cluster, or change it
+      ansible.builtin.include_tasks: change.yml
+      when: __cluster_plan.changes
+
+    - name: Check that clients are served
+      ansible.builtin.include_tasks: ../../cluster/tasks/health.yml
+      when: __cluster_plan.checks
+
+- name: End the work on this cluster
+  ansible.builtin.import_tasks: ../../cluster/tasks/end.yml

@@ -1,0 +1,9 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Read what the plan needs of qnetd
+  ansible.builtin.import_tasks: read_qnetd.yml
+
+- name: Plan the verb, and run operate.yml
+  ansible.builtin.import_tasks: ../../cluster/tasks/verb.yml

@@ -1,0 +1,35 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Let a replica take over
+  ansible.builtin.import_tasks: fail_over.yml
+  when: cluster_turn.fails_over
+
+- name: Save an RDB snapshot before the restart of {{ cluster_turn.name }}
+  steadfast.ha.redis_cluster_step:
+    step: snapshot
+    config: "{{ __redis_cluster_config }}"
+    ports: ["{{ cluster_turn.port }}"]
+    rollback_dir: "{{ __cluster_values.by_host[inventory_hostname].rollback_dir }}-restart"
+  when: cluster_turn.takes_snapshot
+
+- name: Restart the Redis instance {{ cluster_turn.name }}
+  steadfast.ha.redis_cluster_step:
+    step: restart
+    config: "{{ __redis_cluster_config }}"
+    ports: ["{{ cluster_turn.port }}"]
+
+- name: Wait until the cluster is healthy
+  ansible.builtin.import_tasks: ../../cluster/tasks/wait_healthy.yml
+  when: not cluster_turn.is_forced
+
+# With the consent restart-while-unhealthy, the next turn follows even if problems remain.
+- name: Wait for the cluster to settle
+  steadfast.ha.cluster_wait:
+    expected: "{{ cluster_turn.expected }}"
+  when: cluster_turn.is_forced
+
+- name: Make the instance a master again, if it was one
+  ansible.builtin.import_tasks: fail_back.yml
+  when: cluster_turn.fails_over and __cluster_turn_result.msg is undefined

@@ -1,9 +1,0 @@
----
-# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
-# SPDX-License-Identifier: GPL-3.0-or-later
-
-- name: Set whether the replicas of this node may take over
-  steadfast.ha.redis_cluster_step:
-    step: apply
-    config: "{{ __redis_cluster_config }}"
-    actions: "{{ cluster_turn.actions }}"
