@@ -16,8 +16,9 @@ from ..module_utils.catalogue.rules.members import MEMBER_DRAINED
 from ..module_utils.pipeline.errors import ValidationError, format_list
 from ..module_utils.pipeline.planning.assessment import list_absent, verify_cluster
 from ..module_utils.pipeline.planning.baseline import HEALTHY, is_inherited
-from ..module_utils.pipeline.planning.policy import Verdict, list_warnings
+from ..module_utils.pipeline.planning.policy import list_warnings
 from ..module_utils.pipeline.planning.vips import qualify_summary
+from ..module_utils.pipeline.refusal import Verdict
 from ..module_utils.pipeline.types import AnyCluster
 from ..module_utils.pipeline.variables.options import Option
 from ..plugin_utils.runtime.output import INHERITED_OUTAGE

@@ -14,7 +14,7 @@ from ansible.errors import AnsibleActionFail
 from ansible.utils.display import Display
 
 from ..module_utils.pipeline.errors import NEEDS_ROOT, ValidationError, explain_missing_sudo, raise_errors
-from ..module_utils.pipeline.planning.refusal import list_messages
+from ..module_utils.pipeline.refusal import list_messages
 from ..module_utils.pipeline.types import HostInput, Variables
 from ..module_utils.pipeline.variables.options import Option
 from ..module_utils.pipeline.variables.other_roles import find_other_variables

@@ -22,11 +22,11 @@ from ..module_utils.pipeline.inventory.members import check_all_present
 from ..module_utils.pipeline.plan import Plan, Step, format_steps, merge_steps
 from ..module_utils.pipeline.planning.assessment import Decision, decide_plan
 from ..module_utils.pipeline.planning.baseline import HEALTHY, take_baseline
-from ..module_utils.pipeline.planning.policy import Verdict, list_warnings
-from ..module_utils.pipeline.planning.refusal import RefusalError, format_refusal
+from ..module_utils.pipeline.planning.policy import list_warnings
 from ..module_utils.pipeline.planning.vips import check_node_addresses, qualify_summary
+from ..module_utils.pipeline.refusal import RefusalError, Verdict, format_refusal
 from ..module_utils.pipeline.render.diffs import format_diffs
-from ..module_utils.pipeline.render.templates import mask_secrets
+from ..module_utils.pipeline.rendered_files import mask_secrets
 from ..module_utils.pipeline.types import AnyCluster
 from ..plugin_utils.runtime.local_files import check_local_files
 from ..plugin_utils.runtime.no_log import Result

@@ -13,8 +13,8 @@ from typing import ClassVar
 from ansible.utils.display import Display
 
 from ..module_utils.pipeline.errors import ValidationError
-from ..module_utils.pipeline.planning.refusal import list_messages
-from ..module_utils.pipeline.render.templates import mask_secrets
+from ..module_utils.pipeline.refusal import list_messages
+from ..module_utils.pipeline.rendered_files import mask_secrets
 from ..module_utils.pipeline.types import Host
 from ..module_utils.pipeline.variables.options import Option
 from ..plugin_utils.steps import prerequisites

@@ -14,7 +14,8 @@ from ..module_utils.catalogue.facts import Machine
 from ..module_utils.catalogue.machine import build_query
 from ..module_utils.host.availability import Availability, PackageRequest
 from ..module_utils.host.systemd import UnitReport
-from ..module_utils.pipeline.render.templates import RenderedFile, mask_diff, mask_secrets
+from ..module_utils.pipeline.render.templates import mask_diff
+from ..module_utils.pipeline.rendered_files import RenderedFile, mask_secrets
 from ..module_utils.pipeline.types import CommonValidation, Prerequisite
 from ..module_utils.trust.files import format_refusal
 from ..plugin_utils.steps.clients import ask_services

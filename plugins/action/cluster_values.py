@@ -8,7 +8,7 @@ import dataclasses
 
 from ..module_utils.pipeline.errors import ValidationError
 from ..module_utils.pipeline.operations.verbs import check_node
-from ..module_utils.pipeline.planning.refusal import list_messages
+from ..module_utils.pipeline.refusal import list_messages
 from ..plugin_utils.steps import prerequisites
 from ..plugin_utils.steps.results import collect_cluster, read_inventory
 from ..plugin_utils.steps.step import SKIPPED, StepAction, StepResult

@@ -9,7 +9,7 @@ from typing import Optional
 from ansible.plugins.action import ActionBase
 
 from ..module_utils.pipeline.errors import ValidationError
-from ..module_utils.pipeline.render.templates import mask_secrets
+from ..module_utils.pipeline.rendered_files import mask_secrets
 from ..module_utils.pipeline.types import Variables
 from ..plugin_utils.runtime.no_log import Result, run_hidden
 from ..plugin_utils.variables.pacemaker import convert_configuration

@@ -77,7 +77,6 @@ from ansible_collections.steadfast.ha.plugins.module_utils.host.availability imp
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.package_managers import Dnf
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
-from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.types import select_keys
 
 
 def main() -> None:
@@ -95,7 +94,12 @@ def main() -> None:
 
     try:
         manager = find_manager(module.run_command)
-        request = select_keys(PackageRequest, module.params)
+        request = PackageRequest(
+            packages=module.params["packages"],
+            repositories=module.params["repositories"],
+            repository_variable=module.params["repository_variable"],
+            url=module.params["url"],
+        )
         missing, availability = check_missing(module.run_command, manager, request, is_check_mode=module.check_mode)
         if module.params["prepare"] and availability["errors"]:
             module.fail_json(msg=" ".join(availability["errors"]))

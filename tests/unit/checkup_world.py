@@ -13,7 +13,8 @@ from module_utils.catalogue.finding import Finding, Outcome
 from module_utils.catalogue.output import format_problem
 from module_utils.catalogue.rule import Rule, apply_rules
 from module_utils.pipeline.planning.assessment import collect_facts
-from module_utils.pipeline.planning.policy import Verdict, judge_health
+from module_utils.pipeline.planning.policy import judge_health
+from module_utils.pipeline.refusal import Verdict
 from module_utils.pipeline.system import AnySystem
 
 

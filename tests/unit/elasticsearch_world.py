@@ -12,7 +12,7 @@ import yaml
 from checkup_world import build_machine, judge_states
 from module_utils.pipeline.plan import Plan
 from module_utils.pipeline.planning.assessment import Decision
-from module_utils.pipeline.planning.policy import Verdict
+from module_utils.pipeline.refusal import Verdict
 from module_utils.pipeline.types import Request
 from module_utils.systems.elasticsearch.config.parser import parse_settings
 from module_utils.systems.elasticsearch.read.view import NO_VIEW

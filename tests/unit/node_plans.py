@@ -13,7 +13,7 @@ from module_utils.catalogue.finding import Finding
 from module_utils.node.gates import GATES
 from module_utils.node.prerequisites import members
 from module_utils.pipeline.plan import Plan
-from module_utils.pipeline.planning.refusal import require_acceptance
+from module_utils.pipeline.refusal import require_acceptance
 
 EVERY_GATE = [gate.name for gate in GATES]
 

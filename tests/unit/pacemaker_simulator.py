@@ -21,7 +21,7 @@ from checkup_world import judge_states
 from module_utils.catalogue.output import format_findings
 from module_utils.pipeline.plan import Plan
 from module_utils.pipeline.planning.policy import list_warnings
-from module_utils.pipeline.render.templates import add_header, format_mark
+from module_utils.pipeline.rendered_files import add_header, format_mark
 from module_utils.pipeline.types import Cluster, Host, HostInput, Request
 from module_utils.systems.pacemaker.config.corosync.file import summarize_file
 from module_utils.systems.pacemaker.config.corosync.parser import index_nodes, parse_config

@@ -14,8 +14,8 @@ from module_utils.catalogue.output import format_findings, format_not_checked
 from module_utils.catalogue.rule import Results, apply_rules
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.planning.assessment import collect_planned_facts
-from module_utils.pipeline.planning.policy import Verdict, judge_plan
-from module_utils.pipeline.planning.refusal import RefusalError
+from module_utils.pipeline.planning.policy import judge_plan
+from module_utils.pipeline.refusal import RefusalError, Verdict
 from module_utils.systems.tomcat.config.mod_jk.parser import ParsedBalancer, parse_rendered
 from module_utils.systems.tomcat.system import TOMCAT
 from pipeline_run import AnyCluster, PipelineRun

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import errno
+import ipaddress
 import re
 import socket
 import ssl
@@ -19,6 +20,8 @@ SERVER_ERROR = "HTTP status"
 #: A page may take longer than a reaction.
 _PAGE_TIMEOUT_FACTOR = 4
 _PARALLEL_CONNECTIONS = 32
+#: Where a check connects if it names no address. A host name would lead to the VIP, and so to another node.
+LOOPBACK = "127.0.0.1"
 
 
 class _Page(TypedDict, total=False):
@@ -141,3 +144,16 @@ def _is_local(endpoint: Endpoint) -> bool:
             return bool(probe.getsockname()[0] == address)
     except OSError:
         return False
+
+
+def find_address(url: str) -> str:
+    """Return the IP address in a URL, or '' if it has a name."""
+    try:
+        return str(ipaddress.ip_address(urlsplit(url).hostname or ""))
+    except ValueError:
+        return ""
+
+
+def build_tcp_command(address: str, port: int) -> list[str]:
+    """Return a command that connects once."""
+    return ["/bin/bash", "-c", f":</dev/tcp/{address}/{port}"]

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
-from ..pipeline.render.templates import format_mark
+from ..pipeline.rendered_files import format_mark
 
 BEGIN = "# BEGIN steadfast.ha.node"
 END = "# END steadfast.ha.node"

@@ -9,7 +9,8 @@ from collections.abc import Callable
 from typing import TypedDict
 
 from ..host.availability import PackageRequest, build_request
-from ..pipeline.plan import Plan, Step, shorten_reasons
+from ..pipeline.errors import shorten_reasons
+from ..pipeline.plan import Plan, Step
 from ..pipeline.types import CommonValidation
 from . import health
 from .prerequisites.clock import compare_clocks

@@ -7,7 +7,7 @@ from __future__ import annotations
 import difflib
 import re
 from collections import Counter
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 
 #: The message of a module that was run without root.
 NEEDS_ROOT = "This needs root on the node: write 'become: true' into the play, or add --become to the command"
@@ -111,3 +111,8 @@ def check_single_line(variable: str, value: object) -> list[str]:
     if isinstance(value, str) and _CONTROL_CHARACTER.search(value):
         return [f"{variable}: contains a line break or a control character. Write the value on one line"]
     return []
+
+
+def shorten_reasons(reasons: Sequence[str]) -> str:
+    """Return the first three reasons, and the number of the others."""
+    return "; ".join(reasons[:3]) + (f" and {len(reasons) - 3} more" if len(reasons) > 3 else "")

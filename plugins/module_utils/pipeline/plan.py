@@ -114,11 +114,6 @@ def format_table(rows: Sequence[Sequence[str]]) -> str:
     return "\n".join("  ".join([cell.ljust(width) for cell, width in zip(row, widths)] + [row[-1]]) for row in rows)
 
 
-def shorten_reasons(reasons: Sequence[str]) -> str:
-    """Return the first three reasons, and the number of the others."""
-    return "; ".join(reasons[:3]) + (f" and {len(reasons) - 3} more" if len(reasons) > 3 else "")
-
-
 def add_packages(reason: str, packages: Sequence[str]) -> str:
     """Return the reason of an installation, followed by all packages that it asks for."""
     return f"{reason}; packages: {', '.join(packages)}" if packages else reason

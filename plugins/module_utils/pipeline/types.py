@@ -9,13 +9,12 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any, Generic, Literal, Optional, TypedDict, TypeVar
+from typing import Any, Generic, Literal, NamedTuple, Optional, TypedDict, TypeVar, Union
 
 from ..catalogue.acceptance import Acceptance
 from ..catalogue.facts import Machine
 from ..catalogue.finding import FindingData
 from ..catalogue.reader import StateParts
-from .inventory.other_clusters import OtherCluster
 
 #: Variables of the inventory and of a role, as Ansible delivers them.
 Variables = Mapping[str, Any]
@@ -38,6 +37,8 @@ Prerequisite = Literal[
     "time",
     "repositories",
 ]
+#: The value of a variable.
+Value = Union[str, int, float, bool, None, Sequence["Value"], Mapping[str, "Value"]]
 
 
 class CommonParams(TypedDict):
@@ -168,6 +169,13 @@ class Host(Generic[ParamsT, StateT, ValuesT]):
     params: ParamsT
     state: StateT
     values: ValuesT
+
+
+class OtherCluster(NamedTuple):
+    """For messages: the cluster of a host, and that of this run. Each is a group with its hosts."""
+
+    name: str
+    own_name: str
 
 
 @dataclass(frozen=True)

@@ -11,7 +11,8 @@ from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 
 from ...module_utils.pipeline.errors import ValidationError
-from ...module_utils.pipeline.operations.adoption import Adoption, Value
+from ...module_utils.pipeline.operations.adoption import Adoption
+from ...module_utils.pipeline.types import Value
 from ..systems import SYSTEMS
 from ..variables.resolve import load_options
 from .variables import drop_defaults, format_yaml

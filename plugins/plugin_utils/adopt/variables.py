@@ -12,7 +12,8 @@ from types import MappingProxyType
 import yaml
 
 from ...module_utils.catalogue.acceptance import VARIABLE
-from ...module_utils.pipeline.operations.adoption import Expression, Value
+from ...module_utils.pipeline.operations.adoption import Expression
+from ...module_utils.pipeline.types import Value
 from ...module_utils.pipeline.variables.options import Option
 
 _WIDTH = 160

@@ -8,7 +8,8 @@ from collections.abc import Sequence
 
 from ...module_utils.pipeline.errors import ValidationError
 from ...module_utils.pipeline.inventory.clusters import ROLES
-from ...module_utils.pipeline.inventory.other_clusters import OtherCluster, find_other_clusters
+from ...module_utils.pipeline.inventory.other_clusters import find_other_clusters
+from ...module_utils.pipeline.types import OtherCluster
 from ..runtime.ansible_internals import hide_extra_variables
 from ..runtime.inventory import open_inventory
 from .results import read_results

@@ -11,7 +11,7 @@ from ansible.utils.display import Display
 
 from ...module_utils.pipeline.errors import ValidationError
 from ...module_utils.pipeline.plan import Plan, Step, format_steps, merge_steps
-from ...module_utils.pipeline.render.templates import mask_secrets
+from ...module_utils.pipeline.rendered_files import mask_secrets
 from ..runtime.no_log import Result
 from ..runtime.output import print_section
 from ..variables.resolve import to_builtin

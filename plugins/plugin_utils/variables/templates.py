@@ -19,14 +19,8 @@ from ansible.template import Templar
 from jinja2 import TemplateSyntaxError
 
 from ...module_utils.pipeline.errors import ValidationError
-from ...module_utils.pipeline.render.templates import (
-    ComputedT,
-    RenderedFile,
-    Template,
-    add_header,
-    add_secret_mark,
-    format_mark,
-)
+from ...module_utils.pipeline.render.templates import ComputedT, Template, add_secret_mark
+from ...module_utils.pipeline.rendered_files import RenderedFile, add_header, format_mark
 from ...module_utils.pipeline.types import Variables
 from ..runtime.ansible_internals import TRUSTS_ALL_STRINGS, get_command_option, mark_as_data
 from .resolve import ROLES

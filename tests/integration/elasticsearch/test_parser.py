@@ -17,7 +17,7 @@ from typing import Any, TypeVar
 import pytest
 import yaml
 from module_utils.pipeline.errors import ValidationError
-from module_utils.pipeline.render.templates import RenderedFile
+from module_utils.pipeline.rendered_files import RenderedFile
 from module_utils.systems.elasticsearch.config.parser import parse_config, parse_jvm_options, parse_settings
 from steadfast_lab.elasticsearch import ensure_archive
 

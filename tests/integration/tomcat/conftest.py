@@ -24,7 +24,8 @@ from module_utils.catalogue.output import format_findings
 from module_utils.host.inspection import Node as Host
 from module_utils.host.process import poll
 from module_utils.pipeline.plan import Plan
-from module_utils.pipeline.planning.policy import Verdict, list_warnings
+from module_utils.pipeline.planning.policy import list_warnings
+from module_utils.pipeline.refusal import Verdict
 from module_utils.pipeline.types import Request
 from module_utils.systems.tomcat.change import validate
 from module_utils.systems.tomcat.change.catalina import service

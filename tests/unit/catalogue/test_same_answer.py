@@ -20,8 +20,7 @@ from module_utils.checkup.estate import Estate
 from module_utils.checkup.readers import READERS
 from module_utils.checkup.report import Report, build_report
 from module_utils.pipeline.planning.assessment import collect_facts, collect_planned_facts, decide_plan, verify_cluster
-from module_utils.pipeline.planning.policy import Verdict
-from module_utils.pipeline.planning.refusal import RefusalError
+from module_utils.pipeline.refusal import RefusalError, Verdict
 from module_utils.pipeline.system import AnySystem
 from module_utils.pipeline.types import AnyCluster, Request
 from rule_examples import Scene, machines

@@ -13,9 +13,9 @@ from first_examples import SYSTEMS
 from heartbeat_pair import Pair
 from keepalived_group import VIP, WEB, Group
 from module_utils.pipeline.inventory.clusters import Inventory
-from module_utils.pipeline.inventory.other_clusters import OtherCluster, find_other_clusters
-from module_utils.pipeline.planning.refusal import RefusalError
-from module_utils.pipeline.types import Request
+from module_utils.pipeline.inventory.other_clusters import find_other_clusters
+from module_utils.pipeline.refusal import RefusalError
+from module_utils.pipeline.types import OtherCluster, Request
 from pacemaker_simulator import Simulator
 from pipeline_run import ROOT, consent, decide
 from tomcat_model import ClusterModel, make_inventory

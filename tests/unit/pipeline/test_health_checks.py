@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 import yaml
-from module_utils.pipeline.planning.new_checks import NewCheck, try_new_check
+from module_utils.catalogue.new_checks import NewCheck, try_new_check
 from module_utils.pipeline.variables.health_checks import check_health_checks
 
 DEFAULTS = {"interval": 2, "timeout": 1.5, "fall": 3, "rise": 2, "start_period": 30, "primary_only": False}
@@ -68,6 +68,6 @@ def test_one_slow_answer_refuses_no_new_command(
     errors: list[str], is_refused: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     answers = iter(errors)
-    monkeypatch.setattr("module_utils.pipeline.planning.new_checks.run_user_command", lambda *_arguments: next(answers))
+    monkeypatch.setattr("module_utils.catalogue.new_checks.run_user_command", lambda *_arguments: next(answers))
     check = NewCheck("web", ["/bin/sh"], "nobody", 1)
     assert bool(try_new_check(check)) == is_refused

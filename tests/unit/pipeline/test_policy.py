@@ -15,7 +15,7 @@ from module_utils.catalogue.output import format_findings, format_values
 from module_utils.catalogue.rule import Gate, Results
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.planning.policy import judge_health, judge_plan, list_warnings
-from module_utils.pipeline.planning.refusal import RefusalError, format_refusal
+from module_utils.pipeline.refusal import RefusalError, format_refusal
 from module_utils.pipeline.variables.acceptance import (
     check_names,
     check_removed_switch,

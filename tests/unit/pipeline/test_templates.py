@@ -9,7 +9,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from module_utils.pipeline.render.templates import NoValues, Template, add_header, locate_error, mask_diff, mask_secrets
+from module_utils.pipeline.render.templates import NoValues, Template, mask_diff
+from module_utils.pipeline.rendered_files import add_header, locate_error, mask_secrets
 from pipeline_run import DataLoader, Renderer, Templar, collection_errors
 
 UNIT = Template("heartbeat", "hbctl.j2", NoValues, "my_template")

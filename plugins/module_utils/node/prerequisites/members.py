@@ -10,8 +10,7 @@ from collections.abc import Mapping, Sequence
 
 from ...catalogue.finding import Finding
 from ...host.packet_filter import is_in_ranges
-from ...pipeline.errors import ValidationError
-from ...pipeline.plan import shorten_reasons
+from ...pipeline.errors import ValidationError, shorten_reasons
 from ..blocks import append_block, remove_block
 from ..change import DAEMON_RELOAD, MAY_FAIL, Change, check_running, get_before, list_packages
 from ..firewall_types import FirewallWanted, Guard

@@ -5,16 +5,9 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
-from typing import NamedTuple
 
+from ..types import OtherCluster
 from .clusters import ROLES, Inventory, list_memberships
-
-
-class OtherCluster(NamedTuple):
-    """For messages: the cluster of a host, and that of this run. Each is a group with its hosts."""
-
-    name: str
-    own_name: str
 
 
 def find_other_clusters(

@@ -7,12 +7,10 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Union
 
 from ...host.secret_lines import SECRET_AFTER_KEYWORD, is_plain_value
+from ..types import Value
 
-#: The value of a variable.
-Value = Union[str, int, float, bool, None, Sequence["Value"], Mapping[str, "Value"]]
 _JINJA_START = re.compile(r"\{(?=[{%#])|\{\Z|#(?=jinja2:)")
 
 

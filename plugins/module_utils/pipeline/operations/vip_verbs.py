@@ -7,8 +7,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from ..errors import ValidationError, group_by_message, raise_errors
-from ..plan import Step, shorten_reasons
+from ..errors import ValidationError, group_by_message, raise_errors, shorten_reasons
+from ..plan import Step
 from ..planning.vips import Held, order_nodes
 from ..types import DaemonState, Request
 from .verbs import select_secrets

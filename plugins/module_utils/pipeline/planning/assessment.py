@@ -14,10 +14,10 @@ from ...catalogue.peers import find_peer_hosts, index_hosts
 from ...catalogue.rule import Results, apply_rules
 from ..errors import ValidationError
 from ..plan import Plan
+from ..refusal import RefusalError, Verdict
 from ..system import AnySystem
 from ..types import AnyCluster, CommonState
-from .policy import Verdict, judge_health, judge_plan, list_warnings
-from .refusal import RefusalError
+from .policy import judge_health, judge_plan, list_warnings
 
 AnyFacts = Facts[Any, Any]
 

@@ -5,34 +5,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, field
 
 from ...catalogue.acceptance import Acceptance
-from ...catalogue.finding import Finding, NotChecked
+from ...catalogue.finding import Finding
 from ...catalogue.output import format_findings, format_not_checked
 from ...catalogue.rule import Results
-
-
-@dataclass
-class Verdict:
-    """The findings of a cluster, by what they do."""
-
-    #: They refuse the plan, or fail verify.
-    errors: list[Finding] = field(default_factory=list)
-    warnings: list[Finding] = field(default_factory=list)
-    #: those that ``ha_accept`` names
-    accepted: list[Finding] = field(default_factory=list)
-    not_checked: list[NotChecked] = field(default_factory=list)
-
-    @property
-    def findings(self) -> list[Finding]:
-        """All findings."""
-        return [*self.errors, *self.warnings, *self.accepted]
-
-    @property
-    def unverified(self) -> list[NotChecked]:
-        """What hides whether clients are served."""
-        return [gap for gap in self.not_checked if gap.hides_service]
+from ..refusal import Verdict
 
 
 def judge_plan(planned: Results, running: Results, gates: Sequence[Finding], acceptance: Acceptance) -> Verdict:

@@ -8,12 +8,12 @@ import ipaddress
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from ...catalogue.finding import Finding
+from ...catalogue.new_checks import NEW_CHECK_FAILS
 from ...catalogue.rule import Gate
 from ...host.network import AddressProbe, Interfaces
-from ..plan import shorten_reasons
+from .. import endings
+from ..errors import shorten_reasons
 from ..types import Action
-from . import endings
-from .new_checks import NEW_CHECK_FAILS
 
 #: node -> the addresses or groups that it holds
 Held = Mapping[str, Sequence[str]]

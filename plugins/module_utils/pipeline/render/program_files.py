@@ -10,7 +10,7 @@ from pathlib import Path
 from ...host.files import FileEntry
 from ...programs.packing import pack_program
 from ...programs.sources import collect_sources
-from .templates import add_header, format_mark
+from ..rendered_files import add_header, format_mark
 
 
 def describe_script(role: str, name: str, path: str) -> FileEntry:

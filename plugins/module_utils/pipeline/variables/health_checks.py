@@ -11,10 +11,9 @@ from collections.abc import Iterator, Sequence
 from typing import TypedDict
 from urllib.parse import urlsplit
 
+from ...host.client import LOOPBACK, build_tcp_command, find_address
 from ..errors import check_single_line
 
-#: Where a check connects if it names no address. A host name would lead to the VIP, and so to another node.
-LOOPBACK = "127.0.0.1"
 NO_SHELL = "no shell runs the command. Write a script, or put an argument with | ; < > & into quotes"
 _KINDS = ("url", "tcp", "command")
 _SHORTEST_S = 0.1
@@ -62,23 +61,10 @@ def parse_tcp(text: str) -> tuple[str, int]:
     return str(ipaddress.ip_address(address.strip("[]") or LOOPBACK)), int(port)
 
 
-def find_address(url: str) -> str:
-    """Return the IP address in a URL, or '' if it has a name."""
-    try:
-        return str(ipaddress.ip_address(urlsplit(url).hostname or ""))
-    except ValueError:
-        return ""
-
-
 def needs_shell(command: str) -> bool:
     """Return whether a command has an operator of the shell outside of quotes. It would be a mere argument."""
     unquoted = re.sub(r"""\\.|'[^']*'|"(\\.|[^"\\])*\"""", "x", command)
     return bool(re.search(r"[|;<>]|&&| &", unquoted))
-
-
-def build_tcp_command(address: str, port: int) -> list[str]:
-    """Return a command that connects once."""
-    return ["/bin/bash", "-c", f":</dev/tcp/{address}/{port}"]
 
 
 def build_command(check: HealthCheck) -> list[str]:

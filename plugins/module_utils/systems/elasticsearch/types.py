@@ -14,7 +14,7 @@ from ...host.network import Interfaces
 from ...host.packages import OsFamily
 from ...host.process_unit import ProcessUnit
 from ...host.start_programs import StartPrograms
-from ...pipeline.render.templates import RenderedFile
+from ...pipeline.rendered_files import RenderedFile
 from ...pipeline.types import Action, Cluster, CommonParams, CommonState, CommonValidation, Host
 
 #: The settings of elasticsearch.yml by their full names. The server reads every scalar as a string.

@@ -14,7 +14,7 @@ from ...host.listeners import Offer
 from ...host.network import AddressProbe, Interfaces
 from ...host.packages import OsFamily
 from ...host.start_programs import StartPrograms
-from ...pipeline.render.templates import RenderedFile
+from ...pipeline.rendered_files import RenderedFile
 from ...pipeline.types import Action, Cluster, CommonParams, CommonValidation, DaemonState, Host
 from .config.routers import Router
 from .config.virtual_servers import RealServer, VirtualServer

@@ -15,9 +15,8 @@ from ...host.files import FileEntry
 from ...host.listeners import Offer
 from ...host.network import AddressProbe, Interfaces
 from ...host.start_programs import StartPrograms
-from ...pipeline.operations.adoption import Value
-from ...pipeline.render.templates import RenderedFile
-from ...pipeline.types import Action, Cluster, CommonParams, CommonValidation, DaemonState
+from ...pipeline.rendered_files import RenderedFile
+from ...pipeline.types import Action, Cluster, CommonParams, CommonValidation, DaemonState, Value
 from .config.cib.types import Configuration, Pairs, Secrets
 from .config.corosync.parser import Config as ParsedConfig
 from .config.distribution import Distribution, Packages

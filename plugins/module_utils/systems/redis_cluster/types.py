@@ -11,7 +11,7 @@ from ...host.files import FileEntry
 from ...host.packages import OsFamily
 from ...host.process_unit import ProcessUnit
 from ...host.start_programs import StartPrograms
-from ...pipeline.render.templates import RenderedFile
+from ...pipeline.rendered_files import RenderedFile
 from ...pipeline.types import Action, Cluster, CommonParams, CommonState, CommonValidation
 from .config.facts import ClusterReport, Files, Gossip, KnownMember, Place
 from .config.memory import FreeSpace, MemoryState

@@ -18,7 +18,7 @@ from module_utils.catalogue.rule import Results, apply_rules
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.planning.assessment import collect_planned_facts
 from module_utils.pipeline.planning.policy import judge_plan
-from module_utils.pipeline.planning.refusal import RefusalError
+from module_utils.pipeline.refusal import RefusalError
 from module_utils.systems.pacemaker.change.validate import check_loopback_addresses
 from module_utils.systems.pacemaker.config.cib import elements, fencing
 from module_utils.systems.pacemaker.config.cib.existing import find_existing_objects

@@ -19,7 +19,7 @@ from module_utils.checkup.reserve import judge_reserve
 from module_utils.host.accounts import find_account
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.planning.assessment import collect_facts
-from module_utils.pipeline.planning.refusal import RefusalError
+from module_utils.pipeline.refusal import RefusalError
 from module_utils.pipeline.types import Request
 from module_utils.systems.redis_cluster.adopt.variables import adopt_cluster
 from module_utils.systems.redis_cluster.config.acl import hash_password

@@ -15,7 +15,7 @@ from module_utils.catalogue.acceptance import Acceptance
 from module_utils.catalogue.finding import Finding
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import Plan
-from module_utils.pipeline.planning.refusal import RefusalError, require_acceptance
+from module_utils.pipeline.refusal import RefusalError, require_acceptance
 from module_utils.pipeline.types import Request
 from module_utils.systems.redis_cluster.change.instance.data import describe_member
 from module_utils.systems.redis_cluster.change.plan import plan_change

@@ -12,7 +12,7 @@ import pytest
 from module_utils.catalogue.acceptance import Acceptance
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import Plan
-from module_utils.pipeline.planning.refusal import require_acceptance
+from module_utils.pipeline.refusal import require_acceptance
 from module_utils.pipeline.types import Request
 from module_utils.systems.redis_cluster.config.acl import parse_acl
 from module_utils.systems.redis_cluster.read.instance import create_stopped_instance

@@ -16,7 +16,7 @@ from hypothesis import strategies as st
 from module_utils.catalogue.acceptance import Acceptance
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import Turn
-from module_utils.pipeline.planning.refusal import RefusalError
+from module_utils.pipeline.refusal import RefusalError
 from module_utils.pipeline.types import Request
 from module_utils.systems.tomcat.change.plan import plan_change
 from module_utils.systems.tomcat.system import TOMCAT

@@ -11,7 +11,8 @@ from collections.abc import Iterator, Mapping
 
 from ....host.secret_lines import is_plain_value, may_be_secret_option
 from ....pipeline.errors import ValidationError, group_by_message, raise_errors
-from ....pipeline.operations.adoption import Adoption, Value
+from ....pipeline.operations.adoption import Adoption
+from ....pipeline.types import Value
 from ..config.heap import OPTION
 from ..config.parser import parse_config, parse_settings
 from ..config.schema import MANAGED, REMOVED, parse_version, to_list

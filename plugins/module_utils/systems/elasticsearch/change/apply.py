@@ -21,7 +21,7 @@ from ....host.paths import make_directories, open_directory
 from ....host.process import poll
 from ....host.process_unit import attach_process
 from ....pipeline.errors import ValidationError
-from ....pipeline.render.templates import format_location
+from ....pipeline.rendered_files import format_location
 from ....uninstall.record import forbid_return, list_running, record_predecessors
 from ..config import settings
 from ..config.checksum import check_checksum

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from typing import Optional
 
 from ....pipeline.errors import group_by_message, raise_errors
-from ....pipeline.render.templates import format_location
+from ....pipeline.rendered_files import format_location
 from ..config import heap
 from ..config.addresses import is_master_eligible
 from ..config.files import has_security

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ....pipeline.plan import shorten_reasons
+from ....pipeline.errors import shorten_reasons
 from ..config.schema import to_list
 from ..config.settings import FOR_CLIENTS, HTTP_TLS, SECURITY, get_first_setting, get_http_port, get_roles
 from ..types import ElasticsearchCluster, Settings

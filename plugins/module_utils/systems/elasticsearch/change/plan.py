@@ -6,10 +6,10 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from ....pipeline.errors import group_by_message
-from ....pipeline.plan import Plan, Step, Turn, shorten_reasons
-from ....pipeline.planning.refusal import RefusalError
-from ....pipeline.render.templates import format_location
+from ....pipeline.errors import group_by_message, shorten_reasons
+from ....pipeline.plan import Plan, Step, Turn
+from ....pipeline.refusal import RefusalError
+from ....pipeline.rendered_files import format_location
 from ..config import settings
 from ..config.addresses import is_data_node, is_master_eligible
 from ..config.render import CONFIG

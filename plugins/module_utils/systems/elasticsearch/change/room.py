@@ -10,8 +10,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from typing import NamedTuple
 
-from ....pipeline.errors import ValidationError
-from ....pipeline.plan import shorten_reasons
+from ....pipeline.errors import ValidationError, shorten_reasons
 from ..config.schema import to_list
 from ..config.settings import EXCLUDED, LACKS_DISK
 from ..read.api import Client

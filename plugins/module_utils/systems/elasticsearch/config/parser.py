@@ -11,7 +11,7 @@ import re
 from collections.abc import Iterable
 
 from ....pipeline.errors import ValidationError, raise_errors
-from ....pipeline.render.templates import RenderedFile, format_location
+from ....pipeline.rendered_files import RenderedFile, format_location
 from ..types import Settings
 from .yaml_reader import Entry, YamlError, read_entries
 

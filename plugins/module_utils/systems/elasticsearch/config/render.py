@@ -13,7 +13,8 @@ from ....host.directories import name_children
 from ....host.files import FileEntry
 from ....host.systemd import add_revision
 from ....pipeline.errors import ValidationError, raise_errors
-from ....pipeline.render.templates import Render, RenderedFile, Template, format_location
+from ....pipeline.render.templates import Render, Template
+from ....pipeline.rendered_files import RenderedFile, format_location
 from ..types import (
     Config,
     ConfigValues,

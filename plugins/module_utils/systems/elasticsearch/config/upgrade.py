@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TypedDict
 
-from ....pipeline.plan import shorten_reasons
+from ....pipeline.errors import shorten_reasons
 from .schema import parse_version
 
 #: major version -> the last minor version. Only that one can be upgraded to the next major version.

@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from ....catalogue.finding import Finding
 from ....catalogue.rule import Rule
-from ....pipeline.plan import shorten_reasons
+from ....pipeline.errors import shorten_reasons
 from ..types import ElasticsearchFacts, ElasticsearchRule, UnassignedShard
 from .node import WAITS_FOR_NODES, describe_unassigned, list_excluded
 from .shards import BLOCKED, NO_PLACE, VERSION

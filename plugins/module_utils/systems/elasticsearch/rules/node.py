@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable
 
-from ....pipeline.plan import shorten_reasons
+from ....pipeline.errors import shorten_reasons
 from ..config.schema import to_list
 from ..config.settings import ALLOCATION, EXCLUDED, LAST_COPY, LIMIT
 from ..types import NodeView, UnassignedShard, View

@@ -6,8 +6,8 @@ from __future__ import annotations
 
 import re
 
-from ....pipeline.errors import ValidationError, suggest
-from ....pipeline.plan import Plan, Step, shorten_reasons
+from ....pipeline.errors import ValidationError, shorten_reasons, suggest
+from ....pipeline.plan import Plan, Step
 from ..change.gates import select_checks, warn_of_unchecked_room
 from ..read.repositories import choose_snapshot
 from ..types import ElasticsearchCluster, Snapshot

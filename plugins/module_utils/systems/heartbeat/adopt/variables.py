@@ -12,7 +12,8 @@ from ....daemon.config.haresources import parse_haresources
 from ....daemon.config.model import Address, Group
 from ....daemon.directories import CONFIG_DIRECTORY
 from ....pipeline.errors import raise_errors
-from ....pipeline.operations.adoption import Adoption, Value
+from ....pipeline.operations.adoption import Adoption
+from ....pipeline.types import Value
 from ..config.render import MARK
 from ..types import HeartbeatFacts
 

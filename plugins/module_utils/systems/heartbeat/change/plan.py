@@ -8,10 +8,11 @@ from collections.abc import Iterator, Sequence
 from typing import TypedDict
 
 from ....catalogue.finding import Finding
-from ....pipeline.errors import group_by_message
-from ....pipeline.plan import Plan, Step, Turn, shorten_reasons
-from ....pipeline.planning import endings, vips
-from ....pipeline.planning.refusal import RefusalError
+from ....pipeline import endings
+from ....pipeline.errors import group_by_message, shorten_reasons
+from ....pipeline.plan import Plan, Step, Turn
+from ....pipeline.planning import vips
+from ....pipeline.refusal import RefusalError
 from ..config.render import HARESOURCES, describe_foreign_files
 from ..read.members import describe_group, list_drained, list_replicas
 from ..types import FormerMember, HeartbeatCluster

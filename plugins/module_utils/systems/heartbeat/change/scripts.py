@@ -9,11 +9,11 @@ import os
 from collections.abc import Iterator
 
 from ....catalogue.finding import FindingData
+from ....catalogue.new_checks import NewCheck, try_new_check
 from ....daemon.config.machine import Machine
 from ....daemon.config.model import Configuration
-from ....pipeline.planning.new_checks import NewCheck, try_new_check
+from ....host.client import build_tcp_command
 from ....pipeline.types import Unmet
-from ....pipeline.variables.health_checks import build_tcp_command
 from ..config.status import Status, list_held_groups
 
 #: the setting of the unit -> the directories that it hides from the daemon

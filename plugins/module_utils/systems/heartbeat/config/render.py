@@ -12,7 +12,8 @@ from ....daemon.config.ha_cf import parse_ha_cf
 from ....host.files import FileEntry
 from ....host.systemd import add_revision, parse_revision
 from ....pipeline.errors import ValidationError
-from ....pipeline.render.templates import ComputedT, NoValues, Render, RenderedFile, Template, format_mark
+from ....pipeline.render.templates import ComputedT, NoValues, Render, Template
+from ....pipeline.rendered_files import RenderedFile, format_mark
 from ..types import AuthkeysValues, Config, HaCfValues, HeartbeatHost, Params
 
 #: By these words the role recognises its own files.

@@ -23,7 +23,7 @@ from ....daemon.config.load import LoadResult
 from ....daemon.config.model import Bcast, Configuration, KeyRing, Mcast, Settings, Ucast
 from ....host.files import FileEntry, read_text
 from ....host.inspection import Node
-from ....pipeline.render.templates import RenderedFile, format_location
+from ....pipeline.rendered_files import RenderedFile, format_location
 from ..rules.exposure import list_exposures
 from ..rules.files import STORAGE
 from ..types import Files, Line

@@ -7,7 +7,8 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Mapping, Sequence
 
-from ....pipeline.operations.adoption import Adoption, Value
+from ....pipeline.operations.adoption import Adoption
+from ....pipeline.types import Value
 from ..config.parser import Document, Statement, find_all, get_value, merge_blocks
 from ..config.routers import Router
 from ..read.scripts import NOTIFY_KEYWORDS

@@ -11,7 +11,8 @@ from dataclasses import dataclass
 from ....catalogue.facts import Machine
 from ....host.secret_lines import mask_after_keywords
 from ....pipeline.errors import ValidationError, raise_errors
-from ....pipeline.operations.adoption import Adoption, Value
+from ....pipeline.operations.adoption import Adoption
+from ....pipeline.types import Value
 from ..config.header import parse_header
 from ..config.parser import Document, find_all, merge_blocks, parse_config, walk_statements
 from ..config.routers import Router, get_location

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Sequence
 from ....catalogue.finding import Finding
 from ....catalogue.rule import Gate
 from ....pipeline.errors import group_by_message, suggest
-from ....pipeline.planning.refusal import RefusalError, require_acceptance
+from ....pipeline.refusal import RefusalError, require_acceptance
 from ..config.routers import Router, get_location, is_same_segment, list_vips
 from ..config.values import NOT_A_FREE_ADDRESS
 from ..rules.instances import ROUTER_ID_SHARED

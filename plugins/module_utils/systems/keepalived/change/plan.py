@@ -11,9 +11,11 @@ from typing import TypedDict
 from ....catalogue.finding import Finding
 from ....catalogue.rule import Gate
 from ....host.availability import PackageRequest, build_request
-from ....pipeline.plan import Plan, Step, Turn, add_packages, shorten_reasons
-from ....pipeline.planning import endings, vips
-from ....pipeline.planning.refusal import RefusalError
+from ....pipeline import endings
+from ....pipeline.errors import shorten_reasons
+from ....pipeline.plan import Plan, Step, Turn, add_packages
+from ....pipeline.planning import vips
+from ....pipeline.refusal import RefusalError
 from ..config.render import CONF
 from ..config.routers import list_vips
 from ..config.timing import compute_bounds

@@ -16,13 +16,13 @@ from collections.abc import Iterator, Sequence
 from typing import Optional
 
 from ....catalogue.finding import Finding, FindingData
+from ....catalogue.new_checks import NewCheck, try_new_check
 from ....catalogue.output import format_problem
 from ....host import network, packages, systemd
 from ....host.files import diff_entries, diff_texts, find_differing, read_text
 from ....host.inspection import Node
 from ....host.process import Run
-from ....pipeline.planning.new_checks import NewCheck, try_new_check
-from ....pipeline.render.templates import RenderedFile, format_location, mask_secrets
+from ....pipeline.rendered_files import RenderedFile, format_location, mask_secrets
 from ....pipeline.types import Unmet
 from ....trust.commands import describe_unsafe_command
 from ....trust.files import format_refusal

@@ -9,7 +9,7 @@ import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from ....pipeline.render.templates import format_mark
+from ....pipeline.rendered_files import format_mark
 
 #: In place of the shared hash, for a user's template: the role cannot tell which of its lines may differ between nodes.
 OWN_TEMPLATE = "unknown"

@@ -12,7 +12,8 @@ from ....host.secret_lines import remove_secret_mark
 from ....host.systemd import add_revision
 from ....pipeline.errors import raise_errors
 from ....pipeline.render.program_files import describe_script, describe_zipapp
-from ....pipeline.render.templates import NoValues, Render, RenderedFile, Template
+from ....pipeline.render.templates import NoValues, Render, Template
+from ....pipeline.rendered_files import RenderedFile
 from ..types import Config, ConfValues, KeepalivedHost, Params, UnitValues
 from .calls import RUNNER, is_for_one_node, needs_homes
 from .header import OWN_TEMPLATE, add_header, hash_text

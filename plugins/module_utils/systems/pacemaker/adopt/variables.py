@@ -10,7 +10,8 @@ from typing import Optional
 
 from ....catalogue.finding import Level
 from ....pipeline.errors import ValidationError, raise_errors
-from ....pipeline.operations.adoption import Adoption, Value
+from ....pipeline.operations.adoption import Adoption
+from ....pipeline.types import Value
 from ..config.corosync.changes import compare_keys
 from ..config.corosync.options import get_crypto, get_transport
 from ..config.corosync.parser import Keys, Node, index_nodes, parse_config

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from ....pipeline.errors import group_by_message, raise_errors
-from ....pipeline.render.templates import RenderedFile, format_location
+from ....pipeline.rendered_files import RenderedFile, format_location
 from ..config.corosync.changes import COMPARED_SECTIONS
 from ..config.corosync.options import find_node_line, get_crypto
 from ..config.corosync.parser import Config, get_link_port, index_nodes

@@ -8,9 +8,10 @@ from collections.abc import Sequence
 
 from ....catalogue.acceptance import Acceptance
 from ....catalogue.finding import Finding
+from ....catalogue.new_checks import NEW_CHECK_FAILS
 from ....catalogue.rule import Gate
-from ....pipeline.planning import endings, vips
-from ....pipeline.planning.new_checks import NEW_CHECK_FAILS
+from ....pipeline import endings
+from ....pipeline.planning import vips
 
 WRONG_UNIT_NAME = Gate(
     "wrong-unit-name",

@@ -8,9 +8,10 @@ import enum
 from collections.abc import Iterator, Mapping
 from typing import TypedDict
 
-from ....pipeline.plan import Plan, Step, Turn, shorten_reasons
-from ....pipeline.planning.refusal import require_acceptance
+from ....pipeline.errors import shorten_reasons
+from ....pipeline.plan import Plan, Step, Turn
 from ....pipeline.planning.vips import check_new_addresses
+from ....pipeline.refusal import require_acceptance
 from ..config.nodes import list_resources_on
 from ..read.members import describe_cluster
 from ..rules.node import KINDS

@@ -10,9 +10,9 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 
 from ....catalogue.finding import Finding
-from ....pipeline.inventory.other_clusters import OtherCluster
-from ....pipeline.planning.endings import refuse_other_member
-from ....pipeline.render.templates import format_location
+from ....pipeline.endings import refuse_other_member
+from ....pipeline.rendered_files import format_location
+from ....pipeline.types import OtherCluster
 from ..config.corosync.options import has_quorum
 from ..config.corosync.parser import Keys, find_value_line, index_nodes
 from ..config.identity import Machine

@@ -16,15 +16,15 @@ from typing import Optional
 from xml.etree.ElementTree import Element
 
 from ....catalogue.finding import FindingData
+from ....catalogue.new_checks import NewCheck, try_new_check
 from ....catalogue.rules.root_commands import ROOT_COMMAND_UNSAFE
 from ....host import network, systemd
 from ....host.files import diff_entries, diff_texts, find_differing, read_text
 from ....host.packages import detect_os_family, find_missing
 from ....host.process import HostError, read_environment
+from ....pipeline.endings import refuse_endings
 from ....pipeline.errors import ValidationError
-from ....pipeline.planning.endings import refuse_endings
-from ....pipeline.planning.new_checks import NewCheck, try_new_check
-from ....pipeline.render.templates import RenderedFile, format_location
+from ....pipeline.rendered_files import RenderedFile, format_location
 from ....trust.files import describe_unsafe_files, format_refusal
 from ..config import daemons
 from ..config.cib.elements import MONITOR_ID_PREFIXES, Primitive, get_id, list_primitives, make_empty_cib

@@ -11,7 +11,8 @@ from collections.abc import Iterator
 from ....host.files import FileEntry
 from ....pipeline.errors import ValidationError
 from ....pipeline.render.program_files import describe_script, describe_zipapp
-from ....pipeline.render.templates import NoValues, Render, RenderedFile, Template, format_location
+from ....pipeline.render.templates import NoValues, Render, Template
+from ....pipeline.rendered_files import RenderedFile, format_location
 from ....pipeline.types import Action, Host
 from ..types import BootDelayValues, Config, CorosyncValues, NodeChange, Params, State, Values
 from .cib.link_fencing import add_link_fencing, can_fence_without_link

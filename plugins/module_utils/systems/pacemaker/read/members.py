@@ -9,7 +9,7 @@ from collections.abc import Callable, Collection, Mapping
 from ....catalogue.facts import Member, Setting
 from ....catalogue.finding import Finding
 from ....pipeline.planning.vips import describe_holders
-from ....pipeline.render.templates import format_location
+from ....pipeline.rendered_files import format_location
 from ..config.corosync.options import find_node_line, list_fixed_keys
 from ..config.corosync.parser import Config as ParsedConfig
 from ..config.corosync.parser import Keys, Section, get_link_port, index_nodes, parse_config

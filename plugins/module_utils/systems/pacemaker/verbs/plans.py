@@ -9,11 +9,12 @@ from typing import TypedDict
 
 from ....catalogue.finding import Finding
 from ....catalogue.output import format_problem
+from ....pipeline.errors import shorten_reasons
 from ....pipeline.operations import vip_verbs
 from ....pipeline.operations.verbs import Verb
 from ....pipeline.operations.vip_verbs import REQUESTED, Nodes
-from ....pipeline.plan import Plan, Step, Turn, shorten_reasons
-from ....pipeline.planning.refusal import require_acceptance
+from ....pipeline.plan import Plan, Step, Turn
+from ....pipeline.refusal import require_acceptance
 from ..change import gates
 from ..change.plan import plan_change
 from ..change.preconditions import ClusterChange

@@ -12,7 +12,7 @@ from xml.etree.ElementTree import Element
 from ....catalogue.acceptance import Acceptance
 from ....host.process import poll
 from ....pipeline.errors import ValidationError
-from ....pipeline.planning.refusal import require_acceptance
+from ....pipeline.refusal import require_acceptance
 from ..change.gates import refuse_demotion
 from ..config.databases import list_promoted
 from ..config.nodes import describe_unclean_node

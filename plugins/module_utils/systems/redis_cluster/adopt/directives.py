@@ -6,7 +6,8 @@ from __future__ import annotations
 
 import re
 
-from ....pipeline.operations.adoption import Adoption, Value
+from ....pipeline.operations.adoption import Adoption
+from ....pipeline.types import Value
 from ..config.directives import DEFAULTS, NO_FAILOVER, SECRET_DIRECTIVE
 from ..config.memory import format_size, parse_size
 from ..config.params import MANAGED_DIRECTIVES

@@ -11,7 +11,8 @@ from collections.abc import Iterator, Mapping
 
 from ....catalogue.rule import apply_rules
 from ....pipeline.errors import group_by_message, raise_errors
-from ....pipeline.operations.adoption import Adoption, Value
+from ....pipeline.operations.adoption import Adoption
+from ....pipeline.types import Value
 from ..change.check import check_acl
 from ..change.validate import check_version
 from ..config.acl import index_users, parse_acl

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Optional
 
 from ....pipeline.errors import group_by_message, raise_errors
-from ....pipeline.render.templates import format_location
+from ....pipeline.rendered_files import format_location
 from ..config import memory
 from ..config.acl import Acl, parse_acl
 from ..config.directives import SHARED_COMMANDS

@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 
 from ....catalogue.finding import Finding
 from ....catalogue.rule import Gate
-from ....pipeline.plan import shorten_reasons
+from ....pipeline.errors import shorten_reasons
 from ....pipeline.types import Action
 from ..config.hosts import advise_undrain, describe_stopped_by_hand, list_foreign
 from ..config.memory import MAKE_ROOM, list_overfilled, parse_size

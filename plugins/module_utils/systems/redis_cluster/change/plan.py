@@ -13,8 +13,9 @@ from dataclasses import dataclass, field, replace
 from typing import TypedDict
 
 from ....catalogue.finding import Finding
-from ....pipeline.plan import Plan, Step, Turn, add_packages, shorten_reasons
-from ....pipeline.planning.endings import refuse_endings
+from ....pipeline.endings import refuse_endings
+from ....pipeline.errors import shorten_reasons
+from ....pipeline.plan import Plan, Step, Turn, add_packages
 from ....pipeline.types import Arguments
 from ..config.passwords import ADVISE_REVOKE, NO_PASSWORD
 from ..rules.spread import MAJORITY

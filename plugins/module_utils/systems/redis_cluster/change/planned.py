@@ -8,7 +8,7 @@ import contextlib
 from functools import partial
 from typing import Optional
 
-from ....pipeline.render.templates import format_location
+from ....pipeline.rendered_files import format_location
 from ..config.acl import hash_password, parse_acl
 from ..config.desired import parse_desired_topology
 from ..config.facts import Design, Files, Place

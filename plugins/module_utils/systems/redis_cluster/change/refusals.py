@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 from ....catalogue.rule import Gate
-from ....pipeline.planning.endings import SERVICE_ENDS
+from ....pipeline.endings import SERVICE_ENDS
 from ..config.memory import LACKS_MEMORY
 
 DATA_MOVE = Gate(

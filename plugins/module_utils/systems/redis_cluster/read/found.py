@@ -23,7 +23,7 @@ from ....host.peers import is_unit_process
 from ....host.process import Run
 from ....host.process_table import Process, describe_stopped_unit
 from ....host.process_unit import describe_process
-from ....pipeline.render.templates import format_mark
+from ....pipeline.rendered_files import format_mark
 from ....trust.files import describe_unsafe_files
 from ..config.directives import START_OPTIONS
 from ..config.instance import InstanceFiles

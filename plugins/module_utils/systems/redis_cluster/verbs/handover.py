@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from ....pipeline.errors import ValidationError
 from ....pipeline.plan import Plan, Step, Turn
-from ....pipeline.planning.refusal import require_acceptance
+from ....pipeline.refusal import require_acceptance
 from ..change.plan import Details, build_expected
 from ..change.refusals import NO_SUCCESSOR
 from ..config.directives import NO_FAILOVER

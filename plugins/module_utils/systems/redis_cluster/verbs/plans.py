@@ -11,7 +11,7 @@ from dataclasses import replace
 
 from ....pipeline.errors import ValidationError, raise_errors
 from ....pipeline.plan import Plan, Step
-from ....pipeline.planning.refusal import require_acceptance
+from ....pipeline.refusal import require_acceptance
 from ..change import refusals
 from ..change.effects import describe_change
 from ..change.gates import has_failover, list_instances

@@ -17,7 +17,8 @@ from urllib.parse import quote
 from ....host.process_table import BY_HAND_PREFIX
 from ....host.secret_lines import is_plain_value, may_be_secret_option
 from ....pipeline.errors import ValidationError
-from ....pipeline.operations.adoption import Adoption, Value
+from ....pipeline.operations.adoption import Adoption
+from ....pipeline.types import Value
 from ..config.catalina.edit import add_children, edit_tags, set_attribute
 from ..config.facts import TomcatFiles
 from ..config.mod_jk.params import COMPUTED_DIRECTIVES

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from ....pipeline.errors import ValidationError, group_by_message, raise_errors
-from ....pipeline.render.templates import format_location
+from ....pipeline.rendered_files import format_location
 from ..config.mod_jk.mounts import find_worker
 from ..config.mod_jk.pages import list_used_workers
 from ..config.mod_jk.parser import ParsedBalancer, parse_rendered

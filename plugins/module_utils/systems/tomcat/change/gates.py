@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterator, Sequence
 
 from ....catalogue.finding import Finding
 from ....catalogue.rule import Gate
-from ....pipeline.planning import endings
+from ....pipeline import endings
 from ..config.ajp_settings import hash_secret, round_packet_size
 from ..config.attributes import list_refused_attributes
 from ..config.catalina.types import InstanceState

@@ -12,8 +12,9 @@ from collections.abc import Mapping, Sequence
 from typing import Optional, TypedDict
 
 from ....catalogue.finding import Finding
-from ....pipeline.plan import Step, Turn, shorten_reasons
-from ....pipeline.planning.endings import refuse_other_member
+from ....pipeline.endings import refuse_other_member
+from ....pipeline.errors import shorten_reasons
+from ....pipeline.plan import Step, Turn
 from ..config.catalina.types import CopyCheck, Peer, Restart
 from ..config.mod_jk.parser import parse_rendered
 from ..config.mod_jk.types import WorkerUse

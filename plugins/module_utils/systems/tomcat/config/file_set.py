@@ -16,7 +16,7 @@ from typing import Optional
 from ....host.deletion import remove_file
 from ....host.files import diff_texts, read_bytes, write_atomically
 from ....host.paths import UnsafePathError, make_directories, open_parent
-from ....pipeline.render.templates import mask_secrets
+from ....pipeline.rendered_files import mask_secrets
 from ....trust.files import describe_unsafe_files, format_refusal
 
 #: The content of a symbolic link is this prefix and its target. Rollback files store it that way.

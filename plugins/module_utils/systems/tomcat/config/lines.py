@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from ....host.files import read_text
-from ....pipeline.render.templates import RenderedFile, format_location
+from ....pipeline.rendered_files import RenderedFile, format_location
 
 
 class Line(NamedTuple):

@@ -27,7 +27,7 @@ from ....host.process import HostError, read_environment
 from ....host.process_table import read_program
 from ....host.process_unit import find_supervisor, format_unit
 from ....host.secret_lines import is_plain_value
-from ....pipeline.render.templates import format_mark
+from ....pipeline.rendered_files import format_mark
 from ..config.catalina import parser
 from ..config.catalina.edit import edit_tags
 from ..config.catalina.types import CONTEXTS, OWN_FILES

@@ -13,7 +13,7 @@ from typing import Optional
 
 from ....catalogue.facts import Member, Setting
 from ....catalogue.finding import Finding
-from ....pipeline.render.templates import format_location
+from ....pipeline.rendered_files import format_location
 from ..config.catalina import parser
 from ..config.catalina.types import Fault, InstanceConfig, TomcatParams
 from ..config.catalina.war import add_context_needs, to_context_path

@@ -18,7 +18,7 @@ from ....host import network, systemd
 from ....host.accounts import acting_as
 from ....host.files import read_text
 from ....host.inspection import Node
-from ....pipeline.render.templates import format_mark
+from ....pipeline.rendered_files import format_mark
 from ..config.catalina.instances import format_unit, is_absent
 from ..config.catalina.types import DEFAULT_SERVICE_NAME, Fault, InstanceState
 from ..config.mod_jk.types import BalancerState, ExpectedBalancer, Layout

@@ -14,7 +14,7 @@ from dataclasses import replace
 from ....catalogue.finding import Finding
 from ....catalogue.rule import Gate
 from ....pipeline.plan import Plan, Step, Turn
-from ....pipeline.planning.refusal import require_acceptance
+from ....pipeline.refusal import require_acceptance
 from ..change.effects import join_effects
 from ..change.plan import build_expected
 from ..change.rolling import RollingChange

@@ -11,7 +11,7 @@ from dataclasses import replace
 from ....catalogue.rule import Gate
 from ....pipeline.errors import ValidationError
 from ....pipeline.plan import Plan, Step, Turn
-from ....pipeline.planning.refusal import require_acceptance
+from ....pipeline.refusal import require_acceptance
 from ..change.effects import NOTHING, join_effects
 from ..change.gates import REPLICATION_CHANGES
 from ..change.plan import plan_change

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from .....host.secret_lines import mask_after_keywords, mask_marked_line
-from .....pipeline.render.templates import format_mark
+from .....pipeline.rendered_files import format_mark
 from ...types import ConfigFile
 from .changes import find_secret_keys
 from .parser import Keys, ParseError, parse_config

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from .....pipeline.errors import ValidationError
-from .....pipeline.render.templates import RenderedFile, format_location
+from .....pipeline.rendered_files import RenderedFile, format_location
 from ...config.catalina import parser
 from ...config.catalina.types import InstanceConfig, TomcatConfig, TomcatInstance
 from ...config.ports import is_wildcard

@@ -9,7 +9,7 @@ from collections.abc import Callable, Mapping
 from .....catalogue.acceptance import Acceptance
 from .....catalogue.finding import Finding
 from .....host.process import Run, poll
-from .....pipeline.planning.refusal import RefusalError
+from .....pipeline.refusal import RefusalError
 from ...config.catalina.types import CopyCheck
 from ...read.copies import read_copies
 from ...read.journal import read_log_faults

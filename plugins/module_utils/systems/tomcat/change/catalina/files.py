@@ -11,7 +11,7 @@ from xml.etree import ElementTree
 
 from .....host.files import read_text
 from .....host.systemd import REVISION, read_revision
-from .....pipeline.render.templates import RenderedFile, add_header, format_mark
+from .....pipeline.rendered_files import RenderedFile, add_header, format_mark
 from ...config.catalina import parser, war
 from ...config.catalina.types import CONTEXTS, MEMBERSHIP_CONTEXT, InstanceConfig, TomcatConfig
 from ...config.file_set import File, FileSet

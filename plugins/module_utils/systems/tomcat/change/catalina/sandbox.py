@@ -19,7 +19,7 @@ from .....host.accounts import Account
 from .....host.deletion import remove_tree
 from .....host.files import read_text, write_atomically
 from .....host.ownership import give_tree, set_owner
-from .....pipeline.render.templates import format_location, locate_error
+from .....pipeline.rendered_files import format_location, locate_error
 from ...config.catalina.parser import parse_environment, parse_xml
 from ...config.catalina.types import CONTEXTS, InstanceConfig
 from ..daemon import try_start

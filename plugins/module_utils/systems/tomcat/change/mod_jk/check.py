@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from .....pipeline.render.templates import format_location
+from .....pipeline.rendered_files import format_location
 from ...config.mod_jk.parser import ParsedBalancer
 from ...config.mod_jk.types import BalancerFiles
 

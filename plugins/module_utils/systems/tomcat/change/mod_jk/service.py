@@ -17,7 +17,7 @@ from .....host.files import hash_file, read_text
 from .....host.listeners import read_tcp_listeners
 from .....host.process import HostError, Run, poll
 from .....pipeline.errors import suggest
-from .....pipeline.render.templates import add_header, format_mark, locate_error, mask_secrets
+from .....pipeline.rendered_files import add_header, format_mark, locate_error, mask_secrets
 from .....pipeline.types import Unmet
 from .....trust.files import format_refusal
 from ...config import ports

@@ -7,7 +7,7 @@ from __future__ import annotations
 from typing import Literal, Optional, TypedDict, Union
 
 from .....host.files import FileEntry
-from .....pipeline.render.templates import RenderedFile
+from .....pipeline.rendered_files import RenderedFile
 
 DEFAULT_SERVICE_NAME = "steadfast-tomcat"
 #: below CATALINA_BASE: one file for each application

@@ -8,7 +8,8 @@ from collections.abc import Sequence
 from typing import TypedDict
 
 from .....pipeline.errors import ValidationError, raise_errors
-from .....pipeline.render.templates import ComputedT, Render, RenderedFile, Template
+from .....pipeline.render.templates import ComputedT, Render, Template
+from .....pipeline.rendered_files import RenderedFile
 from ..ajp_settings import DEFAULT_PACKET_SIZE
 from ..attributes import remove_sent_attributes
 from ..lines import split_rendered

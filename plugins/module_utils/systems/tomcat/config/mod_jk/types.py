@@ -7,7 +7,7 @@ from __future__ import annotations
 from typing import TypedDict
 
 from .....host.client import Endpoint
-from .....pipeline.render.templates import RenderedFile
+from .....pipeline.rendered_files import RenderedFile
 from ..catalina.types import Fault, Source
 
 #: directive of workers.properties -> its value, both in their present spelling

@@ -9,11 +9,10 @@ from collections.abc import Sequence
 from typing import NamedTuple
 from urllib.parse import urlsplit
 
-from ...catalogue.finding import FindingData
-from ...catalogue.rule import Gate
-from ...host.client import Endpoint, request_status
-from ...programs.user_commands import NOT_STARTED, run_user_command
-from ..variables.health_checks import LOOPBACK, find_address
+from ..host.client import LOOPBACK, Endpoint, find_address, request_status
+from ..programs.user_commands import NOT_STARTED, run_user_command
+from .finding import FindingData
+from .rule import Gate
 
 NEW_CHECK_FAILS = Gate(
     "new-check-fails",

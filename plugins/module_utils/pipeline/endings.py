@@ -6,9 +6,9 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from ...catalogue.finding import Finding
-from ...catalogue.rule import Gate
-from ..inventory.other_clusters import OtherCluster
+from ..catalogue.finding import Finding
+from ..catalogue.rule import Gate
+from .types import OtherCluster
 
 SERVICE_ENDS = Gate(
     "service-ends", "A VIP or service that serves now would be on no node", "Its clients are no longer served"

@@ -5,13 +5,35 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Sequence
+from dataclasses import dataclass, field
 from typing import Optional
 
-from ...catalogue.acceptance import Acceptance
-from ...catalogue.finding import Finding
-from ...catalogue.output import format_findings
-from ..errors import ValidationError, format_list
-from .policy import Verdict
+from ..catalogue.acceptance import Acceptance
+from ..catalogue.finding import Finding, NotChecked
+from ..catalogue.output import format_findings
+from .errors import ValidationError, format_list
+
+
+@dataclass
+class Verdict:
+    """The findings of a cluster, by what they do."""
+
+    #: They refuse the plan, or fail verify.
+    errors: list[Finding] = field(default_factory=list)
+    warnings: list[Finding] = field(default_factory=list)
+    #: those that ``ha_accept`` names
+    accepted: list[Finding] = field(default_factory=list)
+    not_checked: list[NotChecked] = field(default_factory=list)
+
+    @property
+    def findings(self) -> list[Finding]:
+        """All findings."""
+        return [*self.errors, *self.warnings, *self.accepted]
+
+    @property
+    def unverified(self) -> list[NotChecked]:
+        """What hides whether clients are served."""
+        return [gap for gap in self.not_checked if gap.hides_service]
 
 
 class RefusalError(ValidationError):
