@@ -14,14 +14,12 @@ from typing import Optional
 from urllib.parse import urlsplit
 
 from ..host.client import SERVER_ERROR, Answer, Endpoint
-from ..host.listeners import Listener, Offer, is_listening_at
+from ..host.listeners import WEB_PORTS, Listener, Offer, is_listening_at, list_sockets_at_vips, list_web_sockets
 from .finding import Finding, Level, NotChecked, Outcome
 
 VARIABLE = "ha_client_ports"
 #: MySQL and MariaDB block a host after 100 connections without a login (``max_connect_errors``).
 _MYSQL_PORT = 3306
-#: Other ports get no request, unless a web server has them: databases log it as an attack, and printers print it.
-_WEB_PORTS = {80: "http", 8000: "http", 8080: "http", 443: "https", 8443: "https"}
 _WEB_SERVERS = frozenset(("apache2", "httpd", "lighttpd", "caddy", "varnishd"))
 
 #: running node -> what it offers
@@ -50,7 +48,7 @@ class _Failure:
 
 def build_endpoint(address: str, port: int, owners: Sequence[str] = ()) -> Endpoint:
     """Return what to ask at a port. ``owners`` are the programs that have it."""
-    scheme = _WEB_PORTS.get(port, "" if _WEB_SERVERS.isdisjoint(owners) else "http")
+    scheme = WEB_PORTS.get(port, "" if _WEB_SERVERS.isdisjoint(owners) else "http")
     endpoint = Endpoint(address=address, port=port)
     return {**endpoint, "url": f"{scheme}:///"} if scheme else endpoint
 
@@ -132,17 +130,6 @@ def _list_services(holder: str, offers: Sequence[Offer], declared: Declared) -> 
                     yield _Service(name, holder, [_add_page(offer, endpoints[key]) for key in sorted(endpoints)])
 
 
-def _list_sockets_at_vips(offer: Offer) -> list[Listener]:
-    sockets = [listener for listeners in offer["listeners"].values() for listener in listeners]
-    return [entry for entry in sockets if any(is_listening_at(entry, vip) for vip in offer["addresses"])]
-
-
-def list_web_sockets(offer: Offer) -> list[Listener]:
-    """Return the web ports at the VIPs if no service has a socket there: a script is not called like its program."""
-    others = [] if _list_sockets_at_vips(offer) else offer["other_listeners"]
-    return [entry for entry in others if entry["port"] in _WEB_PORTS]
-
-
 def _choose_listeners(offer: Offer) -> Mapping[str, Sequence[Listener]]:
     web_sockets = list_web_sockets(offer)
     return {offer["name"]: web_sockets} if web_sockets else offer["listeners"]
@@ -200,7 +187,7 @@ def _check_sockets(holder: str, offer: Offer) -> Iterator[Outcome]:
                 f"the port of the service at {vips} is not known, so the web server on port {ports} was asked. Put "
                 f"the port that clients use into {VARIABLE}"
             )
-    elif at_vips := _list_sockets_at_vips(offer) or offer["other_listeners"]:
+    elif at_vips := list_sockets_at_vips(offer) or offer["other_listeners"]:
         ports = ", ".join(dict.fromkeys(f"{entry['port']}/{entry['protocol']}" for entry in at_vips))
         is_mysql = any(entry["port"] == _MYSQL_PORT for entry in at_vips)
         caution = " MySQL blocks a host after 100 connections without a login, so prefer the port of a health check."

@@ -20,6 +20,8 @@ _UID = re.compile(r" uid:(\d+)$")
 _PROCESS_NAME_LENGTH = 15
 #: SSH, rpcbind, pcsd, LLMNR and node_exporter: they belong to the node, not to a service of the cluster
 _NODE_PORTS = (22, 111, 2224, 5355, 9100)
+#: Other ports get no request, unless a web server has them: databases log it as an attack, and printers print it.
+WEB_PORTS = {80: "http", 8000: "http", 8080: "http", 443: "https", 8443: "https"}
 
 
 class Listener(TypedDict):
@@ -158,3 +160,15 @@ def is_listening_at(listener: Listener, address: str) -> bool:
 def _normalize_address(host: str) -> str:
     """Convert an IPv4-mapped address to IPv4. Java listens on IPv4 addresses as ``::ffff:192.0.2.10``."""
     return str(ipaddress.IPv6Address(host).ipv4_mapped or host) if ":" in host else host
+
+
+def list_sockets_at_vips(offer: Offer) -> list[Listener]:
+    """Return the sockets of the services that listen at a VIP."""
+    sockets = [listener for listeners in offer["listeners"].values() for listener in listeners]
+    return [entry for entry in sockets if any(is_listening_at(entry, vip) for vip in offer["addresses"])]
+
+
+def list_web_sockets(offer: Offer) -> list[Listener]:
+    """Return the web ports at the VIPs if no service has a socket there: a script is not called like its program."""
+    others = [] if list_sockets_at_vips(offer) else offer["other_listeners"]
+    return [entry for entry in others if entry["port"] in WEB_PORTS]

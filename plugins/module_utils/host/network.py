@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import ipaddress
 import json
+import re
 import socket
 import time
 from collections.abc import Collection, Iterable, Iterator, Sequence
@@ -150,3 +151,10 @@ def probe_addresses(run: Run, addresses: Collection[str]) -> list[AddressProbe]:
         }
         for address in sorted(addresses)
     ]
+
+
+def list_held_vips(interfaces: Interfaces, vips: Iterable[str]) -> list[str]:
+    """Return ``Member.held_vips``. A real server has a VIP where clients do not find it: on lo, a dummy or a tunnel."""
+    visible = [name for name in interfaces if not re.match(r"lo$|dummy|tunl", name)]
+    addresses = {entry["address"] for name in visible for entry in interfaces[name]}
+    return sorted({vip.partition("/")[0] for vip in vips} & addresses)

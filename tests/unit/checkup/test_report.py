@@ -22,6 +22,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.facts impor
 from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.finding import Finding
 from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.reader import Reader
 from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.rules import machines, members, vips
+from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.rules.configs import CONFIG_INVALID
 from ansible_collections.steadfast.ha.plugins.module_utils.checkup import report, survey, text
 from ansible_collections.steadfast.ha.plugins.module_utils.checkup.adopt import adopt_cluster
 from ansible_collections.steadfast.ha.plugins.module_utils.checkup.estate import Estate
@@ -79,7 +80,7 @@ def test_a_silent_host_and_an_unknown_member_are_findings() -> None:
 def build_started_by(uid: int, keys: dict[str, str]) -> Estate:
     """The user eve has started the member on b, which has a high finding."""
     estate = build_estate(
-        keys, rules=[members.CONFIG_INVALID], of_b={"findings": [Finding("", "x", rule="config-invalid", level="high")]}
+        keys, rules=[CONFIG_INVALID], of_b={"findings": [Finding("", "x", rule="config-invalid", level="high")]}
     )
     estate.surveys["b"]["started_by"] = {"7": {"name": "eve", "uid": uid}}
     return estate

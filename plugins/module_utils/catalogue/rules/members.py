@@ -11,6 +11,7 @@ from ..differences import find_differences, number_digests
 from ..facts import Facts, Setting
 from ..finding import LEVELS, Finding, NotChecked, Outcome, Value
 from ..rule import Rule
+from .configs import CONFIG_INVALID
 from .root_commands import START_PROGRAM_UNSAFE
 
 AnyFacts = Facts[Any, Any]
@@ -142,18 +143,6 @@ MEMBER_DRAINED: Rule[Any, Any] = Rule(
     source="docs/systems/day-two.md",
 )
 
-CONFIG_INVALID: Rule[Any, Any] = Rule(
-    "config-invalid",
-    "medium",
-    "upkeep",
-    needs=["files"],
-    check=None,
-    title="A configuration has errors",
-    consequence="The next start fails, or ignores these lines",
-    remedy="Correct that line",
-    source="the program's own test",
-    refusal="always",
-)
 
 START_PROGRAM_DAMAGED: Rule[Any, Any] = Rule(
     "start-program-damaged",

@@ -5,22 +5,13 @@
 from __future__ import annotations
 
 import ipaddress
-import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from typing import Any
 
-from ...host.network import Interfaces
 from ..differences import list_equal
 from ..finding import Finding, NotChecked, Outcome
 from ..rule import Rule
 from .members import AnyFacts
-
-
-def list_held_vips(interfaces: Interfaces, vips: Iterable[str]) -> list[str]:
-    """Return ``Member.held_vips``. A real server has a VIP where clients do not find it: on lo, a dummy or a tunnel."""
-    visible = [name for name in interfaces if not re.match(r"lo$|dummy|tunl", name)]
-    addresses = {entry["address"] for name in visible for entry in interfaces[name]}
-    return sorted({vip.partition("/")[0] for vip in vips} & addresses)
 
 
 def _list_vips(facts: AnyFacts) -> list[str]:

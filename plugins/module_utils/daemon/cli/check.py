@@ -13,11 +13,9 @@ import os
 import sys
 from typing import Any
 
-from ..config.diagnostics import Severity
 from ..config.fingerprint import hash_cluster_settings, hash_configuration
-from ..config.live import check_api_clients, check_interfaces, check_live, check_own_addresses
-from ..config.load import LoadResult, load_directory, read_node_name
-from ..config.machine import Machine
+from ..config.live import check_directory
+from ..config.load import LoadResult
 from ..config.this_machine import ThisMachine
 from ..directories import CONFIG_DIRECTORY
 
@@ -64,24 +62,6 @@ def run(args: argparse.Namespace) -> int:
         valid = result.configuration is not None
         _write_line(sys.stdout if valid else sys.stderr, format_summary(result, args.config_dir))
     return OK if result.configuration is not None else BAD_CONFIGURATION
-
-
-def check_directory(directory: str, node_name: str | None, *, live: bool, machine: Machine) -> LoadResult:
-    """Load ``directory`` and compare it with ``machine``: strictly with ``live``, else with warnings only."""
-    strict = live or node_name is not None
-    result = load_directory(
-        directory,
-        node_name or read_node_name(directory),
-        node_severity=Severity.ERROR if strict else Severity.WARNING,
-    )
-    if live:
-        return check_live(result, machine, directory)
-    findings = (
-        *check_interfaces(result, machine, Severity.WARNING),
-        *check_own_addresses(result, machine, Severity.WARNING),
-        *check_api_clients(result, machine, Severity.ERROR),
-    )
-    return result.with_findings(findings)
 
 
 def format_summary(result: LoadResult, directory: str) -> str:

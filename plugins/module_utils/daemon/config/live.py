@@ -11,7 +11,7 @@ from dataclasses import replace
 from .addresses import list_address_warnings
 from .classic_scripts import SCRIPTS, check_argument_count
 from .diagnostics import Diagnostic, Position, Severity, escape_word, find_nearest, join_with_or
-from .load import LoadResult
+from .load import LoadResult, load_directory, read_node_name
 from .machine import Machine
 from .model import Address, Group, Ucast
 from .resolve import INIT_D, RESOURCE_D, Kind, resolve_service, suggest_replacement, suggest_service, to_unit_name
@@ -320,3 +320,21 @@ def check_live(
         *check_own_addresses(loaded, machine, conflict_severity),
     )
     return loaded.with_findings((*diagnostics, *check_machine(loaded, machine, config_directory, conflict_severity)))
+
+
+def check_directory(directory: str, node_name: str | None, *, live: bool, machine: Machine) -> LoadResult:
+    """Load ``directory`` and compare it with ``machine``: strictly with ``live``, else with warnings only."""
+    strict = live or node_name is not None
+    result = load_directory(
+        directory,
+        node_name or read_node_name(directory),
+        node_severity=Severity.ERROR if strict else Severity.WARNING,
+    )
+    if live:
+        return check_live(result, machine, directory)
+    findings = (
+        *check_interfaces(result, machine, Severity.WARNING),
+        *check_own_addresses(result, machine, Severity.WARNING),
+        *check_api_clients(result, machine, Severity.ERROR),
+    )
+    return result.with_findings(findings)

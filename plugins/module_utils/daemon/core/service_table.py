@@ -7,13 +7,12 @@ A service is known by its name and not by its group, so these facts survive a re
 
 from __future__ import annotations
 
-import hashlib
 from collections.abc import Iterable, Mapping
-from functools import lru_cache
 from typing import TypedDict
 
 from ..config.model import Group
 from ..protocol.events import ServiceState
+from ..protocol.labels import make_service_id
 
 #: The daemon has started or adopted the service, and no stop has succeeded since.
 OWNED = frozenset(ServiceState) - {
@@ -31,13 +30,6 @@ UNSTOPPABLE = frozenset({ServiceState.STUCK, ServiceState.KEPT})
 #: The last status call found the service running, or a start or stop of it has not ended.
 PRESENT = SERVING | {ServiceState.STUCK, ServiceState.CHANGING}
 _BROKEN = frozenset({ServiceState.DEAD, ServiceState.ABSENT})
-
-
-@lru_cache(maxsize=4096)
-def make_service_id(label: str) -> str:
-    """Return the wire id of a service: 8 hexadecimal digits, equal for ``nginx`` and ``systemd:nginx.service``."""
-    name = label.removeprefix("systemd:").removeprefix("lsb:").removesuffix(".service")
-    return hashlib.sha256(name.encode("utf-8", "surrogateescape")).hexdigest()[:8]
 
 
 class GroupCondition(TypedDict):

@@ -14,11 +14,15 @@ from ...host.files import FileEntry
 from ...host.listeners import Offer
 from ...host.network import AddressProbe, Interfaces
 from ...host.start_programs import StartPrograms
-from ...pipeline.rendered_files import RenderedFile
+from ...pipeline.rendered_files import RenderedFile, format_mark
 from ...pipeline.types import Action, Cluster, CommonParams, CommonValidation, DaemonState, Host
 from .config.status import ScriptFailure, Status
 
 Direction = Literal["", "forward", "back"]
+#: By these words the role recognises its own files.
+MARK = format_mark("heartbeat")
+#: The directive of ha.cf that may contain a password.
+SECRET_DIRECTIVE = "stonith_host"  # noqa: S105 - a name or text, no secret
 
 
 class Link(TypedDict, total=False):

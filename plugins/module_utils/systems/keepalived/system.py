@@ -5,20 +5,31 @@
 from __future__ import annotations
 
 from ...pipeline.system import System
+from ...pipeline.types import Arguments, StateQuery
 from .adopt import variables
 from .change import check, plan
 from .config import params, render, values
-from .read import members, state
+from .config.options import DEFAULT_CONFIG_DIR
+from .read import cluster, members
 from .rules.catalogue import RULES
 from .types import Config, Params, State, Validation, Values
 from .verbs import drill, plans
 from .verbs.uninstall import describe_footprint
 
+
+def build_state_arguments(query: StateQuery[Params]) -> Arguments:
+    """Return the arguments for the module keepalived_info."""
+    return {
+        "service_name": query.get_variable(query.host, "keepalived_service_name") or "keepalived",
+        "config_dir": query.get_variable(query.host, "keepalived_config_dir") or DEFAULT_CONFIG_DIR,
+    }
+
+
 KEEPALIVED: System[Params, State, Values, Config, Validation] = System(
     name="keepalived",
     templates=render.TEMPLATES,
     parse_params=params.parse_params,
-    build_state_arguments=state.build_state_arguments,
+    build_state_arguments=build_state_arguments,
     compute_values=values.compute_values,
     render_config=render.render_config,
     check_configs=check.check_configs,
@@ -27,17 +38,17 @@ KEEPALIVED: System[Params, State, Values, Config, Validation] = System(
     rules=RULES,
     gates=plan.GATES,
     list_members=members.list_members,
-    list_planned_members=members.list_planned_members,
-    describe_cluster=members.describe_cluster,
+    list_planned_members=cluster.list_planned_members,
+    describe_cluster=cluster.describe_cluster,
     adopt=variables.adopt_cluster,
     list_variables=variables.list_variables,
-    list_missing=members.list_missing,
-    list_served=members.list_served,
+    list_missing=cluster.list_missing,
+    list_served=cluster.list_served,
     list_secrets=render.list_secrets,
     list_offers=lambda state: state["offers"],
     describe_drill=drill.describe_drill,
     verbs=plans.VERBS,
-    list_drained=members.list_drained,
+    list_drained=cluster.list_drained,
     logs="'journalctl -u keepalived'",
     list_packages=plan.list_packages,
     facts=("distribution",),

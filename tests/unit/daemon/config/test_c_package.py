@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from module_utils.daemon.cli.check import check_directory
+from module_utils.daemon.config.live import check_directory
 from module_utils.daemon.config.this_machine import ThisMachine
 from module_utils.daemon.host.process.loading import load_node_config
 

@@ -10,9 +10,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from module_utils.daemon.cli.check import check_directory
 from module_utils.daemon.config.diagnostics import Diagnostic, Severity
-from module_utils.daemon.config.live import check_live
+from module_utils.daemon.config.live import check_directory, check_live
 from module_utils.daemon.config.load import LoadResult, load_directory
 from module_utils.daemon.config.machine import LocalAddress, LocalNetwork, Machine, NetworkFile
 from module_utils.daemon.config.model import Service

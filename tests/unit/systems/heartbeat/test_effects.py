@@ -20,7 +20,7 @@ from checkup_world import judge_states
 from heartbeat_pair import VIP, Pair
 from module_utils.daemon.config.fingerprint import hash_configuration
 from module_utils.daemon.config.load import load_directory
-from module_utils.daemon.core.service_table import make_service_id
+from module_utils.daemon.protocol.labels import make_service_id
 from module_utils.host import systemd
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.types import AnyCluster

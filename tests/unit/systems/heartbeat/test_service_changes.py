@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 from module_utils.daemon.config.haresources import parse_haresources
-from module_utils.daemon.core.service_table import make_service_id
+from module_utils.daemon.protocol.labels import make_service_id
 from module_utils.systems.heartbeat.change.changes import (
     find_ending_services,
     find_removed_addresses,

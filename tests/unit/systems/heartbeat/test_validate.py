@@ -13,7 +13,7 @@ import pytest
 from module_utils.host import systemd
 from module_utils.host.systemd import add_revision, parse_revision
 from module_utils.systems.heartbeat.change.validate import check_moved_files, validate_node
-from module_utils.systems.heartbeat.config.render import MARK
+from module_utils.systems.heartbeat.types import MARK
 
 HA_CF = "node n1 n2\nbcast lo\nkeepalive 1\ndeadtime 5\n"
 AUTHKEYS = "auth 1\n1 sha256 secretx\n"

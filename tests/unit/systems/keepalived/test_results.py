@@ -14,6 +14,7 @@ from module_utils.catalogue.rule import apply_rules
 from module_utils.pipeline.planning.assessment import collect_facts
 from module_utils.pipeline.planning.vips import check_takeover, qualify_summary
 from module_utils.systems.keepalived.config import calls, checks, timing
+from module_utils.systems.keepalived.config.script_blocks import needs_homes
 from module_utils.systems.keepalived.read.results import add_results, describe_unwatched
 from module_utils.systems.keepalived.rules import results, runtime
 from module_utils.systems.keepalived.rules.node import list_problems
@@ -122,7 +123,7 @@ def test_an_unknown_result_hides_the_service_if_only_that_script_moves_it(has_ad
 
 def test_a_failed_notify_script_is_an_error_only_on_the_master() -> None:
     group = start(addresses=[], notify={"master": "/root/bin/take --token=secret"})
-    assert calls.needs_homes(parse(group.running["n1"]))
+    assert needs_homes(parse(group.running["n1"]))
     for host in group.members:
         read(group, host, error="exit code 127")
     findings = judge(group).findings

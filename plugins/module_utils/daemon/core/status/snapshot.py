@@ -7,7 +7,7 @@ from __future__ import annotations
 from ...config.model import Address, Failback, Resource
 from ...protocol.clock import MS, to_ms
 from ...protocol.events import ServiceState
-from ...protocol.labels import strip_arguments
+from ...protocol.labels import make_service_id, strip_arguments
 from ...protocol.reasons import Problem, format_reason
 from ..context import Context
 from ..dialect import Dialect
@@ -15,7 +15,7 @@ from ..native.conditions import compute_failback_ns
 from ..ownership import State
 from ..peers.address_conflicts import Finding
 from ..peers.membership import ACTIVE, Peer
-from ..service_table import SERVING, make_service_id
+from ..service_table import SERVING
 
 Json = dict[str, object]
 

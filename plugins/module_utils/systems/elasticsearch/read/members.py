@@ -9,7 +9,7 @@ from typing import Optional
 
 from ....catalogue.facts import Member, Setting
 from ....catalogue.finding import Finding, Refusal
-from ....catalogue.rules.members import CONFIG_INVALID
+from ....catalogue.rules.configs import CONFIG_INVALID
 from ....host.client import Endpoint
 from ..config.addresses import is_loopback_name, list_seeds, split_seed
 from ..config.files import describe_shared, locate

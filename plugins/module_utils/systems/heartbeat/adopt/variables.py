@@ -14,8 +14,7 @@ from ....daemon.directories import CONFIG_DIRECTORY
 from ....pipeline.errors import raise_errors
 from ....pipeline.operations.adoption import Adoption
 from ....pipeline.types import Value
-from ..config.render import MARK
-from ..types import HeartbeatFacts
+from ..types import MARK, HeartbeatFacts
 
 #: Plugins of cluster-glue take their password by its position. Also in comments.
 _FENCE_PARAMETERS = r"(?im)^[#\s]*stonith_host[ \t]+\S+[ \t]+\S+[ \t]+(.+)$"

@@ -9,8 +9,7 @@ from collections import Counter
 from typing import Optional
 
 from ....daemon.config.model import Configuration, Failback, Group, KeyRing, Mcast, Medium, Ucast
-from ....daemon.core.service_table import make_service_id
-from ....daemon.protocol.labels import strip_arguments
+from ....daemon.protocol.labels import make_service_id, strip_arguments
 from ..config.status import (
     GroupStatus,
     ServiceStatus,

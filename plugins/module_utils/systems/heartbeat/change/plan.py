@@ -14,7 +14,7 @@ from ....pipeline.plan import Plan, Step, Turn
 from ....pipeline.planning import vips
 from ....pipeline.refusal import RefusalError
 from ..config.render import HARESOURCES, describe_foreign_files
-from ..read.members import describe_group, list_drained, list_replicas
+from ..read.cluster import describe_group, list_drained, list_replicas
 from ..types import FormerMember, HeartbeatCluster
 from .migration.plan import is_migration, plan_migration
 

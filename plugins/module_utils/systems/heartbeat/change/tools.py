@@ -16,7 +16,6 @@ from ....host.files import read_text, write_atomically
 from ....host.ownership import set_owner
 from ....host.process import Run, run_checked
 from ..config import tool_files
-from ..config.render import MARK
 from ..config.tool_files import (
     CL_STATUS,
     DIVERTED,
@@ -27,7 +26,7 @@ from ..config.tool_files import (
     SHARE,
     get_original_path,
 )
-from ..types import ToolsConfig
+from ..types import MARK, ToolsConfig
 
 
 class Tools:

@@ -14,9 +14,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Optional
 
-from ....daemon.cli.check import check_directory
 from ....daemon.config.diagnostics import Diagnostic
 from ....daemon.config.fingerprint import hash_configuration
+from ....daemon.config.live import check_directory
 from ....daemon.config.load import LoadResult, load_directory, read_node_name
 from ....daemon.config.model import Configuration
 from ....daemon.config.this_machine import ThisMachine
@@ -28,12 +28,11 @@ from ....host.process import Run, read_arguments
 from ....pipeline.types import Action, Prerequisite, Unmet
 from ....trust.commands import describe_unsafe_command
 from ....trust.files import format_refusal
-from ..config.render import MARK, SECRET_DIRECTIVE
 from ..config.status import Ask, Status, get_peer_states, read_status
 from ..read.boot_units import find_boot_units
 from ..read.files import Places, describe_files
 from ..read.state import find_linux_ha_pid
-from ..types import Config, Files, Validation
+from ..types import MARK, SECRET_DIRECTIVE, Config, Files, Validation
 from . import scripts, support
 from .changes import (
     find_ending_services,

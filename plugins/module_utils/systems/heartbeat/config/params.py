@@ -13,9 +13,8 @@ from ....host.files import FileEntry
 from ....pipeline.errors import raise_errors
 from ....pipeline.inventory.members import check_members
 from ....pipeline.types import HostInput, Variables, select_keys
-from ..types import Params
+from ..types import MARK, Params
 from . import syntax
-from .render import MARK
 
 _HOOK_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9_-]*([.](sh|py))?")
 _FILE_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]*")

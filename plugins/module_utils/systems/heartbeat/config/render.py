@@ -13,13 +13,8 @@ from ....host.files import FileEntry
 from ....host.systemd import add_revision, parse_revision
 from ....pipeline.errors import ValidationError
 from ....pipeline.render.templates import ComputedT, NoValues, Render, Template
-from ....pipeline.rendered_files import RenderedFile, format_mark
-from ..types import AuthkeysValues, Config, HaCfValues, HeartbeatHost, Params
-
-#: By these words the role recognises its own files.
-MARK = format_mark("heartbeat")
-#: The directive of ha.cf that may contain a password.
-SECRET_DIRECTIVE = "stonith_host"  # noqa: S105 - a name or text, no secret
+from ....pipeline.rendered_files import RenderedFile
+from ..types import SECRET_DIRECTIVE, AuthkeysValues, Config, HaCfValues, HeartbeatHost, Params
 
 
 class UnitValues(TypedDict):

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Mapping
 from typing import Any, Optional, TypedDict
 
@@ -17,6 +18,8 @@ HOLDING_STATES = ("held", "giving")
 
 #: Sends a command to the daemon, and returns its JSON answer. See ``daemon.control.client.send_request``.
 Ask = Callable[[dict[str, str]], Mapping[str, Any]]
+#: The services that two nodes must never run at once.
+STORAGE = re.compile(r"(?i)filesystem|drbd|lvm|raid|iscsi|zfs|\.mount$")
 
 
 class ServiceStatus(TypedDict):

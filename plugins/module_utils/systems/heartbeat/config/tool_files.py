@@ -7,8 +7,7 @@ from __future__ import annotations
 import os
 import shlex
 
-from ..types import ToolsConfig
-from .render import MARK
+from ..types import MARK, ToolsConfig
 
 #: The package's own files, under their own names: the C programs log by them.
 ORIGINALS = "/usr/lib/heartbeat.distrib"

@@ -14,7 +14,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Optional
 
 from ....catalogue.finding import Finding
-from ....catalogue.rules.members import CONFIG_INVALID
+from ....catalogue.rules.configs import CONFIG_INVALID
 from ....daemon.config.authkeys import parse_authkeys
 from ....daemon.config.diagnostics import Diagnostic
 from ....daemon.config.directives import DIRECTIVES, Effect
@@ -24,8 +24,8 @@ from ....daemon.config.model import Bcast, Configuration, KeyRing, Mcast, Settin
 from ....host.files import FileEntry, read_text
 from ....host.inspection import Node
 from ....pipeline.rendered_files import RenderedFile, format_location
+from ..config.status import STORAGE
 from ..rules.exposure import list_exposures
-from ..rules.files import STORAGE
 from ..types import Files, Line
 from .root_commands import check_root_commands
 

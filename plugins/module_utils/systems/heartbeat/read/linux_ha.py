@@ -14,8 +14,8 @@ from ....daemon.config.model import Configuration, Failback, Group
 from ....daemon.config.this_machine import ThisMachine
 from ....host.files import read_text
 from ....host.process import Run
-from ..config.render import MARK
 from ..config.status import SCHEMA_VERSION, GroupStatus, Status
+from ..types import MARK
 
 #: created again at each start, also by ``heartbeat -r``, which keeps the process id
 _SOCKET = "/run/heartbeat/register"

@@ -9,7 +9,7 @@ import os
 import re
 import time
 from collections.abc import Collection
-from typing import Any, NamedTuple, Optional, TypedDict
+from typing import Any, NamedTuple
 
 from ....catalogue.facts import Part
 from ....daemon.config.fingerprint import hash_configuration
@@ -24,8 +24,6 @@ from ....host.listeners import build_offer, read_listeners
 from ....host.process import Run, poll
 from ....host.process_table import is_root_process, read_program
 from ....host.start_programs import read_unsafe_commands
-from ....pipeline.types import StateQuery
-from ..config.render import MARK
 from ..config.status import (
     LINUX_HA_RUNS,
     Ask,
@@ -39,7 +37,7 @@ from ..config.status import (
     read_timers,
 )
 from ..rules.node import Expected, find_node_problems
-from ..types import ExpectedData, Params, RunningState, State
+from ..types import MARK, ExpectedData, RunningState, State
 from . import linux_ha
 from .boot_units import find_boot_units
 from .checks import add_checks, list_checks
@@ -48,15 +46,6 @@ from .program import find_damaged_program
 
 _POLL_INTERVAL_S = 0.2
 _UNIT_NAME = re.compile(r"\w[\w.@-]*")
-
-
-class StateArguments(TypedDict):
-    """The arguments of the module heartbeat_info."""
-
-    absent: list[str]
-    service_name: str
-    config_dir: str
-    linux_ha: bool
 
 
 class Installation(NamedTuple):
@@ -68,19 +57,7 @@ class Installation(NamedTuple):
     asks_linux_ha: bool = False
 
 
-_DEFAULT = Installation()
-
-
-def build_state_arguments(query: StateQuery[Params]) -> StateArguments:
-    """Name the members that are down on purpose. The daemon knows them by their node names."""
-    names: list[Optional[str]] = [query.get_variable(host, "heartbeat_node_name") for host in query.absent]
-    return {
-        "absent": [name.lower() for name in (*query.absent, *names) if name],
-        "service_name": query.get_variable(query.host, "heartbeat_service_name") or _DEFAULT.service_name,
-        "config_dir": query.get_variable(query.host, "heartbeat_config_dir") or _DEFAULT.config_dir,
-        # For verify and drills. A migration asks it by itself, and the verbs cannot steer it.
-        "linux_ha": not (query.request.verb or (query.params and query.params["migration"])),
-    }
+DEFAULT_INSTALLATION = Installation()
 
 
 def _ask_either_daemon(run: Run, ask: Ask, config_dir: str) -> Ask:
@@ -109,7 +86,7 @@ def read_state(
     expected: Expected,
     wait_s: float = 0.0,
     *,
-    installation: Installation = _DEFAULT,
+    installation: Installation = DEFAULT_INSTALLATION,
     parts: Collection[Part] = (),
 ) -> State:
     """Return the state of this node. Waits up to ``wait_s`` seconds until it has no problems, and for a failback.

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 import ipaddress
 import itertools
-import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
@@ -14,8 +13,6 @@ from ....catalogue.finding import Finding, NotChecked, Outcome
 from ....catalogue.rule import Rule
 from ..types import Files, HeartbeatFacts, HeartbeatRule
 
-#: The services that two nodes must never run at once.
-STORAGE = re.compile(r"(?i)filesystem|drbd|lvm|raid|iscsi|zfs|\.mount$")
 _FAQ = "the FAQ of Linux-HA"
 _LINK_DIRECTIVES = ("ucast", "ucast6", "bcast", "mcast", "mcast6", "serial")
 

@@ -7,8 +7,7 @@ from __future__ import annotations
 from ....drill.profile import NO_OUTAGE, REACTION_MS, Bound, Effect, Profile
 from ....pipeline.errors import ValidationError
 from ....pipeline.operations.drill import DrillQuery, choose_vip, format_timer
-from ..config.status import list_addresses
-from ..rules.files import STORAGE
+from ..config.status import STORAGE, list_addresses
 from ..types import State
 
 #: No timer says how long a service needs to stop and to start. This is what each one gets, in milliseconds.

@@ -12,7 +12,7 @@ from ....pipeline.operations.verbs import Verb
 from ....pipeline.operations.vip_verbs import REQUESTED, Nodes, describe_move
 from ....pipeline.plan import Plan, Step, Turn
 from ..config.status import GroupStatus, get_peer_states, list_active_peers, list_addresses
-from ..read.members import describe_group, list_drained, list_replicas, list_served
+from ..read.cluster import describe_group, list_drained, list_replicas, list_served
 from ..types import HeartbeatCluster, State
 from .rotation import list_stages
 

@@ -15,7 +15,7 @@ from collections.abc import Mapping
 from ....daemon.config.authkeys import HIGHEST_ID, parse_authkeys
 from ....daemon.config.model import Key, KeyRing, Method
 from ....pipeline.errors import ValidationError
-from ..config.render import MARK
+from ..types import MARK
 
 _NOTE = "# To finish the rotation, run steadfast.ha.heartbeat_rotate. Its temporary key has the number"
 

@@ -15,6 +15,8 @@ from ....pipeline.rendered_files import format_mark
 OWN_TEMPLATE = "unknown"
 
 _HEADER = re.compile(r"(?m)^# shared configuration (\w+)\n# members (.*)\n# checksum of the lines below (\w+)\n")
+#: Keywords that are not in the shared hash: they differ between nodes, or they are secret.
+NOT_SHARED = ("router_id", "state", "interface", "priority", "unicast_src_ip", "unicast_peer", "auth_pass")
 
 
 @dataclass(frozen=True)

@@ -15,9 +15,10 @@ from ....pipeline.types import HostInput, Variables, select_keys
 from ....pipeline.variables.cloud_address import check_cloud_address
 from ....pipeline.variables.health_checks import check_health_checks
 from ..types import InstanceParams, Params, RoleParams
-from .calls import EVENTS, ScriptedInstance, build_scripts
+from .calls import EVENTS
 from .errors import check_advert_interval
 from .routers import PASSWORD_BYTES
+from .script_blocks import ScriptedInstance, build_scripts
 from .weights import has_weighted_check
 
 #: the variables that keepalived.conf.j2 writes as words

@@ -15,10 +15,11 @@ from ....pipeline.render.program_files import describe_script, describe_zipapp
 from ....pipeline.render.templates import NoValues, Render, Template
 from ....pipeline.rendered_files import RenderedFile
 from ..types import Config, ConfValues, KeepalivedHost, Params, UnitValues
-from .calls import RUNNER, is_for_one_node, needs_homes
-from .header import OWN_TEMPLATE, add_header, hash_text
+from .calls import RUNNER, is_for_one_node
+from .header import NOT_SHARED, OWN_TEMPLATE, add_header, hash_text
 from .parser import Statement, find_all, parse_config
 from .restart_units import name_restart_units
+from .script_blocks import needs_homes
 
 CONF = Template("keepalived", "keepalived.conf.j2", ConfValues, "keepalived_config_template")
 DROP_IN = Template("keepalived", "steadfast.conf.j2", UnitValues, "keepalived_unit_template", is_parsed=False)
@@ -28,9 +29,6 @@ CHECK_SETTINGS = Template("keepalived", "steadfast-check.conf.j2", NoValues)
 RESTART_PATH = Template("keepalived", "steadfast-keepalived-restart@.path.j2", NoValues)
 RESTART_SERVICE = Template("keepalived", "steadfast-keepalived-restart@.service.j2", NoValues)
 TEMPLATES = (CONF, DROP_IN, SYSCTL, TMPFILES, CHECK_SETTINGS, RESTART_PATH, RESTART_SERVICE)
-
-#: Keywords that are not in the shared hash: they differ between nodes, or they are secret.
-NOT_SHARED = ("router_id", "state", "interface", "priority", "unicast_src_ip", "unicast_peer", "auth_pass")
 
 
 def render_config(host: KeepalivedHost, render: Render) -> Config:

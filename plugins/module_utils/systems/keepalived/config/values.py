@@ -12,8 +12,8 @@ from dataclasses import dataclass, field
 from ....host.network import Interfaces
 from ....pipeline.errors import ValidationError, raise_errors, suggest
 from ..types import InstanceParams, KeepalivedCluster, OtherRouter, Params, State, Values, VrrpValues
-from .calls import add_peers
 from .params import parse_instance, parse_source_addresses
+from .script_blocks import add_peers
 
 NOT_A_FREE_ADDRESS = (
     "and keepalived did not put it there. If it is the node's own address, choose another one. If another program "

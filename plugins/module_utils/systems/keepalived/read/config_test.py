@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from ....catalogue.finding import Finding
-from ....catalogue.rules.members import CONFIG_INVALID
+from ....catalogue.rules.configs import CONFIG_INVALID
 from ....host.files import read_text
 from ....host.paths import expand_pattern
 from ....host.process import Run

@@ -13,15 +13,14 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 
 from ....catalogue.finding import Finding
-from ....catalogue.rules.members import CONFIG_INVALID
+from ....catalogue.rules.configs import CONFIG_INVALID
 from ....host.inspection import Node
 from ....host.secret_lines import mask_after_keywords
 from ..config.calls import is_for_one_node
 from ..config.checks import find_maintenance_file, find_unchecked_instances
 from ..config.errors import check_file
-from ..config.header import Header
+from ..config.header import NOT_SHARED, Header
 from ..config.parser import Document, Statement, find_all, find_last, get_value, merge_blocks, walk_statements
-from ..config.render import NOT_SHARED
 from ..config.routers import list_passwords, read_routers
 from ..config.virtual_servers import read_virtual_servers
 from ..config.weights import read_weighted_checks

@@ -1,26 +1,23 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Describes a node for the rules, as it runs or with its rendered files."""
+"""Describes a node for the rules, as it runs."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-
 from ....catalogue.facts import Member, Setting
 from ....catalogue.finding import Finding
-from ....catalogue.rules.vips import list_held_vips
-from ....pipeline.planning import vips
+from ....host.network import list_held_vips
 from ..config.routers import get_location, list_vips
 from ..rules.exposure import list_exposures
-from ..rules.runtime import can_serve
-from ..types import Config, Files, Params, State, Validation
+from ..rules.node import can_serve
+from ..types import Files, State
 
 KeepalivedMember = Member[Files, State]
 
 
 def list_members(state: State) -> list[KeepalivedMember]:
     """Return the daemon of a state."""
-    member = _describe_files(state["files"], state["config_file"]) if state["files"] else KeepalivedMember()
+    member = describe_files(state["files"], state["config_file"]) if state["files"] else KeepalivedMember()
     known = {vip.partition("/")[0] for vip in member.vips}
     offers = [*state["offers"], *state["standby_offers"]]
     member.runtime = state
@@ -45,15 +42,8 @@ def list_members(state: State) -> list[KeepalivedMember]:
     return [member]
 
 
-def list_planned_members(params: Params, config: Config, validation: Validation) -> list[KeepalivedMember]:
-    """Return the daemon of a host as its rendered files describe it."""
-    member = _describe_files(validation, config["conf"]["path"])
-    member.not_checked = list(validation["unreadable"])
-    member.sysctl = dict(params["sysctl"])
-    return [member]
-
-
-def _describe_files(files: Files, path: str) -> KeepalivedMember:
+def describe_files(files: Files, path: str) -> KeepalivedMember:
+    """Return a member with the part files."""
     routers = files["routers"]
     groups = [
         " ".join(sorted({router["unicast_src_ip"], *router["unicast_peers"]}))
@@ -77,35 +67,3 @@ def _describe_files(files: Files, path: str) -> KeepalivedMember:
         paths=[path, *files["included_paths"]],
         shared={name: Setting(**line) for name, line in files["shared"].items()},
     )
-
-
-def list_missing(params: Params, state: State) -> list[str]:
-    """Return the declared VIPs that a running node does not have in its configuration."""
-    running = [address for instance in state["instances"].values() for address in instance["addresses"]]
-    return vips.list_missing_vips(params["vips"], [*running, *state["vips"]])
-
-
-def list_drained(states: Mapping[str, State]) -> list[str]:
-    """Return the nodes that have the maintenance file."""
-    return [node for node, state in states.items() if state["is_in_maintenance"]]
-
-
-def list_served(state: State) -> list[str]:
-    """Return the addresses that this node is master of."""
-    return [address for name in state["held_here"] for address in state["instances"][name]["addresses"]]
-
-
-def describe_cluster(states: Mapping[str, State]) -> str:
-    """Return which node holds what."""
-    running = {node: state for node, state in states.items() if not state["manual_stop"]}
-    if not any(state["instances"] for state in running.values()):
-        return "keepalived runs, but no node holds an address."
-    held = {node: [_describe_instance(state, name) for name in state["held_here"]] for node, state in running.items()}
-    waiting = [node for node, state in running.items() if state["not_primary"] and not held[node]]
-    text = vips.describe_holders({node: held[node] for node in held if node not in waiting}, list_drained(running))
-    return " ".join([text, *(f"{node} takes over when it is the primary." for node in waiting)])
-
-
-def _describe_instance(state: State, name: str) -> str:
-    addresses = state["instances"][name]["addresses"]
-    return f"{name} ({', '.join(addresses)})" if addresses else name

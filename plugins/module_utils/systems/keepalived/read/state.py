@@ -10,30 +10,28 @@ import shutil
 import time
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
-from typing import NamedTuple, Optional, TypedDict
+from typing import NamedTuple, Optional
 
-from ....catalogue.clients import list_web_sockets
 from ....catalogue.facts import Part
 from ....host import network, systemd
 from ....host.files import read_text
 from ....host.inspection import Node
-from ....host.listeners import Listener, Offer, build_offer, is_listening_at, read_listeners
+from ....host.listeners import Listener, Offer, build_offer, is_listening_at, list_web_sockets, read_listeners
 from ....host.packages import detect_os_family
 from ....host.process import HostError, Run, poll
 from ....host.process_table import read_program
 from ....host.selinux import has_selinux
 from ....host.service_config import TEST_COMMANDS
 from ....host.start_programs import read_start_programs
-from ....pipeline.types import StateQuery
 from ..config.checks import compute_delays, find_maintenance_file, list_checked_names, list_checked_ports, list_pages
 from ..config.header import Header, parse_header
-from ..config.options import DEFAULT_CONFIG_DIR, read_options
+from ..config.options import read_options
 from ..config.parser import Document, parse_config, walk_statements
 from ..config.preprocessor import read_matching_files
 from ..config.routers import list_vips, read_routers
 from ..config.weights import read_weighted_checks
 from ..rules.node import list_problems
-from ..types import Params, State
+from ..types import State
 from .config_test import check_present_file
 from .dump import request_dump, request_failed_scripts
 from .files import describe_files
@@ -51,21 +49,6 @@ _SHORT_NEIGHBOUR_TIMEOUT_S = 0.2
 _ELECTION_S = 5.0
 #: What move.yml writes into the maintenance file. A drain writes 1.
 _MOVE_MARK = "2\n"
-
-
-class StateArguments(TypedDict):
-    """Arguments of the module keepalived_info."""
-
-    service_name: str
-    config_dir: str
-
-
-def build_state_arguments(query: StateQuery[Params]) -> StateArguments:
-    """Return the arguments for the module keepalived_info."""
-    return {
-        "service_name": query.get_variable(query.host, "keepalived_service_name") or "keepalived",
-        "config_dir": query.get_variable(query.host, "keepalived_config_dir") or DEFAULT_CONFIG_DIR,
-    }
 
 
 @dataclass(frozen=True)

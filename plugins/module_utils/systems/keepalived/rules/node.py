@@ -92,3 +92,9 @@ def list_problems(state: State) -> list[str]:
     findings = [finding for finding in find_silent_addresses("", state) if finding.subject not in awaited]
     findings += [*find_faults("", state), *find_misplaced("", state), *find_unrouted("", state)]
     return [finding.text for finding in findings]
+
+
+def can_serve(state: State) -> bool:
+    """Return whether a node would take the addresses, as far as it can tell alone. A replica would as the primary."""
+    is_kept_out = state["is_in_maintenance"] or state["problems"] or is_blocked_by_arp_check(state)
+    return state["running"] and not is_kept_out

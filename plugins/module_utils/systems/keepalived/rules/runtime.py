@@ -7,13 +7,12 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
-from ....catalogue.clients import list_web_sockets
 from ....catalogue.differences import find_differences
 from ....catalogue.finding import Finding, NotChecked, Outcome, Value
 from ....catalogue.rule import Rule
-from ....host.listeners import Offer, is_listening_at
+from ....host.listeners import Offer, is_listening_at, list_web_sockets
 from ..types import InstanceState, KeepalivedFacts, KeepalivedRule, State
-from .node import find_faults, find_misplaced, find_silent_addresses, is_blocked_by_arp_check
+from .node import can_serve, find_faults, find_misplaced, find_silent_addresses, is_blocked_by_arp_check
 
 _SOURCE = "the running keepalived"
 _LET_VRRP_IN = "Check the cables, and that firewalls let VRRP through (IP protocol 112)"
@@ -138,12 +137,6 @@ def list_ready_nodes(states: Mapping[str, State]) -> list[str]:
 def list_replicas(states: Mapping[str, State]) -> list[str]:
     """Return the nodes that a check with ``primary_only`` keeps from an instance."""
     return [host for host, state in states.items() if state["not_primary"]]
-
-
-def can_serve(state: State) -> bool:
-    """Return whether a node would take the addresses, as far as it can tell alone. A replica would as the primary."""
-    is_kept_out = state["is_in_maintenance"] or state["problems"] or is_blocked_by_arp_check(state)
-    return state["running"] and not is_kept_out
 
 
 def check_standby(host: str, states: Mapping[str, State]) -> Iterator[Finding]:

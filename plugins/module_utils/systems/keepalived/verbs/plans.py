@@ -12,7 +12,7 @@ from ....pipeline.operations.verbs import Verb
 from ....pipeline.operations.vip_verbs import REQUESTED, Nodes, describe_move
 from ....pipeline.plan import Plan, Step, Turn
 from ..change.plan import plan_change
-from ..read.members import list_drained
+from ..read.cluster import list_drained
 from ..rules.runtime import list_ready_nodes, list_replicas
 from ..types import KeepalivedCluster
 

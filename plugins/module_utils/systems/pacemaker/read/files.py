@@ -12,7 +12,7 @@ from typing import Optional
 from xml.etree.ElementTree import Element
 
 from ....catalogue.finding import Finding, FindingData
-from ....catalogue.rules.members import CONFIG_INVALID
+from ....catalogue.rules.configs import CONFIG_INVALID
 from ....host.files import hash_file, read_text
 from ....host.inspection import Node
 from ....trust.files import describe_unsafe_files
